@@ -28,7 +28,10 @@ function accountName({ files, credentials: { uid } }: Process): string | undefin
 /** Returns whether PS1 has variables or commands in it. */
 export const promptNeedsExpansion = (state: ShellState): boolean => /(?<!\\)(\$[\w({?$]|`)/.test(variableText(state, 'PS1') ?? '');
 
-/** Returns PS1 with its escapes replaced. `isQuoted` protects their values from a later expansion, since a directory may be named `$(…)`. */
+/**
+ * Returns PS1 with its escapes replaced. `isQuoted` quotes their values against the expansion that follows, since a directory could be
+ * named `$(…)`.
+ */
 export function promptText(state: ShellState, process: Process, isQuoted = false): string {
   const source = variableText(state, 'PS1') ?? (process.peers || state.dialect !== 'bash' ? PLAIN_PS1[state.dialect] : DEFAULT_PS1);
   const user = variableText(state, 'USER') ?? accountName(process) ?? 'I have no name!';

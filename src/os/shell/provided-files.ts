@@ -1,12 +1,17 @@
-/** Samples, a course's files and clones don't count as the learner's work until they're edited. */
+/**
+ * Writes files that the lab provides: samples, a course's files and git clones. They don't count as the learner's work until they're
+ * edited.
+ */
 import { parentOf, type Files } from '#host';
 
-/** Makes a file as old as the machine. A newer one counts as the student's work, and goes into shared links and Recovered files. */
+/**
+ * Backdates a file to the machine's creation. Only newer files count as the learner's work, and go into shared links and Recovered files.
+ */
 export const markAsProvided = (files: Files, path: string): void => files.changeTime(path, files.stat('/etc/hostname')?.modifiedMs ?? 0);
 
 export function writeProvided(files: Files, path: string, { bytes, mode }: { readonly bytes: Uint8Array; readonly mode: number }): void {
   if (!files.stat(parentOf(path))) files.makeDirectory(parentOf(path), { recursive: true });
-  // The disk stores text as it is, and bytes in base64.
+  // Store valid text as a string, which is smaller on disk than bytes in base64.
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes);
   files.write(path, text.includes('\ufffd') || text.includes('\0') ? new Uint8Array(bytes) : text, { mode });
   markAsProvided(files, path);

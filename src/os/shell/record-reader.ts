@@ -1,6 +1,6 @@
 /**
- * Reads one record at a time for sed, grep, awk and xargs, which have to answer before their input ends.
- * A record is a byte string: each character stands for one byte, so lengths and offsets are those of the file.
+ * Reads one record at a time for sed, grep, awk and xargs, which must produce output before their input ends. A record is a byte string:
+ * each character stands for one byte, so lengths and offsets match the file's.
  */
 import type { ByteReader } from '#host';
 import { binaryString, bytesOf, bytesOfBinaryString, textOf } from '#stdlib';
@@ -18,7 +18,7 @@ export interface InputRecord {
 }
 
 export class RecordReader {
-  /** A NUL byte has arrived, perhaps in a record that hasn't been returned yet. */
+  /** Whether a NUL byte has been read, possibly in a record that hasn't been returned yet. */
   hasNul = false;
   private pending = '';
   private isOver = false;

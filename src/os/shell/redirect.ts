@@ -12,7 +12,7 @@ import { resolvePath } from './paths.ts';
 
 /** A redirection that cannot be done: `file: No such file or directory`. */
 export class RedirectionError extends Error {
-  /** The descriptors after the redirections before this one. The message goes to their standard error. */
+  /** The descriptors as the earlier redirections left them. The error message goes to their standard error. */
   io?: Descriptors;
 
   constructor(readonly messages: DialectMessage) {

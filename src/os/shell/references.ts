@@ -17,7 +17,7 @@ import {
 export const unboundVariable = (name: string): ShellError =>
   new ShellError({ bash: `${name}: unbound variable`, dash: `${name.replace('$', '')}: parameter not set` }, { ends: 'shell' });
 
-/** Any variable can be used as an array. Its text is then element 0. */
+/** Returns a variable as an array. A scalar's value becomes element 0. */
 function arrayOf(state: ShellState, name: string): ArrayValue {
   const value = variableOf(state, name)?.value;
   return value instanceof Map ? value : new Map(value === undefined ? [] : [[0, value]]);
@@ -46,7 +46,10 @@ function assignReference(state: ShellState, reference: Reference, value: string,
   setVariable(state, name, arrayOf(state, name).set(key, inDeclaredCase(variableOf(state, name), value)));
 }
 
-/** Assigns or appends a text, which `declare -i` makes an expression. `command` and `subscript` are for error messages. */
+/**
+ * Assigns or appends a value, which is evaluated as arithmetic if the variable was declared with `-i`. `command` and `subscript` are for
+ * error messages.
+ */
 export async function assignValue(
   expander: Expander,
   reference: Reference,

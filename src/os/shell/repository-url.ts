@@ -9,5 +9,5 @@ export function repositoryOf(url: string): string | undefined {
   return path && `${host!.replace(/^www\./, '')}/${path.replace(/(?:\.git)?\/?$/, '')}`;
 }
 
-/** `git clone` asks the lab for this file. It's where GitHub serves the default branch. */
+/** Returns the URL of GitHub's archive of the default branch, which the lab's `git clone` downloads. */
 export const repositoryArchiveUrl = (repository: string): string => `https://${repository}/archive/HEAD.zip`;

@@ -1,6 +1,7 @@
 /**
- * Resolves a URL outside the lab for kubectl, kustomize, curl, wget and Helm. It tries the files that the lab was given, then the built-in
- * ones, and then it asks the page. A process in a pod has no uplink, so it gets only what its program has built in.
+ * Resolves a URL outside the lab for kubectl, kustomize, curl, wget and Helm. It tries the files that were supplied to the lab, then the
+ * built-in copies, and then asks the page to download it. A process in a pod can't reach the page, so it gets only its program's built-in
+ * copies.
  */
 import { localAddressOf, type Process } from '#host';
 import { isBeyondLab, type Outside, type Page } from './outside.ts';
@@ -11,7 +12,7 @@ type Provenance = Pick<Extract<Request, { isTyped: boolean }>, 'isTyped' | 'isNa
 
 export const GITHUB_FILES = 'https://raw.githubusercontent.com';
 
-/** These hosts redirect, or don't let a browser read their files, so the same file is taken from its repository. */
+/** Rewrites URLs to the same file in its source repository, because these hosts redirect or don't allow cross-origin requests. */
 const MAPPINGS: readonly (readonly [RegExp, string])[] = [
   [/^https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/examples\//, `${GITHUB_FILES}/kubernetes/website/main/content/en/examples/`],
   [
@@ -32,14 +33,15 @@ const mapUrl = (url: string): string => MAPPINGS.reduce((text, [from, to]) => te
 
 /** The first group is quoted text, in which `#` starts no comment. */
 const COMMENT = /('[^']*'|"(?:\\.|[^"\\])*"|\\.)|(?<=^|[\s;&|()])#.*/g;
-/** A folder above this part of a URL holds other repositories too. */
+/** Matches the start of a URL up to its owner or repository. A shorter prefix would cover other repositories too. */
 const REPOSITORY_ROOT = /^https:\/\/(?:raw\.githubusercontent\.com\/[^/]+|[^/]+)\/(?:[^/]+\/)?/;
 
 const wordsOf = (text: string): string[] => text.match(/[^\s'"`\\=,;&|<>()?#]+/g) ?? [];
 
 /**
- * Tells whether the line names this URL, outside its comments. Helm and kustomize are given a folder, so a folder in the URL's repository
- * counts too, unless the program has an argument that isn't in the line. That one comes from an alias, a function, a script or a variable.
+ * Whether the command line mentions this URL, outside its comments. Helm and kustomize take a folder, so a parent folder in the same
+ * repository counts too. That exception doesn't apply if the program has an argument that isn't in the line, which means that it came from
+ * an alias, a function, a script or a variable.
  */
 function namesUrl(line: string, args: readonly string[], url: string): boolean {
   const words = new Set(wordsOf(line.replace(COMMENT, '$1')));
@@ -59,7 +61,7 @@ export const provenanceOf = ({ terminal, argv }: Process, url: string): Provenan
   lineId: terminal?.commandLine?.id,
 });
 
-/** The message is the cause. `status` is set if the real host has responded. */
+/** A failed download. The message gives the cause, and `status` is set if the real host responded. */
 export class DownloadError extends Error {
   constructor(
     cause: string,
@@ -83,8 +85,10 @@ async function downloadAgain(process: Process, url: string, savedCopy: 'acceptab
 }
 
 /**
- * Returns undefined if the URL is left to the lab's own network. `ifMissing` says whether to ask the page, and `guess` asks for a file
- * that may well not exist. `update` asks for permission even if there is a saved copy. Throws DownloadError.
+ * Fetches a URL from outside the lab. Returns undefined if the request should go over the lab's own network instead. Throws DownloadError.
+ *
+ * `ifMissing` says whether to ask the page for a download: `ask` does, and `skip` doesn't. `guess` asks for a file that may well not exist.
+ * `update` asks for permission even if there is a saved copy.
  */
 export async function resolveOutside(
   process: Process,

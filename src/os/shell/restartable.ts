@@ -1,10 +1,13 @@
-/** A resume ends a shell's commands. A program that only serves a port can ask its shell to start it again (see kept-jobs.ts). */
+/** Lets a program that only serves a port ask its shell to restart it after a resume, which ends all other commands (see kept-jobs.ts). */
 import type { Process } from '#host';
 
-/** The process ID follows this prefix in the checkpoint. The restarted process has the same ID, so it finds its own entry. */
+/**
+ * The prefix of a restartable process's checkpoint name, followed by its PID. The restarted process has the same PID, so it finds its own
+ * entry.
+ */
 export const RESTARTABLE = 'restartable/';
 
-/** Init restarts a process with this state. The shell only adopts it back into its job. */
+/** The saved state of a process that init restarts. The shell then only adds it back to its job. */
 export const RESUMED_BY_INIT = 'resumed-by-init';
 
 export interface Restartable<State = unknown> extends Pick<
@@ -21,7 +24,7 @@ export interface Restartable<State = unknown> extends Pick<
 
 /** Asks for this process to be started again after a resume. In the restarted process, it returns what `save` returned last. */
 export function restartOnResume<State>(process: Process, program: string, save: () => State | undefined): State | undefined {
-  // A container or a unit restarts its whole command anyway.
+  // Do nothing in a container or a systemd unit, whose whole command is restarted anyway.
   if (process.peers || process.unit !== undefined) return undefined;
   const { pid, name, argv, env, cwd, credentials, stdout, stderr } = process;
   const table = new Map((process.kernel ?? process.userProcesses)?.processes().map((info) => [info.pid, info]));

@@ -44,7 +44,10 @@ export interface Expander {
   special(name: string): string | undefined;
   /** Prints an error with this dialect's prefix. `command` is the builtin that failed. */
   complain(message: DialectMessage, command?: string): Promise<void>;
-  /** Whether something that the real shell lacks works anyway: in a stand-in image, or with a warning if the cluster tolerates mistakes. */
+  /**
+   * Whether to allow a feature that the real shell lacks. It's allowed in a substitute for an unknown image, or with a warning if the
+   * cluster tolerates mistakes.
+   */
   tolerate(feature: string): Promise<boolean>;
 }
 
@@ -53,7 +56,7 @@ export type Origin = { readonly kind: 'input' } | { readonly kind: 'eval' | 'sou
 
 /** The state that a session shares with all its subshells and jobs. */
 export interface ShellHost {
-  /** `tolerate` has warned about these, so that a loop warns only once. */
+  /** The features that `tolerate` has already warned about, so that a loop warns only once. */
   readonly tolerated: Set<string>;
   readonly process: Process;
   readonly programs: Programs;
@@ -62,7 +65,7 @@ export interface ShellHost {
   readonly pace: Pace;
   /** The running subshells and background jobs, the total of process substitutions, and when a fork was last refused. */
   readonly counts: { subshells: number; jobs: number; substitutions: number; refusedAtMs: number };
-  /** These signals have arrived, and their traps haven't run yet. */
+  /** The signals that have arrived and whose traps haven't run yet. */
   readonly pendingTraps: Set<string>;
   /** Notifies blocked builtins when a trapped signal arrives. */
   readonly trapListeners: Set<() => void>;
@@ -73,7 +76,7 @@ export interface Surroundings {
   readonly state: ShellState;
   readonly io: Descriptors;
   readonly job: Job;
-  /** The result is tested (if, while, &&, !): set -e does not end the shell. */
+  /** Whether the command's status is tested by `if`, `while`, `&&` or `!`. If so, `set -e` doesn't end the shell. */
   readonly tested: boolean;
 }
 

@@ -25,12 +25,12 @@ function saveState(state: ShellState) {
 }
 
 export interface KeptShell {
-  /** The session has taken over a state from before a resume. */
+  /** Whether the session's state was restored from a snapshot. */
   readonly isResumed: boolean;
   readonly jobs: KeptJobs;
 }
 
-/** Keeps the session in its process's checkpoint, and continues from what is there. */
+/** Registers the session's state for snapshots, and restores the saved state if the process has just resumed. */
 export async function keepShell(session: ShellSession): Promise<KeptShell> {
   return { isResumed: await keepState(session), jobs: new KeptJobs(session) };
 }
@@ -42,7 +42,7 @@ async function keepState(session: ShellSession): Promise<boolean> {
   return Boolean(saved);
 }
 
-/** Gives a new shell everything that another one would keep across a snapshot, except for its jobs. */
+/** Copies to a new shell all the state that a snapshot would save, except for the jobs. */
 export const copyShellState = (from: ShellSession, to: ShellSession): Promise<void> =>
   restoreState(to, JSON.parse(JSON.stringify(saveState(from.state))));
 

@@ -48,18 +48,21 @@ function runWithAliases(shell: RunningShell, origin: Origin, start: number, end?
   return runLines(shell, origin, true).finally(() => (state.script = script));
 }
 
-/** A real shell reads one line at a time. So the lines before a syntax error still run, and an alias works from the next line on. */
+/**
+ * Runs a script one line at a time, as a real shell does. The lines before a syntax error therefore still run, and an alias takes effect
+ * from the next line.
+ */
 async function runLines(shell: RunningShell, origin: Origin, isExpanded = false): Promise<number> {
   const { state } = shell;
   const { text } = state.script;
   const parsed = parse(text);
   const fault = findSyntaxFault(parsed, text, state.dialect);
-  // An alias may hold the keyword that seems to be missing.
+  // After a syntax error, try again with aliases expanded, because an alias may contain the missing keyword.
   const repaired = fault && !isExpanded ? runWithAliases(shell, origin, 0) : undefined;
   if (repaired) return repaired;
   if (parsed.commands.length === 0 && origin.kind !== 'input') state.status = 0;
   const lines = fault ? linesBefore(text, fault.position) : groupByLine(parsed.commands, text);
-  // dash and ash echo only what they read from a file.
+  // Under `set -v`, dash and ash echo only the lines that they read from a file or standard input.
   const mayEcho =
     !isExpanded && (state.dialect === 'bash' || origin.kind === 'source' || (origin.kind === 'input' && state.mode !== 'argument'));
   const lineEnd = (at: number): number => (at < 0 ? 0 : text.indexOf('\n', lines[at]!.at(-1)!.end) + 1 || text.length);
@@ -69,7 +72,7 @@ async function runLines(shell: RunningShell, origin: Origin, isExpanded = false)
     try {
       const expanded = isExpanded ? undefined : runWithAliases(shell, origin, line[0]!.pos, lines[at + 1]?.[0]!.pos);
       await (expanded ?? shell.runStatements(line, text));
-      // That part reached to the end of the text, so it has reported any syntax error.
+      // Stop after an alias-expanded last line. It ran to the end of the text, so any syntax error has been reported.
       if (expanded && at === lines.length - 1) return state.status;
     } catch (error) {
       if (!(error instanceof Abort && continuesAfter(error, state, origin))) throw error;

@@ -28,7 +28,7 @@ export class GrepSearch {
   private name = '';
   private showsName = false;
   private lastPrinted: number | undefined;
-  /** GNU grep doesn't print a line that isn't text, but says at the end that the file matches. */
+  /** Whether a matching line was suppressed as binary. GNU grep then prints "binary file matches" at the end. */
   private hasHiddenLine = false;
   private readonly lineEnd: string;
 
@@ -114,7 +114,7 @@ export class GrepSearch {
     return count;
   }
 
-  /** Returns whether the input counts as a success. */
+  /** Searches one input, and returns whether it counts toward exit status 0. */
   async search(reader: ByteReader, name: string, showsName: boolean): Promise<boolean> {
     const { options } = this;
     const { stdout, stderr, isBusybox } = this.process;

@@ -54,7 +54,10 @@ function settingsOf(process: Tool, options: GivenOptions): Omit<SearchSettings, 
   return { before, after, max: numberOf('m') ?? Infinity, groupSeparator, hasColors: wantsColors(process, options), binaryFiles };
 }
 
-/** The last --include or --exclude that matches decides. If none does, the first one says whether files are left out by default. */
+/**
+ * Whether --include and --exclude skip a path. The last matching option decides. If none matches, a file is skipped only if the first of
+ * them is --include.
+ */
 function isExcluded(options: GivenOptions, path: string, isDirectory: boolean): boolean {
   const matches = (glob: string): boolean => compileGlob(glob.replace(/\/$/, '')).matches(baseName(path));
   if (isDirectory) return options.values('exclude-dir').some(matches);
@@ -155,7 +158,7 @@ const OPTIONS: OptionSpec = {
   values: 'ABCefm',
   numberLetter: 'C',
   long: LONG,
-  // Each line is written at once, as --line-buffered asks.
+  // --line-buffered is accepted and has no effect, because output is never buffered.
   longFlags: ['line-buffered', 'no-group-separator'],
   longValues: ['include', 'exclude', 'exclude-dir', 'label', 'group-separator', 'binary-files'],
   longOptionalValues: ['color', 'colour'],

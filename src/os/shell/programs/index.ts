@@ -1,6 +1,6 @@
 /**
- * This file names the generic programs. Their code loads in four groups, each when a machine first starts one of its programs.
- * To add a program, list it in its group's file and name it here. A test compares the two lists.
+ * Lists the generic programs by name. Their code is split into four groups, and a machine loads a group when it first starts one of its
+ * programs. To add a program, list it in its group's file and name it here. A test compares the two lists.
  */
 import { lazyProgram, type Program } from '#host';
 import type { Outside } from '../outside.ts';
@@ -57,7 +57,7 @@ export function genericPrograms(registry?: Programs): Map<string, Program> {
 /** Returns the shell as a program. */
 export const shell = (options: ShellOptions): Program => lazyProgram(loadBasic, (loaded) => loaded.shell(options));
 
-/** This curl and this wget ask `outside` for the URLs beyond the lab. */
+/** `curlWith` and `wgetWith` return programs that get URLs outside the lab from `outside`. */
 export const curlWith = (outside: Outside): Program => lazyProgram(loadAdministration, (loaded) => loaded.curlWith(outside));
 export const wgetWith = (outside: Outside): Program => lazyProgram(loadAdministration, (loaded) => loaded.wgetWith(outside));
 

@@ -40,7 +40,7 @@ const LONG: Readonly<Record<string, string>> = {
   help: 'h',
   version: 'V',
   tab: 't',
-  // Every result is written at once anyway.
+  // --unbuffered is accepted and has no effect, because output is never buffered.
   unbuffered: 'u',
 };
 
@@ -57,7 +57,7 @@ ${Object.entries(LONG)
 `;
 const HINT = 'Use jq --help for help with command-line options,\nor see the jq manpage, or online docs  at https://jqlang.github.io/jq';
 
-/** jq turns bytes that aren't UTF-8 into U+FFFD, and skips a byte order mark before JSON. */
+/** Decodes input as jq does: invalid UTF-8 becomes U+FFFD, and a byte order mark is skipped unless the input is raw. */
 const decode = (bytes: Uint8Array, isRaw = false): string => new TextDecoder('utf-8', { ignoreBOM: isRaw }).decode(bytes);
 
 function indentOf(word: string | undefined): string | number {

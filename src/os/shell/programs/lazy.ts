@@ -1,4 +1,4 @@
-/** The workstation and the nodes have these programs, and images don't. Each loads its code on first use. */
+/** Programs that the workstation and the nodes have, but container images don't. Each loads its code on first use. */
 import { lazyProgram, type Program } from '#host';
 import type { Programs } from '../program.ts';
 

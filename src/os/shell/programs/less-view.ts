@@ -3,7 +3,7 @@ import type { Screen, Span } from '../terminal/screen.ts';
 import { wrapLine } from '../terminal/wrap.ts';
 
 const NUMBER_COLUMNS = 8;
-/** A longer line counts as several, so that one key never lays out megabytes. */
+/** Splits a very long line into pieces that count as separate lines, so that one key press never has to lay out megabytes. */
 const LINE_PIECE = /[^]{1,65536}/g;
 
 export interface ViewSettings {
@@ -14,10 +14,10 @@ export interface ViewSettings {
 
 export class LessView {
   readonly lines: readonly string[];
-  /** The screen starts in this line, after `#row` of its rows. */
+  /** The index of the first visible line. If it wraps, its first `#row` rows are scrolled off the screen. */
   top = 0;
   #row = 0;
-  /** This many characters are scrolled out to the left. */
+  /** The horizontal scroll offset, in characters. */
   shift = 0;
 
   constructor(

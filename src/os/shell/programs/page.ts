@@ -20,7 +20,10 @@ const DOWNLOAD_HELP = `Usage: download FILE...
 Save each FILE on your computer, as a browser download. A directory becomes a zip file.
 `;
 
-/** Returns a function that sends a request to the page. Both throw UsageError. */
+/**
+ * Returns a function that sends a request to the page. Throws UsageError if there is no page, and the returned function does if the page
+ * reports an error.
+ */
 function connectToPage(process: Process, alternative: string): page.RequestHandler {
   const send = process.terminal?.requestPage;
   if (!send)
@@ -29,7 +32,7 @@ function connectToPage(process: Process, alternative: string): page.RequestHandl
     );
   return async (request) => {
     const reply = await send(request);
-    // The reply comes from outside the machine. This holds it back if the process has been stopped or killed since.
+    // Go through the process's scheduler, so that it doesn't continue if it was stopped or killed while waiting for the page.
     await process.yield();
     if (reply.error !== undefined) throw new UsageError(reply.error);
     return reply;
@@ -50,7 +53,7 @@ async function forEachPath(process: Process, operands: readonly string[], use: (
   return exitCode;
 }
 
-/** Returns undefined for a file that can still be created. */
+/** Reads a file to edit. Returns undefined if it doesn't exist yet but its directory does. */
 function readForEditing({ files }: Process, path: string): Uint8Array | undefined {
   const stat = files.stat(path);
   if (!stat && files.stat(directoryName(path))?.kind !== 'directory') throw new FileError('ENOENT', path);

@@ -82,7 +82,7 @@ export function secondsOf(text: string): number | undefined {
   return number === undefined ? undefined : Number(number) * UNITS[unit]!;
 }
 
-/** Signals that the lab lacks and that end a process by default: timeout sends TERM in their place. */
+/** Signals that the lab doesn't implement and that terminate a process by default. timeout sends TERM instead. */
 const FATAL_SIGNAL = /^(SIG)?(ILL|TRAP|ABRT|BUS|FPE|SEGV|USR2|PIPE|ALRM|XCPU|XFSZ|SYS|[4-8]|1[1-4])$/i;
 
 /** timeout [-s SIGNAL] [-k DURATION] DURATION COMMAND. It exits with 124 if the command times out. */

@@ -18,7 +18,7 @@ export interface ArchiveEntry {
   readonly mode: number;
   readonly modifiedSeconds: number;
   readonly target: string;
-  /** This file has the content of the earlier member `target`. */
+  /** Whether this is a hard link to the earlier member named `target`. */
   readonly isHardLink?: true;
   readonly content: Uint8Array;
 }
@@ -146,7 +146,7 @@ export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntr
 
 /** Yields the archive entries for the file or tree at `path`, stored as `name`. Throws UsageError if it doesn't exist. */
 export function* treeOf(files: Files, path: string, name: string, follow = false): Generator<ArchiveEntry> {
-  // A broken link stays a link.
+  // If a symbolic link is broken, archive the link itself even with `follow`.
   const stat = files.stat(path, { follow }) ?? files.stat(path, { follow: false });
   if (!stat) throw new UsageError(`${name}: Cannot stat: No such file or directory`, 2);
   const common = { mode: stat.mode & 0o7777, modifiedSeconds: stat.modifiedMs / 1_000, target: '', content: new Uint8Array(0) };
@@ -161,7 +161,7 @@ export function* treeOf(files: Files, path: string, name: string, follow = false
 export const archiveOf = (entries: Iterable<ArchiveEntry>): Uint8Array =>
   concatBytes([...[...entries].flatMap((entry) => [...blocksOf(entry)]), new Uint8Array(2 * BLOCK)]);
 
-/** A pattern of --exclude can match any run of a name's components. */
+/** Whether an --exclude pattern matches any consecutive components of a name. */
 const isExcluded = (options: GivenOptions, name: string): boolean =>
   options.values('exclude').some((pattern) => matchesPattern(`//${name}/`, `*/${pattern}/*`));
 
@@ -171,7 +171,10 @@ interface Member {
   readonly directory: string;
 }
 
-/** Reads the names and -C in their order. If no name follows any -C, the last directory holds for all of them. Throws UsageError. */
+/**
+ * Reads the file names and the -C options in their order. If no name follows any -C, the last directory applies to all names. Throws
+ * UsageError.
+ */
 function readMembers({ files, cwd }: Process, { sequence }: GivenOptions): { members: Member[]; directory: string } {
   const members: Member[] = [];
   let directory = cwd;
@@ -251,7 +254,9 @@ function unpackEntry(
   else files.symlink(entry.target, path);
 }
 
-/** The lab has no hard links, so one becomes a copy of its target. Returns undefined if the directory doesn't have the target. */
+/**
+ * Turns a hard link into a copy of its target, because the lab has no hard links. Returns undefined if the target isn't in the directory.
+ */
 function copyOfTarget(
   files: Files,
   directory: string,
@@ -266,7 +271,7 @@ function copyOfTarget(
   return target === undefined ? undefined : { ...entry, kind: 'link', target };
 }
 
-/** GNU tar runs gzip as a child process, so both report a damaged archive. */
+/** Decompresses an archive. For a damaged one, GNU tar prints gzip's error as well as its own, because it runs gzip as a child process. */
 async function decompress(process: Tool, bytes: Uint8Array): Promise<Uint8Array> {
   const { gunzip } = await process.load(loadGzip);
   try {
@@ -279,7 +284,10 @@ async function decompress(process: Tool, bytes: Uint8Array): Promise<Uint8Array>
   }
 }
 
-/** Runs last, because filling a directory changes its time. Only a file's owner may set the time. */
+/**
+ * Sets the extracted files' modification times, where the user is allowed to. It runs last, because adding files to a directory changes its
+ * time.
+ */
 function restoreTimes({ files, credentials }: Process, times: ReadonlyMap<string, number>): void {
   for (const [path, timeMs] of times) {
     const stat = files.stat(path, { follow: false });

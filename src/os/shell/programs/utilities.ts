@@ -1,4 +1,4 @@
-/** The programs for files, text and the terminal load together. */
+/** The programs for files, text and the terminal, which are loaded as one group. */
 import type { ProgramList, Programs } from '../program.ts';
 import { withStdinFile } from '../stdin-file.ts';
 import { diff } from './diff.ts';

@@ -5,7 +5,7 @@ import { applet, UsageError } from '../applet.ts';
 import type { OptionSpec } from '../options.ts';
 import type { Programs } from '../program.ts';
 
-/** -n, -N, -f, -X and --noplugin turn off what this editor doesn't have anyway. */
+/** -n, -N, -f, -X and --noplugin are accepted and have no effect, because they turn off features that this editor lacks. */
 const OPTIONS: OptionSpec = {
   flags: 'RMmnNbCfoOpXh',
   values: 'cuiT',

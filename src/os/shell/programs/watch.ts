@@ -33,7 +33,7 @@ class Watch {
     private readonly launch: Parameters<typeof spawnChild>[1],
   ) {}
 
-  /** BusyBox's watch, and one without a terminal, only clears the screen before each output. */
+  /** Runs without full-screen mode, for BusyBox or when there's no terminal. It just clears the screen before each output. */
   print(): Promise<number> {
     const { stdout } = this.process;
     return this.#repeat(() => stdout.write(`\x1b[H\x1b[2J${[...this.#title(stdout.terminal?.columns ?? 80), this.#output].join('\n')}`));

@@ -18,7 +18,7 @@ import { fromByteString, RecordReader, toByteString } from '../record-reader.ts'
 const PARALLEL_MAX = 256;
 /** The default and the maximum size of a command line. */
 const LINE_BYTES = { usual: 128 * 1024, max: 2 * 1024 ** 2 };
-/** These options exclude each other. GNU's warning names an earlier one and a later one differently. */
+/** The mutually exclusive options, each with the two names that GNU's warning uses for it: as the earlier option, and as the later one. */
 const GROUPINGS: Readonly<Record<string, readonly [string, string]>> = {
   n: ['--max-args', '--max-args/-n'],
   L: ['--max-lines', '-L'],
@@ -191,7 +191,7 @@ async function run(process: Tool, options: GivenOptions, programs: Programs): Pr
       if (fatal) break;
     }
   } catch (error) {
-    // A command that has failed decides the exit code, even after a mistake in the input.
+    // If a command has already failed, use its exit code instead of the one for the input error.
     throw error instanceof UsageError && error.exitCode === 1 && status && !process.isBusybox
       ? new UsageError(error.message, status)
       : error;

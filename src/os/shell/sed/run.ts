@@ -17,7 +17,7 @@ interface Settings {
 
 const WIDTH = 70;
 
-/** `l`: the text with its escapes, folded. */
+/** Formats text for the `l` command: special characters are escaped, and long lines are wrapped. */
 function unambiguous(text: string, width = WIDTH): string {
   const names: Readonly<Record<string, string>> = {
     '\\': '\\\\',
@@ -50,13 +50,18 @@ export class SedRun {
   private pattern = '';
   private hold = '';
   private lastPattern: Pattern;
-  /** Commands whose range is open, and the line it ends at where that is known. */
+  /** The commands whose address range is active, each with its last line number if that's known. */
   private readonly open = new Map<Command, number>();
   private after: string[] = [];
   private hasSubstituted = false;
-  /** In GNU sed, a missing final newline moves with the text between the two spaces. */
+  /**
+   * Whether the pattern space and the hold space end in a newline. In GNU sed, a missing final newline moves with the text between them.
+   */
   private isEnded = { pattern: true, hold: true };
-  /** A range that starts at a line number opens only once. It opens even if the command wasn't reached on that exact line. */
+  /**
+   * The commands whose line-number range has already started. Such a range starts only once, but also if the command wasn't reached on that
+   * exact line.
+   */
   private readonly started = new Set<Command>();
   private input!: SedInput;
   private output!: SedOutput;
@@ -108,7 +113,7 @@ export class SedRun {
       if (end !== Infinity ? this.lineNumber >= end : await this.fits(to)) this.open.delete(command);
       return this.lineNumber <= end || to.kind !== 'line';
     }
-    // 0,/x/ may end on the first line already.
+    // A range such as `0,/x/` can end on the very first line.
     const isFromZero = from.kind === 'line' && from.line === 0 && this.lineNumber === 1;
     if (from.kind === 'line' ? this.started.has(command) || this.lineNumber < from.line : !(await this.fits(from))) return false;
     this.started.add(command);
@@ -146,7 +151,10 @@ export class SedRun {
     return end < 0 ? this.print(output) : output.writeLine(this.pattern.slice(0, end));
   }
 
-  /** Writes what a and r have queued, and puts the next line after `kept`. Returns false at the end of the input. */
+  /**
+   * Writes the output that `a` and `r` have queued, and then sets the pattern space to `kept` plus the next line. Returns false at the end
+   * of the input.
+   */
   private async read(kept = ''): Promise<boolean> {
     await this.flush();
     const line = await this.input.read();
@@ -215,7 +223,7 @@ export class SedRun {
         continue;
       }
       if (await this.edit(command)) continue;
-      // A changed range is printed once, at its end.
+      // For a range, `c` prints its text only once, at the range's last line.
       if (letter === 'c' && !this.open.has(command)) await this.output.write(command.text.replace(/\n$/, separator));
       if (letter === 'c' || letter === 'd') return 'discard';
       if (letter === 'D') {

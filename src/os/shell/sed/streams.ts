@@ -31,7 +31,7 @@ export class SedOutput {
   }
 }
 
-/** Reads several files as one. It looks ahead only for `isLast`, so that sed can follow a watch. */
+/** Reads several files as one stream. It reads ahead only for `isLast`, so that sed doesn't delay the output of `kubectl get -w`. */
 export class SedInput {
   fileName = '-';
   hasFailed = false;

@@ -44,7 +44,10 @@ function readPem<T>(process: Process, path: string, what: 'CAfile' | 'cert' | 'k
   }
 }
 
-/** Where to connect for a URL. `--connect-to` is `HOST:PORT:OTHER-HOST:OTHER-PORT`, and an empty part matches or keeps any. */
+/**
+ * Returns the host and port to connect to for a URL, after applying `--connect-to HOST:PORT:OTHER-HOST:OTHER-PORT`. An empty part matches
+ * anything on the left, and changes nothing on the right.
+ */
 function endpointOf(url: URL, options: GivenOptions): { readonly host: string; readonly port: number } {
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');
   const rules = options.values('connect-to').map((rule) => rule.split(':'));
@@ -106,7 +109,10 @@ export interface Fetched {
   readonly close: () => void;
 }
 
-/** Only a plain download is resolved outside the lab, and only if the command doesn't say where to connect. */
+/**
+ * Fetches a URL from outside the lab. It does so only for a GET or HEAD without `--resolve` or `--connect-to`, and otherwise returns
+ * undefined.
+ */
 async function outsidePage(process: Process, url: URL, options: GivenOptions, builtIn: Outside): Promise<Page | undefined> {
   if (options.has('resolve') || options.has('connect-to') || !['GET', 'HEAD'].includes(options.value('X') ?? 'GET')) return undefined;
   try {

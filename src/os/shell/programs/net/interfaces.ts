@@ -5,7 +5,7 @@ import { applet, UsageError } from '../../applet.ts';
 import { addressesOf } from '../../resolve.ts';
 import { addressOf, IpError, printResult } from './ip-command.ts';
 
-/** An address is secondary if an earlier one has the same subnet. */
+/** An address on an interface. It's secondary if an earlier one is in the same subnet. */
 export type LinkAddress = ExtraAddress & { readonly isSecondary?: true };
 
 export interface Link {

@@ -1,4 +1,4 @@
-/** ip address and ip link. A machine's first address is fixed, because the lab knows the machine by it. */
+/** `ip address` and `ip link`. A machine's first address can't be changed, because the lab identifies the machine by it. */
 import { prefixLengthOf, type Process } from '#host';
 import { cidrContains } from '#stdlib';
 import { matchesPattern } from '../../pattern.ts';
@@ -62,7 +62,7 @@ function addressEntry(
   };
 }
 
-/** `addresses` is undefined for `ip link`. */
+/** Formats one interface for a listing. `addresses` is undefined for `ip link`. */
 function linkEntry(link: Link, addresses: readonly Entry[] | undefined, { isBrief, family }: Display): Entry {
   const { index, name: ifname, peer = '', mtu, isDown, hardware: address = '00:00:00:00:00:00' } = link;
   const isLoopback = ifname === 'lo';

@@ -11,13 +11,13 @@ export interface Display {
   readonly family: string | undefined;
 }
 
-/** One entry of a listing in both formats. */
+/** One entry of a listing, as text and as JSON. */
 export interface Entry {
   readonly text: string;
   readonly json: object;
 }
 
-/** iproute2 prints its messages without the program's name. */
+/** An error of `ip`. As in iproute2, it's printed without the program's name. */
 export class IpError extends UsageError {
   constructor(
     message: string,

@@ -120,7 +120,7 @@ function newRoute(process: Process, words: Arguments): Route {
 
 /** Carries out add, append, change, replace, delete or flush. */
 export function changeRoute(process: Process, verb: string, args: readonly string[]): void {
-  // Linux has had no route cache since 3.6.
+  // `ip route flush cache` does nothing, because Linux has had no route cache since 3.6.
   if (verb === 'flush' && args.join() === 'cache') return;
   const words = readRoute(process, args);
   if (verb === 'flush' ? words.size === 0 : !words.has('to')) throw new IpError(`"ip route ${verb}" requires arguments.`, 255);

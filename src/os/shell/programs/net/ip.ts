@@ -29,7 +29,7 @@ const showRules = (): Entry[] =>
 const showNamespaces = (process: Process): Entry[] =>
   podsOf(process).map(({ name }, id) => ({ text: `${name} (id: ${id})`, json: { name, id } }));
 
-/** An abbreviation stands for the first object or verb that starts with it. */
+/** The objects of `ip`, with their verbs. Order matters: an abbreviation means the first object or verb that starts with it. */
 const OBJECTS: readonly (readonly [name: string, verbs: string, show: typeof showLinks])[] = [
   ['address', 'add change replace delete show flush', showAddresses],
   ['route', 'add change replace append delete show get flush', showRoutes],
@@ -43,7 +43,7 @@ function change(process: Process, object: string, verb: string, args: readonly s
   if (object === 'address') return verb === 'flush' ? flushAddresses(process, args) : changeAddress(process, verb, args);
   if (object === 'route') return changeRoute(process, verb, args);
   networkAdmin(process);
-  // Neighbors are never stale in the lab, so a flush would bring the same entries back.
+  // A flush changes nothing, because the lab computes the neighbor table on demand. Only check the arguments.
   if (object === 'neighbor' && verb === 'flush') return void showNeighbors(process, args);
   if (object !== 'link' || verb === 'add') throw unsupported(`"${object} ${verb}"`);
   const [device = '', ...settings] = args.filter((word, at) => at > 0 || word !== 'dev');
@@ -93,7 +93,7 @@ const withShortOptions = applet({ flags: '46osdrbcjp', ignored: 'sdrc', values: 
 
 const LONG_OPTIONS = ['brief', 'oneline', 'json', 'pretty', 'family', 'color', 'details', 'stats', 'statistics', 'resolve'] as const;
 
-/** Long options have one dash or two, and may be abbreviated. */
+/** Converts a long option to its one-letter form. Long options have one dash or two, and may be abbreviated. */
 const shortened = (word: string): string =>
   word.replace(/^--?([a-z]+)$/, (_, start: string) => (LONG_OPTIONS.some((name) => name.startsWith(start)) ? `-${start[0]}` : word));
 

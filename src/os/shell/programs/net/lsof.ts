@@ -9,7 +9,7 @@ const ONLY_SOCKETS = "the lab's lsof lists only sockets, because its processes k
 
 const textOf = ({ address, port }: SocketInfo['local']): string => `${address === '0.0.0.0' ? '*' : address}:${port}`;
 
-/** Takes `[4|6][tcp|udp][@ADDRESS][:PORTS]`, where the ports are a list of numbers and ranges. */
+/** Whether a socket matches an `-i` selection, `[4|6][tcp|udp][@ADDRESS][:PORTS]`. PORTS is a list of numbers and ranges. */
 function isSelected(selection: string, { protocol, local, remote }: SocketInfo): boolean {
   const [, family, kind = protocol, address, ports = '0-65535'] = SELECTION.exec(selection)!;
   const ranges = ports.split(',').map((range) => range.split('-').map(Number));

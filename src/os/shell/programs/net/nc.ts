@@ -24,7 +24,10 @@ const REASONS: Readonly<Record<string, string>> = {
 };
 const DEFAULT_TIMEOUT_MS = 30_000;
 
-/** Copies both ways until the other side ends. With `lingerMs`, it also ends that long after our input. */
+/**
+ * Copies standard input to the connection, and the connection to standard output, until the peer closes it. With `lingerMs`, it also closes
+ * it that long after standard input ends.
+ */
 export async function joinStreams(process: Process, connection: Connection, lingerMs?: number): Promise<void> {
   let ended = false;
   const send = async (): Promise<void> => {
@@ -32,7 +35,7 @@ export async function joinStreams(process: Process, connection: Connection, ling
     if (lingerMs) await process.clock.sleep(lingerMs);
     if (lingerMs !== undefined) connection.close();
   };
-  // If the peer closes while input is still being sent, the data that it has sent is still printed.
+  // If sending fails because the peer has closed, just stop sending. The data already received is still printed.
   send().catch(() => (ended = true));
   try {
     for (let message = await connection.receive(); message !== undefined; message = await connection.receive())

@@ -10,12 +10,17 @@ import { probe } from './ping.ts';
 
 const endText = (end: SocketInfo['remote'], wildcard: string): string => (end ? `${end.address}:${end.port}` : wildcard);
 
-/** The lab doesn't track file descriptors, so every socket shows the first one after the standard streams. */
+/**
+ * The file descriptor that is shown for every socket, because the lab doesn't track them. It's the first one after the standard streams.
+ */
 const FIRST_FILE = 3;
 
 type Owner = SocketInfo['owner'];
 
-/** Returns a socket's process as the caller sees it. A container numbers its own, and doesn't see those of the pod's other containers. */
+/**
+ * Returns a socket's process as the caller sees it. A container sees its own PIDs, and gets undefined for a process in another container of
+ * the pod.
+ */
 export function ownerOf({ peers, kernel, userProcesses }: Process, owner: Owner): (Owner & { readonly uid: number }) | undefined {
   const found = (peers ?? kernel ?? userProcesses)?.processes().find(({ pid, machinePid = pid }) => machinePid === owner.pid);
   return found ?? (peers ? undefined : { ...owner, uid: 0 });
@@ -107,7 +112,7 @@ export const telnet = applet({ flags: 'a', values: 'l' }, async (process, option
 const PROBES = 3;
 const PROBE_TIMEOUT_S = 5;
 
-/** There is always one hop, because the lab's machines are directly connected. The times are measured. */
+/** traceroute always shows one hop, because the lab's machines are directly connected. The round-trip times are really measured. */
 export const traceroute = applet({ flags: '46Flnrv', values: 'fmqpwi', ignored: '6lvfpi' }, async (process, options) => {
   const [host] = options.operands;
   if (host === undefined) throw new MisuseError('');

@@ -1,4 +1,4 @@
-/** tcpdump only explains a limit: the lab's connections carry whole messages, so there are no packets. */
+/** A tcpdump that only prints why it can't work: the lab's connections carry whole messages, so there are no packets to capture. */
 import type { Program } from '#host';
 
 export const tcpdump: Program = async ({ stderr }) => {

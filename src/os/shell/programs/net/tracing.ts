@@ -1,7 +1,7 @@
 /** Records an OpenTelemetry span for each request from curl and wget, so that it can be traced from any machine or pod. */
 import type { HeaderPairs, HttpResponse, Process } from '#host';
 
-/** How a request carries its trace. */
+/** The trace context to attach to a request. */
 export interface Traced {
   headers(given: HeaderPairs): HeaderPairs;
   /** Tags the connection, so that kernels report its path. Only requests from the workstation have it. */

@@ -43,7 +43,7 @@ function readUrl(text: string): URL {
   throw new UsageError(`not an http or ftp url: ${text}`);
 }
 
-/** GNU's wget tries again after this failure, unlike after a refused connection. */
+/** A failure that GNU's wget retries, unlike a refused connection. */
 class TransientError extends UsageError {}
 
 function complaint(error: NetworkError, address: string): UsageError {
@@ -132,7 +132,7 @@ async function fetchFinal(process: Process, text: string, options: GivenOptions,
   }
 }
 
-/** BusyBox accepts `-t` but never tries again. For GNU, 0 and `inf` mean no limit. */
+/** Fetches a URL up to `-t` times, where 0 and `inf` mean no limit. BusyBox accepts `-t` but never retries. */
 async function fetchWithRetries(process: Tool, url: string, options: GivenOptions, outside: Outside): Promise<Answer> {
   const given = process.isBusybox ? '1' : (options.value('t') ?? '1');
   if (!/^(\d+|inf)$/.test(given)) throw new UsageError(`--tries: Invalid number '${given}'.`, 2);
@@ -155,7 +155,10 @@ function progress(name: string, bytes: number): string {
 
 const keepsExisting = (options: GivenOptions): boolean => options.has('no-clobber') || options.values('n').join('').includes('c');
 
-/** GNU's wget numbers a second copy. The lab's files have no dates, so -N and -c download the whole file again. */
+/**
+ * Returns the file name to save to. If it exists, GNU's wget appends `.1`, `.2` and so on. With -N or -c it's reused, because the lab
+ * always downloads the whole file again.
+ */
 function outputName({ files, cwd, isBusybox }: Tool, url: URL, options: GivenOptions): string {
   const [remoteName, directory] = [url.pathname.split('/').at(-1) || 'index.html', options.value('P')];
   if (directory) files.makeDirectory(resolvePath(cwd, directory), { recursive: true });
@@ -209,7 +212,7 @@ export const wgetWith = (outside: Outside): Program =>
   applet(
     {
       flags: 'qScN4',
-      // -nv, -nc and the like are the option -n with a value.
+      // Parse -nv, -nc and the like as the option -n with a value.
       values: 'OTUPYtni',
       long: {
         quiet: 'q',
@@ -226,7 +229,7 @@ export const wgetWith = (outside: Outside): Program =>
         'no-check-certificate': 'no-check-certificate',
         'no-verbose': 'no-verbose',
       },
-      // --https-only restricts only the links of a recursive download.
+      // --https-only is accepted and has no effect, because it applies only to recursive downloads.
       longFlags: ['show-progress', 'https-only', 'no-clobber'],
       longValues: ['header', 'post-data'],
     },

@@ -41,7 +41,8 @@ async function add(process: Tool, names: readonly string[], group: string | unde
   const requested = readRequested(process);
   const recorded = packagesOf(requested);
   for (const name of names) {
-    // A package that came with the image stays when the group is removed.
+    // Record the package as requested on its own if there's no --virtual group, or if it came with the image. Removing the group then
+    // leaves it installed.
     if (!group || (!recorded.has(name) && hasPrograms(process, programsOf(name)!))) requested.set(name, []);
     install(process, programsOf(name)!);
   }
@@ -70,7 +71,7 @@ async function remove(process: Tool, names: readonly string[]): Promise<number> 
   return report(process, 'Purging', purged);
 }
 
-/** The index is never cached, so --update and --no-cache have nothing to change. */
+/** Alpine's apk. The index is never cached, so --update and --no-cache have no effect. */
 export const apk = applet(
   { flags: 'Uqv', ignored: 'v', values: 't', long: { 'no-cache': 'n', update: 'U', quiet: 'q', virtual: 't' } },
   async (tool, options) => {

@@ -8,7 +8,7 @@ export interface ListedPackage {
   readonly version: string;
   readonly about: string;
   readonly isHeld?: boolean;
-  /** Only its configuration is left. */
+  /** Whether the package was removed, and only its configuration files remain. */
   readonly isRemoved?: boolean;
   readonly paths?: readonly string[];
 }

@@ -44,7 +44,10 @@ export const mountOf = (process: Process, path: string): MountLine | undefined =
     .filter((line) => line.path === '/' || `${path}/`.startsWith(`${line.path}/`))
     .sort((a, b) => b.path.length - a.path.length)[0];
 
-/** Root in a privileged container really may mount, so "permission denied" would be the wrong reason. */
+/**
+ * Throws a "not supported" error for root in a privileged container. It could really change mounts, so "permission denied" would be
+ * misleading.
+ */
 function refusePrivileged({ kernel, peers, credentials }: Process): void {
   if (kernel && peers && credentials.uid === 0) throw new UsageError("the lab doesn't support changing a container's mounts", 32);
 }

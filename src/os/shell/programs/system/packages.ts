@@ -83,7 +83,10 @@ const note = (process: Tool, path: string, text: string): void => {
 const isInstalled = (process: Tool, name: string): boolean =>
   process.files.stat(INSTALLED)?.kind === 'file' && process.files.readText(INSTALLED).includes(`Package: ${name}\n`);
 
-/** The packages that came with an image have no record, so their programs show that they're there. */
+/**
+ * Whether all of a package's programs exist. That's how packages that came with the image are detected, since they aren't recorded as
+ * installed.
+ */
 export const hasPrograms = ({ files }: Tool, programs: readonly string[]): boolean =>
   programs.length > 0 && programs.every((program) => files.stat(`/usr/bin/${program}`));
 
@@ -193,7 +196,7 @@ export const apt = aptProgram(async (tool, options) => {
   return verb === undefined ? 0 : 100;
 });
 
-/** A container's packages have no versions in the lab. */
+/** dpkg in a container. It lists packages without real versions, because the lab doesn't track any. */
 export const dpkg: Program = dpkgWith((files) => {
   const text = files.stat(INSTALLED)?.kind === 'file' ? files.readText(INSTALLED) : '';
   const names = ['base-files', 'bash', 'coreutils', ...[...text.matchAll(/^Package: (.+)$/gm)].map(([, name]) => name!)];

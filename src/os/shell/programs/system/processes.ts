@@ -24,7 +24,7 @@ export function processesOf(process: Process): readonly ProcessInfo[] {
 
 export const commandOf = ({ name, argv, title }: ProcessInfo): string => title ?? [name, ...argv].join(' ');
 
-/** A process whose memory the lab doesn't count shows this size. Every process also maps this much that isn't resident. */
+/** The resident size shown for a process whose memory the lab doesn't track. It's also added to every process's virtual size. */
 const SMALL_PROCESS_KIB = 4096;
 /** A process that uses more than this share of a CPU shows as running. */
 const RUNNING_CPUS = 0.5;

@@ -24,7 +24,7 @@ async function complain(process: Tool, pid: number, subject: string): Promise<vo
   await process.stderr.write(`${process.isBusybox ? `${process.name}: can't kill pid ${pid}` : subject}: ${reason}\n`);
 }
 
-/** A program that takes its signal as `-9`, `-TERM` or `--signal TERM` beside the options of `spec`. */
+/** Defines a program that accepts a signal as `-9`, `-TERM` or `--signal TERM`, in addition to the options in `spec`. */
 function signaling(
   spec: OptionSpec,
   run: (process: Tool, options: GivenOptions, signal: SignalOrProbe) => Promise<number>,

@@ -1,4 +1,7 @@
-/** Kernel parameters are files below /proc/sys. Every machine sets them when it boots, so this file imports no program. */
+/**
+ * Reads and applies kernel parameters, which are files below /proc/sys. Every machine does that at boot, so this file avoids importing the
+ * shell's programs.
+ */
 import type { Files } from '#host';
 
 export const ROOT = '/proc/sys';
@@ -6,7 +9,7 @@ export const MAIN_FILE = '/etc/sysctl.conf';
 /** The directories for sysctl settings. If two files have the same name, the one in the later directory wins. */
 const DIRECTORIES: readonly string[] = ['/usr/lib/sysctl.d', '/run/sysctl.d', '/etc/sysctl.d'];
 
-/** `net.ipv4.ip_forward` or `net/ipv4/ip_forward`. */
+/** Returns the file for a parameter, given as `net.ipv4.ip_forward` or `net/ipv4/ip_forward`. */
 export const pathOf = (name: string): string => `${ROOT}/${name.includes('/') ? name : name.replaceAll('.', '/')}`;
 export const nameOf = (path: string): string => path.slice(ROOT.length + 1).replaceAll('/', '.');
 
@@ -28,7 +31,7 @@ export function settingsIn(text: string): { readonly name: string; readonly valu
   });
 }
 
-/** A parameter that holds a number takes only numbers. */
+/** Whether `value` is valid for a parameter whose current value is `before`. A numeric parameter accepts only numbers. */
 export const fits = (before: string, value: string): boolean => !/^-?\d+$/.test(before) || /^\s*-?\d+(\s|$)/.test(value);
 
 /** Applies the machine's sysctl configuration, as systemd-sysctl does at each boot. */

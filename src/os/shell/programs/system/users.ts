@@ -24,7 +24,7 @@ function groupsOf(files: Files, user: string): number[] {
   return lines.map((line) => line.split(':')).flatMap(([, , id, members]) => (members?.split(',').includes(user) ? [Number(id)] : []));
 }
 
-/** The kernel sorts a process's groups. BusyBox prints them in that order, and GNU puts the primary group first. */
+/** Orders a process's groups for printing. BusyBox sorts them by ID, and GNU does too but puts the primary group first. */
 function orderedGroups({ isBusybox }: Tool, gid: number, groups: readonly number[]): number[] {
   const sorted = [gid, ...groups].sort((a, b) => a - b);
   return [...new Set(isBusybox ? sorted : [gid, ...sorted])];
@@ -150,7 +150,7 @@ export const su = (programs: Programs): Program =>
     });
   });
 
-/** The user and group of `--userspec USER[:GROUP]`, by the accounts below the new root. Throws UsageError. */
+/** Resolves `--userspec USER[:GROUP]` with the /etc/passwd and /etc/group inside the new root. Throws UsageError. */
 function credentialsOf(tool: Tool, root: string, spec: string): Credentials {
   const process = { ...tool, files: rootedAt(tool.files, root) };
   const [user = '', group] = spec.split(':');

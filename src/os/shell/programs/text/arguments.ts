@@ -1,7 +1,7 @@
 /** Checks the operands and option values of the text tools, with the messages of GNU and BusyBox. */
 import { MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 
-/** BusyBox prints only its usage where GNU explains the mistake. */
+/** Creates a usage error. GNU's programs print the message, and BusyBox's print only their usage. */
 export const misuse = ({ isBusybox }: Tool, message: string): MisuseError => new MisuseError(isBusybox ? '' : message);
 
 export const quoted = (text: string): string => `'${text.replaceAll('\\', '\\\\').replaceAll('\t', '\\t').replaceAll('\n', '\\n')}'`;
@@ -31,7 +31,10 @@ function valueOf(text: string, isBusybox: boolean, { min = 0, hasUnits, hasRadix
   return (isBusybox && sign) || (sign === '-' && min >= 0) ? NaN : sign === '-' ? -size : size;
 }
 
-/** Parses a whole number. GNU's `complaint` is followed by the text, or has `%s` in its place. Throws UsageError. */
+/**
+ * Parses a whole number, or throws UsageError. `complaint` is GNU's error message. The invalid text replaces `%s` in it, or else is
+ * appended.
+ */
 export function parseCount(
   { isBusybox = false }: Pick<Tool, 'isBusybox'>,
   text: string,
@@ -48,7 +51,7 @@ export function parseCount(
   throw new UsageError(`${complaint}: ${quoted(text)}${count < min ? ': Numerical result out of range' : ''}`);
 }
 
-/** Returns a function that reads an option's last value with `parseCount`. GNU checks the earlier ones too. */
+/** Returns a function that parses an option's last value with `parseCount`. As in GNU's programs, earlier values are validated too. */
 export const countsOf =
   (process: Tool, options: GivenOptions) =>
   (name: string, complaint: string, syntax?: CountSyntax): number | undefined =>

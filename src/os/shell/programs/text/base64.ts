@@ -1,11 +1,14 @@
-/** base64 encodes and decodes. After invalid input, it has printed what came before. */
+/** base64 encodes and decodes. If the input is invalid, it still prints what it decoded up to that point. */
 import { binaryString, encodeBase64 } from '#stdlib';
 import { applet, tolerate, UsageError } from '../../applet.ts';
 import { readBytes } from '../../input.ts';
 import { checkOperands, countsOf } from './arguments.ts';
 import { openInput, writeBinary } from './inputs.ts';
 
-/** Several padded texts may follow each other. GNU also decodes what it can of an incomplete group of four digits. */
+/**
+ * Decodes base64, which may be several padded texts in a row. With `keepsIncomplete`, it also decodes an incomplete last group, as GNU
+ * does.
+ */
 function decode(text: string, keepsIncomplete: boolean): { binary: string; isValid: boolean } {
   let [binary, length] = ['', 0];
   for (const [whole, digits = '', padding = ''] of text.matchAll(/([A-Za-z\d+/]+)(={0,2})/gy)) {

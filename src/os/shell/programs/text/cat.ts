@@ -25,7 +25,7 @@ export const cat = applet({ flags: 'nbAEeTtsuv', long, busybox: { flags: 'nbvteA
   const gap = process.isBusybox && showsControls ? '  ' : '\t';
   let line = 0;
   let [isLineStart, wasBlank] = [true, false];
-  /** A piece is a line, or a part of one. */
+  /** Formats a line or a part of one, because a read can end in the middle of a line. */
   const format = (piece: string): string => {
     const isBlank = isLineStart && piece === '\n';
     if (options.has('s') && isBlank && wasBlank) return '';

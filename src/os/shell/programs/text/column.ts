@@ -42,7 +42,7 @@ function filled(lines: readonly string[], outputWidth: number, isRowFirst: boole
 
 const long = { table: 't', separator: 's', 'output-separator': 'o', 'table-columns': 'N', 'output-width': 'c', fillrows: 'x' };
 
-/** Like util-linux's column, this skips empty lines. */
+/** The column program. As in util-linux, it skips empty lines. */
 export const column = applet({ flags: 'tx', values: 'soNc', long }, async (process, options) => {
   const outputWidth = countsOf(process, options)('c', 'invalid columns argument') ?? process.stdout.terminal?.columns ?? 80;
   if (options.has('t') && options.has('x')) throw new UsageError('mutually exclusive arguments: --table --fillrows');

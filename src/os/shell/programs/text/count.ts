@@ -10,7 +10,7 @@ type Counts = Record<(typeof KINDS)[number], number>;
 
 const NEWLINE = 10;
 
-/** Only a printable character starts a word or has a width. For BusyBox, those are the ASCII ones. */
+/** Counts one input. Only a printable character starts a word or has a width, and BusyBox considers only ASCII printable. */
 async function countsOf({ isBusybox }: Tool, { reader }: Input, needsCharacters: boolean): Promise<Counts> {
   const counts: Counts = { l: 0, w: 0, m: 0, c: 0, L: 0 };
   const decode = createStreamDecoder();

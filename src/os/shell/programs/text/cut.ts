@@ -78,7 +78,7 @@ export const cut = applet(
       const fields = line.split(delimiter);
       if (fields.length === 1) return options.has('s') && !(process.isBusybox && line === '') ? '' : line + end;
       const selected = ranges.flatMap((range) => fields.slice(...range));
-      // BusyBox prints a delimiter for the first range that the line is too short for.
+      // BusyBox prints one trailing delimiter if the line has too few fields for some range.
       if (process.isBusybox && ranges.some(([start]) => start >= fields.length)) selected.push('');
       return selected.join(joint ?? given) + end;
     });

@@ -23,7 +23,7 @@ async function digestOfFile(process: Tool, algorithm: Algorithm, file: string): 
   return digest;
 }
 
-/** BusyBox counts every line that it doesn't understand as a mismatch. */
+/** Verifies a list of checksums as BusyBox does, which counts every malformed line as a mismatch. */
 async function checkAsBusybox(process: Tool, algorithm: Algorithm, options: GivenOptions, list: Input): Promise<boolean> {
   let [total, failed] = [0, 0];
   for await (const line of linesOf(list.reader)) {
@@ -39,7 +39,10 @@ async function checkAsBusybox(process: Tool, algorithm: Algorithm, options: Give
   return failed === 0;
 }
 
-/** Returns a parser for the lines of one list. Its first entry decides whether one or two characters follow the checksums. */
+/**
+ * Returns a parser for the lines of one checksum list. The first entry decides whether all entries have a mode character (a space or `*`)
+ * before the file name.
+ */
 function createEntryParser(algorithm: Algorithm): (line: string) => { digest: string; file: string } | undefined {
   let hasMarks: boolean | undefined;
   return (line) => {
@@ -147,7 +150,7 @@ export const sha512sum = summing('sha512');
 
 const POLYNOMIAL = 0x04c11db7;
 
-/** POSIX's CRC: over the bytes, then over their number. */
+/** Computes the POSIX cksum CRC, which covers the bytes followed by their length. */
 function crcOf(bytes: Uint8Array): number {
   let crc = 0;
   const feed = (byte: number): void => {

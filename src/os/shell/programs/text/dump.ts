@@ -31,7 +31,7 @@ export function inRadix(value: number | bigint, conversion: string): string {
   return conversion === 'X' ? text.toUpperCase() : text;
 }
 
-/** hexdump skips by seeking, which a pipe can't do. */
+/** Throws if an offset was given for a pipe. hexdump skips by seeking, which a pipe doesn't support. */
 export function requireSeekable({ stdin, isBusybox }: Tool, operands: readonly string[], skip: number): void {
   if (skip > 0 && (operands.length === 0 || (isBusybox && operands[0] === '-')) && stdin.fileBytes === undefined)
     throw new UsageError(`${operands[0] ?? 'stdin'}: Illegal seek`);

@@ -12,7 +12,7 @@ interface Amount {
   readonly count: number;
   /** The byte that ends a line. Without one, bytes are counted. */
   readonly lineEnd: number | undefined;
-  /** `+3` for tail and `-3` for head count from the other end. */
+  /** `+` or `-` before the count, if any. `tail -n +3` and `head -n -3` count from the opposite end. */
   readonly sign: string;
 }
 
@@ -50,7 +50,7 @@ function beforeLast(bytes: Uint8Array, { count, lineEnd }: Amount): number {
   return at + 1;
 }
 
-/** `==> name <==` before each of several files. */
+/** Returns a function that prints the `==> name <==` heading before a file, if headings are on. */
 function headings(process: Tool, options: GivenOptions, fileCount: number): (name: string) => Promise<void> {
   const isBusyboxTail = process.isBusybox && process.name === 'tail';
   const stdinName = isBusyboxTail && options.operands.length > 0 ? '-' : 'standard input';
@@ -130,7 +130,10 @@ async function changed(process: Tool, followed: readonly Followed[], timeoutMs: 
   for (const stop of stops) stop();
 }
 
-/** Prints what is appended. With `--pid`, it looks for that process at every interval, and ends when it's gone. */
+/**
+ * Prints the data that is appended to the files (`tail -f`). With `--pid`, it checks at every interval whether that process still exists,
+ * and exits once it doesn't.
+ */
 async function follow(
   process: Tool,
   followed: readonly Followed[],
@@ -142,7 +145,7 @@ async function follow(
   for (;;) {
     const isLastRound = pid && !(process.peers ?? process.kernel ?? process.userProcesses)?.processes().some((info) => info.pid === pid);
     for (const file of followed) {
-      // A device has nothing to follow; `tail -f /dev/null` keeps containers alive.
+      // Skip devices but keep waiting, because `tail -f /dev/null` is used to keep containers running.
       if (file.path.startsWith('/dev/')) continue;
       const stat = process.files.stat(file.path);
       const size = stat?.kind === 'file' ? stat.sizeBytes : undefined;

@@ -69,7 +69,10 @@ function parseFormat(format: string): Unit[] {
 
 const sizeOf = (units: readonly Unit[]): number => units.reduce((sum, { count = 1, size }) => sum + count * size, 0);
 
-/** Conversions at `end` and beyond are blank. A repeated unit loses its last blank. */
+/**
+ * Formats one block. Conversions at offset `end` or beyond print spaces. As in hexdump, a repeated unit drops its final whitespace
+ * character.
+ */
 function applyFormat(units: readonly Unit[], block: Uint8Array, address: number, end: number): string {
   let [text, at] = ['', 0];
   for (const { count = 1, pieces } of units) {
@@ -110,6 +113,6 @@ export const hexdump = applet({ flags: 'Cvxbcdo', values: 'nse', unsupported: 'f
   );
   const [final, end] = [all.flat().findLast(({ isFinal }) => isFinal), dump.start + dump.bytes.length];
   if (final && end > 0) await writeBinary(process.stdout, applyFormat([final], new Uint8Array(0), end, Infinity));
-  // A directory is reported, but doesn't count as a failure.
+  // Fail only if an operand doesn't exist. A directory gets an error message, but doesn't affect the exit status.
   return dump.opened < options.operands.length ? 1 : 0;
 });

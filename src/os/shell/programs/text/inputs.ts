@@ -1,6 +1,6 @@
 /**
  * Opens and reads the inputs of the text tools. Like coreutils, most of them count and compare bytes instead of characters. They work on
- * binary strings, which have one character for each byte, so `toBinary` has to convert an argument before it meets the input.
+ * binary strings, which have one character per byte, so convert an argument with `toBinary` before comparing it with input.
  */
 import { emptyReader, FileError, type ByteReader, type ByteWriter } from '#host';
 import { binaryString, bytesOf, bytesOfBinaryString, textOf } from '#stdlib';
@@ -62,7 +62,7 @@ const BUSYBOX_MESSAGES: Readonly<Record<string, Messages>> = {
   xxd: ['%s: %e'],
 };
 
-/** For these tools, `-` is a file's name. */
+/** The tools from util-linux, which treat `-` as a file name and not as standard input. */
 const UTIL_LINUX = ['column', 'hd', 'hexdump', 'rev'];
 
 export class InputError extends UsageError {
@@ -129,7 +129,10 @@ export async function readInputs(
 /** Returns the character that ends a line, which `-z` changes. */
 export const lineEndOf = (options: GivenOptions): string => (options.has('z') ? '\0' : '\n');
 
-/** Yields the lines that each read completes, as binary strings, together with their end. That's empty for an unfinished last line. */
+/**
+ * Yields the lines that each read completes, as binary strings, together with their terminator. The terminator is empty for an unterminated
+ * last line.
+ */
 export async function* binaryBlocks(reader: ByteReader, end = '\n'): AsyncGenerator<[lines: string[], end: string]> {
   let rest = '';
   for (let chunk = await reader.read(); chunk; chunk = await reader.read()) {
@@ -146,14 +149,14 @@ export async function* binaryLines(reader: ByteReader, end: string): AsyncGenera
   for await (const [lines] of binaryBlocks(reader, end)) yield* lines;
 }
 
-/** Throws MemoryExhausted. */
+/** Reads all lines as binary strings. Throws MemoryExhausted. */
 export async function readBinaryLines(reader: ByteReader, end = '\n'): Promise<string[]> {
   const all: string[] = [];
   for await (const [lines] of binaryBlocks(heldInput(reader), end)) for (const line of lines) demandItems(all.push(line));
   return all;
 }
 
-/** For BusyBox, a newline still ends a line with `-z`. */
+/** Splits NUL-terminated records at newlines too, as BusyBox does with `-z`. */
 export const splitAtNewlines = (lines: readonly string[]): string[] => lines.flatMap((line) => line.replace(/\n$/, '').split('\n'));
 
 /** Transforms each line of the operands with `change`, and prints the result. */

@@ -1,4 +1,4 @@
-/** comm and join walk through two sorted files side by side. They complain about the order only after a line has found no partner. */
+/** comm and join compare two sorted files line by line. They report unsorted input only once a line without a match has been seen. */
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { demandItems } from '../../input.ts';
 import { checkOperands, countsOf, parseCount, quoted } from './arguments.ts';
@@ -84,7 +84,7 @@ export const comm = applet(
       for (const side of next === 'both' ? SIDES : [next]) {
         const row = files.rows[side];
         await files.advance(side);
-        // A file's last line may be the first one without a partner.
+        // Check the order of a file's last two lines again at its end, because its last line may be the first one without a match.
         if (!files.rows[side]) await files.checkOrder(side, earlier[side], row);
         earlier[side] = row;
       }

@@ -65,11 +65,11 @@ function convertBlanks(
         if (blanks) columns.push(column);
       }
       demandLength(column);
-      // BusyBox's unexpand takes a line's first blanks for its indentation, even after a word.
+      // BusyBox's unexpand treats a line's first run of blanks as indentation, even if a word precedes it.
       isIndentation &&= blanks !== undefined || (process.isBusybox === true && process.name === 'unexpand' && at === 0);
       return blanks && (isEverywhere || isIndentation) ? convert(run, columns, (stop) => nextStop(stop - 1) === stop) : run;
     });
-    // For GNU, the next file continues an unfinished line.
+    // Reset the column after each line. In GNU's tools, an unterminated last line continues in the next file.
     if (end !== '' || process.isBusybox) [column, isIndentation] = [0, true];
     return text + end;
   });

@@ -79,7 +79,7 @@ export const paste = applet(
         },
         { usesDirectories: true },
       );
-    // Several `-` take turns on standard input.
+    // If `-` is given several times, those columns take turns reading lines from standard input.
     const shared = binaryLines(process.stdin, end);
     const columns: (typeof shared | undefined)[] = [];
     for (const name of orStdin(options.operands)) {
@@ -104,7 +104,7 @@ export const paste = applet(
   },
 );
 
-/** An output that fails doesn't stop the others. That includes a closed pipe only with `-p`. */
+/** The tee program. A failing output doesn't stop the others, except that a closed pipe ends tee unless `-p` is given. */
 export const tee = applet(
   { flags: 'aip', long: { append: 'a', 'ignore-interrupts': 'i' }, busybox: { flags: 'ai' } },
   async (process, options) => {
@@ -116,7 +116,7 @@ export const tee = applet(
     };
     const outputs = new Set<{ name: string; writer: ByteWriter }>([{ name: 'standard output', writer: process.stdout }]);
     for (const name of options.operands) {
-      // Writers always append, so a file that is named twice would get everything twice.
+      // Skip a file that is named twice. The lab's writers always append, so it would get everything twice.
       if (!options.has('a') && [...outputs].some((output) => output.name === name && output.writer !== process.stdout)) continue;
       try {
         outputs.add({ name, writer: openOutput(process, process.isBusybox && name === '-' ? undefined : name, options.has('a')) });

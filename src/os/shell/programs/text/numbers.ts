@@ -23,7 +23,10 @@ function checkFormat(format: string): void {
   if (second) throw refusal('has too many % directives');
 }
 
-/** The first number and the step decide the decimals. With `-w`, the numbers are as wide as the operands, leading zeros included. */
+/**
+ * Returns seq's number formatter. The number of decimals comes from the first number and the step. With `-w`, numbers are zero-padded to
+ * the operands' width.
+ */
 function formatterOf({ isBusybox }: Tool, options: GivenOptions): (value: number) => string {
   const [given, format] = [options.operands, options.value('f')];
   if (format !== undefined && options.has('w'))

@@ -5,7 +5,7 @@ import { countsOf, parseCount } from './arguments.ts';
 import { escapedByte, inRadix, integerText, OFFSET_SYNTAX, printable, printRows, readDump } from './dump.ts';
 import { warn } from './inputs.ts';
 
-/** A type shows `size` bytes in `width` columns. */
+/** An output type of od, which shows `size` bytes in `width` columns. */
 interface Type {
   readonly size: number;
   readonly width: number;
@@ -35,7 +35,7 @@ function parseTypes({ isBusybox }: Tool, list: string): Type[] {
 
 const TYPE_OPTIONS: Readonly<Record<string, string>> = { a: 'a', b: 'o1', c: 'c', d: 'u2', x: 'x2', i: 'd4', l: 'd8', o: 'o2', s: 'd2' };
 
-/** GNU keeps the order of the command line, and BusyBox has a fixed one. */
+/** Reads the output types. GNU prints them in command-line order, and BusyBox in a fixed order. */
 function readTypes(process: Tool, options: GivenOptions): Type[] {
   const given = process.isBusybox
     ? [...'abcdxilots'].flatMap((name) => options.values(name).map((value) => ({ name, value })))

@@ -1,6 +1,6 @@
 /** The orders that sort offers. All of them take binary strings, so plain text compares by its bytes, as in the C locale. */
 
-/** A text's place in an order. Ranks are compared item by item, and a missing item counts as 0. */
+/** A sort key. Ranks are compared item by item, and a missing item counts as 0. */
 export type Rank = readonly (string | number | bigint)[];
 
 export const compareValues = <Value>(a: Value, b: Value): number => (a < b ? -1 : a > b ? 1 : 0);
@@ -16,7 +16,7 @@ export function compareRanks(a: Rank, b: Rank): number {
 export const foldCase = (text: string): string => text.replace(/[a-z]+/g, (letters) => letters.toUpperCase());
 
 const DECIMAL = /^[ \t\n]*(-?)(\d*)(?:\.(\d*))?(.?)/;
-/** Longer numbers, such as times in nanoseconds, don't fit into a double. */
+/** The most digits that a double holds exactly. Longer numbers, such as times in nanoseconds, need a BigInt. */
 const EXACT_DIGITS_MAX = 15;
 const wholeOf = (digits: string): number | bigint => (digits.length > EXACT_DIGITS_MAX ? BigInt(digits) : Number(digits));
 
@@ -25,7 +25,7 @@ export function numericRank(text: string): Rank {
   return [wholeOf(`${sign}0${whole}`), Number(`${sign}0.${fraction}`)];
 }
 
-/** The unit counts before the number, so 2000K comes before 1M. */
+/** The sort key for `sort -h`. The unit is compared before the number, so 2000K sorts before 1M. */
 export function humanRank(text: string): Rank {
   const [number, sign, , , unit] = DECIMAL.exec(text)!;
   const power = unit && /[1-9]/.test(number) ? 'KMGTPEZY'.indexOf(unit === 'k' ? 'K' : unit) + 1 : 0;
@@ -47,13 +47,16 @@ const MONTHS = ['JAN', 'FEB', 'MAR', 'APR', 'MAY', 'JUN', 'JUL', 'AUG', 'SEP', '
 
 export const monthRank = (text: string): Rank => [MONTHS.indexOf(foldCase(text.replace(/^[ \t\n]+/, '').slice(0, 3)))];
 
-/** Runs of digits are numbers. In the text between them, `~` comes before the end, and letters come before punctuation. */
+/**
+ * Splits a version into comparable parts. Runs of digits compare as numbers. In the text between them, `~` sorts first, then the end of the
+ * text, then letters, then punctuation.
+ */
 function versionParts(text: string): Rank {
   const weightOf = (byte: string): number => (byte === '~' ? -1 : byte.charCodeAt(0) + (/[A-Za-z]/.test(byte) ? 0 : 256));
   return [...text.matchAll(/(\D*)(\d*)/g)].flatMap(([, word = '', digits = '']) => [...Array.from(word, weightOf), 0, wholeOf(digits)]);
 }
 
-/** Hidden files come first, and an extension such as `.tar.gz` only breaks a tie. */
+/** The sort key for `sort -V`. Hidden files come first, and an extension such as `.tar.gz` only breaks ties. */
 export function versionRank(text: string): Rank {
   const special = ['', '.', '..'].indexOf(text);
   const pieces = text.split('.');
@@ -61,7 +64,7 @@ export function versionRank(text: string): Rank {
   return [special >= 0 ? special : text.startsWith('.') ? 3 : 4, ...versionParts(pieces.join('.')), ...versionParts(text)];
 }
 
-/** BusyBox compares versions as plain text, except that a longer number comes later. */
+/** The sort key for BusyBox's `sort -V`, which compares plain text, except that a number with more digits sorts later. */
 export const plainVersionRank = (text: string): Rank => [
   text.replace(/\d+/g, (digits) => (digits.startsWith('0') ? digits : `1${String.fromCharCode(digits.length)}${digits}`)),
 ];

@@ -63,7 +63,7 @@ function replaceFile({ files, cwd }: Tool, name: string, text: string, options: 
     const backup = suffix.includes('*') ? path.replace(/[^/]*$/, (base) => suffix.split('*').join(base)) : path + suffix;
     files.write(backup, files.readBytes(path), { mode });
   }
-  // The edited text takes the place of a link; the file that the link leads to stays as it is.
+  // Replace a symbolic link with a regular file, and leave its target unchanged, as `sed -i` does.
   if (files.stat(path, { follow: false })?.kind === 'symlink') files.remove(path);
   files.write(path, text, { mode });
 }
@@ -114,7 +114,7 @@ const LONG = {
   'in-place': 'i',
   separate: 's',
   'null-data': 'z',
-  // Each line is written at once anyway.
+  // --unbuffered is accepted and has no effect, because output is never buffered.
   unbuffered: 'u',
 } as const;
 

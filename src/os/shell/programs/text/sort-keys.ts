@@ -21,7 +21,10 @@ export interface SortKey {
   rank(line: string): Rank;
 }
 
-/** A field and a character in it, both from 1. At a key's end, the character 0 is the field's last one. */
+/**
+ * A position in a sort key, as in `-k 2.3`. The field and the character both count from 1. In a key's end position, character 0 means the
+ * end of the field.
+ */
 interface Place {
   readonly field: number;
   readonly character: number;
@@ -50,7 +53,7 @@ function readSeparator({ isBusybox }: Tool, options: GivenOptions): string | und
   throw new UsageError(isBusybox ? 'bad -t parameter' : given === '' ? 'empty tab' : `multi-character tab ${quoted(given)}`);
 }
 
-/** Without a separator, a field includes the blanks before it. */
+/** Extracts a sort key from a line. Without a separator, a field includes the blanks before it. */
 function keyText(line: string, separator: string | undefined, from: Place, to: Place | undefined): string {
   const fields = separator === undefined ? (line.match(/[ \t\n]*[^ \t\n]*/g) ?? []) : line.split(separator);
   const offsetOf = ({ field, character, letters }: Place): number => {
@@ -78,14 +81,17 @@ function rankerFor({ isBusybox, random }: Tool, letters: string): (text: string)
   const rank = orders[Object.keys(orders).find(has) ?? ''] ?? ((text: string) => [text]);
   const ignored = has('d') ? /[^A-Za-z\d \t\n]/g : has('i') ? /[^ -~]/g : undefined;
   return (text) => {
-    // BusyBox notices this only when it has two lines to compare.
+    // BusyBox reports conflicting sort types only when it first compares two lines.
     if (isAmbiguous && ++lines > 1) throw new UsageError('unknown sort type');
     const kept = ignored ? text.replace(ignored, '') : text;
     return rank(has('f') ? foldCase(kept) : kept);
   };
 }
 
-/** A key without letters of its own takes those of the command. Without any key, the whole line is one. Throws UsageError. */
+/**
+ * Reads the `-k` options. A key without its own option letters uses the global ones. Without `-k`, the whole line is the key. Throws
+ * UsageError.
+ */
 export function readSortKeys(process: Tool, options: GivenOptions): SortKey[] {
   const common = [...KEY_LETTERS].filter((letter) => options.has(letter)).join('');
   const separator = readSeparator(process, options);

@@ -12,7 +12,7 @@ interface Row {
 
 type Order = (a: Row, b: Row) => number;
 
-/** The whole line breaks a tie between the keys, except with `-s` and `-u`. */
+/** Returns the comparison function. If all keys are equal, it compares the whole lines, except with `-s` and `-u`. */
 function orderOf(keys: readonly SortKey[], options: GivenOptions, isStable = options.has('s') || options.has('u')): Order {
   const tieBreak = isStable ? 0 : options.has('r') ? -1 : 1;
   return (a, b) => {
@@ -97,7 +97,7 @@ export const sort = applet(
       if (check === 'c') await process.stderr.write(process.isBusybox ? `Check line ${at}\n` : disorder);
       return 1;
     }
-    // Of equal lines, GNU's -u keeps the one that came first, and BusyBox's the one that sorts first.
+    // With -u, GNU keeps the first input line among those with equal keys. BusyBox breaks ties by the whole line, and keeps the smallest.
     if (!isMerging) rows.sort(process.isBusybox ? orderOf(keys, options, options.has('s')) : order);
     const kept = options.has('u') ? rows.filter((row, at) => at === 0 || order(rows[at - 1]!, row) !== 0) : rows;
     // The output is often one of the inputs, so it's opened last.

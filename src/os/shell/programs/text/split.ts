@@ -6,7 +6,10 @@ import { checkOperands, countsOf } from './arguments.ts';
 import { afterLines } from './head-tail.ts';
 import { openInput } from './inputs.ts';
 
-/** A suffix that can grow stays sorted, because the last letter announces a longer one: yz is followed by zaaa. */
+/**
+ * Returns the suffix of the part with this index. With `canGrow`, suffixes get longer instead of running out, in a way that keeps them
+ * sorted: `yz` is followed by `zaaa`.
+ */
 function suffixOf(index: number, alphabet: string, length: number, canGrow: boolean): string {
   const base = alphabet.length;
   const capacity = (canGrow ? base - 1 : base) * base ** (length - 1);

@@ -1,4 +1,4 @@
-/** tr translates, deletes and squeezes bytes. GNU's refuses sets that don't fit together, and BusyBox's accepts nearly anything. */
+/** tr translates, deletes and squeezes bytes. GNU's rejects incompatible sets, and BusyBox's accepts nearly anything. */
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { demandItems } from '../../input.ts';
 import { checkOperands, quoted } from './arguments.ts';

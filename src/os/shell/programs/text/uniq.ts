@@ -42,7 +42,7 @@ export const uniq = applet(
     const [input = '-', output] = options.operands;
     const reader = openInput(process, input);
     const writer = openOutput(process, output === '-' ? undefined : output);
-    // Without these options, a line is printed at once, which matters behind `kubectl get -w`.
+    // Unless an option needs the whole group of duplicates, print each line at once, so that `kubectl get -w | uniq` isn't delayed.
     const isImmediate = !options.last('c', 'd', 'D', 'u');
     let group: { line: string; readonly key: string; count: number } | undefined;
     const finish = (): string => {

@@ -11,7 +11,7 @@ const COLUMNS_MAX = 256;
 const fromHex = (text: string): string =>
   (text.replace(/\s/g, '').match(/[\da-f]{2}/gi) ?? []).map((pair) => String.fromCharCode(parseInt(pair, 16))).join('');
 
-/** A gap between the addresses is filled with zeros. */
+/** Converts a hex dump back to bytes (`xxd -r`). Gaps between addresses are filled with zeros. */
 function reverse(dump: string, isPlain: boolean, columns: number, shift: number): string {
   const rows = isPlain ? [['', '0', dump]] : dump.matchAll(/^([\da-f]+)[: ] *((?:[\da-f]{2} ?)*)/gim);
   let output = '';
@@ -24,7 +24,7 @@ function reverse(dump: string, isPlain: boolean, columns: number, shift: number)
   return output;
 }
 
-/** Vim's xxd reads as much of a number as it can. */
+/** Parses a numeric option. Vim's xxd uses the leading digits and ignores the rest. */
 function readNumber(process: Tool, options: GivenOptions, name: string): number | undefined {
   const text = options.value(name);
   if (text === undefined || process.isBusybox) return countsOf(process, options)(name, '', OFFSET_SYNTAX);
