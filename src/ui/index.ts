@@ -67,7 +67,7 @@ export async function mountErasedPage(target: HTMLElement): Promise<void> {
 export interface MountedPage {
   /** Resolves when the machines should start, according to the URL's `start` parameter. */
   readonly started: Promise<void>;
-  /** The page itself wrote its URL, and the user came back by a reload, Back or Forward. */
+  /** Whether the user came back by a reload, Back or Forward to a URL that the page itself wrote. */
   readonly isReturning: boolean;
   readonly attemptName: string | undefined;
   /** Whether pods have been changing in the last seconds. */
@@ -80,11 +80,14 @@ export interface MountedPage {
   isClusterNew(): boolean;
   /** Whether a lesson or task is open. */
   isLearning(): boolean;
-  /** Takes the pictures of the lab that is being opened. With `isInFront`, the map draws the learner's own cluster at once. */
+  /**
+   * Sets the source of the stored map pictures, which are drawn while a cluster resumes. With `isInFront`, the map draws the learner's own
+   * cluster at once.
+   */
   usePictures(sources: PictureSources, isInFront: boolean): void;
-  /** Returns the encoded picture of the cluster in front. */
+  /** Returns the encoded map picture of the cluster that the page is showing. */
   picture(): string | undefined;
-  /** Shows this lab. Applies the parameters that wait for it: speed, pause, lines to run. The offline copy waits for `idle`. */
+  /** Connects the page to this lab, and applies the URL's `speed`, `paused` and `run`. Saving the offline copy starts after `idle`. */
   attach(lab: Lab, idle?: Promise<void>, joined?: Joined): void;
   /** Lists the stored clusters in Settings. */
   list(stored: LoadStoredClusters): void;
@@ -92,7 +95,7 @@ export interface MountedPage {
   teach(course: Course): Promise<void>;
   /** Adds files to Recovered files. */
   recover(files: readonly HomeFile[], origin: string): Promise<void>;
-  /** The learner's own cluster was closed behind a lesson, so its shells and its Undo steps are gone. */
+  /** Discards the shells and Undo steps of the learner's own cluster. Call it if that cluster was closed while a lesson was open. */
   forgetOwnCluster(): void;
   /** Shows why the lab couldn't be created. */
   fail(error: unknown): void;
@@ -182,9 +185,9 @@ export function mountPage(
         messages.attach(attached, lab.machines, () => memberMachines(lab.machines).map(({ name }) => name)),
       );
       lab.attach(attached);
-      // Back can lead to a lesson before the course has loaded.
+      // If Back leads to a lesson or task before the course has loaded, reload the page to open it.
       if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && reloadIfPossible()));
-      // Only the site has a manifest, and a service worker beside it.
+      // Only the hosted site has a service worker. It's recognized by its manifest link.
       if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
       void applyWhenReady(attached, views, linesToRun(views, isFresh, joined));
@@ -206,7 +209,7 @@ export function mountPage(
     notify: (message, retry) => lab.notify(typeof message === 'string' ? message : () => message(labTexts()), 'plain', retry),
     storesNothing: (error) => storage.reportOpenError(error),
     runsElsewhere(elsewhere) {
-      // The reader may have worked on the cluster in the other tab.
+      // The cluster no longer counts as new, because the reader may have worked on it in the other tab.
       isFresh = false;
       startup.reportElsewhere(elsewhere);
     },
@@ -218,7 +221,10 @@ export function mountPage(
   };
 }
 
-/** If a frame can't read its lesson or task, it starts no cluster. Its still picture shows the error, and offers Retry. */
+/**
+ * Resolves when the cluster should start. An embed that can't read its lesson or task waits at its placeholder, which shows the error and
+ * offers Retry.
+ */
 async function untilStart({ start, embed, task, lesson }: PageParameters, startup: Startup): Promise<void> {
   if (start !== 'auto') return startup.waitForStart();
   const id = task?.id ?? lesson;
@@ -233,7 +239,7 @@ function createMessages(lab: LabView, { panels }: PageParameters): Messages {
   return messages;
 }
 
-/** A frame has no address that the learner could open. */
+/** The dashboard's URL. It's undefined in a frame, which has no address that the learner could open. */
 const dashboardUrl = (): string | undefined => (parent === window ? new URL('#dashboard', location.href).href : undefined);
 
 function fileSourcesOf({ downloads }: Views): MountedPage['labOptions'] {
@@ -252,12 +258,13 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
   );
   // The page already reports a failed boot.
   if (!isReady) return;
-  // A lesson or task sets the pace until it is prepared.
+  // Wait until the lesson or task is prepared, because it controls the clock until then.
   if (parameters.lesson !== undefined) await ignoreFailure(lab.lessons.state(), 'the lesson reports a failed setup');
   if (parameters.task) await learning.course?.practice.settled;
   try {
     if (parameters.paused) await lab.time.setRate(0);
-    // Without a lesson or task, the lab already started at that speed, and it may have been changed since.
+    // Apply `speed` only after a lesson's or task's setup. Otherwise the lab already started at that speed, and the user may have changed
+    // it since.
     else if ((parameters.task || parameters.lesson !== undefined) && parameters.speed !== lab.time.rate)
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();

@@ -5,7 +5,7 @@
 import type { Overlay } from './overlay.ts';
 
 interface LoadedTexts {
-  /** The built-in texts by region. English has none. */
+  /** The built-in translation, keyed by region of the page. Undefined for English, whose texts are imported directly. */
   readonly texts?: Readonly<Record<string, unknown>> | undefined;
   readonly overlay?: Overlay | undefined;
 }
@@ -14,7 +14,10 @@ class LanguageState {
   current = $state.raw<LoadedTexts & { readonly language: string }>({ language: 'en' });
 }
 
-/** The page sets a language before its first paint. The command line never does, so it can read the catalogs without Svelte. */
+/**
+ * The reactive language state, created when the page first sets a language. Command-line tools never set one, so they can read the catalogs
+ * without Svelte.
+ */
 let active: LanguageState | undefined;
 /** Counts language changes, so that a slow download can't override a later choice. */
 let latestRequest = 0;
@@ -34,7 +37,7 @@ export const activeLanguage = (): string => active?.current.language ?? 'en';
 
 export const withCourseTexts: Overlay = (texts, region, english) => active?.current.overlay?.(texts, region, english) ?? texts;
 
-/** Returns a getter for one region's texts in the current language. Call that where they're shown, never at module level. */
+/** Returns a getter for one region's texts in the current language. Call the getter where the texts are shown, never at module level. */
 export const defineTexts =
   <Texts>(region: string, english: Texts): (() => Texts) =>
   () =>

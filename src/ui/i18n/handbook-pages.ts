@@ -1,4 +1,4 @@
-/** The shape of the handbook's text in any language. A string can have `code` and **bold** text. Types only. */
+/** The types of the handbook's text in any language. A string can have `code` and **bold** markup. */
 
 export type FigureId = 'components' | 'stacked' | 'external' | 'raft';
 

@@ -1,4 +1,4 @@
-/** Where each section of the handbook leads: its lessons, and the official docs. The docs' titles are English in every language. */
+/** The lessons and official docs that each handbook section links to. The docs' titles are English in every language. */
 
 interface Reading {
   readonly lessons?: readonly string[];

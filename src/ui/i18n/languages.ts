@@ -30,7 +30,7 @@ async function loadOverlay(language: string, course: CourseLanguage): Promise<Ov
   return createOverlay(language, texts);
 }
 
-/** If the language's texts can't be loaded, it rejects and nothing changes. */
+/** Loads a language and switches to it. If its texts can't be loaded, it rejects and nothing changes. */
 export const switchLanguage = (language: string, course?: CourseLanguage): Promise<void> =>
   setActiveLanguage(language, async () => ({
     texts: language === 'de' ? { ...(await import('./de/index.ts')).de } : undefined,
@@ -43,9 +43,12 @@ export function preferredLanguage(preferred: readonly string[]): Language {
   return bases.flatMap((base) => known.find((each) => each === base) ?? [])[0] ?? 'en';
 }
 
-/** The built-in lessons and tasks are in this language. */
+/** The language for built-in lessons and tasks: the active one if it's built in, and otherwise English. */
 export const builtInLanguage = (): Language => known.find((each) => each === activeLanguage()) ?? 'en';
 
-/** Chooses among texts that are kept together in both languages. A catalog's `region` is its file's name in camel case. */
+/**
+ * Picks the active language's version from an object that holds both. `region` is the catalog's file name in camel case, under which a
+ * course can override the texts.
+ */
 export const inActiveLanguage = <Texts>(byLanguage: Readonly<Record<Language, Texts>>, region?: string): Texts =>
   withCourseTexts(byLanguage[builtInLanguage()], region, byLanguage.en);

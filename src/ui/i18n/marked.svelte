@@ -10,7 +10,7 @@
     >{:else}<b>{part.slice(2, -2)}</b>{/if}{/each}
 
 <style>
-  /* A line would otherwise break after a flag's dashes. */
+  /* Keep a flag from wrapping after its dashes. */
   span {
     display: inline-block;
     max-width: 100%;

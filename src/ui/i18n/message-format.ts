@@ -13,7 +13,7 @@ export type Message = readonly (string | Placeholder)[];
 const DEPTH_MAX = 8;
 const PLURAL_CASE = /^(=\d+|zero|one|two|few|many|other)$/;
 
-/** A brace starts a placeholder only before a digit. Throws SyntaxError. */
+/** Parses a message, or throws a SyntaxError. A brace starts a placeholder only if a digit follows it. */
 export function parseMessage(text: string): Message {
   let at = 0;
   function take(pattern: RegExp): RegExpExecArray | null {
@@ -38,7 +38,7 @@ export function parseMessage(text: string): Message {
     return { argument, kind, cases };
   }
 
-  /** `#` stands for the argument `count`. */
+  /** Reads text and placeholders up to the closing brace or the end. Inside a plural, `#` stands for the argument `count`. */
   function readParts(depth: number, count?: string): Message {
     if (depth > DEPTH_MAX) throw new SyntaxError('the placeholders are nested too deeply');
     const parts: Message[number][] = [];

@@ -1,12 +1,12 @@
-/** Lays the texts of a course's language file over the catalogs. A key is a text's path, as in `learn.step.of`. Pure. */
+/** Overrides catalog texts with those from a course's language file. A key is a text's path, as in `learn.step.of`. Pure. */
 import { messageFormatter, parseMessage } from './message-format.ts';
 
 export type FlatTexts = Readonly<Record<string, string>>;
 
-/** Returns texts of the same shape, with the translated ones replaced. Without a region, `english` gives their keys. */
+/** Returns a copy of `texts` with the translated ones replaced. Without a `region`, the keys are derived from the `english` texts. */
 export type Overlay = <Texts>(texts: Texts, region?: string, english?: Texts) => Texts;
 
-/** The texts of faults and panels aren't in a catalog, so their keys are made of their first English words. */
+/** Builds the key for a text that isn't in a catalog, such as a fault's or a panel's title, from its first eight English words. */
 export const labelKey = (english: string): string => `labels.${english.toLowerCase().match(/\w+/g)?.slice(0, 8).join('-')}`;
 
 export function createOverlay(language: string, translations: FlatTexts): Overlay {

@@ -3,7 +3,7 @@ import type { LabFact } from '#lab';
 import { isError } from '#stdlib';
 import { labTexts } from './en/lab.ts';
 
-/** An error with a `fact` is translated. Any other keeps its own message. */
+/** Returns an error's message. A lab error with a structured `fact` is translated, and any other keeps its own message. */
 export function reasonOf(error: unknown): string {
   if (!isError(error)) return String(error);
   return 'fact' in error ? labTexts().describeFact(error.fact as LabFact, error.message) : error.message;

@@ -6,11 +6,11 @@ import { stateStyle } from './state-styles.ts';
 export interface ApiEndpoint {
   readonly address: string;
   readonly isVirtual: boolean;
-  /** The machines that have the address. A virtual IP has none during a failover, and several in a split brain. */
+  /** The machines that hold the endpoint's address. A virtual IP has none during a failover, and several in a split brain. */
   readonly holders: readonly MachineInfo[];
 }
 
-/** A process that has exited still has its last facts, so its state is checked too. */
+/** Returns the virtual IPs that a component holds. It checks the state too, because a process that has exited keeps its last facts. */
 export const virtualIpsOf = ({ state, facts }: ComponentInfo): readonly string[] =>
   (['serving', 'frozen'].includes(stateStyle(state).tone) && (facts?.virtualIps as string[] | undefined)) || [];
 
@@ -28,7 +28,10 @@ export const balancerOn = (machine: MachineInfo | undefined): ComponentInfo | un
   return balancers?.find(({ state }) => stateStyle(state).tone === 'serving') ?? balancers?.[0];
 };
 
-/** Prefers the one that the workstation's kubeconfig names. Returns undefined if clients connect to an API server directly. */
+/**
+ * Returns the API endpoint, preferring the one that the workstation's kubeconfig names. Undefined if clients connect to an API server
+ * directly.
+ */
 export function apiEndpoint(machines: Iterable<MachineInfo>): ApiEndpoint | undefined {
   const all = [...machines];
   const server = hostOfUrl(kubeconfigServer(all) ?? '');

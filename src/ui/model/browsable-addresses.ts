@@ -33,7 +33,7 @@ export interface Way {
 
 const outerAddress = ({ status }: Reachable): string | undefined => status?.loadBalancer?.ingress?.[0]?.ip;
 
-/** Falls back to the scheme's default port. */
+/** Returns a URL's port, or its scheme's default port. */
 export const portOf = ({ port, protocol }: URL): number => Number(port || (protocol === 'https:' ? 443 : 80));
 
 /** Parses a typed URL, or a link relative to `base`. Returns undefined unless it's HTTP or HTTPS. */
@@ -61,7 +61,7 @@ export const ingressAddresses = (ingress: Reachable): string[] =>
     host ? (http?.paths ?? [{}]).map(({ path = '/' }) => host.replace('*', 'www') + literalPart(path)) : [],
   );
 
-/** In the Gateway API, a wildcard stands for one or more labels. */
+/** Whether a hostname pattern matches a host. In the Gateway API, a wildcard stands for one or more labels. */
 const covers = (pattern: string | undefined, host: string): boolean =>
   !pattern || pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)));
 
@@ -98,7 +98,7 @@ export function routeAddresses(route: Reachable, gateways: Known['gateways']): s
   });
 }
 
-/** Prefers a Gateway that listens on the URL's port, and then an exact hostname to a wildcard. */
+/** Finds the Gateway that serves a URL. It prefers one that listens on the URL's port, and then an exact hostname to a wildcard. */
 function gatewayWay(url: URL, { httpRoutes, gateways }: Known): Way | undefined {
   const isNamed = (host: string | undefined): boolean => host !== undefined && covers(host, url.hostname);
   const rank = ({ host, port }: Entrance): number => 2 * Number(port === portOf(url)) + Number(host === url.hostname);

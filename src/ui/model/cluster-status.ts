@@ -43,7 +43,7 @@ export interface StatusInput {
   /** If false, `nodes` may be out of date. */
   readonly isApiReachable: boolean;
   readonly isInMemory: boolean;
-  /** The boot failed because a file of the lab is missing, so nothing is wrong with etcd. */
+  /** Whether the boot failed because one of the lab's files couldn't be downloaded. The status must not blame etcd then. */
   readonly isFileMissing?: boolean;
   readonly isResuming?: boolean;
   /** Hides the node count and the etcd leader, which could give away the answer to a prediction. */
@@ -56,7 +56,7 @@ function nodesText(nodes: readonly NodeObject[], isApiReachable: boolean): strin
   return all === 0 ? [] : [statusTexts().nodes(ready, all, isApiReachable, cordoned)];
 }
 
-/** The line while machines aren't responding. It comes before all others, because what else is known may be out of date. */
+/** The status while some machines aren't responding. It overrides every other status, which could be out of date. */
 export function stuckStatus(machines: Iterable<MachineInfo>): ClusterStatus | undefined {
   const names = stuckNames(machines);
   return names.length > 0 ? { light: 'bad', label: statusTexts().stuck.word, more: [names.join(', ')], faults: [] } : undefined;
@@ -72,7 +72,7 @@ function apiOutage(machines: readonly MachineInfo[], isApiReachable: boolean): s
   const holders = apiEndpoint(machines)?.holders;
   if (holders?.length === 0) return statusTexts().noHolder;
   const [machine, component] = [holders?.[0], balancerOn(holders?.[0])];
-  // The kubeconfig may name an API server's own port on the same machine.
+  // A stopped load balancer is no outage if the kubeconfig points straight at an API server on the same machine.
   const isBypassed = isApiReachable && isRunning(machine, 'kube-apiserver');
   return machine && !isBypassed && component?.state === 'stopped' ? illText({ machine, component }) : undefined;
 }

@@ -8,7 +8,7 @@ import { etcdMembers } from './etcd-members.ts';
 import { componentNames, isHost, kubeconfigServer } from './machine-roles.ts';
 import { stateStyle } from './state-styles.ts';
 
-/** `3 control plane nodes, stacked etcd, 3 workers`. */
+/** Describes a spec, such as `3 control plane nodes, stacked etcd, 3 workers`. */
 export const topologyText = ({ topology, controlPlanes, etcdMembers: members, workers, hosts = [] }: ClusterSpec): string =>
   [
     controlPlanes > 0 && topologyTexts().shape(controlPlanes, topology === 'stacked' ? 0 : members, workers),
@@ -132,7 +132,9 @@ export interface IllPart {
 export const dnsPods = (pods: readonly PodObject[]): PodObject[] =>
   pods.filter((pod) => pod.metadata.namespace === 'kube-system' && tileName(pod) === 'coredns' && !pod.metadata.deletionTimestamp);
 
-/** `kubeadm reset` stops the kubelet and ends all of its pods. That leaves a host blank again, not broken. */
+/**
+ * Whether `kubeadm reset` has run on a host: its kubelet is stopped and all its pods have ended. Such a host is blank again, not broken.
+ */
 const isReset = (machine: MachineInfo): boolean =>
   isHost(machine) &&
   componentOf(machine, 'kubelet')?.state === 'stopped' &&

@@ -3,7 +3,7 @@
 export const RAW_HOST = 'raw.githubusercontent.com';
 const PAGES_HOST = /^[a-z\d-]+\.github\.io$/;
 const HOST_NAME = /^[\w-]+(?:\.[\w-]+)+$/;
-/** A server may decode or drop these before it resolves `..`, which would lead out of the folder or the repository. */
+/** Matches path characters that a server may decode or drop before it resolves `..`, which could escape the folder or the repository. */
 const AMBIGUOUS = /%(?:2f|5c|25|3b|[01])|;|\/\//i;
 
 /** Returns the path below the lab's folder at which the site may supply the file. */

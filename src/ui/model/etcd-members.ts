@@ -5,17 +5,18 @@ import { byCountedName } from './machine-rows.ts';
 import { stateStyle } from './state-styles.ts';
 
 interface EtcdMembers {
-  /** All members' machines, including learners, in the map's order. */
+  /** The machines of all members, including Raft learners, in the map's order. */
   readonly machines: MachineInfo[];
   readonly voters: readonly MachineInfo[];
-  /** A voter counts toward the quorum even if its machine is gone. */
+  /** The number of voting members. A voter counts toward the quorum even if its machine is gone. */
   readonly voterCount: number;
 }
 
 const etcdOf = ({ components }: MachineInfo): ComponentInfo | undefined => components.find(({ name }) => name === 'etcd');
 
 /**
- * Ranks whose member list to trust. If several etcd clusters are running, it prefers the one behind the API servers, and then its leader.
+ * Ranks how much to trust a machine's member list. If several etcd clusters are running, it prefers the one behind the API servers, and
+ * then that cluster's leader.
  */
 function rankOf(machine: MachineInfo): number {
   const { state, raft } = etcdOf(machine)!;
@@ -41,11 +42,11 @@ export function etcdMembers(listed: Iterable<MachineInfo>): EtcdMembers {
   }
   const members = etcdOf(best)!.membership!.members.map(({ id, name, peerUrls, isLearner }) => {
     const hosts = [name, ...peerUrls.map(hostOfUrl)];
-    // Members with the default configuration all have the same ID.
+    // Check `best` first, because members with the default configuration all have the same ID.
     const machine =
       [best, ...all].find((each) => etcdOf(each)?.membership?.id === id) ??
       all.find((each) => hosts.includes(each.address) || hosts.includes(each.name));
-    // The machine may run a member of another cluster by now.
+    // Don't count the machine as a voter if it now runs a member with another ID, which belongs to another cluster.
     const votes = machine !== undefined && !isLearner && (etcdOf(machine)?.membership?.id ?? id) === id;
     return { machine, isLearner, votes };
   });

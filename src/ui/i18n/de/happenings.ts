@@ -1,7 +1,7 @@
 /** The German translation of ../en/happenings.ts. */
 import type { Catalogue } from '../catalogue.ts';
 
-/** The phrase for each state. */
+/** The German phrase for each component state. */
 const does: Readonly<Record<keyof Catalogue['states']['words'], string>> = {
   running: 'läuft',
   ready: 'ist bereit',

@@ -1,4 +1,4 @@
-/** The browser panel. */
+/** The texts of the Browser panel. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 const statuses: Readonly<Record<number, string>> = {
@@ -9,7 +9,7 @@ const statuses: Readonly<Record<number, string>> = {
   503: 'No pod is ready, or something that the application depends on is unavailable.',
   504: 'The pod didn’t respond in time. Check whether a NetworkPolicy is blocking it.',
 };
-/** By curl's exit code. */
+/** Error messages, keyed by curl's exit code. */
 const failures: Readonly<Record<number, string>> = {
   6: 'The workstation can’t resolve this host name.',
   7: 'The connection failed. Check the port, and make sure that a pod is ready.',

@@ -1,4 +1,4 @@
-/** These texts are about the dock, and about the commands and files that a host page sends. */
+/** The texts of the dock, and of the commands and files that a host page sends. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

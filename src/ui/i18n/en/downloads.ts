@@ -1,4 +1,4 @@
-/** These texts are about the files that commands download. The terminal always prints the English causes. */
+/** The texts about files that commands download. The terminal always prints the English `causes`. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

@@ -11,7 +11,7 @@ const TYPES = {
   object: 'a map of fields',
 } as const;
 
-/** The types of OpenAPI. */
+/** The names of OpenAPI's value types. */
 export type ValueType = keyof typeof TYPES;
 
 const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');
@@ -75,7 +75,7 @@ export const english = {
     summary: (added: number, removed: number) => `${counted(added, 'line', 'lines')} added, ${removed} removed`,
     more: (count: number) => `Show more (${counted(count, 'line', 'lines')} left)`,
   },
-  /** The keys are CodeMirror's, and `$` stands for a number. */
+  /** CodeMirror's own phrases, under its keys. `$` stands for a number. */
   phrases: {
     Completions: 'Suggestions',
     'Control character': 'Control character',

@@ -25,7 +25,7 @@ export const english = {
     coredns: 'The cluster’s DNS server. It resolves Service names to IP addresses.',
     'kube-flannel': 'The pod network add-on. It lets pods on all nodes reach each other by IP address.',
   },
-  /** A machine by its role. */
+  /** The purpose of each machine role. */
   machines: {
     'control-plane':
       'A control plane node. It runs the API server, scheduler and controller manager, plus an etcd member in the stacked topology.',

@@ -55,7 +55,7 @@ export const english = {
   tooLarge: (path: string, mebibytes: number) =>
     `${path} is too large. An upload can hold ${mebibytes} MiB in total, and a zip counts with its unpacked size.`,
   tooMany: (count: number) => `An upload can hold at most ${count} files and folders.`,
-  /** By the error's code. */
+  /** Error messages, keyed by error code. */
   refusals: {
     ENOENT: (path: string) => `${path} doesn’t exist.`,
     EEXIST: (path: string) => `${path} already exists.`,

@@ -12,7 +12,7 @@ export const english = {
   more: 'Read more',
   next: 'Next:',
   results: (count: number, query: string) => `${count === 0 ? 'No' : count} ${count === 1 ? 'result' : 'results'} for “${query}”`,
-  /** The search leaves these words out of a question. */
+  /** Stop words, which the search ignores in a query. */
   fillers: 'a an and are can do does for how i in is it of the to what when where which who why',
   searching: 'Searching…',
   kinds: { lesson: 'Lesson', task: 'Practice task' },

@@ -1,4 +1,4 @@
-/** The texts of the Learn home and of the quizzes' frame. */
+/** The texts of the Learn home, and the quizzes' labels and buttons. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

@@ -1,4 +1,4 @@
-/** The invitation to kill etcd's leader. The story of what happens then is loaded later. */
+/** The invitation to power off the etcd leader. The texts about the failover itself are in story.ts, which loads later. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

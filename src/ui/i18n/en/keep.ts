@@ -1,4 +1,4 @@
-/** Save and share, in Settings. */
+/** The texts of "Save and share" in Settings. */
 import { counted } from '../counted.ts';
 import { defineTexts } from '../active-language.svelte.ts';
 

@@ -3,7 +3,7 @@ import type { LabFact } from '#lab';
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
-  /** The lab's own message is already in English. */
+  /** Translates an error from the lab. In English, it returns the lab's own message. */
   describeFact: (_fact: LabFact, sentence: string) => sentence,
   machineSays: (machine: string, message: string) => `${machine}: ${message}`,
   machinesUnknown: (reason: string) => `Couldn’t list the machines: ${reason}`,

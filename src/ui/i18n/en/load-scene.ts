@@ -1,4 +1,4 @@
-/** The Load scene. Numbers with a unit or a fraction arrive formatted. */
+/** The texts of the Load scene. Numbers with a unit or a fraction are passed in already formatted. */
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 

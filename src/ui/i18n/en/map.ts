@@ -32,7 +32,7 @@ export const english = {
   },
   blank: { card: 'No components', hint: 'Each component appears here when you start it. To log in, run' },
   rows: { 'control-plane': 'Control plane nodes', etcd: 'etcd hosts', worker: 'Worker nodes', host: 'Hosts' },
-  /** A note has room for two lines of about 26 characters. */
+  /** The map's margin notes. Each has room for two lines of about 26 characters. */
   notes: {
     workstation: 'Your terminal runs here',
     apiServer: 'Serves the Kubernetes API',
@@ -51,7 +51,7 @@ export const english = {
     cordoned: ['cordoned', ': no new pods'] as readonly [string, string],
   },
   parts: {
-    /** A screen reader reads it after a component's name. */
+    /** Screen reader text that follows a component's name. */
     on: (machine: string): string => ` on ${machine},`,
     controllerManager: 'controller manager',
     lease: "Its Lease expires after this time unless it's renewed",

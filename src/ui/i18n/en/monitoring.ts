@@ -1,4 +1,4 @@
-/** The dashboard's page of charts. */
+/** The texts of the dashboard's Monitoring page. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

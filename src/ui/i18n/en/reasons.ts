@@ -17,7 +17,7 @@ export const english = {
     waits: (machine: string) =>
       `This instance is on standby because the one on ${machine} holds the Lease. It can take over if the Lease expires.`,
   },
-  /** By the state of a component that isn't serving. */
+  /** Why a component isn't serving, keyed by its state. */
   states: {
     frozen: 'The process is suspended (SIGSTOP).',
     'back-off': 'The process keeps exiting, so the kubelet waits longer before each restart. Check the log for the cause.',

@@ -1,4 +1,4 @@
-/** The Service scene. */
+/** The texts of the Service scene. */
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 

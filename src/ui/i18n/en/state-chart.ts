@@ -45,7 +45,7 @@ export const english = {
     kubeletFrozen: (machine: string) => `The kubelet on ${machine} is frozen, so this state may be out of date.`,
   },
   countdown: {
-    /** The keys are the states that wait. */
+    /** The countdown's title, keyed by the state that is waiting. */
     titles: {
       'back-off': (time: string) => `Next restart in about ${time}`,
       'pull-back-off': (time: string) => `Next pull in about ${time}`,

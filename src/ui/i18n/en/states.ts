@@ -2,7 +2,7 @@
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {
-  /** By the state's name in its lifecycle machine. */
+  /** Labels, keyed by the state's name in its lifecycle state machine. */
   words: {
     running: 'running',
     ready: 'ready',

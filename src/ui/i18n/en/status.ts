@@ -26,7 +26,7 @@ export const english = {
   expired: 'Certificates expired',
   expiredOn: (machines: readonly string[]) => `renew them on ${machines.join(', ')}`,
   notReady: 'Not ready',
-  /** A machine's thread has stopped responding. */
+  /** Shown when a machine's thread has stopped responding. */
   stuck: {
     word: 'Not responding',
     why: "This machine's thread in your browser isn't responding. Wait, or restart the machine: the data on its disk is kept.",
@@ -38,7 +38,7 @@ export const english = {
   nodes: (ready: number, all: number, isHeard: boolean, cordoned: readonly string[]) =>
     `${ready} of ${all} nodes Ready${isHeard ? '' : ' (last known)'}${cordonedText(cordoned)}`,
   leads: (machine: string) => `etcd leader: ${machine}`,
-  /** Nothing is stored: the cluster ends with the tab. */
+  /** Shown if the cluster isn't stored, and so is lost when the tab closes. */
   notKept: 'not saved',
   hasLeader: 'etcd has a leader',
   electsLeader: 'waiting for etcd',

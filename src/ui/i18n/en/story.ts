@@ -5,7 +5,7 @@ const seconds = (ms: number): string => (Math.max(0, ms) / 1_000).toFixed(1);
 const tooFew = (together: number, members: number, quorum: number): string =>
   `${together === 0 ? 'No member is' : `Only ${together} of ${members} members are`} available, and quorum is ${quorum}. etcd can't elect a leader or accept writes until enough members return.`;
 
-/** By how the leader was lost. */
+/** The first sentence of a failover, keyed by how the leader was lost. */
 const lost = {
   power: (machine: string, term: number) => `${machine}, the etcd leader in term ${term}, has lost power.`,
   links: (machine: string, term: number) =>

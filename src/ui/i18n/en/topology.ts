@@ -8,7 +8,7 @@ const workers = (count: number): string => counted(count, 'worker node', 'worker
 const PODS_GO_ON = 'Pods keep running and can reach each other';
 
 export const english = {
-  /** `etcdHosts`: 0 where etcd is stacked. */
+  /** `etcdHosts` is 0 if etcd is stacked. */
   shape: (controlPlanes: number, etcdHosts: number, workerCount: number) =>
     `${planes(controlPlanes)}, ${etcdHosts === 0 ? 'stacked etcd' : hosts(etcdHosts)}, ${workers(workerCount)}`,
   machines: (controlPlanes: number, etcdHosts: number, workerCount: number) =>

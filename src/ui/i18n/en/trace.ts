@@ -1,4 +1,4 @@
-/** The hops of a followed request: where it went, and what happened there. */
+/** The texts for the hops of a traced request: where it went, and what happened there. */
 import { defineTexts } from '../active-language.svelte.ts';
 import { counted } from '../counted.ts';
 
@@ -29,7 +29,7 @@ export const english = {
     extension: 'An extension API server, which runs in a pod, sends the response.',
     read: "etcd first confirms its leader with a quorum, so the read can't miss a committed write. That's a linearizable read.",
   },
-  /** By the name of the stage's span. */
+  /** The API server's stages, keyed by span name. */
   stages: {
     authentication: { label: 'Authentication', did: 'The API server works out who you are, from a client certificate or a token.' },
     authorization: {

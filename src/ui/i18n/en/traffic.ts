@@ -15,7 +15,7 @@ export const english = {
   more: (count: number): string => `and ${count} more`,
   notDrawn: (count: number): string => `Arrows not shown: ${count}. Select a pod to see its calls.`,
   hops: {
-    /** `code` is empty where no answer came. */
+    /** `code` is empty if there was no response. */
     fetched: (url: string, code: string): string => `Requests ${url} and gets ${code ? `a ${code} response` : 'no response'}.`,
     balanced: (service: string, node: string): string => `The cloud load balancer for ${service} sends the connection to ${node}.`,
     noNode: (service: string): string => `The cloud load balancer for ${service} has no healthy node, or doesn’t allow this source IP.`,

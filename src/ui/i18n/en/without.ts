@@ -4,7 +4,7 @@ import { defineTexts } from '../active-language.svelte.ts';
 const balancer = 'kubectl and the worker nodes can’t reach the API server, and those nodes become NotReady. Running pods keep running.';
 
 export const english = {
-  /** Losing an etcd member. The remaining members are counted only if they're serving and can reach each other. */
+  /** The effect of losing an etcd member. The remaining members are counted only if they're serving and can reach each other. */
   member: {
     only: 'This is the only etcd member, so the API server stops responding. Running pods keep running.',
     noQuorum: (together: number, members: number, quorum: number) =>
@@ -54,7 +54,7 @@ export const english = {
     virtualIp: 'Another machine takes over the virtual IP, and clients have to reconnect.',
     workstation: 'Your shells close. The cluster isn’t affected.',
   },
-  /** Deleting a pod, by its owner's kind. */
+  /** The effect of deleting a pod, keyed by its owner's kind. */
   pods: {
     ReplicaSet: 'Its ReplicaSet immediately creates a replacement, with a new name and IP address, on any suitable node.',
     ReplicationController: 'Its ReplicationController immediately creates a replacement, with a new name and IP address.',
@@ -64,7 +64,7 @@ export const english = {
     Node: 'This is a static pod. It keeps running, and the kubelet recreates its mirror pod in the API.',
     nobody: 'No controller owns this pod, so it isn’t replaced.',
   },
-  /** A link between two machines is cut. */
+  /** The effect of cutting a link between two machines. */
   links: {
     station: 'kubectl can’t connect. The cluster isn’t affected.',
     backend: (others: number) =>

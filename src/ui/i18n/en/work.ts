@@ -7,7 +7,7 @@ export const english = {
   refuses: (pod: string) => `found no node for ${pod}`,
   reconciles: (controller: string, object: string) => `${controller} reconciled ${object}`,
   startsPod: (pod: string) => `started ${pod}`,
-  /** `who`: the program that asked. */
+  /** `who` is the client that sent the request. */
   asked: (who: string) => `by ${who}`,
 };
 

@@ -34,7 +34,7 @@ export const english = {
   binary: (name: string) => `${name} is a binary file, so the editor can’t show it.`,
   notSaved: (name: string, reason: string) => `Couldn’t save ${name}: ${reason}`,
   notRead: (name: string, reason: string) => `Couldn’t check whether ${name} has changed: ${reason}`,
-  /** `edit` and `download` print these after their name. */
+  /** Error messages that `edit` and `download` print after their own name. */
   terminal: { interrupted: 'interrupted before you closed the tab', canceled: 'the download was canceled' },
   noResponse: 'The machine isn’t responding.',
   paused: 'The cluster is paused. Resume it first.',

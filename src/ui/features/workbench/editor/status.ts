@@ -2,7 +2,7 @@
 
 export type EditorLanguage = 'yaml' | 'json' | 'shell' | 'text';
 
-/** Lines and columns count from 1, and the texts are in the page's language. */
+/** An editor's status. Lines and columns count from 1, and the texts are in the page's language. */
 export interface EditorStatus {
   /** The errors, in the order of their lines. */
   readonly problems: readonly { readonly line: number; readonly message: string }[];

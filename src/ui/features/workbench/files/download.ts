@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 import { saveFile } from '../../../components/save-file.ts';
 
-/** A folder becomes a zip archive. Rejects as `lab.files` does. */
+/** Downloads a file, or a folder as a zip archive. Rejects with the errors of `lab.files`. */
 export async function downloadPath(lab: Lab, path: string): Promise<void> {
   const entry = await lab.files.stat(path);
   const name = entry?.name || 'files';

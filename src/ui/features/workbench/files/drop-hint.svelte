@@ -1,4 +1,4 @@
-<!-- Frames the page while files are dragged over it, and says where they would go. -->
+<!-- Draws a border around the page while files are dragged over it, and says where they would go. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { filesTexts } from '../../../i18n/en/files.ts';

@@ -17,7 +17,7 @@
     event.stopPropagation();
     const into = target.closest?.<HTMLElement>('[data-folder]')?.dataset.folder ?? '~';
     if (type !== 'drop') return void (folder = into);
-    // The items are gone once this event has ended.
+    // Collect the items now, because the browser clears them once this event has ended.
     const sources = [...dataTransfer.items].flatMap((item) => item.webkitGetAsEntry() ?? item.getAsFile() ?? []);
     const isOnTerminal = !!target.closest?.('.terminal');
     void views.lab.notices

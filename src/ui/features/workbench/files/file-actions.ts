@@ -81,7 +81,9 @@ export class FileActions {
     });
   }
 
-  /** Resolves to the path for which `act` succeeded, or to undefined if the user canceled. */
+  /**
+   * Asks for a name, and calls `act` with its path. Resolves to the path for which `act` succeeded, or to undefined if the user canceled.
+   */
   async #askForPath(
     title: string,
     label: string,

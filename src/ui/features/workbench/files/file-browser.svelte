@@ -53,7 +53,7 @@
     void act();
   }
 
-  /** Shows the row that an action was about. It takes the focus if the action removed the row that had it. */
+  /** Scrolls to the row of a file that an action has changed, and focuses it if the action removed the focused row. */
   async function show(path: string): Promise<void> {
     tree.actionsAt = '';
     await tree.reveal(path);

@@ -27,7 +27,7 @@ const sortKeyOf = ({ name, type }: FileEntry): string =>
   `${Number(name.startsWith('.'))}${Number(type !== 'directory')}${name.toLowerCase().replace(/\d+/g, (digits) => digits.padStart(12, '0'))}`;
 
 export class FileTree {
-  /** Undefined until the first listing. */
+  /** The tree's visible rows. Undefined until the first listing. */
   rows = $state.raw<readonly Row[]>();
   error = $state.raw<unknown>();
   /** The row that the Tab key stops at. */
@@ -105,7 +105,7 @@ export class FileTree {
     const branches = shown.map(async ({ name, type, size }, at) => {
       const path = `${folder}/${name}`;
       const isLink = type === 'symlink';
-      // A link that can't be followed is shown as a file, and opening it says why.
+      // Follow symlinks to see whether they're folders. A broken one is shown as a file, and opening it shows the error.
       const [target] = isLink ? await Promise.allSettled([this.#lab.files.stat(path)]) : [];
       const isFolder = (target?.status === 'fulfilled' ? target.value?.type : type) === 'directory';
       const isOpen = isFolder && this.#open.has(path);

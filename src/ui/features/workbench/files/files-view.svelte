@@ -17,7 +17,9 @@
   const texts = $derived(filesTexts());
   const switches: HTMLElement[] = $state([]);
 
-  /** The clicked button is hidden along with its pane, so the focus moves to the other pane's button. */
+  /**
+   * Switches between the tree and the editor. The clicked button is hidden along with its pane, so this focuses the other pane's button.
+   */
   function showEditor(isShown: boolean): void {
     workbench.showEditor(isShown);
     requestAnimationFrame(() => switches[Number(isShown)]?.focus());

@@ -1,4 +1,4 @@
-<!-- The buttons that put something into a folder. -->
+<!-- The buttons that create or upload something in a folder. -->
 <script lang="ts">
   import FilePicker from '../../../components/file-picker.svelte';
   import { filesTexts } from '../../../i18n/en/files.ts';

@@ -14,10 +14,10 @@ export type UploadSource = File | FileSystemEntry;
 
 const asSentence = (reason: string): string => reason.charAt(0).toUpperCase() + reason.slice(1).replace(/\.?$/, '.');
 
-/** Only a zip that was chosen by itself is unpacked. One inside a folder stays a file. */
+/** Creates an upload entry. A zip that was chosen by itself is unpacked, but one inside a folder stays a file. */
 const fileEntry = (path: string, data: File): UploadEntry => ({ path, data, unzip: /^[^/]+\.zip$/i.test(path) });
 
-/** Lists the sources with everything in their folders. It stops beyond the limit, where the upload is refused anyway. */
+/** Lists the sources and everything in their folders. It stops early once there are too many, because the upload will be refused anyway. */
 async function entriesOf(sources: readonly UploadSource[]): Promise<UploadEntry[]> {
   const pending = sources.map((source) => ({ source, path: (source instanceof File && source.webkitRelativePath) || source.name }));
   const entries: UploadEntry[] = [];
@@ -96,7 +96,7 @@ export async function upload(views: Views, folder: string, sources: readonly Upl
   }
 }
 
-/** Whether the page takes dropped files. A lab with neither the Files view nor a terminal would have no use for them. */
+/** Whether the page accepts dropped files. A lab with neither the Files view nor a terminal would have no use for them. */
 export const takesDrops = ({ parameters: { readonly, panels }, startup }: Views): boolean =>
   !readonly && !startup.elsewhere && !startup.isWaitingForStart && (panels.includes('files') || panels.includes('terminal'));
 

@@ -58,7 +58,7 @@
   onMount(refresh);
 </script>
 
-<!-- Another tab may have changed the list. -->
+<!-- Reload the list on focus, because another tab may have changed it. -->
 <svelte:window onfocus={refresh} />
 
 <h3 tabindex="-1" bind:this={heading}>{texts.title}</h3>

@@ -1,4 +1,4 @@
-<!-- The "Keep and share" section. It saves the cluster as a snapshot, file, link or manifests, and lists the stored clusters. -->
+<!-- The "Save and share" section. It saves the cluster as a snapshot, file, link or manifests, and lists the stored clusters. -->
 <script lang="ts">
   import type { Lab } from '#lab';
   import { getViews } from '../../../state/context.ts';

@@ -5,9 +5,9 @@ import { placeOf } from '../../../state/place.ts';
 import { newFileId } from '../../../state/device/recovered-files.svelte.ts';
 
 export interface EditorDrafts {
-  /** Takes the fields of a `draft` mark. */
+  /** Records an editor's unsaved text. The arguments are the fields of a `draft` escape sequence. */
   report(editor: string, name?: string, text?: string): void;
-  /** The editors have ended, so whatever text they have left becomes a recovered file. */
+  /** Call it when the editors have exited. Any unsaved text that they left becomes a recovered file. */
   release(): void;
 }
 

@@ -1,4 +1,4 @@
-/** Shows keys that are typed before there is a shell to echo them. Only erasing takes effect here. The shell gets every key later. */
+/** Echoes keys that are typed before the shell has started. This preview handles only erasing, and the shell gets every key later. */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 
 const CLEAR = '\x1b[H\x1b[2J\x1b[3J';

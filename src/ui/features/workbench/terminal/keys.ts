@@ -62,12 +62,18 @@ export const HELPER_KEYS = [
   { label: '↵', name: 'enter', data: '\r' },
 ] as const;
 
-/** The line editor sets the learner's text aside at this key. It's sent twice, because a pending Escape or Ctrl+X consumes one. */
+/**
+ * Tells the line editor to set the learner's half-typed text aside for a host page's command. It's sent twice, because a pending Escape or
+ * Ctrl+X consumes one.
+ */
 export const HOST_COMMAND = '\x1b[202~\x1b[202~';
 
 /** Returns the keys that paste a command and press Enter. Control characters in the command are left out. */
 export const commandKeys = (line: string): string => `\x1b[200~${line.replace(/[^\P{Cc}\n\t]/gu, '')}\x1b[201~\r`;
 
-/** A program can make the terminal report its type, cursor, modes, colors or focus. Such input doesn't come from the learner. */
+/**
+ * Whether input is the terminal's automatic report of its type, cursor, modes, colors or focus, rather than something that the learner
+ * typed.
+ */
 export const isTerminalReport = (data: string): boolean =>
   data.startsWith('\x1b') && /^(?:\[[?>]?[\d;]*(?:[cnRtIO]|\$y)|[P\]].+\\)$/.test(data.slice(1));

@@ -1,4 +1,7 @@
-<!-- Draws a lesson's marks over a terminal, with a bar that points to those out of view. It shares a grid with the screen. -->
+<!--
+  Draws a lesson's marks (numbered highlights) over a terminal, with a bar that points to those out of view. It shares a CSS grid with the
+  terminal's screen.
+-->
 <script lang="ts">
   import { onDestroy } from 'svelte';
   import MarkNumber from '../../../components/mark-number.svelte';
@@ -14,12 +17,12 @@
   const { terminals, layout } = getViews();
   const texts = $derived(terminalTexts().marks);
   let view = $state.raw<MarksInView>();
-  /** A short terminal has no row to spare for the bar, so the pointers to off-screen marks float in a corner. */
+  /** Whether the pointers to off-screen marks get a bar. A short terminal has no row to spare, so they float in a corner instead. */
   const hasBar = $derived(layout.large === 'terminal' && !layout.isCompact && !layout.isShort);
   const pointers = $derived(view?.marks.filter(({ direction }) => direction) ?? []);
   const rows = $derived([...new Set(view?.highlights.map(({ row }) => row))]);
 
-  /** The button is about to disappear, and the focus would go with it. */
+  /** Moves the focus to the button's parent, because the button is about to disappear. */
   function keepFocus({ currentTarget }: { currentTarget: HTMLElement }): void {
     currentTarget.parentElement?.focus({ preventScroll: true });
   }

@@ -1,12 +1,12 @@
 /**
- * Knows which rows of a terminal hold one command's output, and finds the cells of words that it printed. Lines are compared without
- * their white space, because the screen turns tabs into blanks and pads a row before a wide character.
+ * Tracks which rows of a terminal hold one command's output, and finds the cells of marked text in it. Lines are compared without their
+ * whitespace, because the screen turns tabs into spaces and pads a row before a wide character.
  */
 import type { IMarker, Terminal } from '@xterm/xterm';
 import type { MarkMatch } from '../../../state/terminals/terminal-mark.ts';
 import { linesOf } from './prompts.ts';
 
-/** Beyond this many lines, most have left the scrollback, and the rest are read again. */
+/** The most lines to remember. Beyond that, most have left the scrollback, so the remaining ones are read again. */
 const LINES_MAX = 12_000;
 
 /** The rows of one line, from `from` up to `to`. */
@@ -24,7 +24,7 @@ export interface Cells {
 
 const squeeze = (text: string): string => text.replace(/\s+/g, '');
 
-/** Returns the cells of these words, row by row. */
+/** Returns the cells that a mark's match covers, row by row. */
 export function cellsOf({ buffer: { active } }: Terminal, { from, to }: LineRows, { text, start, end }: MarkMatch): Cells[] {
   const first = squeeze(text.slice(0, start)).length;
   const last = Math.max(first + 1, squeeze(text.slice(0, end)).length);
@@ -101,7 +101,7 @@ export class OutputRows {
     }
     let row = this.#lines.length > 0 ? readUpTo : this.firstRow;
     const shift = (this.#shift = row - (this.#lines.at(-1)?.to ?? 0));
-    // watch draws on the alternate screen.
+    // There's no end marker on the alternate screen, where `watch` draws, so read to the last row.
     const endRow = this.#end?.line ?? rows - 1;
     while (row <= endRow) {
       const from = row++;
@@ -115,17 +115,17 @@ export class OutputRows {
     }
   }
 
-  /** Returns the rows of the words' line, unless it has been cleared or has left the scrollback. */
+  /** Returns the rows of the line that contains a match, unless that line has been cleared or has left the scrollback. */
   find({ line, text }: MarkMatch): LineRows | undefined {
     const key = squeeze(text);
-    // Output without a final newline shares its line with the next prompt.
+    // Match the last line by prefix, because output without a final newline shares its line with the next prompt.
     const last = this.#lastLine?.key.startsWith(key) ? this.#lastLine : undefined;
     const exact = line === this.#lines.length ? last : this.#lines[line]?.key === key ? this.#lines[line] : undefined;
     const rows = exact ?? this.#lastByKey.get(key) ?? last;
     return rows && rows.from + this.#shift >= 0 ? { from: rows.from + this.#shift, to: rows.to + this.#shift } : undefined;
   }
 
-  /** Only the first row of a line is sure to outlast a change of width. */
+  /** Puts a marker on the first row of the cursor's line. Only that row is sure to survive rewrapping. */
   #markCursorLine(): IMarker | undefined {
     const { active } = this.#terminal.buffer;
     if (active.type === 'alternate') return undefined;

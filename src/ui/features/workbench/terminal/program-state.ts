@@ -1,4 +1,4 @@
-/** Follows the full-screen programs of one terminal by the marks in their output (src/os/shell/command-marks.ts). */
+/** Tracks one terminal's full-screen programs through the escape sequences in their output (src/os/shell/command-marks.ts). */
 import type { Terminal } from '@xterm/xterm';
 import type { EditorDrafts } from './editor-drafts.ts';
 
@@ -9,11 +9,14 @@ const ALTERNATE_SCREEN = 1049;
 const STOPPED = ['147', '148'];
 
 export class ProgramState {
-  /** A killed program can leave the alternate screen on, so this isn't the same as the terminal's mode. */
+  /**
+   * Whether a full-screen program is running. That differs from the terminal's mode, because a killed program can leave the alternate
+   * screen on.
+   */
   isFullScreen = false;
-  /** The program uses Ctrl+V as a command, as vim does in normal mode. */
+  /** Whether the program uses Ctrl+V as a command, as vim does in normal mode. */
   wantsControlV = false;
-  /** How many editors hold unsaved text, including stopped ones. Each writes its mark only when that changes. */
+  /** How many editors hold unsaved text, including stopped ones. Each editor reports only when its state changes. */
   #unsavedEditors = 0;
   /** Whether an editor with unsaved text belongs to the running command. */
   #isCommandUnsaved = false;
@@ -55,7 +58,7 @@ export class ProgramState {
     else if (kind === 'P' && value.startsWith('ctrl-v=')) this.wantsControlV = value === 'ctrl-v=1';
     else if (kind === 'P' && value.startsWith('unsaved=')) this.#setUnsaved(value === 'unsaved=1');
     else if (kind === 'D' || kind === 'd') {
-      // A killed editor can't report that its unsaved text is gone.
+      // The command has ended, so clear its unsaved flag unless it was only suspended. A killed editor can't do that itself.
       if (this.#isCommandUnsaved && !STOPPED.includes(value)) this.#setUnsaved(false);
       if (!this.hasUnsavedText) this.drafts.release();
       this.#isCommandUnsaved = false;

@@ -1,4 +1,4 @@
-/** Follows a shell's prompts on the screen. A shell turns bracketed paste on when it waits for a line, and off when it has taken one. */
+/** Detects a shell's prompts and entered lines. A shell turns bracketed paste on when it waits for a line, and off when it has read one. */
 import type { IMarker, Terminal } from '@xterm/xterm';
 import type { ProgramState } from './program-state.ts';
 
@@ -27,7 +27,7 @@ export function linesOf({ buffer: { active } }: Terminal, from: number, to: numb
 
 export function followPrompts(terminal: Terminal, program: ProgramState, listener: PromptListener): void {
   let start: IMarker | undefined;
-  /** Output without a final newline stays in the prompt's row. */
+  /** The text before the prompt in its row, which is output that had no final newline. */
   let outputBefore = '';
   const onPrompt = (): void => {
     start?.dispose();
@@ -40,12 +40,12 @@ export function followPrompts(terminal: Terminal, program: ProgramState, listene
     const { baseY, cursorX, cursorY } = terminal.buffer.active;
     // Ctrl+D ends the prompt without a line.
     if (cursorX > 0) return listener.onLine('', false);
-    // Ctrl-L moves the prompt to the top of the screen.
+    // If the prompt's marker isn't above the cursor, read from the top of the screen, where Ctrl+L has moved the prompt.
     const from = start && start.line >= 0 && start.line < baseY + cursorY ? start.line : baseY;
     const lines = linesOf(terminal, from, baseY + cursorY);
     if (lines[0]?.startsWith(outputBefore)) lines[0] = lines[0].slice(outputBefore.length);
     const prompt = lines.map((line) => PROMPT.exec(line)?.[0]).find(Boolean) ?? '';
-    // A list of completions is followed by the prompt again.
+    // Read from the last prompt, because the shell prints it again after a list of completions.
     const text = lines
       .slice(lines.findLastIndex((line) => line.startsWith(prompt)))
       .join(' ')
@@ -55,7 +55,7 @@ export function followPrompts(terminal: Terminal, program: ProgramState, listene
   };
   for (const [final, notify] of [['h', onPrompt] as const, ['l', onLine] as const])
     terminal.parser.registerCsiHandler({ prefix: '?', final }, (modes) => {
-      // Editors use bracketed paste too. On the normal screen, they set it together with another mode.
+      // Ignore editors, which use bracketed paste too. They're either full-screen or set it together with another mode.
       if (modes.length === 1 && modes[0] === BRACKETED_PASTE && !program.isFullScreen) notify();
       return false;
     });

@@ -32,9 +32,9 @@ export class ScreenMarks {
   readonly #batch = createFrameBatch(() => this.#draw());
   #marks: readonly TerminalMark[] = [];
   #onDraw: ((view: MarksInView) => void) | undefined;
-  /** This mark stays in view through changes of size, until the learner scrolls or types. */
+  /** The mark to keep in view when the terminal is resized, until the learner scrolls or types. */
   #held: TerminalMark | undefined;
-  /** The latest command, until the learner types something else. */
+  /** The latest command, whose marks are scrolled into view automatically. It's cleared when the learner types something else. */
   #followed: ShellCommand | undefined;
 
   constructor(terminal: Terminal, element: HTMLElement, size: ScreenSize) {
@@ -61,8 +61,8 @@ export class ScreenMarks {
   }
 
   /**
-   * Scrolls back from a held mark to the prompt. After Ctrl+C, the command is still followed, so that a stopped watch's marks can be
-   * revealed.
+   * Stops keeping a mark in view, and scrolls back to the prompt. After Ctrl+C, `#followed` stays set, so that a stopped watch's marks can
+   * still be revealed.
    */
   release(keys = ''): void {
     if (this.#held) this.#terminal.scrollToBottom();
@@ -70,7 +70,7 @@ export class ScreenMarks {
     if (keys !== '\x03') this.#followed = undefined;
   }
 
-  /** Replaces the marks. Those of other terminals are left out. */
+  /** Replaces the marks. Marks on another terminal's commands are ignored. */
   show(marks: readonly TerminalMark[], onDraw?: (view: MarksInView) => void): void {
     this.#marks = marks;
     this.#onDraw = onDraw;
@@ -133,12 +133,13 @@ export class ScreenMarks {
     if (!cells) return;
     const { baseY, viewportY } = terminal.buffer.active;
     const commandRow = this.#outputs.get(mark.command)!.rows.firstRow - 1;
-    // The prompt matters most, and then the command with its table's headings.
+    // Show the prompt if the mark fits on screen with it. Otherwise, start at the command if that fits, so that its table's headings are
+    // visible.
     const fitsWithCommand = line!.to - commandRow <= Math.ceil((terminal.rows * 2) / 3);
     const top = cells.row > baseY ? baseY : Math.max(0, fitsWithCommand ? commandRow : cells.row - Math.floor(terminal.rows / 3));
     this.#size.showColumns(cells.start, cells.end);
     if (top !== viewportY) terminal.scrollToLine(top);
-    // A watch keeps showing its newest lines.
+    // Don't pin a running command's mark at the bottom, so that a watch keeps showing its newest lines.
     else if (mark.command?.isRunning && top === baseY) this.#held = undefined;
   }
 
@@ -175,7 +176,7 @@ export class ScreenMarks {
     this.#onDraw({ cellPx, firstColumn: shownColumns.start, highlights, marks, earlier });
   }
 
-  /** In screen reader mode, xterm keeps a list with one item for each row in view. */
+  /** Labels the marked rows for screen readers. In screen reader mode, xterm has a list item for each visible row. */
   #describeRows(highlights: MarksInView['highlights']): void {
     if (!this.#terminal.options.screenReaderMode) return;
     this.#terminal.element?.querySelectorAll('[role=listitem]').forEach((item, at) => {
@@ -186,7 +187,10 @@ export class ScreenMarks {
   }
 }
 
-/** Words that are wider than the view count as shown once they start at its left edge. */
+/**
+ * Returns the side on which cells are scrolled out of view, if any. Text wider than the view counts as visible once it starts at the left
+ * edge.
+ */
 function sideOf({ start, end }: Cells, shown: ScreenSize['shownColumns']): Direction | undefined {
   if (start < Math.floor(shown.start)) return 'left';
   return end > shown.end && start > Math.ceil(shown.start) ? 'right' : undefined;

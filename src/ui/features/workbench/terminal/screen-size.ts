@@ -1,6 +1,6 @@
 /**
- * Fits a terminal to its element. A table that needs more columns widens it until the next command, and the element then scrolls
- * sideways. The shell always learns the real width, so line editing and full-screen programs need no special case.
+ * Fits a terminal to its element. If a table needs more columns, the terminal widens until the next command, and the element scrolls
+ * sideways. The shell is always told the real width, so line editing and full-screen programs need no special case.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
@@ -10,7 +10,7 @@ const SCROLLBAR_PX = 14;
 const MARGIN_COLUMNS = 2;
 /** The echo of typed-ahead keys is laid out for the old width, so a resize waits until output has paused this long. */
 const SETTLED_MS = 250;
-/** Shells and database clients turn one of these modes on at their prompt, and off when they have taken a line. */
+/** Shells and database clients turn one of these modes on at their prompt, and off when they have read a line. */
 const PROMPT_MODES = ['\x1b[?2004', '\x1b[?1034'];
 const LOCAL_COMMAND = '\x1b]133;C';
 
@@ -24,7 +24,10 @@ export class ScreenSize {
   #wantedColumns = 0;
   #isAtPrompt = false;
   #isPromptAfterOutput = false;
-  /** A shell behind ssh or kubectl exec doesn't wait for the screen, so it may draw its next prompt before it learns of a new width. */
+  /**
+   * Whether the shell is behind ssh or kubectl exec. Such a shell doesn't wait for the screen, so it may draw its next prompt before it
+   * learns of a new width.
+   */
   #isRemote = false;
   /** How many characters have been sent since the last Enter. */
   #typed = 0;
@@ -69,7 +72,10 @@ export class ScreenSize {
     return active.getLine(active.baseY + active.cursorY)?.isWrapped === true;
   }
 
-  /** xterm cuts off the cursor's line instead of rewrapping it. A shell draws its prompt again, but not the output before it. */
+  /**
+   * Whether resizing now would lose output. xterm truncates the cursor's line instead of rewrapping it, and a shell redraws only its
+   * prompt.
+   */
   get #wouldDamageOutput(): boolean {
     const { type, cursorX } = this.#terminal.buffer.active;
     const hasOutput = type === 'normal' && (!this.#isAtPrompt || this.#isPromptAfterOutput);
@@ -99,7 +105,7 @@ export class ScreenSize {
     if (this.tables.columns > before) this.widen(this.tables.columns);
   }
 
-  /** A piece ends where a prompt starts or ends. */
+  /** Call it after each piece of output is written. Output is split so that a piece ends where a prompt starts or ends. */
   afterWrite(piece: string): void {
     if (PROMPT_MODES.includes(piece.slice(-PROMPT_MODES[0]!.length - 1, -1))) {
       this.#isAtPrompt = piece.endsWith('h');
@@ -111,13 +117,14 @@ export class ScreenSize {
     if (this.#followsCursor && this.#isAtPrompt) this.showColumns(cursorX, cursorX + 1);
   }
 
-  /** Call it before the keys are sent to the shell. */
+  /** Tracks what is typed at the prompt. Call it before the keys are sent to the shell. */
   noteKeys(keys: string): void {
     const typed = this.#typed;
     const lineEnd = Math.max(keys.lastIndexOf('\r'), keys.lastIndexOf('\x03'));
     this.#typed = lineEnd < 0 ? typed + keys.length : keys.length - lineEnd - 1;
     this.#followsCursor = lineEnd < 0;
-    // Programs such as ls read the width as they start. A short line looks the same at both widths, so it can change before Enter.
+    // Go back to the normal width before Enter is sent, because programs such as ls read the width as they start. That's safe only for a
+    // line short enough to look the same at both widths.
     if (keys === '\r' && this.#isAtPrompt && this.#terminal.buffer.active.cursorX + typed < this.#fittedColumns) this.widen(0);
   }
 
@@ -159,7 +166,7 @@ export class ScreenSize {
     this.#placeScrollbar();
   }
 
-  /** xterm's own scrollbar stays at the right edge of what is in view. */
+  /** Keeps xterm's own scrollbar at the right edge of the visible columns. */
   #placeScrollbar(): void {
     const { scrollLeft, clientWidth, style } = this.#element;
     if (this.#isWide) style.setProperty('--scrollbar-left', `${scrollLeft + clientWidth - SCROLLBAR_PX}px`);

@@ -21,17 +21,20 @@ const SCROLLBACK_LINES = 5_000;
 /** Below this width, 120 columns only fit beside a lesson in the small font. Both font sizes have the same row height. */
 const LARGE_TYPE_FROM_PX = 1360;
 const TYPE = { small: { px: 12, lineHeight: 1.3 }, large: { px: 13, lineHeight: 1.25 } } as const;
-/** Lines that the transcript shows. */
+/** The number of lines that the transcript shows. */
 const TRANSCRIPT_LINES = 500;
-/** Leaves the alternate screen, and does a soft reset. Leaving restores the cursor even on the normal screen, so it's saved first. */
+/**
+ * The escape sequences that leave the alternate screen and do a soft reset. They save the cursor first, because leaving restores it even on
+ * the normal screen.
+ */
 const RESET_MODES = '\x1b7\x1b[?1049l\x1b[!p';
 
 export interface Screen {
   readonly size: { readonly columns: number; readonly rows: number };
   readonly marks: ScreenMarks;
-  /** Resolves when the text is on screen. `onWritten` gets it in pieces, each while the cursor is at its end. */
+  /** Resolves when the text is on screen. `onWritten` is called with each piece of it, while the cursor is at that piece's end. */
   write(data: string, onWritten?: (piece: string) => void): Promise<void>;
-  /** Call it before keys go to the shell. */
+  /** Tracks what is typed at the prompt. Call it before the keys are sent to the shell. */
   noteKeys(keys: string): void;
   /** Replaces everything on the screen with the keys that are waiting for its first shell. */
   preview(keys: string): Promise<void>;
@@ -53,7 +56,7 @@ interface ScreenListener extends PromptListener {
   onResize(columns: number, rows: number): void;
   onCopyFailed(): void;
   readonly drafts: EditorDrafts;
-  /** A program such as vim has taken the whole screen, or given it back. */
+  /** Called when a program such as vim enters or leaves full-screen mode. */
   onFullScreen(isFullScreen: boolean): void;
 }
 
@@ -85,7 +88,7 @@ function themeFrom(element: HTMLElement): ITheme {
   };
 }
 
-/** xterm measures in screen pixels, so the page's zoom is applied to its font size instead. */
+/** Returns the font size and line height. xterm measures in screen pixels, so the page's zoom is applied to the font size instead. */
 function typeFor(element: HTMLElement): { fontSize: number; lineHeight: number } {
   const { px, lineHeight } = TYPE[innerWidth < LARGE_TYPE_FROM_PX ? 'small' : 'large'];
   return { fontSize: px * (Number(getComputedStyle(element).getPropertyValue('--zoom')) || 1), lineHeight };
@@ -94,7 +97,7 @@ function typeFor(element: HTMLElement): { fontSize: number; lineHeight: number }
 /** Writes output in pieces. xterm's parser is idle between them, so the terminal can safely be resized there. */
 function writePieces(terminal: Terminal, size: ScreenSize, data: string, onWritten?: (piece: string) => void): Promise<void> {
   return new Promise((resolve, reject) => {
-    // An exception in a callback would stop all of xterm's output.
+    // Catch errors in the callback and reject instead, because an exception there would stop all of xterm's output.
     const write = (piece: string, then: () => void): void =>
       terminal.write(piece, () => {
         try {
@@ -104,7 +107,8 @@ function writePieces(terminal: Terminal, size: ScreenSize, data: string, onWritt
         }
       });
     splitAtBoundaries(data).forEach((piece, at, pieces) => {
-      // After a key press, xterm renders only the first write immediately. An echo has no table, so skip the extra write that measures one.
+      // Measuring takes an extra write, so skip it for output without a newline. It would delay a key's echo, because xterm renders only
+      // the first write after a key press immediately.
       const hasLines = piece.includes('\n');
       if (hasLines) write('', () => size.measure(piece));
       write(piece, () => {
@@ -133,7 +137,7 @@ function attachKeys(terminal: Terminal, program: ProgramState, listener: ScreenL
     if (!['Shift', 'Control', 'Alt', 'Meta'].includes(event.key)) wasEscape = event.key === 'Escape' && !program.isFullScreen;
     if (meaning.kind === 'terminal') return true;
     if (meaning.kind === 'copy') {
-      // Ctrl-Shift-C would open the developer tools.
+      // Prevent the default, because Ctrl+Shift+C would open the developer tools.
       event.preventDefault();
       navigator.clipboard?.writeText(terminal.getSelection()).then(() => terminal.clearSelection(), listener.onCopyFailed);
       if (!navigator.clipboard) listener.onCopyFailed();
@@ -146,8 +150,8 @@ function attachKeys(terminal: Terminal, program: ProgramState, listener: ScreenL
 }
 
 /**
- * Makes the browser ask before it closes the tab over an editor's unsaved text, or by Ctrl+W in the terminal. People press that to erase a
- * word, and a page sees only the Ctrl key of it. Returns a function that removes the guard.
+ * Makes the browser ask before closing the tab if an editor has unsaved text, or if Ctrl is held in the terminal. People press Ctrl+W to
+ * erase a word, and the page sees only the Ctrl key. Returns a function that removes the guard.
  */
 function guardTab(element: HTMLElement, program: ProgramState): () => void {
   const listeners = new AbortController();
@@ -212,7 +216,7 @@ export function openScreen(element: HTMLElement, listener: ScreenListener): Scre
     showEnd(then) {
       visibility.whenKnown(() => {
         marks.release();
-        // xterm scrolls by its old measurements until the frame after a resize.
+        // Scroll before resizing, because xterm keeps using its old measurements until the next frame.
         terminal.scrollToBottom();
         size.widen(0);
         fitNow();

@@ -21,7 +21,7 @@
   const loadMarks = () => import('./marks-layer.svelte');
 
   interface Props {
-    /** Undefined outside the terminal panel. */
+    /** The ID of this shell's tab. Undefined outside the terminal panel. */
     tabId?: number;
     isShown: boolean;
     /** Whether the page is currently showing a different cluster than this shell's. */
@@ -90,7 +90,7 @@
   $effect(() => {
     if (isAside) otherSpec = lab.spec;
     isAway = isAside || (isAway && (lab.spec === otherSpec || !station || station.state === 'booting'));
-    // During a restore, the view still shows the old workstation.
+    // Leave the session alone during a restore too, because the view still shows the old workstation.
     if (isAway || lab.isRestoring) return;
     if (isReachable && session.state === 'waiting') open();
     if (!isReachable && session.state === 'open') session.end(() => terminalTexts().station.gone);

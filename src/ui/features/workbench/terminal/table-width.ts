@@ -1,13 +1,16 @@
-/** Measures the tables in one command's output as it arrives. A row that ends in a message doesn't count, because messages wrap. */
+/**
+ * Measures the tables in one command's output as it arrives. Rows whose last column is a message, as in Events, don't count, because
+ * messages may wrap.
+ */
 import { textWidth } from '#stdlib';
 import { plainText } from '../../../state/terminals/command-tracker.svelte.ts';
 
-/** Wider rows wrap. Every row of the scrollback takes memory for each column. */
+/** The most columns that a table can widen the terminal to. Wider rows wrap, because every scrollback row takes memory for each column. */
 const COLUMNS_MAX = 500;
-/** A row's colors take characters, but no columns. */
+/** The longest line to measure. It exceeds `COLUMNS_MAX` because color codes take characters but no columns. */
 const LINE_MAX = 4 * COLUMNS_MAX;
 const MESSAGE_MIN = { characters: 50, words: 6 } as const;
-/** A message that starts beyond this column would leave the cells before it wrapped too. */
+/** If the message column starts beyond this, the table is measured anyway. Otherwise the cells before the message would wrap too. */
 const MESSAGE_START_MAX = 110;
 const TAB_COLUMNS = 8;
 const GAP = /\s{2,}|\t| \| /;

@@ -18,10 +18,10 @@ import type { EditorDrafts } from './editor-drafts.ts';
 const TYPED_AHEAD_MAX = 1_000_000;
 /** A shell turns bracketed paste on at each prompt. */
 const PROMPT_START = '\x1b[?2004h';
-/** A compared cluster continues the first shell of its snapshot, on an empty screen. */
+/** The options for a compared cluster's shell. It resumes the snapshot's first shell, on an empty screen. */
 const FIRST_SHELL = { tab: { number: 1, title: '' }, showsEarlierOutput: false };
 
-/** Serves `edit` and `download`. `command` aborts when the command that asks has ended. */
+/** Handles the requests of `edit` and `download`. The `command` signal aborts when the requesting command has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
 
 export class ShellSession implements Shell {
@@ -34,19 +34,19 @@ export class ShellSession implements Shell {
   lines = $state.raw<readonly string[]>([]);
   /** Whether the on-screen Ctrl key applies to the next letter. */
   isControlHeld = $state(false);
-  /** A program such as vim has the whole screen. */
+  /** Whether a full-screen program such as vim is running. */
   isFullScreen = $state(false);
-  /** No shell has written to the screen yet. */
+  /** True until a shell has written to the screen. */
   isBlank = $state(true);
-  /** A resumed shell has no prompt until its port-forward or ssh login ends. */
+  /** Whether the shell has shown a prompt. A resumed shell shows none until its port-forward or ssh login ends. */
   hasPrompted = $state(false);
-  /** Undefined until the screen has loaded. */
+  /** Tracks the shell's commands. Undefined until the screen has loaded. */
   tracker = $state.raw<CommandTracker>();
   marks = $state.raw<ScreenMarks>();
   #onChosen: (() => void) | undefined;
   #screen: Screen | undefined;
   #terminal: LabTerminal | undefined;
-  /** Every key passes through it, so that a snapshot can come before each command. */
+  /** Forwards every key to the shell, and takes a snapshot for Undo before each command. */
   #commands: TypedCommands | undefined;
   readonly #undo: LazyUndo;
   readonly #serve: RequestServer;
@@ -54,7 +54,7 @@ export class ShellSession implements Shell {
   #isClosed = false;
   #isTranscriptShown = false;
   #typedAhead = '';
-  /** The page has sent some of the keys that are waiting, so none of them count as the learner's. */
+  /** Whether the page, and not the learner, sent any of the keys that are waiting for the shell. If so, none of them count as typed. */
   #hasSentAhead = false;
   #isEnterPending = false;
   #waitingLines: string[] = [];
@@ -146,7 +146,7 @@ export class ShellSession implements Shell {
     }
   }
 
-  /** Call it when the shell has exited or the workstation has gone down. */
+  /** Ends the session. Call it when the shell has exited or the workstation has gone down. */
   end(reason: Translatable, opening = this.#opening): void {
     if (opening !== this.#opening || this.state !== 'open') return;
     this.#opening++;
@@ -160,16 +160,16 @@ export class ShellSession implements Shell {
     this.problem = reason;
   }
 
-  /** A shell that has ended, has failed or is still opening gets a new try when the workstation is back. */
+  /** Makes a shell that has ended, has failed or is still opening try again when the workstation is back. */
   awaitWorkstation(): void {
     if (!this.#screen || this.#terminal || this.state === 'waiting') return;
     this.#opening++;
     this.state = 'waiting';
   }
 
-  /** A restore has ended whatever ran here. The lab reconnects an open shell by itself. */
+  /** Notes in the terminal that a restore has ended the running programs. The lab reconnects an open shell by itself. */
   noteRestore(restored: string): void {
-    // The restored shell knows nothing of the jobs that were started after its snapshot.
+    // Also mention any background jobs, because those started after the snapshot are gone.
     const note = this.tracker?.hasStartedJob ? `${restored}. ${terminalTexts().jobsEnded}` : restored;
     if (this.state !== 'ended') this.awaitWorkstation();
     this.#waitingLines = [];
@@ -201,7 +201,7 @@ export class ShellSession implements Shell {
     if (line !== undefined) this.send(`${line}\r`);
   }
 
-  /** Keys from a link, a lesson, a button or an embedding page don't count as typed. */
+  /** Sends keys to the shell. `isTyped` is false for keys from a link, a lesson, a button or an embedding page. */
   send(keys: string, isTyped = false): void {
     if (!isTerminalReport(keys)) this.#screen?.noteKeys(keys);
     if (this.#terminal && keys.endsWith('\r')) this.#isEnterPending = true;
@@ -227,15 +227,16 @@ export class ShellSession implements Shell {
   }
 
   /**
-   * Runs a command as if the learner had pasted it and pressed Enter. Text that was at the prompt is cut, so Ctrl+Y brings it back. After a
-   * host page's command, it comes back by itself.
+   * Runs a command as if the learner had pasted it and pressed Enter. Any text at the prompt is cut first, and Ctrl+Y brings it back. After
+   * a host page's command, that text is restored automatically.
    */
   run(line: string, isFromHost = false): ShellCommand | undefined {
     const cut = this.tracker?.status === 'ready' ? '' : '\x05\x15';
     const command = this.tracker?.expect(line);
-    // A frame that is out of sight may not be laid out for a long time.
+    // Send a host's command at once. `showEnd` waits for layout, which can take a long time in a frame that is out of view.
     if (isFromHost) this.send(HOST_COMMAND + commandKeys(line));
-    // The screen may have just come into view, and the shell wraps by the width that it knows.
+    // Send other commands after the screen is fitted. It may have just come into view, and the shell needs the right width to wrap the
+    // line.
     this.#screen?.showEnd(() => isFromHost || this.send(cut + commandKeys(line)));
     return command;
   }
@@ -252,7 +253,7 @@ export class ShellSession implements Shell {
     return isThere;
   }
 
-  /** Text that was at the prompt is cut, as it is by `run`. */
+  /** Pastes a command without pressing Enter. Any text at the prompt is cut first, as in `run`. */
   paste(line: string): void {
     this.#screen?.showEnd(() => this.send(`\x05\x15${commandKeys(line).slice(0, -1)}`));
   }

@@ -3,7 +3,7 @@ import type { Terminal } from '@xterm/xterm';
 
 export function scrollByTouch(terminal: Terminal, element: HTMLElement, rowPx: () => number): void {
   let lastY: number | undefined;
-  // Without a scrollback, a swipe still scrolls the page that embeds the lab.
+  // Capture vertical swipes only if there's scrollback. Otherwise they scroll the page that embeds the lab.
   terminal.onRender(() => (element.style.touchAction = terminal.buffer.active.baseY > 0 ? 'pan-x pinch-zoom' : ''));
   element.addEventListener('pointerdown', ({ pointerType, isPrimary, clientY, target }) => {
     lastY = pointerType === 'touch' && isPrimary && !(target as Element).closest('.scrollbar') ? clientY : undefined;
@@ -12,7 +12,7 @@ export function scrollByTouch(terminal: Terminal, element: HTMLElement, rowPx: (
     if (lastY === undefined || pointerType !== 'touch') return;
     const rows = Math.trunc((lastY - clientY) / rowPx());
     if (!rows) return;
-    // The text under the finger is about to be replaced.
+    // Capture the pointer, because scrolling replaces the row element under the finger.
     element.setPointerCapture(pointerId);
     lastY -= rows * rowPx();
     terminal.scrollLines(rows);

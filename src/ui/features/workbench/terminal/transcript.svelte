@@ -34,7 +34,7 @@
   .log {
     overflow: auto;
     font: var(--text-compact) / 1.5 var(--mono);
-    /* Tables keep their columns, also on a phone. */
+    /* Don't wrap lines, so that tables keep their columns even on a phone. */
     white-space: pre;
   }
   form {

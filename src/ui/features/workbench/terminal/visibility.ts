@@ -3,7 +3,10 @@
  * detects visibility with an IntersectionObserver, so resizes wait for the same notification.
  */
 
-/** Call it after the terminal is opened, because observers are notified in creation order. */
+/**
+ * Defers work until xterm knows whether it's visible. Call it after the terminal is opened, because observers are notified in creation
+ * order.
+ */
 export function observeVisibility(element: HTMLElement): { whenKnown(work: () => void): void; close(): void } {
   const waiting: (() => void)[] = [];
   let isSeen = false;

@@ -13,7 +13,10 @@
   const { phase, diffs, output } = $derived(review);
   const isWaiting = $derived(phase === 'checking' || phase === 'applying');
   const isError = $derived(phase === 'refused' || phase === 'failed');
-  /** A dry run doesn't create the namespace or the CRD that a later object in the same file needs. */
+  /**
+   * Whether applying may succeed although the dry run failed. A dry run doesn't create the namespace or CRD that a later object in the same
+   * file needs.
+   */
   const mayWorkAnyway = $derived(
     isCurrent &&
       phase === 'refused' &&

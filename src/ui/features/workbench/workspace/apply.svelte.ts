@@ -8,16 +8,19 @@ import type { Tab } from './tab.svelte.ts';
 
 const KUSTOMIZATION = /\/kustomization\.ya?ml$/;
 
-/** Whether kubectl could apply the tab. A program that waits for a tab uses the file itself, as kubectl edit and the kubelet do. */
+/**
+ * Whether to offer Apply for a tab. It's not offered if a program such as `kubectl edit` opened the file, because that program uses the
+ * file itself.
+ */
 export const isManifest = ({ machine, source, language, path, text }: Tab): boolean =>
   machine === undefined &&
   source !== undefined &&
   (language === 'yaml' || language === 'json') &&
   (KUSTOMIZATION.test(path) || (/\bkind"?\s*:/.test(text) && !/^kind: Config$/m.test(text)));
 
-/** One review of one version of a file. */
+/** The dry run, diff and apply of one version of a file. */
 export class ApplyReview {
-  /** `refused` means that the dry run failed, and `failed` that the real one did. */
+  /** The review's progress. `refused` means that the dry run failed, and `failed` that the real apply did. */
   phase = $state<'checking' | 'ready' | 'refused' | 'applying' | 'applied' | 'failed'>('checking');
   diffs = $state.raw<readonly ObjectDiff[]>([]);
   /** kubectl's output: the dry run's warnings and errors, and later the result. */

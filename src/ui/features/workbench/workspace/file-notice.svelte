@@ -14,7 +14,7 @@
   const texts = $derived(workspaceTexts());
   let isComparing = $state(false);
 
-  /** The buttons disappear with the notice, so the editor takes the focus. */
+  /** Runs the chosen action and focuses the editor, because the buttons disappear with the notice. */
   function answer(act: () => unknown): void {
     [tab.isClosing, isComparing] = [false, false];
     files.show(tab, true);

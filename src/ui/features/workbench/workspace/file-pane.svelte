@@ -45,7 +45,7 @@
     files.takeFocus();
     editor?.focus();
   });
-  // A diff holds only for the text that it was made from. An error stays in view while the user fixes it.
+  // Close the review when the text changes, because its diff is then outdated. An error stays in view while the user fixes it.
   $effect(() => {
     if (review && review.text !== tab.text && !['refused', 'failed', 'applying'].includes(review.phase)) review = undefined;
   });

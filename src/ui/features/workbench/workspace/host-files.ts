@@ -1,4 +1,4 @@
-/** Opens a file of a host page or a lesson in the editor, and saves the reader's edits before that text's commands run. */
+/** Opens a file from a host page or a lesson in the editor, and saves the reader's edits before that page's or lesson's commands run. */
 import { openFilesOf } from './open-files.svelte.ts';
 import { HOME, type Tab } from './tab.svelte.ts';
 import { dockTexts } from '../../../i18n/en/dock.ts';
@@ -11,7 +11,7 @@ const TEXT_LENGTH_MAX = 500_000;
 
 let withdrawOffer: (() => void) | undefined;
 
-/** Ignores the byte order mark and line endings, which a web page doesn't show. */
+/** Normalizes text for comparison, ignoring the byte order mark and line endings, which a web page doesn't show. */
 const comparable = (text: string): string => text.replaceAll('\r\n', '\n').trim();
 
 /** Returns the path to open, and creates the file if it's new. */
@@ -41,7 +41,7 @@ function offerVersion(views: Views, { name, path }: Tab, text: string): void {
   withdrawOffer = () => lab.notices.dismiss(message());
   async function replace(): Promise<void> {
     withdrawOffer?.();
-    // The reader may have closed the tab since.
+    // Open the file again, because the reader may have closed its tab in the meantime.
     await editor.open(path);
     const tab = editor.active!;
     await recovered.add([{ path: tab.path.replace(`${HOME}/`, ''), data: tab.bytes, modifiedMs: lab.nowMs }], parameters.cluster);
@@ -64,11 +64,11 @@ export async function openHostFile(views: Views, path: string, text: string | un
   if (text !== undefined && comparable(tab.text) !== comparable(text)) offerVersion(views, tab, text);
 }
 
-/** Rejects if a file can't be saved, and then shows its tab, which says why. */
+/** Saves all edited files. If one can't be saved, it shows that file's tab with the error, and rejects. */
 export async function saveEdits(views: Views): Promise<void> {
   const editor = openFilesOf(views);
   withdrawOffer?.();
-  // After a page load, the edits from the previous page may not be back in their tabs yet.
+  // Reopen stored drafts first. After a page load, they may not be back in their tabs yet.
   const drafts = views.recovered.listed.filter(({ draft }) => draft?.tab && draft.place === placeOf(views).key);
   if (drafts.length > 0 && !views.learning.attempt && !views.storage.isInMemory) await editor.reopen([], drafts, false);
   for (const tab of editor.tabs) {

@@ -9,13 +9,13 @@ export interface ObjectDiff {
   readonly lines: readonly string[];
 }
 
-/** kubectl names each file `[group.]version.Kind.namespace.name`. */
+/** Turns kubectl's file name, `[group.]version.Kind.namespace.name`, into a title. */
 function titleOf(fileName: string): string {
   const [, kind, namespace, name] = /(?:^|\.)([A-Z][^.]*)\.([^.]*)\.(.+)$/.exec(fileName) ?? [];
   return kind ? `${kind} ${namespace ? `${namespace}/` : ''}${name}` : fileName;
 }
 
-/** The API server counts every change in `metadata.generation`, which tells the user nothing. */
+/** Whether a hunk changes only `metadata.generation`, which the API server increments on every change and which tells the user nothing. */
 const isOnlyGeneration = (hunk: readonly string[]): boolean => hunk.every((line) => /^(?: |[+-] {2}generation: \d+$)/.test(line));
 
 export function parseDiff(output: string): ObjectDiff[] {

@@ -33,7 +33,7 @@ export class OpenFiles {
   focused = $state.raw<Tab>();
   /** The workspace's element, while it's mounted. */
   element: HTMLElement | undefined;
-  /** The programs that wait for a tab, by the ID in their requests. */
+  /** The programs that are waiting for their tab to be closed, keyed by their request ID. */
   readonly edits = new SvelteMap<string, { readonly tab: Tab; readonly program: WaitingProgram }>();
   readonly #views: Views;
   #attempt: object | undefined;
@@ -41,7 +41,8 @@ export class OpenFiles {
   constructor(views: Views) {
     this.#views = views;
     this.#attempt = views.learning.attempt;
-    // Even effects in `$effect.root` stop with the component that created them. A microtask runs outside of any component.
+    // Start the effects in a microtask, outside any component. Even in `$effect.root`, they would stop with the component that created
+    // them.
     void Promise.resolve().then(() => this.#startEffects());
   }
 
@@ -69,7 +70,10 @@ export class OpenFiles {
     return tabs.find((tab) => tab === this.#chosen) ?? tabs.at(-1);
   }
 
-  /** An attempt's tabs close with it, and `reopen` brings them back. Those of waiting programs stay, because an exam may park them. */
+  /**
+   * Closes the previous attempt's tabs, which `reopen` can bring back. Tabs that a program is waiting for stay, because an exam may return
+   * to that task.
+   */
   #followAttempt(): void {
     this.#attempt = this.#views.learning.attempt;
     this.#putAway(this.#all.filter(({ place, source }) => !place.key.startsWith('cluster/') && !source?.release));
@@ -96,7 +100,7 @@ export class OpenFiles {
     const added: Tab[] = [];
     for (const path of [...paths, ...drafted.map((tab) => tab.path)]) {
       const [open, draft] = [this.#tabAt(path), drafted.find((each) => each.path === path)];
-      // A lesson's step may have opened its file already.
+      // Keep a tab that is already open, such as a lesson step's file, unless it's unedited and there's a draft to replace it.
       if (open && (!draft || open === draft || open.isDirty)) continue;
       if (open) this.#putAway([open]);
       const tab = draft ?? new Tab(path, undefined, place);
@@ -104,7 +108,7 @@ export class OpenFiles {
       this.#all = [...this.#all, tab];
       added.push(tab);
     }
-    // Another browser tab may still have the draft, so it continues under a new ID. One write stores both changes.
+    // Store each restored draft under a new ID, because another browser tab may still use the old one. Both changes are saved in one write.
     for (const [at, tab] of drafted.entries()) {
       if (!added.includes(tab)) continue;
       keepDraft(recovered, tab);
@@ -209,7 +213,7 @@ export class OpenFiles {
     this.#chosen = tabs[tabs.indexOf(tab) - 1] ?? this.tabs[0];
     if (tab.machine === undefined && this.#chosen) return this.show(this.#chosen, true);
     if (tab.machine === undefined && !layout.isEditorInFront) return this.element?.focus();
-    // The user came from the terminal, and continues there.
+    // Hand the focus back to the terminal, where the user opened the file.
     const wasInView = Boolean(this.element?.checkVisibility({ checkVisibilityCSS: true }));
     if (!this.#chosen) layout.show({ editor: false });
     if (!wasInView) return;
@@ -260,7 +264,7 @@ export class OpenFiles {
       const bytes = await source.read();
       if (this.tabs.includes(tab) && tab.path === path && !tab.task.isBusy) tab.update(bytes);
     } catch (error) {
-      // A restore replaces the workstation, and the tabs are refreshed after it.
+      // Ignore read errors during a restore, which replaces the workstation. The tabs are refreshed after it.
       if (!this.#views.lab.isRestoring) tab.readError = error;
     }
   }

@@ -28,13 +28,16 @@ const versionOf = (bytes: Uint8Array | undefined): Version => ({ bytes, file: de
 export class Tab {
   path = $state('');
   text = $state('');
-  /** It's undefined once the program behind the tab has ended. The tab stays only if it has unsaved changes. */
+  /**
+   * Reads and writes the file. It becomes undefined when the program that opened the tab ends, and the tab then stays only if it has
+   * unsaved changes.
+   */
   source = $state.raw<FileSource>();
   /** The ID of the tab's unsaved text in Recovered files. */
   readonly draftId = newFileId();
-  /** The user is being asked what to do with unsaved changes. */
+  /** Whether the user is being asked what to do with unsaved changes. */
   isClosing = $state(false);
-  /** The file existed while the tab was open, and doesn't now. */
+  /** Whether the file was deleted while the tab was open. */
   isDeleted = $state(false);
   /** Why the last read failed. */
   readError = $state.raw<unknown>();
@@ -96,7 +99,7 @@ export class Tab {
     return encodeFile(this.text, this.#base.file);
   }
 
-  /** Takes the file's current content. It replaces the text only if that loses nothing. */
+  /** Records the file's current content on disk. It replaces the editor's text only if no edits would be lost. */
   update(bytes: Uint8Array | undefined): void {
     this.readError = undefined;
     if (isSameData(bytes, this.#disk.bytes)) return;

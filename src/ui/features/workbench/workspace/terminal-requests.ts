@@ -12,7 +12,7 @@ import { placeOf } from '../../../state/place.ts';
 function startEdit(views: Views, { id, machine, path, content }: pageRequests.EditedFile, command: AbortSignal): void {
   const files = openFilesOf(views);
   const program = new WaitingProgram(() => views.lab.clock.status.rate === 0);
-  // Running the command again continues with the changes that it left unsaved.
+  // Reuse a tab that an earlier `edit` of this file left open, so that its unsaved changes carry over.
   const tab =
     files.tabs.find((each) => !each.source && each.machine === machine && each.path === path) ?? new Tab(path, machine, placeOf(views));
   files.attach(tab, content, program);
@@ -24,7 +24,7 @@ function startEdit(views: Views, { id, machine, path, content }: pageRequests.Ed
   });
 }
 
-/** A link can type commands, so a download that doesn't follow a key press or a click needs the user's consent. */
+/** Saves a download. It asks first unless it follows a key press or a click, because a link can run commands too. */
 async function download(name: string, data: Uint8Array): Promise<pageRequests.Reply> {
   const { confirmDownload, save } = workspaceTexts();
   if (!navigator.userActivation?.isActive && !(await ask({ title: confirmDownload(name), answers: [{ id: 'save', label: save }] })))
@@ -33,7 +33,10 @@ async function download(name: string, data: Uint8Array): Promise<pageRequests.Re
   return {};
 }
 
-/** `command` aborts when the shell's command has ended, however that happened. That's how the page learns that a program was killed. */
+/**
+ * Handles a request from `edit` or `download`. `command` aborts when the shell's command ends for any reason, which is how the page learns
+ * that the program was killed.
+ */
 export async function serveRequest(views: Views, request: pageRequests.Request, command: AbortSignal): Promise<pageRequests.Reply> {
   if (request.kind === 'download') return download(request.name, request.data);
   const files = openFilesOf(views);

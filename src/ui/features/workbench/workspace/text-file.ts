@@ -16,7 +16,7 @@ export interface TextFile {
   readonly text: string;
   readonly encoding: Encoding;
   readonly hasByteOrderMark: boolean;
-  /** The end of each line but the last. */
+  /** The line ending of each line but the last. */
   readonly lineEnds: readonly string[];
 }
 
@@ -32,11 +32,11 @@ export function decodeFile(bytes: Uint8Array): TextFile {
 const usualLineEnd = ({ lineEnds }: TextFile): string =>
   2 * lineEnds.filter((end) => end === '\r\n').length > lineEnds.length ? '\r\n' : '\n';
 
-/** Encodes `text` like `original`. A line that is still there keeps its own end, and a new one gets the file's usual end. */
+/** Encodes `text` like `original`. An unchanged line keeps its own line ending, and a new line gets the file's usual one. */
 export function encodeFile(text: string, original: TextFile): Uint8Array {
   const usual = usualLineEnd(original);
   const before = original.text.split('\n');
-  // Each list is in reverse order, so that `pop` returns the end of a line's first unused occurrence.
+  // Each list is in reverse order, so that `pop` returns the line ending of a line's first unused occurrence.
   const endsByLine = new Map<string, string[]>();
   for (let row = original.lineEnds.length - 1; row >= 0; row--) {
     const ends = endsByLine.get(before[row]!) ?? [];

@@ -1,9 +1,12 @@
-/** The page's side of an `edit` that waits for its tab. The program reads and writes the file, so its user's permissions apply. */
+/**
+ * Represents a running `edit` command that is waiting for its tab to close. The command reads and writes the file, so its user's
+ * permissions apply.
+ */
 import type { pageRequests } from '#lab';
 import { workspaceTexts } from '../../../i18n/en/workspace.ts';
 import type { FileSource } from './tab.svelte.ts';
 
-/** A frozen or disconnected machine never confirms a save. */
+/** The timeout for a save, because a frozen or disconnected machine never confirms it. */
 const CONFIRM_WITHIN_MS = 10_000;
 
 export class WaitingProgram implements FileSource {
@@ -16,7 +19,9 @@ export class WaitingProgram implements FileSource {
 
   constructor(private readonly isPaused: () => boolean) {}
 
-  /** The program waits for the user. If it has just saved, this confirms the save or reports its error. */
+  /**
+   * Called when the program starts waiting for the user's next action. If it has just saved, this confirms the save or reports `saveError`.
+   */
   wait(saveError: string | undefined): Promise<pageRequests.Reply> {
     this.#confirm?.(saveError);
     return new Promise((resolve) => (this.#lastReply ? resolve(this.#lastReply) : (this.#reply = resolve)));

@@ -28,7 +28,7 @@
     terminals.focus();
   }
 
-  /** The editor handles Ctrl+S itself. On a button, the browser would offer to save the page. */
+  /** Saves on Ctrl+S when the focus is outside the editor, such as on a button. Otherwise the browser would offer to save the page. */
   function onkeydown(event: KeyboardEvent): void {
     if (event.defaultPrevented || !(event.ctrlKey || event.metaKey) || event.key !== 's') return;
     event.preventDefault();

@@ -99,7 +99,10 @@ export class Schema {
     return !this.raw.properties || this.raw.additionalProperties === true || this.raw['x-kubernetes-preserve-unknown-fields'] === true;
   }
 
-  /** The fields that the API server really needs. It applies a custom resource's defaults before it validates. */
+  /**
+   * The fields that the API server really requires. A custom resource's field with a default doesn't count, because defaults are applied
+   * before validation.
+   */
   get required(): readonly string[] {
     const { required = [], properties } = this.raw;
     if (this.isBuiltIn) return required.filter((name) => !OPTIONAL_IN_PRACTICE[this.name]?.includes(name));
@@ -108,7 +111,7 @@ export class Schema {
 
   field(name: string): Schema | undefined {
     const { properties = {} } = this.raw;
-    // Whatever a CRD says about them, every object has these three fields.
+    // Every object has `apiVersion`, `kind` and `metadata`, whatever its CRD says about them.
     if (this.raw['x-kubernetes-group-version-kind'] || this.raw['x-kubernetes-embedded-resource']) {
       const isListMeta = properties['items'] !== undefined && this.name.endsWith('List');
       if (name === 'metadata' && !isListMeta && !this.isBuiltIn) return new Schema({ $ref: OBJECT_META }, this.#components);

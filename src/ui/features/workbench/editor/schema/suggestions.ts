@@ -10,7 +10,7 @@ export interface Suggestion {
   readonly detail?: string;
   readonly description?: string;
   readonly isRequired?: boolean;
-  /** A kind brings its API version along if the object doesn't have one yet. */
+  /** A line to insert above the suggestion. A kind uses it to add `apiVersion` if the object has none yet. */
   readonly lineAbove?: string;
 }
 
@@ -22,7 +22,7 @@ function valueStart(schema: Schema | undefined, column: number): string {
 }
 
 function fieldSuggestions({ schema: around, siblings, isObjectRoot }: Position, column: number, hasColon: boolean): Suggestion[] {
-  // Directly below a list's key, the first field also starts the item.
+  // Directly below a list's key, suggest the fields of a list item, preceded by the dash that starts it.
   const [schema, dash] = around?.items ? [around.items, '- '] : [around, ''];
   if (dash && siblings.size > 0) return [];
   const names = schema?.fieldNames ?? (isObjectRoot ? ['apiVersion', 'kind'] : []);
@@ -67,7 +67,7 @@ function kindSuggestions(key: 'apiVersion' | 'kind', { siblings }: Position, { k
     }));
 }
 
-/** The suggestions replace the word from `from` to `to`. */
+/** Returns the suggestions at the cursor, and the range of the word that they replace. */
 export function suggestionsAt(doc: Text, cursor: number, schemas: Schemas): { from: number; to: number; suggestions: Suggestion[] } {
   const line = doc.lineAt(cursor);
   const [before, after] = [line.text.slice(0, cursor - line.from), line.text.slice(cursor - line.from)];
