@@ -1,6 +1,6 @@
 /**
- * The scheduler's cache of nodes and their pods. It includes assumed pods, which were just scheduled but aren't confirmed by the watch yet,
- * so that the next decision accounts for them.
+ * The scheduler's cache of nodes and their pods. It includes "assumed" pods, which were just scheduled but aren't confirmed by the watch
+ * yet, so that the next decision accounts for them.
  */
 import type { Node, Pod } from '#api';
 import { objectKey } from '#apimachinery';
@@ -11,7 +11,7 @@ export function isTerminal(pod: Pod): boolean {
   return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 }
 
-/** The cache; written by informer handlers and by the scheduling cycle. */
+/** The cache's interface. Informer handlers and the scheduling cycle both write to it. */
 export interface SchedulerCache {
   setNode(node: Node): void;
   removeNode(name: string): void;
@@ -39,7 +39,7 @@ export function schedulerCache(): SchedulerCache {
     sums.set(pod, known);
     return known;
   };
-  /** Built lazily, and invalidated when the node or its pods change. */
+  /** Each node's NodeInfo, by name. An entry is built on first use, and dropped when the node or its pods change. */
   const infos = new Map<string, NodeInfo>();
   let sorted: readonly NodeInfo[] | undefined;
 

@@ -13,15 +13,15 @@ export interface ProfileConfiguration {
 }
 
 export interface Configuration {
-  /** At least one. */
+  /** The scheduling profiles, of which there is at least one. */
   readonly profiles: readonly ProfileConfiguration[];
-  /** If it's empty, the scheduler uses its pod's service account. */
+  /** The path of the kubeconfig. If it's empty, the scheduler uses its pod's service account. */
   readonly kubeconfig: string;
   /** `leaderElection`, converted to flags. */
   readonly electionFlags: readonly string[];
   /** The rate limit in `clientConnection`, as flags. */
   readonly rateFlags: readonly string[];
-  /** Paths of fields without effect. */
+  /** The paths of the fields that have no effect in the lab. */
   readonly ignored: readonly string[];
 }
 
@@ -45,7 +45,7 @@ function listAt(value: unknown, path: string): readonly unknown[] {
   return (value ?? []) as unknown[];
 }
 
-/** The fields of an object; those that are not `known` are added to `ignored`. */
+/** Checks that a value is an object, and returns it. The paths of its fields that aren't in `known` are added to `ignored`. */
 function fieldsAt(value: unknown, path: string, known: readonly string[], ignored: string[]): Fields {
   const fields = value ?? {};
   if (typeof fields !== 'object' || Array.isArray(fields)) throw new Error(`${path || 'the configuration'}: must be an object`);

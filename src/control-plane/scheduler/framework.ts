@@ -6,10 +6,10 @@ import type { ClusterEvent } from './cluster-event.ts';
 import type { NodeInfo } from './node-info.ts';
 import type { Storage } from './storage.ts';
 
-/** UnschedulableAndUnresolvable means that preempting pods on the node wouldn't help. */
+/** Why a plugin didn't succeed. UnschedulableAndUnresolvable means that preempting pods on the node wouldn't help. */
 export type StatusCode = 'Unschedulable' | 'UnschedulableAndUnresolvable' | 'Wait' | 'Skip' | 'Error';
 
-/** Plugins return undefined for Success. The framework fills in `plugin`. */
+/** A plugin's result other than success, for which it returns undefined. The framework fills in `plugin`. */
 export interface PluginStatus {
   readonly code: StatusCode;
   readonly reasons: readonly string[];
@@ -19,13 +19,16 @@ export interface PluginStatus {
 /** Data that plugins keep during one pod's scheduling cycle, by plugin name. */
 export type CycleState = Map<string, unknown>;
 
-/** `status` rejects the pod, and `nodeNames` limits the nodes to filter. */
+/** The result of preFilter. A `status` rejects the pod, and `nodeNames` limits the nodes to filter. */
 export interface PreFilterResult {
   readonly status?: PluginStatus;
   readonly nodeNames?: ReadonlySet<string>;
 }
 
-/** An event that may unblock a pod that this plugin rejected. `hint` checks that for a specific pod (QueueingHint). */
+/**
+ * A kind of cluster event that may make a pod schedulable after this plugin has rejected it. `hint` says whether a given event helps a
+ * given pod (kube-scheduler's QueueingHint).
+ */
 export interface EventInterest {
   readonly resource: ClusterEvent['resource'];
   readonly actions: readonly ClusterEvent['action'][];
@@ -36,7 +39,7 @@ export interface EventInterest {
 export interface PostFilterResult {
   readonly nominatedNodeName?: string;
   readonly message: string;
-  /** After an error, no later plugin runs. */
+  /** Whether the plugin failed, in which case no later postFilter plugin runs. */
   readonly isError?: boolean;
 }
 
@@ -45,12 +48,15 @@ export interface Plugin {
   readonly name: string;
   readonly interests?: readonly EventInterest[];
   preEnqueue?(pod: Pod): PluginStatus | undefined;
-  /** Only one plugin of a profile sorts the queue. Negative: `a` first. */
+  /** Orders the queue, with a negative result putting `a` first. Only one plugin in a profile may implement it. */
   compare?(a: QueuedPod, b: QueuedPod): number;
   preFilter?(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): PreFilterResult | undefined;
   filter?(state: CycleState, pod: Pod, node: NodeInfo): PluginStatus | undefined;
   postFilter?(state: CycleState, pod: Pod, rejected: ReadonlyMap<string, PluginStatus>): Promise<PostFilterResult>;
-  /** Returning Skip excludes the plugin from this cycle's scoring. `feasible` has the nodes to score, and `nodes` has all nodes. */
+  /**
+   * Prepares for scoring. Returning Skip excludes the plugin from this cycle's scoring. `feasible` has the nodes to score, and `nodes` has
+   * all nodes.
+   */
   preScore?(state: CycleState, pod: Pod, feasible: readonly NodeInfo[], nodes: readonly NodeInfo[]): PluginStatus | undefined;
   score?(state: CycleState, pod: Pod, node: NodeInfo): number;
   /** Brings raw scores to 0…100, in place. */
@@ -66,11 +72,11 @@ export interface Plugin {
 /** A pod in the scheduling queue. */
 export interface QueuedPod {
   readonly pod: Pod;
-  /** When it was first queued and when it was queued last, monotonic milliseconds. */
+  /** When the pod was first queued, in monotonic milliseconds. */
   readonly initialMs: number;
   readonly queuedMs: number;
   readonly attempts: number;
-  /** Plugins that rejected it last; empty after an error. */
+  /** The plugins that rejected the pod in its last attempt. It's empty if that attempt ended with an error. */
   readonly unschedulablePlugins: ReadonlySet<string>;
 }
 

@@ -47,7 +47,8 @@ export const kubeScheduler: Program = async (started) => {
   let configuration: Configuration | undefined;
   try {
     configuration = configurationOf(process, flags.text('config'));
-    // The last value counts: the election's flags override the file, and the file overrides the flags for the connection.
+    // Merge the file's settings with the other flags. The last value of a flag wins, so the command line overrides the file for leader
+    // election, and the file overrides the command line for the connection.
     const others = flags.entries.flatMap(([name, value]) => (name === 'config' ? [] : `--${name}=${value}`));
     if (configuration)
       flags = flagsOf(release, [

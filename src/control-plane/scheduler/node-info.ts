@@ -5,15 +5,15 @@ import { milliValue, quantityValue } from '#apimachinery';
 /** CPU is in millicores, and other resources are in their base units. */
 export type Resources = Record<string, number>;
 
-/** Plugins must treat this as read-only. */
+/** A node with its pods and resource totals. Plugins must treat it as read-only. */
 export interface NodeInfo {
   readonly name: string;
   readonly node: Node;
   readonly pods: readonly Pod[];
-  /** Those of `pods` with affinity or anti-affinity to other pods. */
+  /** The pods in `pods` that have affinity or anti-affinity to other pods. */
   readonly podsWithAffinity: readonly Pod[];
   readonly requested: Resources;
-  /** As `requested`, with 100m and 200 MB for containers that ask for nothing (used by scores only). */
+  /** Like `requested`, but a container without requests counts as 100m CPU and 200 MB. Only scoring uses it. */
   readonly nonZeroRequested: Resources;
   readonly allocatable: Resources;
 }
@@ -46,8 +46,8 @@ function containerRequests(container: Container, nonZero: boolean): Resources {
 }
 
 /**
- * A pod requests the sum of its containers and sidecars, or what an init container needs if that is more. A pod-level request replaces
- * that amount. The overhead comes on top.
+ * Computes a pod's resource requests: the sum over its containers and sidecars, or an init container's needs if they're higher. A pod-level
+ * request replaces that amount, and the pod's overhead is added on top.
  */
 export function podRequests(pod: Pod, nonZero = false): Resources {
   const sum: Resources = {};
@@ -80,7 +80,7 @@ export function podSums(pod: Pod): PodSums {
   return { requested: podRequests(pod), nonZeroRequested: podRequests(pod, true) };
 }
 
-/** Pass `sumsOf` to reuse cached pod requests. */
+/** Builds a node's NodeInfo. Pass `sumsOf` to reuse cached pod requests. */
 export function nodeInfoOf(node: Node, pods: readonly Pod[], sumsOf: (pod: Pod) => PodSums = podSums): NodeInfo {
   const requested: Resources = {};
   const nonZeroRequested: Resources = {};

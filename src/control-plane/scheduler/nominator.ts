@@ -2,10 +2,10 @@
 import type { Pod } from '#api';
 import { objectKey } from '#apimachinery';
 
-/** Prefers the UID, so that a recreated pod with the same name gets another key. */
+/** Identifies a pod by its UID if it has one, so that a recreated pod with the same name gets a different key. */
 export const podKey = (pod: Pod): string => pod.metadata.uid ?? objectKey(pod);
 
-/** Nominations come from pod statuses and from the scheduler's own latest decisions. */
+/** Tracks which node each preempting pod is waiting for, according to pod statuses and the scheduler's own latest decisions. */
 export interface Nominator {
   /** Records a pod's nominated node, which defaults to the one in its status. Without one, the nomination is cleared. */
   note(pod: Pod, nodeName?: string): void;

@@ -14,7 +14,7 @@ import {
 import { nodeInfoOf, type NodeInfo } from './node-info.ts';
 import { podKey } from './nominator.ts';
 
-/** One node's score with the weighted share of each plugin, for "why this node". */
+/** A node's total score and each plugin's weighted share of it, so that the page can explain why a node was chosen. */
 export interface NodeScore {
   readonly name: string;
   readonly total: number;
@@ -38,7 +38,7 @@ export interface Profile {
   interestsOf(plugin: string): readonly EventInterest[];
   /** preFilter and filter over all nodes. */
   filter(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): FilterOutcome;
-  /** preScore, score, normalizeScore and weights; in the order of the feasible nodes. */
+  /** Runs preScore, score and normalizeScore, and applies the weights. The results are in the order of `feasible`. */
   score(state: CycleState, pod: Pod, feasible: readonly NodeInfo[], nodes: readonly NodeInfo[]): NodeScore[];
   postFilter(
     state: CycleState,
@@ -126,7 +126,7 @@ function runScores(
   return totals;
 }
 
-/** Throws unless exactly one plugin sorts the queue and at least one binds. */
+/** Builds a profile from its plugins. Throws unless exactly one plugin sorts the queue and at least one binds. */
 export function createProfile(schedulerName: string, registry: readonly PluginRegistration[], handle: Omit<Handle, 'check'>): Profile {
   const weights = new Map(registry.map(({ name, weight = 1 }) => [name, weight]));
   /** Returns the cluster state with the node's nominated pods of equal or higher priority added, or undefined if there are none. */
@@ -144,7 +144,7 @@ export function createProfile(schedulerName: string, registry: readonly PluginRe
   };
   const checkAlone = (pod: Pod, node: NodeInfo, nodes: readonly NodeInfo[]): PluginStatus | undefined =>
     runFilters(enabled, new Map(), pod, nodes, node).rejected.get(node.name);
-  /** A pod must fit both with and without the nominated pods, since they may end up elsewhere. */
+  /** Checks that a pod fits a node both with and without the pods nominated for that node, since those may end up elsewhere. */
   const check: Handle['check'] = (pod, node, nodes) => {
     const fuller = withNominated(pod, node, nodes);
     return (fuller && checkAlone(pod, fuller.node, fuller.nodes)) ?? checkAlone(pod, node, nodes);

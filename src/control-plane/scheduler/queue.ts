@@ -11,7 +11,7 @@ import { podKey } from './nominator.ts';
 
 const INITIAL_BACK_OFF_MS = 1_000;
 const MAX_BACK_OFF_MS = 10_000;
-/** Pods that wait longer are tried again without an event. */
+/** How long an unschedulable pod waits for a helpful event before it's retried anyway. */
 const MAX_UNSCHEDULABLE_MS = 300_000;
 const UNSCHEDULABLE_CHECK_MS = 30_000;
 /** The most events kept for in-flight pods. After an overflow, a failed pod is retried without waiting for an event. */
@@ -28,12 +28,12 @@ export interface SchedulingQueueOptions {
 /** The queue of pods without a node. */
 export interface SchedulingQueue {
   add(pod: Pod): void;
-  /** The pod changed while it waits. */
+  /** Updates a pod that has changed while it's queued. */
   update(pod: Pod, old: Pod): void;
   remove(pod: Pod): void;
   /** Waits for the next pod, or returns undefined once closed. Follow it with `done` or `addUnschedulable`. */
   pop(): Promise<QueuedPod | undefined>;
-  /** The pod's cycle ended with a placement, or the pod is gone. */
+  /** Ends a pod's scheduling attempt, because it was placed or no longer exists. */
   done(pod: Pod): void;
   /**
    * Parks a pod until a relevant event. If one arrived during its cycle, or no plugin rejected the pod, it's retried after its backoff
@@ -54,13 +54,13 @@ export function backOffMs(attempts: number): number {
 
 class PodQueue implements SchedulingQueue {
   private readonly active: QueuedPod[] = [];
-  /** Avoids scanning `active`, since most lookups miss. */
+  /** The keys of the pods in `active`, so that a lookup doesn't have to scan it. */
   private readonly activeKeys = new Set<string>();
   private readonly backoff = new Map<string, { queued: QueuedPod; readonly stop: Stop }>();
   private readonly unschedulable = new Map<string, QueuedPod>();
   /** Maps each pod being scheduled to the sequence number of the first event since its cycle began. */
   private readonly inFlight = new Map<string, number>();
-  /** Events since the first pod in flight began; numbered from `droppedEvents` on. */
+  /** The events since the oldest scheduling attempt in progress began. The first has the sequence number `droppedEvents`. */
   private events: ClusterEvent[] = [];
   private droppedEvents = 0;
   private waiter: ((queued: QueuedPod | undefined) => void) | undefined;
@@ -150,7 +150,7 @@ class PodQueue implements SchedulingQueue {
   }
 
   private flushOld(): void {
-    // A gated pod goes straight back into the map, so this loop and the one in moveOn iterate over a copy.
+    // Iterate over a copy, here and in `moveOn`, because `requeue` puts a pod with scheduling gates straight back into the map.
     for (const [key, queued] of [...this.unschedulable]) {
       if (this.options.clock.monotonicMs() - queued.queuedMs < MAX_UNSCHEDULABLE_MS) continue;
       this.unschedulable.delete(key);

@@ -16,14 +16,14 @@ import { scheduleOne, type SchedulerState } from './scheduling-cycle.ts';
 export interface SchedulerOptions {
   readonly release: Release;
   readonly client: RestClient;
-  /** Sends the events; default `client`. */
+  /** The client for recording Events. It defaults to `client`. */
   readonly eventClient?: RestClient;
   readonly clock: Clock;
   readonly random: Random;
   readonly telemetry: Telemetry;
   readonly checkpoint?: Checkpoint;
   readonly hostname: string;
-  /** Pods whose spec.schedulerName is none of these are left alone. Default: `default-scheduler` with all plugins. */
+  /** The profiles, each of which schedules the pods with its spec.schedulerName. The default is `default-scheduler` with all plugins. */
   readonly profiles?: readonly ProfileConfiguration[];
 }
 
@@ -63,12 +63,13 @@ function watchPods(
     deleted,
     updated(now, before) {
       const [pod, old] = [podKnownTo(release, now), podKnownTo(release, before)];
-      // The watch missed a deletion, and a new pod has the same name.
+      // A changed UID means that the watch missed a deletion, and this is a new pod with the same name.
       if (pod.metadata.uid !== old.metadata.uid) {
         deleted(old);
         return added(pod);
       }
-      // The scheduler's own nomination is kept until the one in the pod's status changes.
+      // Only take the nominated node from the status when it changes, so that a stale status doesn't overwrite the scheduler's own newer
+      // choice.
       if (isAssigned(pod)) nominator.forget(pod);
       else if (pod.status?.nominatedNodeName !== old.status?.nominatedNodeName) nominator.note(pod);
       if (isAssigned(pod)) {
@@ -89,7 +90,7 @@ function watchPods(
   });
 }
 
-/** Ignores heartbeats and other changes that can't make a pod schedulable. */
+/** Whether a node update could make a pod schedulable. Heartbeats, for example, can't. */
 function changedForScheduling(node: Node, old: Node): boolean {
   return (
     !deepEqual(node.spec, old.spec) ||

@@ -45,8 +45,8 @@ export type Decision =
     };
 
 /**
- * Picks one of the nodes with the highest total, each with equal chance, by reservoir sampling: the Nth node with a total takes
- * the lead with chance 1/N. Other random draws would change where a seed places its pods.
+ * Picks one of the highest-scoring nodes at random, by reservoir sampling: the Nth tied node replaces the current choice with probability
+ * 1/N. Don't change how it draws random numbers, or the same seed would place pods on other nodes.
  */
 export function pickBestNode(scores: readonly NodeScore[], random: Random): string {
   const seen = new Map<number, number>([[scores[0]!.total, 1]]);
@@ -181,7 +181,7 @@ async function unschedulablePod(
   return handleFailure(scheduler, queued, 'Unschedulable', message, rejectedBy, freed.nominatedNodeName);
 }
 
-/** Resolves when the scheduling cycle ends. Binding continues in the background. */
+/** Runs one pod's scheduling cycle, and resolves when that ends. Binding continues in the background. */
 export async function scheduleOne(scheduler: SchedulerState, queued: QueuedPod): Promise<void> {
   const { cache, queue, profile, telemetry, clock, metrics } = scheduler;
   const pod = scheduler.currentPod(queued.pod);

@@ -1,4 +1,7 @@
-/** Records the facts behind a decision for the Scheduling scene, because the nodes may have changed by the time it's opened. */
+/**
+ * Records the node facts behind a scheduling decision for the page's Scheduling scene, because the nodes may have changed by the time it's
+ * opened.
+ */
 import type { Pod } from '#api';
 import type { decisions } from '#contracts';
 import { podSums, type NodeInfo, type Resources } from './node-info.ts';

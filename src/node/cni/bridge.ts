@@ -26,7 +26,7 @@ interface Attachment {
 
 const DATA_DIRECTORY = '/var/lib/cni/networks';
 
-/** The rules of the portmap plug-in. */
+/** Builds the rules that forward a pod's host ports to it, as the portmap plugin does. */
 const hostPortRules = ({ containerId, portMappings = [] }: Attachment, address: string): ServiceRule[] =>
   portMappings.map(({ protocol, hostIp, hostPort, containerPort }) => ({
     address: hostIp && hostIp !== '0.0.0.0' ? hostIp : 'node',
@@ -38,7 +38,10 @@ const hostPortRules = ({ containerId, portMappings = [] }: Attachment, address: 
     comment: `hostport ${containerId}`,
   }));
 
-/** Creates cni0 or brings it up. Only flannel's bridge stays without pods, so that a reset node of the lab can join any network. */
+/**
+ * Creates the bridge cni0, or brings it up. Unless the plugin is flannel, the bridge disappears with the last pod, so that a node can join
+ * any pod network after a reset.
+ */
 function setUpBridge({ podLinks }: Kernel, { type, ipMasq: masquerades = false }: PluginConfiguration, subnet: string): void {
   const cidr = gatewayOf(subnet);
   const known = podLinks.bridge();
@@ -65,7 +68,8 @@ export const bridgeNetwork = Object.freeze({
     if (!configuration) throw pluginFailure('bridge', 'no IP ranges specified');
     const subnet = podSubnetOf(files, configuration, binaryDirectories);
     setUpBridge(kernel, configuration.plugins[0]!, subnet);
-    // A gateway turns forwarding on. The lab's own network doesn't, or any new pod would solve an exercise about ip_forward.
+    // A plugin with `isGateway` turns IP forwarding on. The lab's own network is exempt, or starting any pod would solve an exercise about
+    // ip_forward.
     const isGateway = configuration.name !== LAB_NETWORK && configuration.plugins.some((each) => each.isGateway || each.isDefaultGateway);
     if (isGateway && !kernel.podLinks.forwarding().isOn) kernel.root.write(KERNEL_PARAMETERS.ipForward, '1\n');
     const directory = `${DATA_DIRECTORY}/${configuration.name}`;

@@ -1,7 +1,9 @@
 /**
- * A real network plugin runs in a pod, where a CA rotation reaches it through its ServiceAccount. The lab's has a kubeconfig that no guide
- * knows about, so it follows the kubelet instead. It trusts the kubelet's CAs too. Once the kubelet's certificate is from a new CA, it
- * authenticates with that one and impersonates its own user.
+ * Keeps the node network's API credentials working through a CA rotation.
+ *
+ * A real network plugin runs in a pod, and gets the new CA through its ServiceAccount. The lab's uses a kubeconfig that no rotation guide
+ * mentions, so it also trusts the kubelet's CAs. Once the kubelet's certificate is from a new CA, it authenticates with that certificate
+ * and impersonates its own user.
  */
 import { readKubeconfig, restClient, type RestClient, type RestConfig } from '#client';
 import type { Process } from '#host';
@@ -12,7 +14,7 @@ const KUBELET_PKI = '/var/lib/kubelet/pki';
 
 type Credentials = Pick<RestConfig, 'rootCas' | 'identity' | 'impersonate'>;
 
-/** Returns undefined unless the kubelet knows a new CA. */
+/** Returns the credentials to use after a CA rotation, or undefined if the kubelet trusts no new CA. */
 function rotatedCredentials({ crypto }: Process, kubelet: RestConfig, { rootCas = [], identity }: RestConfig): Credentials | undefined {
   const added = (kubelet.rootCas ?? []).filter((ca) => !rootCas.some((known) => known.publicKey.join() === ca.publicKey.join()));
   if (added.length === 0) return undefined;

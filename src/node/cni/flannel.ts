@@ -21,10 +21,13 @@ interface NetConfiguration {
   readonly Backend?: { readonly Type?: string };
 }
 
-/** The DaemonSet of an older stored cluster has no init containers and may have no net-conf.json. It mounts the CNI directory instead. */
+/**
+ * Whether flanneld has to install the CNI configuration itself. That's so in clusters saved by older versions of the lab, whose DaemonSet
+ * mounts the CNI directory, has no init containers and may lack net-conf.json.
+ */
 const installsItself = (files: Files): boolean => files.stat(CNI_CONFIGURATION_DIRECTORY) !== undefined;
 
-/** Throws an Error with flannel's text. */
+/** Reads net-conf.json. Throws an Error with flannel's message. */
 function readNetConfiguration(files: Files, path: string): NetConfiguration {
   if (!files.stat(path)) {
     if (installsItself(files)) return { Network: '0.0.0.0/0' };
@@ -53,7 +56,7 @@ function checkNode({ kernel, network }: Process, flags: Flags, { EnableNFTables,
   if (!BACKENDS.includes(type)) throw new Error(`Error fetching backend: unknown backend type: ${type}`);
 }
 
-/** Why flannel can't use the node's range, if it can't. */
+/** Returns the reason why flannel can't use the node's pod CIDR, or undefined if it can. */
 export function leaseProblem(network: string, nodeName: string, podCidr: string | undefined): string | undefined {
   if (!podCidr) return `node "${nodeName}" pod cidr not assigned`;
   if (cidrContains(network, podCidr.split('/')[0]!) && ipv4Range(podCidr).size <= ipv4Range(network).size) return undefined;
@@ -73,7 +76,7 @@ function keepForwardRules({ kernel, clock }: Process, network: string): void {
   clock.every(IPTABLES_RESYNC_MS, ensure);
 }
 
-/** Sets the node up for its range, and returns the path of subnet.env. */
+/** Configures the node for its pod CIDR, and returns the path of subnet.env. */
 function useLease(process: Process, flags: Flags, { Network, Backend }: NetConfiguration, podCidr: string): string {
   const { files } = process;
   const path = flags.get('subnet-file') ?? FLANNEL_SUBNET_FILE;

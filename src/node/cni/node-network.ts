@@ -13,7 +13,7 @@ import { CNI_CONFIGURATION_DIRECTORY, CNI_CONFIGURATION_PATH, configurationListO
 
 const addressOf = (node: Node): string | undefined => node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address;
 
-/** Routes from `ownName` to the pod ranges of all other nodes. Pure. */
+/** Computes the routes from the node `ownName` to the pod CIDRs of all other nodes. */
 function routesFor(ownName: string | undefined, nodes: readonly Node[]): Route[] {
   const routes: Route[] = [];
   for (const node of nodes) {
@@ -32,10 +32,10 @@ export function writeConfiguration(files: Files, podCidr: string): void {
   files.write(CNI_CONFIGURATION_PATH, text);
 }
 
-/** Caches the routes, so that a node that boots while the API server is down can still reach pods on other nodes. */
+/** The file that caches the routes, so that a node that boots while the API server is down can still reach pods on other nodes. */
 const ROUTES_PATH = '/var/lib/cni/routes.json';
 
-/** Keeps the routes to the other nodes' pods, and passes each state of this machine's Node to `onOwnNode`. */
+/** Watches Nodes and maintains the routes to other nodes' pods. It calls `onOwnNode` with each version of this machine's Node. */
 export function followNodes(process: Process, client: RestClient, nodeName: () => string, onOwnNode: (node: Node) => void): void {
   const { files, telemetry } = process;
   const kernel = process.kernel!;
@@ -45,7 +45,7 @@ export function followNodes(process: Process, client: RestClient, nodeName: () =
   const nodes = createInformer(resources.nodes, { client, clock: process.clock, random: process.random.fork('nodes'), telemetry });
   const sync = (): void => {
     const known = nodes.lister.list();
-    // `kubeadm join --node-name` gives the Node another name than the host's.
+    // Fall back to matching by address, because `kubeadm join --node-name` gives the Node a name other than the host's.
     const own = known.find((node) => node.metadata.name === nodeName()) ?? known.find((node) => addressOf(node) === kernel.facts.address);
     if (own) onOwnNode(own);
     // Keep the existing routes until the first list arrives.

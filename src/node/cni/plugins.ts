@@ -3,7 +3,7 @@ import type { Files } from '#host';
 import { ipv4Range, isIpv4Cidr } from '#stdlib';
 import type { NetworkConfiguration, PluginConfiguration } from './configuration.ts';
 
-/** flanneld writes the node's range here, and the flannel plugin reads it. */
+/** The file in which flanneld passes the node's pod CIDR to the flannel CNI plugin. */
 export const FLANNEL_SUBNET_FILE = '/run/flannel/subnet.env';
 const VERSIONS: readonly string[] = ['0.1.0', '0.2.0', '0.3.0', '0.3.1', '0.4.0', '1.0.0', '1.1.0'];
 

@@ -6,7 +6,7 @@ import { planTrafficPolicies } from './policies.ts';
 /** Changes within this time are applied in one batch. */
 const PLAN_AFTER_MS = 20;
 
-/** Pods and namespaces are watched only once a policy exists, because most clusters have none. */
+/** Starts enforcing NetworkPolicies. Pods and namespaces are only watched once a policy exists, because most clusters have none. */
 export function enforcePolicies(process: Process, client: RestClient, nodeName: () => string): void {
   const { clock, telemetry } = process;
   const never = new AbortController().signal;

@@ -3,12 +3,15 @@ import { cleanPath, FileError, type AppArmorProfile, type Files } from '#host';
 import { canonicalPath } from '#shell';
 import { compileGlob } from '#stdlib';
 
-/** Any of these permissions grants an access, and the first one denies it. The lab reads a program to run it, so `x` grants reading. */
+/**
+ * The AppArmor permission letters for each kind of access. An allow rule needs any of them, and a deny rule needs the first. `x` allows
+ * reading because the lab has to read a program to run it.
+ */
 const GRANTED_BY = { read: 'rx', write: 'w', append: 'wa' } as const;
 
-/** It tracks every position that the pattern so far can reach, so no pattern makes it backtrack. */
+/** Whether an AppArmor glob matches a path. It tracks every position that the pattern so far can reach, so it never backtracks. */
 function matches(pattern: string, path: string): boolean {
-  // A wildcard that makes up a whole name doesn't match an empty one.
+  // Rewrite `/*` as `/?*`, because a wildcard that makes up a whole path segment must match at least one character.
   const tokens = pattern.replace(/\/(\*\*?)(?=\/|$)/g, '/?$1').match(/\*\*?|\[[^\]]+\]|\\?./gs) ?? [];
   let ends = new Set([0]);
   for (const token of tokens) {
@@ -24,7 +27,7 @@ function matches(pattern: string, path: string): boolean {
   return ends.has(path.length);
 }
 
-/** An explicit denial holds in complain mode too. */
+/** Whether a profile allows an access. Complain mode allows everything except what a rule explicitly denies. */
 function allows({ mode, rules }: AppArmorProfile, path: string, letters: string, isOwner: boolean): boolean {
   const applying = rules.filter(
     ({ patterns, permissions, isDenial, isForOwner }) =>
@@ -35,9 +38,15 @@ function allows({ mode, rules }: AppArmorProfile, path: string, letters: string,
   return !applying.some(({ isDenial }) => isDenial) && (applying.length > 0 || mode === 'complain');
 }
 
-/** Returns `files` for the user `uid` under a profile. A profile can be replaced or removed while its container is running. */
+/**
+ * Wraps `files` so that the user `uid` is subject to an AppArmor profile. The profile is looked up on each access, because it can be
+ * replaced or removed while the container is running.
+ */
 export function confinedFiles(files: Files, uid: number, currentProfile: () => AppArmorProfile | undefined): Files {
-  /** Returns the path, or throws FileError. Rules see a path with its links resolved, and a directory with a final slash. */
+  /**
+   * Returns the path if the profile allows the access, and otherwise throws FileError. Rules are matched against the path with its symlinks
+   * resolved, and with a trailing slash for a directory.
+   */
   function checked(path: string, access: keyof typeof GRANTED_BY, { follow = true, isDirectory = false } = {}): string {
     const profile = currentProfile();
     const clean = cleanPath(path);

@@ -6,7 +6,7 @@ import type { PodSandboxConfig } from './cri-types.ts';
 /** A sandbox with the wrong cgroup driver survives for one to two times this long. */
 const LIFETIME_MS = 60_000;
 
-/** runc's systemd driver refuses the cgroup path of a kubelet that uses cgroupfs. */
+/** Returns runc's error if it uses the systemd cgroup driver but gets a cgroup path from a kubelet that uses cgroupfs. */
 export function cgroupPathProblem(
   { hasSystemdCgroup }: ContainerdSettings,
   { cgroupParent }: PodSandboxConfig,
@@ -21,7 +21,10 @@ export function cgroupPathProblem(
 export const isForeignCgroup = ({ hasSystemdCgroup }: ContainerdSettings, { cgroupParent }: PodSandboxConfig): boolean =>
   hasSystemdCgroup === false && !cgroupParent;
 
-/** Calls `lose` when systemd takes the cgroup of such a sandbox back. The kubelet then replaces the sandbox and restarts its containers. */
+/**
+ * Calls `lose` after a random delay, to simulate systemd reclaiming the cgroup of a sandbox that has the wrong driver. The kubelet then
+ * replaces the sandbox and restarts its containers.
+ */
 export function loseCgroupLater({ clock, random, telemetry }: Process, id: string, lose: () => boolean): void {
   clock.after(LIFETIME_MS + random.below(LIFETIME_MS), () => {
     if (lose())

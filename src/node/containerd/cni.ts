@@ -8,7 +8,7 @@ type PortMapping = cri.PortMapping;
 export interface CniEnvironment {
   readonly files: Files;
   readonly kernel: Kernel;
-  /** CNI_PATH. */
+  /** The directories to search for plugin binaries (CNI_PATH). */
   readonly binaryDirectories: readonly string[];
   readonly configurationDirectory: string;
 }

@@ -3,7 +3,7 @@ import type { Files } from '#host';
 import { errorMessage } from '#stdlib';
 import { readToml, type TomlTable, type TomlValue } from '#stdlib';
 
-/** The image that holds every sandbox, and the default of the configuration. */
+/** The default sandbox image, whose container holds a pod's namespaces. */
 export const PAUSE_IMAGE = 'registry.k8s.io/pause:3.10';
 const PATH = '/etc/containerd/config.toml';
 const CRI = 'io.containerd.grpc.v1.cri';

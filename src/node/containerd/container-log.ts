@@ -4,14 +4,14 @@ import { createRateLimit, FILE_SPACE_BYTES, type ByteReader, type Clock, type Pr
 const LINE_BYTES_MAX = 16 * 1024;
 /** Like the kubelet's containerLogMaxSize. A larger file is rotated to `<name>.1`. */
 const FILE_BYTES_MAX = 10 * 1024 * 1024;
-/** The same limit once half of the node's space for files is used, so that logs do not take the rest. */
+/** The smaller rotation size that applies once half of the node's file space is used, so that logs don't fill the rest. */
 const CROWDED_FILE_BYTES_MAX = 256 * 1024;
 /** How many lines a container may write to one stream before its writes wait. A long line counts as several. */
 const LINES = { burst: 20_000, perSecond: 5_000, bytes: 256 } as const;
 const PIECE_BYTES = 4_096;
 const NEWLINE = 10;
 
-/** A container's output at the rate that a log may grow. Nothing is dropped: the pipe fills, and the writer waits. */
+/** Limits the rate at which a container's output is read into its log. Nothing is dropped: the pipe fills, and the writer waits. */
 export function throttledOutput(reader: ByteReader, clock: Clock, isRunning: () => boolean): ByteReader {
   const limit = createRateLimit(LINES.burst, LINES.perSecond);
   let rest: Uint8Array | undefined;
@@ -32,7 +32,7 @@ export function throttledOutput(reader: ByteReader, clock: Clock, isRunning: () 
   };
 }
 
-/** RFC 3339 with nanoseconds, of which the lab's clock knows the first three digits. */
+/** Formats a time as RFC 3339 with nanoseconds. The lab's clock has only milliseconds, so the last six digits are zeros. */
 function formatLogTime(wallMs: number): string {
   return new Date(wallMs).toISOString().replace('Z', '000000Z');
 }

@@ -100,11 +100,14 @@ function taskOf(
   };
 }
 
-/** Names an image volume's image as the shim finds it. Throws RpcError if the image hasn't been pulled. */
+/**
+ * Replaces an image volume's reference with the name under which the shim can find the image. Throws RpcError if the image hasn't been
+ * pulled.
+ */
 const withLocalImage = (images: ImageService, mount: CriMount): CriMount =>
   mount.image ? { ...mount, image: { ...mount.image, reference: nameOf(images.require(mount.image.reference).record) } } : mount;
 
-/** The directories and files that the runtime itself adds to a writable layer. */
+/** The size of an empty writable layer, which is taken up by the directories and files that the runtime adds. */
 const EMPTY_LAYER_BYTES = 24_576;
 
 function statsOf({ kernel, clock }: Process, { id, config }: ContainerRecord): ContainerStats {
@@ -234,7 +237,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
       store.put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user ? { user } : {}) });
       emit('CONTAINER_STARTED_EVENT', record.id, record.podSandboxId);
     } else if (state.state === 'running' && record.config.oomScoreAdj === undefined) {
-      // A shim from an earlier version's snapshot knows neither the container's request nor its pod's CPU limit.
+      // Send the resources again for a container from an older lab snapshot, whose shim knows neither its request nor its pod's CPU limit.
       void ignoreFailure(updateTask(record), 'a task that has ended needs no update');
     } else if (state.state === 'stopped') {
       const reason = state.isOutOfMemory ? 'OOMKilled' : state.exitCode === 0 ? 'Completed' : 'Error';

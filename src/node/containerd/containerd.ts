@@ -27,8 +27,8 @@ const CRI_PORT: cri.Port = 10010;
 const SOCKET = '/run/containerd/containerd.sock';
 
 /**
- * Changes within this delay share one disk sync, like bolt's batches. A sync costs more on a full node, so the delay grows with the number
- * of sandboxes.
+ * The delay before a disk sync. Changes within it share one sync, like bolt's batches. A sync costs more on a full node, so the delay grows
+ * with the number of sandboxes.
  */
 const SYNC_AFTER_MS = { least: 50, perSandbox: 25, most: 700 } as const;
 
@@ -94,7 +94,7 @@ export function containerd(catalog: Catalog, cni: Cni): Program {
   };
 }
 
-/** Refuses every method of the CRI, as a gRPC server does that doesn't have the service. */
+/** Replaces every CRI method with one that fails, as on a gRPC server that doesn't have that service. */
 function withoutCri({ unary = {}, streaming = {} }: RpcService): RpcService {
   const refusing = <Method>(methods: Readonly<Record<string, Method>>) =>
     Object.fromEntries<Method | (() => Promise<never>)>(

@@ -1,11 +1,17 @@
-/** The control groups of pods and containers, as the kubelet and runc lay them out with systemd, and their files. The kernel enforces them. */
+/**
+ * Describes the cgroups of pods and containers and their files, in the layout that the kubelet and runc use with systemd. The simulated
+ * kernel enforces their limits.
+ */
 import type { cri } from '#contracts';
 import { CPU_LIMIT_MIN_MILLIS, CPU_PERIOD_MS, TEXT_LENGTH_MAX, type GroupSettings, type GroupUsage, type Kernel } from '#host';
 import type { CreateTaskRequest, PodGroup } from './task.ts';
 
-/** runc's init process joins the group before the container's program starts, and it needs about this much. */
+/** The memory that runc's init process needs. It joins the cgroup before the container's program starts, so it counts toward the limit. */
 const RUNC_INIT_BYTES = 4 * 1024 ** 2;
-/** Above this memory limit, a program that hits the lab's smallest memory cap might have survived on a real node. */
+/**
+ * The memory limit above which a kill by one of the lab's own size caps gets a notice, because the program might have survived on a real
+ * node.
+ */
 const ROOMY_LIMIT_BYTES = 2 * TEXT_LENGTH_MAX;
 const CAP_NOTICE = "A program reached the lab's own cap on memory, which counts as exceeding any memory limit.";
 const PAGE_BYTES = 4096;
@@ -40,7 +46,9 @@ function podSettings({ facts }: Kernel, request: CreateTaskRequest): GroupSettin
   };
 }
 
-/** Describes a container's group. `onOutOfMemory` gets a notice if a real container might have survived. */
+/**
+ * Builds a container's cgroup settings. `onOutOfMemory` is called on an OOM kill, with a notice if a real container might have survived.
+ */
 export const groupSettings = (kernel: Kernel, request: CreateTaskRequest, onOutOfMemory: (notice?: string) => void): GroupSettings => ({
   name: groupNameOf(request.containerId),
   parent: podSettings(kernel, request),
@@ -52,7 +60,10 @@ export const groupSettings = (kernel: Kernel, request: CreateTaskRequest, onOutO
     onOutOfMemory(neededBytes === Infinity && request.memoryLimitBytes > ROOMY_LIMIT_BYTES ? CAP_NOTICE : undefined),
 });
 
-/** Bursts take no time in the model, so a group has been active for at least as many periods as its CPU time needs. */
+/**
+ * Computes a cgroup's CPU throttling statistics. Short bursts take no simulated time, so `periods` is raised to at least the number that
+ * the used CPU time needs under the limit.
+ */
 export const throttlingOf = ({ cpuMs, activeMs, limitedMs, throttledMs }: GroupUsage, limitMillis: number): cri.CpuThrottling => ({
   periods: limitMillis && Math.ceil(Math.max(activeMs, (cpuMs * 1000) / Math.max(CPU_LIMIT_MIN_MILLIS, limitMillis)) / CPU_PERIOD_MS),
   throttledPeriods: Math.ceil(limitedMs / CPU_PERIOD_MS),
@@ -74,7 +85,7 @@ export function groupFiles(
     'cpu.stat': `usage_usec ${micros}\nuser_usec ${micros}\nsystem_usec 0\nnr_periods ${periods}\nnr_throttled ${throttledPeriods}\nthrottled_usec ${Math.round(throttledSeconds * 1e6)}`,
     'cpu.weight': usage.cpuWeight,
     'memory.current': usage.memoryBytes,
-    // Nothing can be reclaimed, so the first event kills the whole group, and no process is left to read another value.
+    // Always zero: the lab can't reclaim memory, so the first event kills the whole cgroup, and no process is left to read another value.
     'memory.events': 'low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0',
     'memory.max': memoryLimitBytes - (memoryLimitBytes % PAGE_BYTES) || 'max',
     'memory.oom.group': 1,

@@ -20,12 +20,15 @@ export interface ImageRecord {
   readonly id: string;
   readonly repoTags: readonly string[];
   readonly repoDigests: readonly string[];
-  /** The full reference, if it had both a tag and a digest. The catalog can't find a real image by digest alone. */
+  /**
+   * The full reference that the image was pulled by, if it had both a tag and a digest. It's saved because the catalog can't find an image
+   * by digest alone.
+   */
   readonly pulledAs?: string;
   readonly sizeBytes: number;
   readonly uid: number;
   readonly username?: string;
-  /** The definition that came with the pull, if the image takes one. */
+  /** The values that configured the image when it was pulled, if it accepts any (see `ImageDefinition`). */
   readonly definition?: ImageDefinition;
   readonly annotations?: Readonly<Record<string, string>>;
 }

@@ -1,4 +1,7 @@
-/** Lists the sandboxes and containers of a machine for the lab's Node scene. It needs no running containerd, because containers outlive it. */
+/**
+ * Lists a machine's sandboxes and containers for the page's Node scene. It works without a running containerd, because containers outlive
+ * containerd.
+ */
 import type { nodeInside } from '#contracts';
 import type { Files, Kernel, Process } from '#host';
 import { readRecord } from './record-store.ts';
@@ -21,7 +24,7 @@ function containerOf(record: ContainerRecord, kernel: Kernel, isShimAlive: boole
   return { ...known, state: process === undefined ? 'exited' : process.state === 'stopped' ? 'frozen' : 'running' };
 }
 
-/** Compares containerd's records on the disk with the process table. It needs a privileged process. */
+/** Lists the sandboxes by comparing containerd's records on disk with the process table. It needs a privileged process. */
 export function inspectSandboxes({ files, kernel }: Process): nodeInside.Sandbox[] {
   const containers = recordsIn<ContainerRecord>(files, 'containers');
   return recordsIn<SandboxRecord>(files, 'sandboxes').map((sandbox) => {

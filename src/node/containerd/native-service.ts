@@ -9,7 +9,10 @@ import { createTask } from './shim-task.ts';
 
 type Stream = RpcStream<cri.ExecMessage, cri.ExecMessage>;
 
-/** A container started by ctr never counts as a machine component, even if its image would in a pod. */
+/**
+ * Wraps the catalog so that a container started by ctr never counts as one of the machine's components, such as etcd, even if its image
+ * would in a pod.
+ */
 const withoutComponents = (catalog: Catalog): Catalog => ({
   ...catalog,
   resolve(reference, crypto) {
@@ -56,7 +59,7 @@ async function run(
   else task.kill('KILL');
 }
 
-/** `kubernetesImages` are those of the namespace k8s.io, which the CRI uses. */
+/** Creates the service. `kubernetesImages` holds the images of the namespace k8s.io, which the CRI uses. */
 export function nativeService(process: Process, kernel: Kernel, catalog: Catalog, kubernetesImages: ImageService): RpcService {
   const byNamespace = new Map([['k8s.io', kubernetesImages]]);
   const imagesIn = (namespace: string): ImageService => {

@@ -3,7 +3,7 @@ import { cleanPath, isWithin, networkMountAt, USAGE_FILES, type Files, type Kern
 import { LazyMount, textMount } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
 
-/** Parameters at their defaults in a fresh namespace. */
+/** The default sysctl values in a new namespace. */
 const DEFAULT_SYSCTLS: Readonly<Record<string, string>> = {
   'kernel.hostname': '',
   'kernel.msgmax': '8192',

@@ -16,7 +16,7 @@ export function readRecord<T>(files: Files, path: string): T | undefined {
     const record = JSON.parse(files.readText(path)) as T & { readonly id?: unknown };
     return typeof record.id === 'string' ? record : undefined;
   } catch {
-    // A power cut has torn the write.
+    // The file is incomplete, because a power cut interrupted its write.
     return undefined;
   }
 }

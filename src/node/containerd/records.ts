@@ -15,12 +15,12 @@ export interface SandboxRecord {
   readonly config: PodSandboxConfig;
   readonly state: PodSandboxState;
   readonly createdAt: number;
-  /** Empty for host network. */
+  /** The pod's IP address, or '' if it uses the host's network. */
   readonly ip: string;
-  /** `host` or a namespace of its own. */
+  /** The sandbox's network namespace, which is `host` if it uses the host's network. */
   readonly namespace: string;
   readonly shim: ShimAddress | undefined;
-  /** It was started with the cgroupfs driver inside a slice that systemd manages. */
+  /** Whether the sandbox was started with the cgroupfs driver inside a slice that systemd manages. */
   readonly hasForeignCgroup?: true;
 }
 
@@ -30,7 +30,7 @@ export interface ContainerRecord {
   readonly config: ContainerConfig;
   /** Canonical reference: docker.io/library/nginx:latest. */
   readonly image: string;
-  /** docker.io/library/nginx@sha256:… */
+  /** The image's reference by digest, such as docker.io/library/nginx@sha256:… */
   readonly imageRef: string;
   readonly state: ContainerState;
   readonly createdAt: number;
@@ -50,7 +50,7 @@ export function logDirectoryOf(config: PodSandboxConfig): string {
   return `/var/log/pods/${namespace}_${name}_${uid}`;
 }
 
-/** 64 hexadecimal digits from 32 bytes. */
+/** Formats 32 bytes as an ID of 64 hexadecimal digits. */
 export function idFrom(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
@@ -60,5 +60,5 @@ export function matchesLabels(labels: Readonly<Record<string, string>>, wanted: 
   return !wanted || Object.entries(wanted).every(([key, value]) => labels[key] === value);
 }
 
-/** Records are grouped by pod UID, because the kubelet queries one pod at a time. */
+/** Reads the pod UID from labels. Records are indexed by it, because the kubelet queries one pod at a time. */
 export const podUidOf = (labels: Readonly<Record<string, string>> | undefined): string | undefined => labels?.['io.kubernetes.pod.uid'];

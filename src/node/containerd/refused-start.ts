@@ -1,11 +1,16 @@
-/** The mounts and variables with which runc can't start a container. */
+/** Detects the mounts and environment variables that would make runc refuse to start a container. */
 import { cleanPath, isWithin, type Files } from '#host';
 import type { CreateTaskRequest } from './task.ts';
 
-/** In another volume, a directory may be there only because the lab's node or a stand-in didn't create the real file. */
+/**
+ * Matches the volumes that the kubelet fills from API objects. Only for these is mounting a directory over a file an error. In other
+ * volumes, the directory may be there only because the lab doesn't create the real file.
+ */
 const OBJECT_VOLUME = /kubernetes\.io~(configmap|secret|projected|downward-api)\//;
 
-/** Returns runc's error. `machine` holds the sources of the mounts, and `image` their targets. */
+/**
+ * Returns runc's error if it would refuse to start the container. `machine` has the sources of the mounts, and `image` has their targets.
+ */
 export function startRefusal(machine: Files, image: Files, { mounts, env }: CreateTaskRequest): string | undefined {
   const name = Object.keys(env).find((key) => env[key]!.includes('\0'));
   if (name) return `invalid environment variable "${name}": contains nul byte (\\x00)`;

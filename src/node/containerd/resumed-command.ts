@@ -1,6 +1,6 @@
 /**
- * Resuming from a snapshot reruns a container's command on the files that it already wrote.
- * That makes some commands fail, such as `mkdir /data`.
+ * Reruns a container's command when the lab resumes from a snapshot. The command then finds the files that it has already written, which
+ * makes some commands fail, such as `mkdir /data`.
  */
 import type { Overlay, Program } from '#host';
 import type { TaskState } from './task.ts';
@@ -8,8 +8,8 @@ import type { TaskState } from './task.ts';
 const AT_ONCE_MS = 500;
 
 /**
- * Returns the program of a task that was running. If it fails at once although it had run for longer, it gets another try with the image's
- * files. A restart by the kubelet would lose the written files too, but it would also count as a crash.
+ * Wraps the program of a resumed container. If it now fails immediately, although it had been running for longer, it's run once more on a
+ * clean root file system. Letting the kubelet restart it would lose the written files too, but would also count as a crash.
  */
 export const resuming =
   (program: Program, root: Overlay, { startedAt }: TaskState): Program =>

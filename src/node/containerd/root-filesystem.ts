@@ -48,7 +48,7 @@ export function unpack(kernel: Kernel, entries: LayerEntries): Files {
 export class LazyMount implements Mount {
   #files: Files | undefined;
 
-  /** `fill` writes the files. With `isLive`, it does so again on each access. */
+  /** `fill` writes the mount's files on first access or, with `isLive`, on every access. */
   constructor(
     private readonly kernel: Kernel,
     readonly path: string,
@@ -120,7 +120,7 @@ export interface Executable {
 
 /** Thrown with runc's message when a command can't be executed. */
 export class ExecError extends Error {
-  /** There is no such file, as opposed to one that cannot be run. */
+  /** Whether the command wasn't found, as opposed to found but not executable. */
   get isMissing(): boolean {
     return /no such file or directory$|is a directory$|not found in \$PATH$/.test(this.message);
   }

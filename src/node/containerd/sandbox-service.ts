@@ -1,4 +1,7 @@
-/** Pod sandboxes: a shim, a network namespace with an address of its own (unless the pod shares the machine's), and the pause container that holds it. */
+/**
+ * The CRI's sandbox methods. A pod sandbox consists of a shim, a pause container and, unless the pod uses the host's network, a network
+ * namespace with its own IP address.
+ */
 import { RpcError, type Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { cgroupPathProblem, isForeignCgroup } from './cgroup-driver.ts';
@@ -44,7 +47,7 @@ export interface SandboxServiceOptions {
 export interface SandboxService {
   readonly unary: Readonly<Record<string, (request: never) => Promise<unknown>>>;
   require(id: string): SandboxRecord;
-  /** Returns whether the sandbox was ready. */
+  /** Marks a sandbox as not ready, and returns whether it was ready before. */
   markNotReady(id: string): boolean;
   /** Statuses of the sandboxes with all of these labels. */
   statuses(labels: PodSandboxFilter['labels']): PodSandboxStatus[];
@@ -70,7 +73,7 @@ export function resolvConfOf(config: PodSandboxConfig): string {
 
 /** Pulls a custom sandbox image. The sandbox still runs the lab's own pause program. */
 async function pullSandboxImage({ images, settings: { sandboxImage } }: SandboxServiceOptions): Promise<void> {
-  // Mirrors have the pause releases too, and the lab's registry doesn't list them.
+  // Accept a known pause version from any mirror without pulling it, because the lab's registry doesn't list the mirrors.
   if (/\/pause:3\.(\d|10)(\.1)?$/.test(sandboxImage)) return;
   try {
     await images.ensure(sandboxImage);

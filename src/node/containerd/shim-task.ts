@@ -52,7 +52,7 @@ export interface ShimTask {
   readonly request: CreateTaskRequest;
   state(): TaskState;
   layers(): readonly unknown[];
-  /** Returns the PID. Throws RpcError with runc's message if the command can't start. */
+  /** Starts the container's main process, and returns its PID. Throws RpcError with runc's message if the command can't start. */
   start(): number;
   update(resources: UpdateTaskRequest): void;
   kill(signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'HUP' | 'INT'): void;
@@ -69,11 +69,11 @@ const CREATE_FAILED =
 const execFailed = (id: string, message: string): string =>
   `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${message}: unknown`;
 
-/** A command with a terminal waits this long for the client's window size. */
+/** How long a command with a terminal waits for the client's window size before it starts. */
 const SIZE_WAIT_MS = 100;
-/** An OOM kill ends a container with this code, even if its program exits before the signal arrives. */
+/** The exit code after an OOM kill. It's reported even if the program exits before the signal arrives. */
 const KILLED_EXIT_CODE = 137;
-/** An image that declares nothing uses this much. */
+/** The baseline CPU and memory usage of a container whose image declares none. */
 const DEFAULT_USAGE = { cpuMillis: 1, memoryBytes: 8 * 1024 ** 2 } as const;
 
 /** Both ends of a process's standard streams. */
@@ -126,7 +126,7 @@ const setupMounts = (kernel: Kernel, setup: ContainerSetup | undefined): Mount[]
 
 function environmentFor(request: CreateTaskRequest, resolved: ResolvedImage, home: string): Record<string, string> {
   const ofImage: Record<string, string> = environmentOf(resolved);
-  // In the order that containerd and runc put them together.
+  // The variables are in the order in which containerd and runc add them.
   return {
     ...('PATH' in ofImage ? { PATH: ofImage['PATH'] } : {}),
     HOSTNAME: request.hostname,
@@ -155,7 +155,10 @@ export interface TaskSurroundings {
   readonly onChange: (state: TaskState) => void;
 }
 
-/** Throws RpcError if an image volume's subPath isn't a directory of the image. */
+/**
+ * Converts a CRI mount to a host path mount or an image volume. Throws RpcError if an image volume's subPath isn't a directory of the
+ * image.
+ */
 function mountOf({ catalog, kernel, process }: TaskSurroundings, mount: CriMount): Mount {
   if (!mount.image) return hostMount(kernel, mount);
   const { reference, subPath } = mount.image;
@@ -170,7 +173,10 @@ function mountOf({ catalog, kernel, process }: TaskSurroundings, mount: CriMount
   );
 }
 
-/** A control plane program from a hostPath volume counts as its component, whatever the image is. */
+/**
+ * Returns the control plane component that a container counts as if it runs a program such as etcd from a hostPath volume, whatever its
+ * image is.
+ */
 const mountedComponent = ({ machineName = '' }: Executable, namespace: string): string | undefined =>
   namespace === 'host' && /^(?:etcd$|kube-)/.test(machineName) ? machineName : undefined;
 
@@ -179,7 +185,7 @@ function resolveImage({ catalog, process, namespace }: TaskSurroundings, referen
   return { image: namespace === 'host' ? image : (image.inPodNetwork ?? image), release };
 }
 
-/** Makes a task in state created, or continues a saved one. A running task's command starts again, with the files that it had written. */
+/** Creates a task, or resumes a saved one. If the saved task was running, its command starts again with the files that it had written. */
 export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, saved?: SavedTask): ShimTask {
   const { process, kernel, namespace, onChange } = surroundings;
   const clock: Clock = process.clock;
@@ -281,14 +287,14 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     state = { ...state, pid, state: 'running', startedAt: state.startedAt || clock.wallMs(), user };
     onChange(state);
     void child.exit.then(async (status) => {
-      // Nothing in a container survives its main process.
+      // Kill the container's remaining processes, because none may outlive the main one.
       for (const member of kernel.usage.readGroup(controlGroup.name)?.pids ?? []) kernel.signal(member, 'KILL');
       root.discard();
       for (const { files } of volumes) files.discard();
       for (const [, { writer }] of main.outputs) writer.close();
       await Promise.all(pumps);
       state = { ...state, state: 'stopped', exitCode: state.isOutOfMemory ? KILLED_EXIT_CODE : status.code, exitedAt: clock.wallMs() };
-      // A command that is known to have finished must not run again after a resume.
+      // Flag the checkpoint as changed, so that a command that has finished doesn't run again after a resume.
       if (!wasKilled) process.checkpoint.noteWrite();
       onChange(state);
       for (const end of ends.splice(0)) end();
@@ -382,7 +388,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     try {
       start();
     } catch (error) {
-      // The container may have removed its own executable.
+      // Only log a failed start, which can happen if the container has removed its own executable.
       if (!(error instanceof RpcError)) throw error;
       process.telemetry.log('warning', `failed to resume task ${request.containerId}: ${error.message}`);
       root.discard();

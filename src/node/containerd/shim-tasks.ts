@@ -1,4 +1,4 @@
-/** The tasks of one shim, and how they get into a snapshot and back. */
+/** Manages the tasks (containers) of one shim, and saves and restores them for the lab's snapshots. */
 import type { SavedLayer } from '#host';
 import { createTask, type SavedTask, type ShimTask, type TaskSurroundings } from './shim-task.ts';
 import type { CreateTaskRequest, TaskState, UpdateTaskRequest } from './task.ts';
@@ -29,7 +29,7 @@ export class ShimTasks {
     if (!this.#saved) return;
     const { catalog, process } = this.#surroundings;
     const { states, layers } = this.#saved;
-    // Snapshot entries are unordered, but a pod's processes must restart in their original order.
+    // Sort by the old PIDs, because snapshot entries are unordered but a pod's processes must restart in their original order.
     const requests = [...this.#requests].sort(([one], [other]) => states.get(one)!.pid - states.get(other)!.pid);
     const images = requests.flatMap(([, { image, mounts }]) => [image, ...mounts.flatMap((mount) => mount.image?.reference ?? [])]);
     for (const image of images) await catalog.prepare(image, process.load);

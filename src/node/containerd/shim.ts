@@ -29,7 +29,10 @@ import type {
 
 const NOT_CONNECTED = 1;
 
-/** Carries one connection into the sandbox's network namespace; it runs there as a process of its own, as socat would. */
+/**
+ * Returns a program that relays one port-forward connection. It runs as a separate process in the sandbox's network namespace, as socat
+ * would.
+ */
 function forwarder(port: number, stream: RpcStream<{ data: Uint8Array }, { data: Uint8Array }>): Program {
   return async (process) => {
     let connection: Connection;
@@ -153,7 +156,7 @@ export function shim(catalog: Catalog): Program {
       socket,
       process.checkpoint.keep('socket', () => socket),
     );
-    // `ps` shows a resumed shim with its old arguments.
+    // Restore a resumed shim's original arguments, so that `ps` shows them.
     if (process.checkpoint.isResumed) void process.exec(() => Promise.resolve(0), { name: process.name, argv: socket.argv });
     const namespace = socket.argv[socket.argv.indexOf('-netns') + 1]!;
     let shutDown: () => void = () => undefined;

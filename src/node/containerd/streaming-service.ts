@@ -2,7 +2,7 @@
 import { RpcError, type Clock, type RpcClient, type RpcStream } from '#host';
 import type { ExecMessage, ExecRequest, ExecSyncRequest, ExecSyncResponse, PortForwardRequest } from './cri-types.ts';
 
-/** Both shim lookups throw RpcError if the container or sandbox isn't running. */
+/** The dependencies of the streaming service. Both shim lookups throw RpcError if the container or sandbox isn't running. */
 export interface StreamingServiceOptions {
   readonly clock: Clock;
   readonly shimOfContainer: (containerId: string) => RpcClient;

@@ -15,7 +15,7 @@ export interface CreateTaskRequest extends PodGroup {
   readonly containerId: string;
   /** Name as `ps` shows it. */
   readonly name: string;
-  /** Reference the catalog resolves. */
+  /** The image reference, which the shim resolves through the catalog. */
   readonly image: string;
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
@@ -29,7 +29,7 @@ export interface CreateTaskRequest extends PodGroup {
   readonly security?: ContainerSecurity;
   /** The sandbox it belongs to, whose processes it may share. */
   readonly sandboxId: string;
-  /** Zero means no limit. */
+  /** The memory limit, or 0 for none. */
   readonly memoryLimitBytes: number;
   readonly cpuLimitMillis?: number;
   readonly cpuRequestMillis?: number;
@@ -47,14 +47,14 @@ export interface UpdateTaskRequest extends PodGroup {
   readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
 }
-/** `Task/Start`, `Task/Delete`. */
+/** The request of `Task/Start` and `Task/Delete`. */
 export interface TaskReference {
   readonly containerId: string;
 }
 export interface StartTaskResponse {
   readonly pid: number;
 }
-/** `Task/Kill`. */
+/** The request of `Task/Kill`. */
 export interface KillTaskRequest extends TaskReference {
   readonly signal: 'TERM' | 'KILL' | 'STOP' | 'CONT' | 'HUP' | 'INT';
 }
@@ -64,10 +64,10 @@ export interface TaskState {
   readonly pid: number;
   readonly state: 'created' | 'running' | 'stopped';
   readonly exitCode: number;
-  /** Wall-clock milliseconds, or 0 before the start. */
+  /** When the task started, in wall-clock milliseconds, or 0 if it hasn't. */
   readonly startedAt: number;
   readonly exitedAt: number;
-  /** It was ended because it took more memory than its limit. */
+  /** Whether the task was killed for exceeding its memory limit. */
   readonly isOutOfMemory?: boolean;
   /** A notice for the user if one of the lab's own limits killed the task. */
   readonly message?: string | undefined;
@@ -78,5 +78,5 @@ export interface TaskPortForward {
   readonly port: number;
 }
 
-/** First message of the `Task/Exec` stream. Probes and hooks aren't a user's commands. */
+/** The first message of the `Task/Exec` stream. `isUser` is set for a user's command, but not for a probe or a hook. */
 export type TaskExecRequest = ExecRequest & { readonly isUser?: boolean };

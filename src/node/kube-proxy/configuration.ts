@@ -7,7 +7,7 @@ const MODES = ['iptables', 'ipvs', 'nftables'] as const;
 type ProxyMode = (typeof MODES)[number];
 
 export interface ProxyConfiguration {
-  /** If empty, kube-proxy uses its pod's service account. */
+  /** The path of the kubeconfig. If it's empty, kube-proxy uses its pod's service account. */
   readonly kubeconfig: string;
   readonly rateLimit: RateLimit | undefined;
   readonly mode: ProxyMode;
@@ -46,13 +46,13 @@ interface ConfigurationFile extends Partial<Record<ProxyMode, ModeSection | null
   featureGates?: object | null;
 }
 
-/** kubeadm writes `0s` where the default is meant. */
+/** Parses a duration, and uses `fallback` if it's missing or zero. kubeadm writes `0s` to mean the default. */
 const durationOr = (text: string | null | undefined, fallback: string): number =>
   parseDuration(text && text !== '0s' && text !== '0' ? text : fallback);
 
 const EFFECTIVE_FIELD =
   /^(apiVersion|kind|mode|featureGates\.\w+|clusterCIDR|hostnameOverride|(healthz|metrics)BindAddress|clientConnection\.(kubeconfig|qps|burst)|ipvs\.scheduler|\w+\.(minSyncPeriod|syncPeriod|masqueradeAll))$/;
-/** kubeadm writes these values where the default is meant. */
+/** The zero values that kubeadm writes to mean "use the default". */
 const DEFAULT_VALUES: readonly unknown[] = [null, false, 0, '', '0', '0s', '0.0.0.0'];
 
 /** Returns the paths of the fields that aren't left at their default. */
@@ -71,7 +71,7 @@ export function parseProxyConfiguration(text: string): ProxyConfiguration {
   return configurationOf(file);
 }
 
-/** Without `--config`, the same settings come from flags. */
+/** Builds the configuration from flags, for a kube-proxy without `--config`. */
 export function configurationOfFlags(flags: Flags): ProxyConfiguration {
   const periods = (mode: string): ModeSection => ({
     syncPeriod: flags.get(`${mode}-sync-period`),

@@ -3,7 +3,7 @@ import type { ServiceRule, Telemetry } from '#host';
 
 export const ENDPOINT_LOG_LEVEL = 3;
 
-/** Returns a function that takes the rules of each sync. */
+/** Returns a function to call with the rules of each sync, which logs the endpoints that have changed. */
 export function endpointLog(telemetry: Telemetry): (rules: readonly ServiceRule[]) => void {
   let known = new Set<string>();
   return (rules) => {

@@ -1,7 +1,7 @@
 /** The flags of kube-proxy, with the types of its real `--help`. */
 import type { FlagNames } from '#stdlib';
 
-/** The flags that it does not share with other components. */
+/** The flags that kube-proxy doesn't share with other components. */
 export const PROXY_FLAGS: FlagNames = Object.freeze({
   bool: `bind-address-hard-fail cleanup conntrack-tcp-be-liberal init-only iptables-localhost-nodeports ipvs-strict-arp
     masquerade-all profiling`,

@@ -160,7 +160,7 @@ function startRuleSync(
     if (configuration.mode === 'iptables') count.set(rules.length, 'nat', 'IPv4');
     updated.set(health.lastUpdatedMs / 1000, 'IPv4');
   });
-  // Rules written before both lists are complete would cut off Services that work.
+  // Don't sync until both informers have their first list, because incomplete rules would cut off working Services.
   const request = (): void => {
     if (!services.hasSynced || !slices.hasSynced) return;
     health.lastQueuedMs ??= clock.wallMs();
@@ -186,8 +186,9 @@ function watchOwnNode(informers: InformerFactory, nodeName: string, health: Heal
 }
 
 /**
- * kube-proxy. Its settings come from `--config`, or else from flags. Needs the kernel facet. Serves /healthz and
- * /livez on 10256, /metrics, /healthz and /proxyMode on 10249. Ends with 0 after SIGTERM (the rules stay), 1 where it cannot start.
+ * The kube-proxy program. It takes its settings from `--config` or else from flags, and must be privileged. It serves /healthz and /livez
+ * on port 10256, and /metrics, /healthz and /proxyMode on 10249. It exits with 0 after SIGTERM, leaving its rules in place, and with 1 if
+ * it can't start.
  */
 export const kubeProxy: Program = async (started) => {
   const process = withRelativePaths(started);

@@ -17,7 +17,7 @@ interface PortEndpoint extends Backend {
   readonly forNodes: readonly string[];
 }
 
-/** Whether kube-proxy acts on a Service: it has a virtual address and no other proxy is named. */
+/** Whether kube-proxy handles a Service: it has a cluster IP, and isn't labeled for another proxy. */
 function isProxied(service: Service): boolean {
   const clusterIp = service.spec?.clusterIP;
   return (
@@ -50,7 +50,7 @@ function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort, nodeNa
         forZones: endpoint.hints?.forZones?.map(({ name }) => name) ?? [],
         forNodes: endpoint.hints?.forNodes?.map(({ name }) => name) ?? [],
       };
-      // While slices are being updated, an endpoint can appear in two of them.
+      // Deduplicate by address and port, because an endpoint can appear in two slices while they're being updated.
       byAddress.set(`${address}:${slicePort.port}`, found);
     }
   }
@@ -63,7 +63,10 @@ function usable(endpoints: readonly PortEndpoint[]): PortEndpoint[] {
   return ready.length ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating);
 }
 
-/** Hints count only where every ready endpoint has one, and one of them names this zone or node. */
+/**
+ * Returns the endpoints that are hinted for this zone or node (`here`). Returns undefined if there are none, or if any endpoint is unready
+ * or lacks a hint.
+ */
 function hinted(endpoints: readonly PortEndpoint[], hint: 'forZones' | 'forNodes', here: string | undefined): PortEndpoint[] | undefined {
   if (!here || !endpoints.every((endpoint) => endpoint.ready && endpoint[hint].length > 0)) return undefined;
   const close = endpoints.filter((endpoint) => endpoint[hint].includes(here));

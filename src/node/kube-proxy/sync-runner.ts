@@ -1,7 +1,10 @@
 /** kube-proxy's BoundedFrequencyRunner. It runs a function on request, with a minimum and a maximum interval between runs. */
 import type { Clock, Stop } from '#host';
 
-/** After a quiet time, this many runs need no pause, so a change to a Service doesn't hold back the change to its EndpointSlice. */
+/**
+ * How many runs may happen back to back after an idle time. With two, a change to a Service doesn't delay the matching change to its
+ * EndpointSlice.
+ */
 const BURST = 2;
 
 /** The minimum and maximum interval between runs. */
@@ -16,9 +19,9 @@ export interface SyncRunner {
   stop(): void;
 }
 
-/** Nothing runs until the first request. */
+/** Creates the runner, which does nothing until the first request. */
 export function syncRunner(clock: Clock, bounds: SyncBounds, run: () => void): SyncRunner {
-  /** Each run uses up one period. At this time, the whole burst is available again. */
+  /** The time at which a full BURST of runs is allowed again. Each run moves it later by the minimum interval. */
   let refilledMs = -Infinity;
   let pending: { atMs: number; stop: Stop } | undefined;
   const runAt = (atMs: number): void => {

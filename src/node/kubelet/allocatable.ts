@@ -10,7 +10,7 @@ type Capacity = Pick<MachineFacts, 'cpus' | 'memoryBytes' | 'storageBytes'>;
 type Warn = (message: string) => void;
 
 const DEFAULT_HARD = Object.freeze({ 'memory.available': '100Mi', 'nodefs.available': '10%', 'imagefs.available': '15%' });
-/** Images and containers share the node's one file system. */
+/** The resource that each eviction signal measures. nodefs and imagefs are the same, because the node has only one file system. */
 const SHORTAGES: Readonly<Record<string, Shortage>> = {
   'memory.available': 'memory',
   'nodefs.available': 'ephemeral-storage',
@@ -22,7 +22,7 @@ const BAD_QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.
 const failure = (reason: string): Error => new Error(`failed to run Kubelet: ${reason}`);
 const mapOf = (value: unknown): Readonly<Record<string, string>> => (value ?? {}) as Record<string, string>;
 
-/** A threshold in bytes. 0% and 100% turn it off. */
+/** Converts an eviction threshold, either a quantity or a percentage, to bytes. 0% and 100% turn it off. */
 function bytesOf(signal: string, value: string, capacityBytes: number): number {
   if (!value.endsWith('%')) {
     if (!maybeParseQuantity(value)) throw failure(BAD_QUANTITY);

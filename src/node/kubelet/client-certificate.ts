@@ -10,9 +10,9 @@ import { writeYaml } from '#stdlib/yaml';
 import type { KubeletSettings } from './configuration.ts';
 
 export const DIRECTORY = '/var/lib/kubelet/pki';
-/** A certificate and its key in one file, which the kubeconfig names. */
+/** The file with the current client certificate and its key, to which the kubeconfig refers. */
 const CURRENT = `${DIRECTORY}/kubelet-client-current.pem`;
-/** A CSR that's still pending after this long is replaced by a new one. */
+/** How long to wait for a pending CSR before replacing it with a new one. */
 const WAIT_MS = 15 * 60_000;
 export const RETRY_MS = 10_000;
 /** The longest wait between checks of the wall clock while a certificate is valid. */
@@ -112,7 +112,10 @@ function nodeKubeconfig({ files }: Process, bootstrapPath: string): string {
   });
 }
 
-/** When the kubeconfig's certificate expired, if it has. Only a kubelet with a bootstrap kubeconfig checks that, in order to start over. */
+/**
+ * Returns when the kubeconfig's certificate expired, if it has. It's only checked if there's a bootstrap kubeconfig, with which the kubelet
+ * can request a new one.
+ */
 export function expiryOf(process: Process, { kubeconfigPath, bootstrapKubeconfigPath }: KubeletSettings): string | undefined {
   const { files, clock } = process;
   if (!kubeconfigPath || !bootstrapKubeconfigPath || !files.stat(kubeconfigPath)) return undefined;
@@ -164,8 +167,8 @@ export async function untilRenewal(
 }
 
 /**
- * Renews the node's certificate for as long as the kubelet runs. If the kubeconfig embeds the node's certificate and there is no file of the
- * kubelet's own, it requests one right away. `take` gets each new one.
+ * Renews the node's client certificate for as long as the kubelet runs, and passes each new one to `take`. If the current certificate is
+ * embedded in the kubeconfig and kubelet-client-current.pem doesn't exist, it requests a new one right away.
  */
 export async function rotateCertificate(
   process: Process,

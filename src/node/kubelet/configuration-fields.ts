@@ -76,7 +76,7 @@ function fits(type: FieldType, value: unknown): boolean {
   }
 }
 
-/** The fields inside `authentication` and `authorization`. The lab's caches ignore the periods among them. */
+/** The types of the fields inside `authentication` and `authorization`. Their cache TTLs are accepted, but have no effect in the lab. */
 const NESTED_TYPES: Readonly<Record<string, FieldType>> = {
   ...named('map', 'authentication.anonymous authentication.webhook authentication.x509 authorization.webhook'),
   ...named('bool', 'authentication.anonymous.enabled authentication.webhook.enabled'),

@@ -20,7 +20,7 @@ import { KUBELET_FLAGS } from './flag-types.ts';
 export interface KubeletSettings {
   readonly nodeName: string;
   readonly nodeIp: string;
-  /** Empty in standalone mode, without an API server. */
+  /** The path of the kubeconfig. It's empty in standalone mode, where the kubelet has no API server. */
   readonly kubeconfigPath: string;
   readonly release: Release;
   readonly flagz?: string | undefined;
@@ -32,20 +32,20 @@ export interface KubeletSettings {
   readonly configuration: ConfigurationFile;
   readonly clusterDns: readonly string[];
   readonly clusterDomain: string;
-  /** `unix:///run/containerd/containerd.sock`. */
+  /** The container runtime's socket, such as `unix:///run/containerd/containerd.sock`. */
   readonly runtimeEndpoint: string;
   readonly criPort: number;
   readonly port: number;
-  /** Zero turns the endpoint off. */
+  /** The port of /healthz, or 0 to turn it off. */
   readonly healthzPort: number;
-  /** This port serves pods, statistics and metrics without TLS or authentication. Zero turns it off. */
+  /** The port that serves pods, statistics and metrics without TLS or authentication, or 0 to turn it off. */
   readonly readOnlyPort: number;
   readonly clientCaPath: string;
   readonly certificatePath: string;
   readonly keyPath: string;
   readonly rateLimit: RateLimit | undefined;
   readonly maxPods: number;
-  /** A container in CrashLoopBackOff waits at most this long. */
+  /** The longest CrashLoopBackOff delay. */
   readonly maxRestartDelayMs: number;
   /** Sysctls that pods may set in addition to the safe ones. A trailing `*` is a wildcard. */
   readonly allowedUnsafeSysctls: readonly string[];
@@ -61,7 +61,7 @@ export interface KubeletSettings {
   readonly hasCloudProvider: boolean;
   readonly registersNode: boolean;
   readonly rotatesCertificates: boolean;
-  /** `serverTLSBootstrap`: it requests its serving certificate from the cluster instead of signing one itself. */
+  /** Whether the kubelet requests its serving certificate from the cluster instead of signing one itself (`serverTLSBootstrap`). */
   readonly requestsServingCertificate: boolean;
   /** Whether `tlsCertFile` or `tlsPrivateKeyFile` is set. */
   readonly hasGivenCertificate: boolean;
@@ -84,16 +84,19 @@ export interface KubeletSettings {
 
 const API_VERSION = 'kubelet.config.k8s.io/v1beta1';
 const CRI_PORT: cri.Port = 10010;
-/** Flags that have no configuration field but need no warning. They're read below, except for one that a real kubelet ignores too. */
+/**
+ * The flags that aren't in FLAG_FIELDS but shouldn't be reported as ignored. This file reads them all, except for
+ * pod-infra-container-image, which a real kubelet ignores too.
+ */
 const EFFECTIVE_FLAGS =
   'bootstrap-kubeconfig cloud-provider config feature-gates hostname-override kubeconfig node-ip node-labels pod-infra-container-image';
-/** A kubelet without a configuration file has the older, open defaults of its flags. */
+/** The defaults for a kubelet without a configuration file. As in Kubernetes, they're older and less secure than the file's defaults. */
 const FLAG_DEFAULTS: ConfigurationFile = Object.freeze({
   authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
   authorization: { mode: 'AlwaysAllow' },
   readOnlyPort: 10255,
 });
-/** A kubelet may give its Node only these labels of Kubernetes' own domains. */
+/** The labels in the kubernetes.io and k8s.io domains that a kubelet may set on its own Node. */
 const OWN_LABELS =
   /^(([^/]+\.)?(kubelet|node)\.kubernetes\.io\/.*|kubernetes\.io\/(hostname|os|arch)|beta\.kubernetes\.io\/(os|arch|instance-type)|(topology|failure-domain\.beta)\.kubernetes\.io\/(zone|region))$/;
 /** The socket of containerd. */
@@ -128,7 +131,7 @@ function readConfiguration(files: Files, path: string, warn: (message: string) =
   return withAbsolutePaths(file, path.slice(0, path.lastIndexOf('/') + 1));
 }
 
-/** A relative path in the configuration file starts in the file's own directory. */
+/** Resolves the relative paths in a configuration file against the file's own directory. */
 function withAbsolutePaths(file: ConfigurationFile, directory: string): ConfigurationFile {
   const resolve = (holder: Record<string, unknown> | undefined, field: string): void => {
     const path = holder?.[field];
@@ -144,7 +147,9 @@ function maxRestartDelayOf({ crashLoopBackOff }: ConfigurationFile, release: Rel
   return parseDuration(String(period ?? '5m'));
 }
 
-/** Throws an Error with the kubelet's text for a feature gate that its release lacks. */
+/**
+ * Returns the Kubernetes release with the configured feature gates applied. Throws the kubelet's error for a gate that the release lacks.
+ */
 function gatedRelease(release: Release, flags: Flags, file: ConfigurationFile, warn: (message: string) => void): Release {
   try {
     return configuredRelease('kubelet', release, flags, warn, file['featureGates'] ?? {});
@@ -181,7 +186,10 @@ function checkValues(file: ConfigurationFile, release: Release): void {
     );
 }
 
-/** Each round of a kubelet's loop calls the API server, so a shorter period would use up the browser's CPU. */
+/**
+ * The minimum for any configured period. Each round of a kubelet's loops calls the API server, so a shorter one would use up the browser's
+ * CPU.
+ */
 const PERIOD_MIN_MS = 100;
 
 /** A duration field; zero means the default, as for the real kubelet. */
@@ -236,7 +244,7 @@ function clusterDnsOf(file: ConfigurationFile, warn: (message: string) => void):
   });
 }
 
-/** A `--node-ip` that isn't one of the machine's addresses only logs why it isn't used. */
+/** Returns the node's IP address. A `--node-ip` that isn't one of the machine's addresses is ignored with a warning. */
 function nodeIpOf(flags: Flags, addresses: readonly string[], warn: (message: string) => void): string {
   const wanted = flags.text('node-ip').split(',');
   for (const given of wanted.filter((each) => !['', '0.0.0.0', '::', ...addresses].includes(each)))

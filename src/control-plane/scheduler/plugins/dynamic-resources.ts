@@ -11,7 +11,8 @@ export function dynamicResources(): Plugin {
       state.set(NAME, true);
       return spec?.resourceClaims?.length ? { status: unresolvable(NO_DEVICES) } : undefined;
     },
-    // The real plugin answers for every pod, even one without claims. If an earlier preFilter rejected the pod, it can't find its state.
+    // Reproduce the real plugin's postFilter messages, which appear for every pod, even one without claims. "not found" means that an
+    // earlier plugin's preFilter rejected the pod before this one could store its state.
     postFilter: async (state) => (state.has(NAME) ? { message: 'no new claims to deallocate' } : { message: 'not found', isError: true }),
   };
 }

@@ -6,7 +6,7 @@ const MIN_BYTES = 23 * 1024 * 1024;
 const MAX_CONTAINER_BYTES = 1000 * 1024 * 1024;
 const NAME = 'ImageLocality';
 
-/** Nodes report `nginx` as `docker.io/library/nginx:latest`, so this returns the short and the full name. */
+/** Returns an image's name as written and in full, because nodes report `nginx` as `docker.io/library/nginx:latest`. */
 function namesOf(image: string): string[] {
   const last = image.slice(image.lastIndexOf('/') + 1);
   const tagged = last.includes(':') || image.includes('@') ? image : `${image}:latest`;

@@ -19,7 +19,10 @@ const HARD_AFFINITY_WEIGHT = 1;
 /** Whether a term of `owner` selects `other`. */
 type Selects = (term: Term, owner: Pod, other: Pod) => boolean;
 
-/** A term applies to the namespaces that it lists or selects, and defaults to its own pod's namespace. */
+/**
+ * Builds the test of whether an affinity term selects a pod. A term applies to the namespaces that it lists or selects, and by default to
+ * its own pod's namespace.
+ */
 const selectsIn =
   (namespaces: Lister<Namespace>): Selects =>
   ({ namespaces: names, namespaceSelector, labelSelector }, owner, other) => {
@@ -42,7 +45,7 @@ const domainOf = (node: NodeInfo, key: string): string | undefined => {
   return value === undefined ? undefined : `${key}=${value}`;
 };
 
-/** A pod without affinity terms can only be affected by pods that have some. */
+/** Returns the pods on a node that can affect `pod`. If `pod` has no affinity terms, those are only the pods that have some. */
 const podsThatMatter = (pod: Pod, node: NodeInfo): readonly Pod[] => (hasPodAffinity(pod) ? node.pods : node.podsWithAffinity);
 
 interface Counts {
@@ -78,7 +81,7 @@ function satisfiesAffinity(selects: Selects, pod: Pod, node: NodeInfo, { wanted 
   const domains = terms.map((term) => domainOf(node, term.topologyKey));
   if (domains.includes(undefined)) return false;
   if (terms.every((_term, at) => wanted[at]!.has(domains[at]!))) return true;
-  // The first pod of a group has no matching pods yet, so it's allowed if it matches its own terms.
+  // Also allow the first pod of a group: no existing pod matches its terms yet, but it matches them itself.
   return wanted.every((set) => set.size === 0) && terms.every((term) => selects(term, pod, pod));
 }
 

@@ -18,7 +18,7 @@ export function nodeAffinity(): Plugin {
           !(event.old && deepEqual(event.old.metadata.labels, event.object?.metadata.labels)),
       },
     ],
-    /** If every term selects nodes by name, as for DaemonSet pods, only those nodes need filtering. */
+    /** Narrows the nodes to filter if every term selects nodes by name, as for DaemonSet pods. */
     preFilter(_state, pod) {
       const terms = pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms;
       if (!terms?.length) return undefined;

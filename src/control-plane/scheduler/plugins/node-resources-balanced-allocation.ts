@@ -14,7 +14,7 @@ export function balancedScore([cpu, memory]: readonly number[]): number {
 export function nodeResourcesBalancedAllocation(): Plugin {
   return {
     name: NAME,
-    /** A pod without requests doesn't affect the balance. */
+    /** Skips scoring for a pod without requests, because it doesn't affect the balance. */
     preScore(state, pod) {
       const requests = podRequests(pod);
       state.set(NAME, requests);

@@ -4,7 +4,7 @@ import { MAX_NODE_SCORE, unresolvable, unschedulable, type CycleState, type Hand
 import { podRequests, resourcesOf, type NodeInfo, type Resources } from '../node-info.ts';
 
 const NAME = 'NodeResourcesFit';
-/** Reasons name cpu, memory, ephemeral-storage in this order, then the rest by name. */
+/** The resources that come first in rejection reasons, in this order. Others follow alphabetically. */
 const FIRST = ['cpu', 'memory', 'ephemeral-storage'];
 
 const byReason = (a: string, b: string): number => {
@@ -28,7 +28,7 @@ function insufficientResources(requests: Resources, node: Pick<NodeInfo, 'alloca
 
 const requestsOf = (state: CycleState): Resources => state.get(NAME) as Resources;
 
-/** LeastAllocated prefers emptier nodes, and MostAllocated prefers fuller ones. */
+/** Creates the plugin. The strategy LeastAllocated prefers emptier nodes, and MostAllocated prefers fuller ones. */
 export function nodeResourcesFit({ release }: Handle, strategy: 'LeastAllocated' | 'MostAllocated'): Plugin {
   return {
     name: NAME,

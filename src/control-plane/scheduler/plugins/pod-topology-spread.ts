@@ -92,8 +92,8 @@ const eligible = (constraint: Constraint, pod: Pod, node: Node): boolean =>
 type Matching = (constraint: Constraint, pod: Pod) => (node: NodeInfo) => number;
 
 /**
- * Caches each node's last count, since a workload's pods repeat the same selector. A changed node gets a new NodeInfo, so the cache can't
- * go stale.
+ * Creates a pod counter that caches each node's last result, since a workload's pods repeat the same selector. A changed node gets a new
+ * NodeInfo, so the cache can't go stale.
  */
 function memoizedMatching(): Matching {
   const last = new WeakMap<NodeInfo, { readonly question: string; readonly count: number }>();
@@ -127,7 +127,7 @@ function minimumOf({ constraint, counts }: Counted): number {
   return counts.size < constraint.minDomains ? 0 : Math.min(...counts.values());
 }
 
-/** The queueing hint: whether one of the pod's hard constraints selects the pod in the event. */
+/** Whether an event is about a pod that one of `pod`'s hard constraints selects. Only such an event can make `pod` schedulable. */
 const isCounted = (pod: Pod, { old, object }: ClusterEvent): boolean =>
   constraintsOf(pod, 'DoNotSchedule').some(({ selector }) =>
     [old, object].some((other) => other && other.metadata.namespace === pod.metadata.namespace && selector.matches(other.metadata.labels)),
@@ -188,7 +188,7 @@ export function podTopologySpread(handle: Handle): Plugin {
       }
       return Math.round(score);
     },
-    /** Fewer matching pods score higher. */
+    /** Inverts and scales the scores, so that nodes with fewer matching pods score higher. */
     normalizeScore(state, _pod, scores) {
       const { ignored } = softOf(state);
       const values = [...scores].filter(([node]) => !ignored.has(node)).map(([, score]) => score);

@@ -1,4 +1,4 @@
-/** PrioritySort: pods of higher priority first, of equal priority the one that waits longer. */
+/** PrioritySort: orders the queue by priority, highest first. Among pods of equal priority, the one that has waited longest goes first. */
 import type { Plugin } from '../framework.ts';
 
 export function prioritySort(): Plugin {

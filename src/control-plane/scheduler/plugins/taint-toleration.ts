@@ -1,4 +1,7 @@
-/** TaintToleration: a pod avoids nodes with NoSchedule and NoExecute taints it does not tolerate, and those with fewer PreferNoSchedule ones score higher. */
+/**
+ * TaintToleration: rejects nodes with a NoSchedule or NoExecute taint that the pod doesn't tolerate. Nodes with fewer untolerated
+ * PreferNoSchedule taints score higher.
+ */
 import type { Node, Pod } from '#api';
 import { findUntoleratedTaint, toleratesTaint } from '#client';
 import { defaultNormalizeScore, unresolvable, type Handle, type Plugin } from '../framework.ts';

@@ -1,4 +1,4 @@
-/** VolumeBinding: pods with claims go where their volumes are; claims that wait for their first consumer are bound for the chosen node. */
+/** VolumeBinding: only allows nodes that can reach a pod's volumes, and binds WaitForFirstConsumer claims once a node is chosen. */
 import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod } from '#api';
 import { isControlledBy } from '#apimachinery';
 import { classOf, matchesNodeSelectorTerm, reservedVolume, resources, SELECTED_NODE, volumeFor, wasBound } from '#client';
@@ -20,7 +20,9 @@ const interests: readonly EventInterest[] = [
 const isBound = (claim: PersistentVolumeClaim): boolean =>
   Boolean(claim.spec?.volumeName) && wasBound(claim) && claim.status?.phase === 'Bound';
 
-/** The real scheduler compares a volume's affinity with the node's labels only, so `matchFields` exclude no node. */
+/**
+ * Whether a node satisfies a volume's node affinity. As in the real scheduler, only labels are compared, so `matchFields` exclude no node.
+ */
 const isReachable = (volume: PersistentVolume | undefined, { node }: NodeInfo): boolean =>
   volume?.spec?.nodeAffinity?.required?.nodeSelectorTerms.some(({ matchExpressions = [], matchFields = [] }) =>
     matchExpressions.length > 0 ? matchesNodeSelectorTerm({ matchExpressions }, node) : matchFields.length > 0,

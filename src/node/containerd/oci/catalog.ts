@@ -10,10 +10,10 @@ export interface Catalog {
   /** Loads the code that `resolve` needs for this reference. Rejects with RpcError. */
   prepare(reference: string, load: Process['load']): Promise<void>;
   /**
-   * Returns the release that a reference points at. Throws RpcError with containerd's whole message, from `failed to pull and unpack
-   * image` on: `Unknown` for an unknown repository or host, `NotFound` for an unknown tag or digest.
+   * Returns the image version that a reference points at. Throws RpcError with containerd's `failed to pull and unpack image …` message.
+   * Its code is `Unknown` for an unknown repository or host, and `NotFound` for an unknown tag or digest.
    */
   resolve(reference: string, crypto: Crypto): ResolvedImage;
-  /** Returns the lower layer that all containers of a release share. `unpack` is called only for the first of them. */
+  /** Returns the read-only layer that all containers of an image version share. `unpack` is only called for the first such container. */
   layer(resolved: ResolvedImage, unpack: (entries: LayerEntries) => Files): Files;
 }

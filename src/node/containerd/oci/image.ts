@@ -4,7 +4,7 @@
  */
 import type { Crypto, FileOwner, Program } from '#host';
 
-/** A file of an image; text alone is a plain file of mode 0644. */
+/** A file in an image. A bare string is the content of a regular file with mode 0644. */
 export type ImageFile =
   | string
   | { readonly content: string; readonly mode?: number }
@@ -59,7 +59,9 @@ export interface Image {
   readonly exposedPorts?: readonly number[];
   /** Numeric user it runs as; default 0, root. */
   readonly uid?: number;
-  /** The name in its `USER`. It's empty if that is a number or missing, and absent if the lab doesn't know the real image's user. */
+  /**
+   * The name in the image's `USER`. It's '' if `USER` is numeric or missing, and undefined if the lab doesn't know the real image's user.
+   */
   readonly username?: string;
   /** Its `VOLUME` paths, which stay writable under a read-only root. */
   readonly volumes?: readonly string[];
@@ -69,20 +71,22 @@ export interface Image {
   readonly groups?: readonly string[];
   /** Files by absolute path. Parent directories are created automatically. */
   readonly files?: Readonly<Record<string, ImageFile>>;
-  /** Executables by absolute path, each with a file of mode 0755. An entry with a bare name has no file yet. */
+  /** The image's programs by absolute path, each of which gets a file with mode 0755. A key that is only a name gets no file. */
   readonly programs: Executables | (() => Executables);
   /** Aliases for programs, from the link's path to the target's. */
   readonly links?: Readonly<Record<string, string>>;
   /** The machine component that the main process counts as, such as `etcd`. Only for images that run once per machine. */
   readonly component?: string;
-  /** This variant has the same files, and runs instead in a pod that has its own network. */
+  /** A variant of this image with the same files, which runs instead if the pod doesn't use the host's network. */
   readonly inPodNetwork?: Image;
   /**
-   * The path of a program that configures the node's network, for which the node's network namespace and NET_ADMIN are enough. The
-   * image's other commands, such as those of init containers, aren't its `component`.
+   * The path of the image's program that configures the node's network, such as flanneld. It only needs the node's network namespace and
+   * NET_ADMIN for that. Other commands, such as those of init containers, don't count as the image's `component`.
    */
   readonly networkDaemon?: string;
-  /** Its main process stores data for others, so the limit on its node's files does not apply to it. Its clients have their own. */
+  /**
+   * Whether the main process is exempt from its node's limit on file space, because it stores data for clients that have their own limits.
+   */
   readonly isSystem?: boolean;
   /** The simulated baseline usage of one container, because there's no real CPU to measure. The default is 1 millicore and 8 MiB. */
   readonly usage?: { readonly cpuMillis: number; readonly memoryBytes: number };

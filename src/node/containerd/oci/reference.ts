@@ -1,12 +1,12 @@
 /** Parses image references like distribution/reference, which Docker and containerd use: `nginx` is docker.io/library/nginx:latest. */
 
 export interface ImageReference {
-  /** `docker.io`, `registry.k8s.io`, `localhost:5000`. */
+  /** The registry's host, such as `docker.io`, `registry.k8s.io` or `localhost:5000`. */
   readonly registry: string;
   /** Path below the registry: `library/nginx`. */
   readonly path: string;
   readonly tag: string | undefined;
-  /** `sha256:…`. */
+  /** The digest after the `@`, such as `sha256:…`. */
   readonly digest: string | undefined;
 }
 
@@ -36,12 +36,12 @@ export function parseReference(text: string): ImageReference {
   return { registry, path, tag: tag ?? (digest === undefined ? 'latest' : undefined), digest };
 }
 
-/** `docker.io/library/nginx`. */
+/** Returns the registry and path without a tag, such as `docker.io/library/nginx`. */
 export function repositoryOf(reference: ImageReference): string {
   return `${reference.registry}/${reference.path}`;
 }
 
-/** `docker.io/library/nginx:latest`, with the digest if it has one. */
+/** Formats a reference in full, such as `docker.io/library/nginx:latest`, with the digest if it has one. */
 export function formatReference(reference: ImageReference): string {
   const tag = reference.tag === undefined ? '' : `:${reference.tag}`;
   return `${repositoryOf(reference)}${tag}${reference.digest === undefined ? '' : `@${reference.digest}`}`;

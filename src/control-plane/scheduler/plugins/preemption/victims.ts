@@ -4,7 +4,7 @@ import { selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
 import { unresolvable, type PluginStatus } from '../../framework.ts';
 import { nodeInfoOf, type NodeInfo } from '../../node-info.ts';
 
-/** `violations` counts the victims whose deletion would violate a disruption budget. */
+/** A node and the pods to preempt on it. `violations` counts the victims whose deletion would violate a disruption budget. */
 export interface Candidate {
   readonly node: NodeInfo;
   readonly victims: readonly Pod[];
@@ -28,7 +28,7 @@ function violating(pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]
         budget.metadata.namespace === pod.metadata.namespace &&
         Object.keys(pod.metadata.labels ?? {}).length > 0 &&
         selectorFromLabelSelector(selector).matches(pod.metadata.labels);
-      // An eviction that was granted has been taken from the budget already.
+      // Skip a pod in `disruptedPods`, because its eviction has already been deducted from the budget.
       if (!isCovered || pod.metadata.name in (budget.status?.disruptedPods ?? {})) continue;
       left.set(budget, left.get(budget)! - 1);
       if (left.get(budget)! < 0) found.add(pod);
@@ -38,8 +38,8 @@ function violating(pods: readonly Pod[], budgets: readonly PodDisruptionBudget[]
 }
 
 /**
- * Removes all lower-priority pods, then adds back each one that still fits, starting with those that a budget protects. Returns a rejection
- * if preemption can't help.
+ * Chooses the pods to preempt on one node. It removes all lower-priority pods, then adds back each one that still fits, starting with those
+ * that a budget protects. Returns a rejection if preemption can't help.
  */
 export function selectVictims(
   pod: Pod,
@@ -65,7 +65,10 @@ export function selectVictims(
   return { node, victims, violations };
 }
 
-/** Prefers, in order: fewer budget violations, a lower top victim priority, a lower priority sum, fewer victims, and a later start time. */
+/**
+ * Picks the node to preempt on. It prefers, in order: fewer budget violations, a lower top victim priority, a lower priority sum, fewer
+ * victims, and a later start time.
+ */
 export function bestCandidate(candidates: readonly Candidate[]): Candidate | undefined {
   const sum = ({ victims }: Candidate): number => victims.reduce((total, victim) => total + priorityOf(victim) + 2 ** 31, 0);
   const highest = ({ victims }: Candidate): number => Math.max(...victims.map(priorityOf));
