@@ -16,7 +16,7 @@ export const memberMachines = (machines: ReadonlyMap<string, MachineInfo>): Mach
 export interface EtcdReach {
   readonly members: number;
   readonly quorum: number;
-  /** The most serving voters that any one of them can reach, including itself. */
+  /** The size of the largest group of serving voters that one member can reach, including itself. */
   readonly together: number;
   readonly hasQuorum: boolean;
 }
@@ -73,14 +73,14 @@ export interface MemberProgress {
 const IN_STEP = 2;
 
 /**
- * Returns undefined if the member hasn't reported. Members report at different times, so the reference is the index that a quorum has
- * applied. The leader must have that entry, and the others are shown as they last reported.
+ * Returns a member's replication progress, or undefined if it hasn't reported. Members report at different times, so progress is measured
+ * against the index that a quorum has applied, which the leader is assumed to have.
  */
 export function memberProgress(machine: string, machines: ReadonlyMap<string, MachineInfo>): MemberProgress | undefined {
   const raft = componentOf(machines.get(machine), 'etcd')?.raft;
   if (!raft) return undefined;
   const { machines: known, voters, voterCount } = etcdMembers(machines.values());
-  // The indexes of another etcd cluster can't be compared.
+  // If the machine belongs to another etcd cluster, don't compare its indexes with these members'.
   const members = known.some(({ name }) => name === machine) ? voters : [];
   const applied = members.flatMap((each) => (isServing(each, 'etcd') ? (componentOf(each, 'etcd')?.raft?.applied ?? []) : []));
   applied.sort((a, b) => b - a);

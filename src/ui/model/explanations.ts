@@ -10,7 +10,7 @@ const found = (texts: Readonly<Record<string, string>>, name: string): string =>
 
 export const machineSentence = ({ roles }: MachineInfo): string => explanationTexts().machines[roles[0]!];
 
-/** Returns an empty string for an unknown component. */
+/** Returns a component's one-sentence explanation, or an empty string for an unknown component. */
 export const componentSentence = (name: string): string => found(explanationTexts().components, name);
 
 /** The other end of a component's connection. */
@@ -99,7 +99,7 @@ export function partnersOf(
   return [...askers, ...talksTo(name, machine, machines, topology)];
 }
 
-/** Returns an empty string for a kind without an explanation, such as a custom resource. */
+/** Returns a kind's one-sentence explanation, or an empty string if it has none, as for a custom resource. */
 export const kindSentence = (kind: string): string => found(explanationTexts().kinds, kind);
 
 /** The namespaces of system components. */

@@ -37,7 +37,7 @@ export type Loss = 'power' | 'links' | 'process' | 'others';
 export interface FailoverStory {
   readonly lost: Leadership;
   readonly loss: Loss;
-  /** Lab wall clock. */
+  /** When the leader was lost, on the lab's wall clock. */
   readonly lostAtMs: number;
   readonly phase: StoryPhase;
   /** The quorum state at the last update. */
@@ -50,7 +50,7 @@ interface ClusterSnapshot {
   readonly faults: readonly LabFault[];
   /** Names of Nodes that are Ready. */
   readonly readyNodes: ReadonlySet<string>;
-  /** Lab wall clock. */
+  /** The current time on the lab's wall clock. */
   readonly nowMs: number;
 }
 
@@ -151,7 +151,7 @@ function ofReturn({ lost, loss, phase }: FailoverStory, { machines, readyNodes }
   return [...updates, ['over', end]];
 }
 
-/** Quorum can change several times, so each change gets its own key. */
+/** Returns a message if the quorum was lost or regained. That can happen several times, so each change gets its own key. */
 function ofQuorum({ hasQuorum, steps }: FailoverStory, reach: EtcdReach): KeyedMessage[] {
   if (reach.hasQuorum === hasQuorum) return [];
   const messages: StoryMessage = reach.hasQuorum
@@ -160,7 +160,7 @@ function ofQuorum({ hasQuorum, steps }: FailoverStory, reach: EtcdReach): KeyedM
   return [[`quorum/${steps.length}`, messages]];
 }
 
-/** A story goes back from `led` to `waiting` if the leader or the quorum is lost again. */
+/** Returns the failover's next phase. It goes back from `led` to `waiting` if the leader or the quorum is lost again. */
 function phaseAfter({ phase }: FailoverStory, fresh: readonly KeyedMessage[], canLead: boolean): StoryPhase {
   const keys = fresh.map(([key]) => key);
   if (keys.includes('over')) return 'over';

@@ -32,10 +32,10 @@ const faultLabel = (present: LabFault): string =>
     .map((texts) => inActiveLanguage(texts))
     .join(', ');
 
-/** `cut`, `+200 ms`, `30 % lost`, or several of them. */
+/** A link fault's label: `cut`, `+200 ms`, `30 % lost`, or several of them. */
 export const linkFaultLabel = (fault: LinkFault): string => faultLabel({ kind: 'link', from: '', to: '', fault });
 
-/** `disk full`. */
+/** A disk fault's label, such as `disk full`. */
 export const diskFaultLabel = (fault: DiskLabFault['fault']): string => faultLabel({ kind: 'disk', machine: '', fault });
 
 /** A fault in words: `control-plane-3: disk slow`. */

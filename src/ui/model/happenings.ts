@@ -24,7 +24,7 @@ export type Fact =
 export type Happening = Fact & {
   readonly id: number;
   readonly wallMs: number;
-  /** Before the cluster was ready. */
+  /** Whether it happened before the cluster was ready. */
   readonly isBoot: boolean;
 };
 
@@ -48,7 +48,7 @@ const isOut = (state: string): boolean => ['failed', 'frozen', 'off'].includes(s
 /** The exit codes of a graceful shutdown. */
 const ORDERLY_EXITS: readonly unknown[] = [0, 143];
 
-/** kube-proxy exits gracefully in every rollout of its DaemonSet, which isn't a fault. */
+/** Whether a component is down. A graceful exit of kube-proxy doesn't count, because that happens in every rollout of its DaemonSet. */
 const hasFault = ({ name, state, facts }: ComponentInfo): boolean =>
   isOut(state) && !(name === 'kube-proxy' && state === 'exited' && ORDERLY_EXITS.includes(facts?.exitCode));
 
@@ -59,7 +59,7 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
   const isFault = isOut(before.state) || isOut(after.state);
   if (before.state !== after.state)
     facts.push({ lane: isFault ? 'fault' : 'component', message: ['machine', after.name, after.state], isOver: !isOut(after.state) });
-  // The workstation's only component waits for the cluster, whose boot is already reported.
+  // Skip the workstation's components. Its only one just waits for the cluster, whose boot is already reported.
   if (after.power === 'off' || after.roles.includes('workstation')) return facts;
   for (const component of after.components) {
     const { name, raft } = component;

@@ -9,7 +9,7 @@ export function clockText(wallMs: number): string {
   return `${two(time.getUTCHours())}:${two(time.getUTCMinutes())}:${two(time.getUTCSeconds())}`;
 }
 
-/** `2026-11-21 10:43:21 UTC`. */
+/** Formats a date and time as `2026-11-21 10:43:21 UTC`. */
 export function dateText(wallMs: number): string {
   return `${new Date(wallMs).toISOString().slice(0, 10)} ${clockText(wallMs)} UTC`;
 }

@@ -6,7 +6,10 @@ import { labTexts } from '../i18n/en/lab.ts';
 /** Returns whether an error was caused by the browser's storage being full. */
 export const meansFullStorage = (fact: LabEvents['error']['fact']): boolean => fact?.what === 'not-stored' && fact.isStorageFull === true;
 
-/** Filters errors that every machine reports. Full storage has its own message, and a missing file needs only one notice. */
+/**
+ * Whether an error should become a notice. Every machine reports the same ones: full storage has its own message, and a missing file needs
+ * only one notice.
+ */
 export function needsNotice({ message, fact }: LabEvents['error'], notices: readonly { readonly text: string }[]): boolean {
   return !meansFullStorage(fact) && !(missingFileIn(message) && notices.some(({ text }) => missingFileIn(text)));
 }

@@ -42,7 +42,7 @@ export function electionLease(leases: ReadonlyMap<string, LeaseObject>, componen
 
 /** A leader election Lease whose holder isn't one of the cluster's machines. */
 export interface ForeignLease {
-  /** It's `namespace/name`. */
+  /** The Lease's `namespace/name`. */
   readonly key: string;
   readonly name: string;
   readonly holder: string;
@@ -50,7 +50,10 @@ export interface ForeignLease {
   readonly renewal: Span | undefined;
 }
 
-/** Lists the Leases that programs in pods or on the bridge hold now. A client on the bridge has its own clock, so its request's time counts. */
+/**
+ * Lists the unexpired Leases that programs in pods or on the bridge hold. A client on the bridge has its own clock, so its Lease's age is
+ * measured from its last request.
+ */
 export function foreignLeases(
   leases: readonly LeaseObject[],
   machines: ReadonlyMap<string, unknown>,

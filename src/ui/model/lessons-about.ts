@@ -2,7 +2,7 @@
 
 export const FIRST_LESSON = 'who-is-who';
 
-/** By component, or by the role of a machine. */
+/** Lesson IDs, keyed by component name or machine role. */
 export const LESSONS_ABOUT: Readonly<Record<string, string>> = {
   workstation: 'follow-one-request',
   'load-balancer': 'follow-one-request',

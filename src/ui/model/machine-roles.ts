@@ -10,20 +10,20 @@ export const FRONTS: readonly string[] = [...BALANCERS, 'keepalived', 'kube-vip'
 
 export const isHost = ({ roles }: MachineInfo): boolean => roles.includes('host');
 
-/** A host keeps its components through a power cut, so that its card stays in place. */
+/** The names of a machine's components, including those that ran before a power cut, so that its card doesn't move. */
 export const componentNames = ({ components, ranBefore = [] }: MachineInfo): string[] => [
   ...ranBefore,
   ...components.map(({ name }) => name),
 ];
 
-/** A control plane that was built from binaries has no kubelet, so its machine isn't a node. */
+/** Whether a machine is a Kubernetes node. A control plane that was built from binaries has no kubelet, so its machine isn't one. */
 export const isNode = (machine: MachineInfo): boolean =>
   machine.roles.some((role) => role === 'worker' || role === 'control-plane') &&
   (!isHost(machine) || componentNames(machine).includes('kubelet'));
 
 function runningRole(machine: MachineInfo): MachineRole | undefined {
   const names = componentNames(machine);
-  // A kubelet keeps crashing from its installation until the machine joins a cluster.
+  // Ignore a failing kubelet, because a freshly installed one keeps crashing until the machine joins a cluster.
   const hasKubelet = machine.components.some(
     ({ name, state }) => name === 'kubelet' && !['failed', 'waiting'].includes(stateStyle(state).tone),
   );
@@ -39,7 +39,8 @@ function asRepurposed(machine: MachineInfo): MachineInfo | undefined {
   const retired = machine.components.find(({ facts }) => facts?.retired)?.facts?.retired as readonly string[] | undefined;
   if (!retired && !machine.ranBefore) return undefined;
   const components = machine.components.filter(({ name, state }) => {
-    // The lab runs these in pods, so a unit that has stopped or failed is the learner's.
+    // The lab runs etcd and the control plane in pods, so a stopped or failed systemd unit with such a name is the learner's own and stays
+    // visible.
     const wasPod = name === 'etcd' || CONTROL_PLANE.includes(name);
     const hasEnded = ['absent', 'exited', 'removed', ...(wasPod ? [] : ['stopped', 'failed', 'back-off'])].includes(state);
     return !hasEnded || !retired?.includes(name);
@@ -47,7 +48,10 @@ function asRepurposed(machine: MachineInfo): MachineInfo | undefined {
   return { ...machine, roles: ['host'], components };
 }
 
-/** Puts a host's present role first. A machine that the lab has set up keeps its role until it's promoted or repurposed. */
+/**
+ * Updates a machine's roles from what runs on it. A blank host gets its current role first in the list. A machine that the lab set up keeps
+ * its role until it's promoted or repurposed.
+ */
 export function withRunningRole(machine: MachineInfo): MachineInfo {
   const role = runningRole(machine);
   if (isHost(machine)) return { ...machine, roles: role ? [role, 'host'] : ['host'] };
@@ -57,7 +61,7 @@ export function withRunningRole(machine: MachineInfo): MachineInfo {
   return isPromoted ? { ...machine, roles: ['control-plane'] } : machine;
 }
 
-/** The address in the workstation's kubeconfig that the page uses. */
+/** The server URL in the workstation's kubeconfig, which the page uses too. */
 export function kubeconfigServer(machines: readonly MachineInfo[]): string | undefined {
   const workstation = machines.find(({ roles }) => roles.includes('workstation'));
   return workstation?.components.find(({ name }) => name === 'cluster')?.facts?.server as string | undefined;
@@ -76,5 +80,5 @@ export function missingPart(machines: Iterable<MachineInfo>): 'everything' | 'ap
   return kubeconfigServer(all) === undefined ? 'kubeconfig' : undefined;
 }
 
-/** Returns the host of a URL, which a learner may have mistyped. */
+/** Returns the host of a URL, without throwing if the learner has mistyped it. */
 export const hostOfUrl = (url: string): string => url.replace(/^\w+:\/\/|[:/].*/g, '');

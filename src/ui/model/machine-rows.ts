@@ -28,7 +28,7 @@ export function compareCounted(a: CountedName, b: CountedName): number {
   return a.count - b.count;
 }
 
-/** `worker-2` before `worker-10`. */
+/** Compares by name in natural order, so that `worker-2` comes before `worker-10`. */
 export function byCountedName(a: { readonly name: string }, b: { readonly name: string }): number {
   return compareCounted(countedName(a.name), countedName(b.name));
 }

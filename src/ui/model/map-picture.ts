@@ -1,6 +1,7 @@
 /**
- * A picture is what the map draws while a cluster resumes. Picture format 1 is a line with the format and a checksum, followed by JSON.
- * It holds only what the map reads, so no environment variable, argument, annotation or message of a pod is stored with it.
+ * A map picture is a stored summary of a cluster, which the map draws while that cluster resumes. Format 1 is a header line with the format
+ * and a checksum, followed by JSON. It holds only what the map reads, so none of a pod's environment variables, arguments, annotations or
+ * messages are stored.
  */
 import type { ClusterSpec, ComponentInfo, LabFault, MachineInfo } from '#lab';
 import type { LeaseObject } from './leases.ts';
@@ -78,7 +79,7 @@ export function encodePicture({ machines, pods, nodes, leases, ...rest }: MapPic
   return `${headerOf(json)}\n${json}`;
 }
 
-/** Returns undefined if the picture is missing or damaged, or has another format. */
+/** Decodes a picture. Returns undefined if it's missing or damaged, or has another format. */
 export function decodePicture(text: unknown): MapPicture | undefined {
   const [header, json] = typeof text === 'string' ? text.split('\n') : [];
   return json && header === headerOf(json) ? (JSON.parse(json) as MapPicture) : undefined;

@@ -24,7 +24,7 @@ const SPOKES: Readonly<Record<string, { readonly spoke: Spoke; readonly isOut: b
 
 const linkName = (spoke: Spoke, machine: string): string => (spoke === 'workstation' ? 'workstation' : `${spoke}/${machine}`);
 
-/** etcd members have a direct line between them. */
+/** Returns the direct line between two etcd members. */
 function betweenPeers(from: string, to: string, members: readonly string[]): Leg {
   const isBack = members.indexOf(from) > members.indexOf(to);
   return { link: isBack ? `peer/${to}/${from}` : `peer/${from}/${to}`, isBack };

@@ -39,7 +39,7 @@ function stageOf({ metadata, spec, status = {} }: WorkloadObject): Stage {
   return status.conditions?.some(({ reason }) => reason === 'ProgressDeadlineExceeded') ? 'rolloutStuck' : 'rollsOut';
 }
 
-/** Only a new pod template starts a rollout. Scaling and replacing a pod don't. */
+/** Reports rollouts. Only a new pod template starts one, and scaling or replacing a pod doesn't. */
 export function followRollouts(): Follower<WorkloadObject> {
   type Seen = Map<string, { readonly object: WorkloadObject; readonly template: string; readonly stage: Stage }>;
   let before: Seen | undefined;

@@ -152,7 +152,7 @@ export function podStatusLabel(pod: PodObject): string {
   const init = (pod.status?.initContainerStatuses ?? [])
     .map(({ state }) => state?.waiting?.reason ?? (state?.terminated?.exitCode ? state.terminated.reason : undefined))
     .find((reason) => reason && reason !== 'PodInitializing');
-  // Sidecars are stopped once the app containers have ended, so their exit codes say nothing about the pod.
+  // Ignore init containers once an app container has ended. Sidecars are stopped then, so their exit codes say nothing about the pod.
   if (init && !pod.status?.containerStatuses?.some(({ state }) => state?.terminated)) return `Init:${init}`;
   const reasons = (pod.status?.containerStatuses ?? []).flatMap(({ state }) => {
     if (state?.waiting?.reason) return [state.waiting.reason];
@@ -165,7 +165,7 @@ export function podStatusLabel(pod: PodObject): string {
   return reason ?? pod.status?.reason ?? pod.status?.phase ?? 'Unknown';
 }
 
-/** A custom resource's status may hold anything, so this leaves out what isn't a condition. */
+/** Returns the valid conditions in a list. A custom resource's status may hold anything. */
 export const conditionsIn = (list: unknown): readonly Condition[] =>
   Array.isArray(list) ? list.filter((each) => typeof each?.type === 'string') : [];
 
@@ -175,7 +175,10 @@ export function conditionHolds(conditions: readonly Condition[] | undefined, typ
   return conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
 }
 
-/** Returns `unchecked` if any container of a pod runs an unknown image, and undefined if none runs a stand-in. */
+/**
+ * Whether a pod runs simulated images: `unchecked` if the lab doesn't know one of them, `checked` if it knows all, and undefined if none is
+ * simulated.
+ */
 export function podSimulation(pod: PodObject | undefined): Simulation | undefined {
   const condition = pod?.status?.conditions?.find(({ type }) => type === SIMULATED_CONDITION);
   return condition && (condition.reason === 'KnownImage' ? 'checked' : 'unchecked');
@@ -215,7 +218,7 @@ export function readyText(pod: PodObject): string {
   return `${ready}/${pod.spec.containers.length}`;
 }
 
-/** A mirror of a static pod: its component is on the map already. */
+/** Whether this is the mirror pod of a static pod, which the map already shows as a component. */
 export function isMirrorPod({ metadata }: PodObject): boolean {
   return metadata.annotations !== undefined && 'kubernetes.io/config.mirror' in metadata.annotations;
 }

@@ -1,4 +1,4 @@
 /** Quotes text for the commands that the page builds. */
 
-/** The shell reads the result as one word, and expands nothing in it. */
+/** Quotes text so that the shell reads it as one word and expands nothing in it. */
 export const quoted = (text: string): string => `'${text.replaceAll("'", `'\\''`)}'`;

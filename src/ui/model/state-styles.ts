@@ -41,7 +41,7 @@ const isKnown = (state: string): state is keyof typeof STYLES => Object.hasOwn(S
 /** Returns the top-level state, such as `frozen` for `frozen.running`. */
 export const outerState = (state: string): string => state.split('.')[0] ?? state;
 
-/** A nested state gets its parent's style, and an unknown state is labeled with its own name. */
+/** Returns a state's label, icon and tone. A nested state gets its parent's style, and an unknown state is labeled with its own name. */
 export function stateStyle(state: string): StateStyle {
   const outer = outerState(state);
   if (!isKnown(outer)) return { label: state, mark: 'CircleDashed', tone: 'waiting' };

@@ -2,7 +2,7 @@
 import type { ClusterSpec } from '#lab';
 import { topologyTexts } from '../i18n/en/topology.ts';
 
-/** A quorum is a majority of all members, including those that are down. */
+/** An etcd cluster's size, quorum and fault tolerance. The quorum is a majority of all members, including those that are down. */
 interface QuorumFacts {
   readonly members: number;
   readonly quorum: number;
@@ -21,7 +21,10 @@ type Shape = Pick<ClusterSpec, 'topology' | 'controlPlanes' | 'etcdMembers' | 'w
 export const memberCount = ({ topology, controlPlanes, etcdMembers }: Shape): number =>
   topology === 'stacked' ? controlPlanes : etcdMembers;
 
-/** Quorum of a number of members. The first paint needs it, and importing `quorumOf` would load the whole lab before that. */
+/**
+ * Computes the quorum for a member count. It doesn't use `quorumOf`, because importing that would load the whole lab before the first
+ * paint.
+ */
 export function quorumFacts(members: number): QuorumFacts {
   const quorum = Math.floor(members / 2) + 1;
   return { members, quorum, mayLose: members - quorum };

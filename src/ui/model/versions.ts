@@ -7,14 +7,14 @@ import { stateStyle } from './state-styles.ts';
 interface VersionLabel {
   readonly version: string;
   readonly text: string;
-  /** Other components are still on an older version. */
+  /** Whether other components are still on an older version. */
   readonly isAhead: boolean;
 }
 
 export interface ClusterVersions {
   /** The API servers' versions, oldest first. */
   readonly cluster: readonly string[];
-  /** The keys are `machine/component`. There are labels only while versions differ. */
+  /** Version labels, keyed by `machine/component`. Undefined unless the versions differ. */
   readonly labels?: Readonly<Record<string, VersionLabel>>;
 }
 
@@ -23,7 +23,7 @@ const minorOf = (version: string): string => version.replace(/\.\d+$/, '');
 const distinct = (parts: readonly { version: string }[]): string[] =>
   [...new Set(parts.map(({ version }) => version))].sort(compareVersions);
 
-/** Leaves out the patch, unless it's needed to tell two versions apart. */
+/** Leaves out the patch version, unless it's needed to tell two versions apart. */
 const shortened = (version: string, all: readonly string[]): string =>
   new Set(all.map(minorOf)).size === all.length ? minorOf(version) : version;
 
@@ -37,7 +37,7 @@ export function clusterVersions(machines: Iterable<MachineInfo>): ClusterVersion
   const kubernetes = distinct(parts.filter(({ name }) => name !== 'etcd'));
   const servers = parts.filter(({ name }) => name === 'kube-apiserver');
   const serving = servers.filter(({ state }) => stateStyle(state).tone === 'serving');
-  // While every control plane node is off, the newest of the other components is the best evidence.
+  // If no API server reports a version, as when all control plane nodes are off, use the newest version among the other components.
   const cluster = servers.length > 0 ? distinct(serving.length > 0 ? serving : servers) : kubernetes.slice(-1);
   if (etcd.length <= 1 && kubernetes.length <= 1) return { cluster };
   const labels = parts.map(({ key, name, version }) => {

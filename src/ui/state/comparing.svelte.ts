@@ -14,7 +14,7 @@ export interface Fork {
 interface Pair {
   readonly status: () => ClusterStatus;
   readonly views: () => readonly LabView[];
-  /** This replaces the time bar and the terminal. */
+  /** The content that replaces the time bar and the terminal during the comparison. */
   readonly foot: Snippet;
 }
 
@@ -23,7 +23,7 @@ export class Comparing {
   #fork = $state.raw<Fork>();
 
   readonly pair = $derived(this.#pair);
-  /** Without a fork, the comparison is of two topologies. */
+  /** The snapshot that both clusters are copies of. Undefined if two topologies are being compared. */
   readonly fork = $derived(this.#fork);
 
   show(pair: Pair | undefined): void {

@@ -19,17 +19,17 @@ import type { Comparing } from './comparing.svelte.ts';
 import type { Downloads } from './downloads/downloads.svelte.ts';
 import type { RecoveredFiles } from './device/recovered-files.svelte.ts';
 
-/** Makes a lab of each spec. With `from`, each one starts from that snapshot instead. */
+/** Creates a lab for each spec. With `from`, each one starts from that snapshot instead. */
 export type OpenAside = (specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']) => Promise<readonly Lab[]>;
 
 export interface PanelEntry {
-  /** URLs use this name, as in `#map/faults`. */
+  /** The panel's name in URLs, as in `#map/faults`. */
   readonly name: string;
   readonly title: Readonly<Record<Language, string>>;
   readonly load: () => Promise<{ default: Component }>;
 }
 
-/** These stores live as long as the page. */
+/** The page's stores, which live as long as the page. */
 export interface Views {
   readonly lab: LabView;
   readonly router: Router;

@@ -3,7 +3,7 @@ import type { CourseFiles } from '#course';
 import { download } from '#loader';
 import { decodeBase64 } from '#stdlib';
 
-/** Shares each URL's result. After a failure, the next call tries again. */
+/** Memoizes a loader by URL. After a failure, the next call tries again. */
 function cached<T>(load: (url: string) => Promise<T>): (url: string) => Promise<T> {
   const results = new Map<string, Promise<T>>();
   return (url) => {
@@ -19,7 +19,9 @@ export const downloadArchive = cached(async (url): Promise<Uint8Array> => {
   return new Uint8Array(await (await download(new URL(url, location.href).href)).arrayBuffer());
 });
 
-/** A file is unpacked when it's first read, because unpacking all of a large course would block the page. */
+/**
+ * Downloads a course's archive. Each file is unpacked when it's first read, because unpacking all of a large course would block the page.
+ */
 export const readArchive = cached(async (url): Promise<CourseFiles> => {
   const [{ zipEntries }, archive] = await Promise.all([import('#stdlib/zip'), downloadArchive(url)]);
   const files = {};

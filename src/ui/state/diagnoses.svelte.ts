@@ -14,7 +14,7 @@ interface Diagnoses {
 
 const factsByLab = new WeakMap<Views['lab'], LiveFacts>();
 
-/** Call it while a component initializes. Its methods are reactive. */
+/** Returns reactive diagnoses of the live cluster. Call it during component initialization. */
 export function followDiagnoses({ lab, learning }: Pick<Views, 'lab' | 'learning'>): Diagnoses {
   const facts = factsByLab.get(lab) ?? new LiveFacts(lab);
   factsByLab.set(lab, facts);

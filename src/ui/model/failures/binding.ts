@@ -22,7 +22,7 @@ function explainRole({ metadata: { name, namespace }, roleRef }: Binding, facts:
 
 export function diagnoseBinding(binding: Binding, facts: Facts, kind: string): Diagnosis[] {
   const { name, namespace = '', labels } = binding.metadata;
-  // Kubernetes' default bindings also name accounts that a healthy cluster doesn't have.
+  // Don't report missing ServiceAccounts in Kubernetes' default bindings, which name some that a healthy cluster doesn't have.
   const isDefault = labels?.['kubernetes.io/bootstrapping'] === 'rbac-defaults';
   const accounts = (binding.subjects ?? []).map((subject) => {
     const known = !isDefault && subject.kind === 'ServiceAccount' && facts.list('ServiceAccount');

@@ -10,7 +10,10 @@ type Check = Pick<Step['checks'][number], 'when' | 'probe'>;
 
 const RUNNING: readonly Kind[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Pod'];
 
-/** A check with one of these words depends on the objects of these kinds that it names. */
+/**
+ * Maps words in a check to the kinds that it depends on. For example, a check that uses `curl` depends on the Ingresses and Services that
+ * it names.
+ */
 const DEPENDENCIES: readonly (readonly [words: readonly string[], kinds: readonly Kind[]])[] = [
   [
     ['curl', 'wget', 'nc'],
@@ -44,7 +47,7 @@ function objectsOf({ when, probe = [] }: Check, facts: Facts): KindedObject[] {
 }
 
 export function diagnoseCheck(check: Check, facts: Facts): Diagnosis | undefined {
-  // A check may ask for a cordoned node, so that's no cause of a failure.
+  // Drop a Node's spec, so that a cordon isn't reported as the cause. The check may be asking for a cordoned node.
   const objects = objectsOf(check, facts).map((object) => (object.kind === 'Node' ? { ...object, spec: {} } : object));
   return firstProblem(objects, facts);
 }

@@ -48,9 +48,9 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   if (/waiting for first consumer/.test(last) && users.length === 0) return object.noConsumer;
   const refusal = events.findLast(({ message = '' }) => /^failed to provision/.test(message))?.message;
   if (refusal) return texts.refused(claim.metadata.name, refusal.split(/": |desc = /).at(-1)!);
-  // A claim that gets a new volume doesn't depend on the existing ones.
+  // If a new volume is being provisioned, the existing volumes are irrelevant.
   if (events.some(({ reason }) => reason === 'Provisioning')) return undefined;
-  // While the claim waits for its pod, only the scheduler knows whether the volumes are the obstacle.
+  // While the claim waits for its pod, blame the volumes only if the scheduler's message does.
   const lacksVolume = users.some(({ status }) =>
     status?.conditions?.some(({ message = '' }) => /available persistent volumes/.test(message)),
   );

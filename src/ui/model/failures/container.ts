@@ -25,7 +25,7 @@ function logsCommand({ pod, spec }: Subject, isPrevious = false): string {
   return [`kubectl logs ${name}`, ...flags].filter(Boolean).join(' ');
 }
 
-/** A container also waits for the images of its volumes. The kubelet's message quotes the one that failed. */
+/** Returns the image that couldn't be pulled. It may belong to an image volume, so this uses the one that the kubelet's message quotes. */
 function failedImage({ pod, spec, status }: Subject): string {
   const quoted = /image (?:tag )?"([^"]+)"/.exec(status.state?.waiting?.message ?? '')?.[1];
   return (pod.spec.volumes?.some(({ image }) => image) && quoted) || (spec.image ?? '');
@@ -38,7 +38,7 @@ function explainPull({ status, events }: Subject, image: string): string {
     [/: not found/, texts.noTag(image)],
     [/failed to do request/, texts.noRegistry(image)],
   ] as const;
-  // During the back-off, only the event of the last attempt may have the cause.
+  // During the back-off, the status may not state the cause, so also check the event of the last pull attempt.
   const attempt = latestEvent(events, /^Failed$/, /^Failed to pull/);
   return explainBy(rules, status.state?.waiting?.message) ?? explainBy(rules, attempt?.message) ?? texts.other(image);
 }
@@ -87,7 +87,8 @@ function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): stri
   if ((kill.lastTimestamp ?? '') < startedAt && ![0, SIGKILL, SIGTERM].includes(exitCode)) return undefined;
   const probe = /failed (\w+) probe/.exec(kill.message ?? '')?.[1];
   if (!probe) return exit.hook(name);
-  // A ready container has passed its startup probe, and the restart may have fixed its liveness probe.
+  // If the container is ready now, only a liveness failure in its current run counts. Its startup probe has passed, and the restart may
+  // have fixed the problem.
   const failure = subject.status.ready ? probe === 'liveness' && probeFailure(inCurrentRun(subject), probe) : probeFailure(subject, probe);
   return failure ? texts.failing(name, `${probe}Probe`, failure) : texts.killed(name, `${probe}Probe`);
 }
@@ -100,7 +101,7 @@ function explainExit(subject: Subject, exit: Exit): string | undefined {
   if (exit.reason === 'OOMKilled') return podLimit && !limit ? texts.podOutOfMemory(name, podLimit) : texts.outOfMemory(name, limit);
   if (exit.reason === 'StartError')
     return /not found|no such file/.test(exit.message ?? '') ? texts.notFound(name) : texts.notStarted(name);
-  // The runtime lost track of the container, usually because its node restarted.
+  // Give no explanation if the runtime lost track of the container, which usually means that its node restarted.
   if (exit.reason?.endsWith('Unknown')) return undefined;
   const kill = explainKill(subject, exit);
   if (kill) return kill;
@@ -122,7 +123,7 @@ function explainRunning(subject: Subject): string | undefined {
   if (isInit && spec.restartPolicy !== 'Always') return pod.initializing(spec.name, logsCommand(subject));
   const awaited = spec.startupProbe && !status.started ? 'startup' : spec.readinessProbe && 'readiness';
   if (!awaited) return undefined;
-  // An earlier run of the container may have been unready for another reason.
+  // For readiness, look only at the current run. An earlier run may have been unready for another reason.
   const failure = probeFailure(awaited === 'readiness' ? inCurrentRun(subject) : subject, awaited);
   return failure ? probe.failing(spec.name, `${awaited}Probe`, failure) : probe.pending(spec.name, `${awaited}Probe`);
 }

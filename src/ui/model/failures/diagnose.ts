@@ -19,7 +19,7 @@ const OWN_KINDS: readonly Kind[] = [
   ...(['PersistentVolumeClaim', 'HorizontalPodAutoscaler', 'PodDisruptionBudget', 'RoleBinding'] as const),
 ];
 
-/** A claim may be waiting for its pod to be scheduled. */
+/** Diagnoses a claim and, if it's Pending, the pods that use it. The claim may be waiting for one of them to be scheduled. */
 const diagnoseClaimAndUsers = (claim: Claim, facts: Facts): Diagnosis[] => [
   ...diagnoseClaim(claim, facts),
   ...(claim.status?.phase === 'Pending' ? diagnosePods(usersOf(claim, facts), facts) : []),
@@ -49,7 +49,7 @@ function diagnoseConditions(object: KindedObject & { readonly status?: { readonl
     .map(({ type, status }) => diagnosisOf(failureTexts().object.condition(type, status), object.kind, object));
 }
 
-/** Returns the causes, most relevant first. A custom resource's `kind` must differ from the built-in kinds. */
+/** Returns an object's problems, most relevant first. For a custom resource, pass a `kind` that can't be mistaken for a built-in one. */
 export function diagnose(object: KindedObject, facts: Facts): Diagnosis[] {
   const { kind, metadata } = object;
   const { name, deletionTimestamp, finalizers = [] } = metadata;
@@ -59,11 +59,11 @@ export function diagnose(object: KindedObject, facts: Facts): Diagnosis[] {
   return [...new Map(all.map((diagnosis) => [diagnosis.cause, diagnosis])).values()];
 }
 
-/** The subject's kind may be a plural. */
+/** Looks up an object by name and diagnoses it. `kind` may also be a plural, such as `pods`. */
 export function diagnoseSubject({ kind: given, name, namespace }: Subject, facts: Facts): Diagnosis[] {
   const kind = knownKind(given);
   if (!kind || !BY_KIND[kind]) return [];
-  // A machine can be off before it has joined, or while the API server is down.
+  // Diagnose a node even without a Node object. Its machine can be off before it has joined, or while the API server is down.
   const object = findNamed(facts.list(kind), name, namespace || 'default') ?? (kind === 'Node' && { metadata: { name } });
   return object ? diagnose({ ...object, kind }, facts) : [];
 }
@@ -77,7 +77,7 @@ export function firstProblem(objects: readonly KindedObject[], facts: Facts): Di
   return undefined;
 }
 
-/** A finished pod with an owner is left to the owner's diagnosis. */
+/** Whether a pod needs its own diagnosis. A finished pod with an owner doesn't, because the owner's diagnosis covers it. */
 const isOpenCase = (pod: PodObject): boolean => isTroubled(pod) && !(hasEnded(pod) && pod.metadata.ownerReferences);
 
 /** Diagnoses the learner's newest object that has a problem, or else a node that isn't Ready. */

@@ -2,7 +2,7 @@
 import type { decisions, MachineInfo } from '#lab';
 import type { EventObject, KubeObject, PodObject } from '../objects.ts';
 
-/** Diagnoses read these kinds. Each has the path of its list. */
+/** The kinds that diagnoses read, each with the API path of its list. */
 export const KIND_PATHS = {
   Pod: '/api/v1/pods',
   Node: '/api/v1/nodes',
@@ -11,7 +11,7 @@ export const KIND_PATHS = {
   PersistentVolumeClaim: '/api/v1/persistentvolumeclaims',
   PersistentVolume: '/api/v1/persistentvolumes',
   Event: '/api/v1/events',
-  // A busy cluster has far fewer warnings than events, and they explain most failures.
+  // Warnings get their own list, because a busy cluster has far fewer of them than events, and they explain most failures.
   Warning: '/api/v1/events?fieldSelector=type%3DWarning',
   Deployment: '/apis/apps/v1/deployments',
   ReplicaSet: '/apis/apps/v1/replicasets',
@@ -30,10 +30,13 @@ export const KIND_PATHS = {
 
 export type Kind = keyof typeof KIND_PATHS;
 
-/** A fact is undefined while it's unknown, and nothing may be concluded from that. */
+/**
+ * The cluster state that diagnoses read. A value is undefined while it's unknown, which must not be taken to mean that something is
+ * missing.
+ */
 export interface Facts {
   readonly machines: ReadonlyMap<string, MachineInfo>;
-  /** Programs in pods or on the bridge hold these Leases, by `namespace/name`. */
+  /** The Leases held by programs in pods or on the bridge. Each key is `namespace/name`. */
   readonly foreignLeases?: readonly { readonly key: string }[];
   list<T extends KubeObject>(kind: Kind): readonly T[] | undefined;
   port(pod: PodObject, port: number, protocol: string): decisions.PortState | undefined;
@@ -49,9 +52,9 @@ export interface Diagnosis {
   /** One sentence, with `code` between backticks. */
   readonly cause: string;
   readonly advice?: string;
-  /** The chain of causes ends at this object. */
+  /** The object at the end of the chain of causes. */
   readonly subject: Subject;
-  /** Without a scene, the subject's page in the dashboard shows the most. */
+  /** The scene that shows the problem. Without one, the subject's dashboard page is the best place to look. */
   readonly scene?:
     | { readonly show: 'scheduling'; readonly pod: string }
     | { readonly show: 'node'; readonly node: string; readonly pod?: string }
@@ -62,11 +65,11 @@ export interface Diagnosis {
 
 export const pluralOf = (kind: Kind): string => KIND_PATHS[kind].split('/').at(-1)!;
 
-/** Takes a kind or its plural. */
+/** Returns the kind for a kind name or its plural, if diagnoses read that kind. */
 export const knownKind = (name: string): Kind | undefined =>
   (Object.keys(KIND_PATHS) as Kind[]).find((kind) => kind === name || pluralOf(kind) === name);
 
-/** A text's first sentence is the cause, and the rest is advice. */
+/** Builds a diagnosis from a text, whose first sentence is the cause and whose rest is advice. */
 export function diagnosisOf(text: string, kind: string, { metadata }: KubeObject, scene?: Diagnosis['scene']): Diagnosis {
   const end = text.replace(/`[^`]*`/g, (code) => '_'.repeat(code.length)).search(/\. |。./) + 1;
   return {

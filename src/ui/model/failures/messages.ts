@@ -14,7 +14,7 @@ export function explainBy(rules: readonly Rule[], message = ''): string | undefi
   return undefined;
 }
 
-/** The last of the events, which are sorted by time, with such a reason and message. */
+/** Returns the last event that matches `reason` and `message`. The events must be sorted by time. */
 export const latestEvent = (events: readonly EventObject[], reason: RegExp, message = /^/): EventObject | undefined =>
   events.filter((event) => reason.test(event.reason ?? '') && message.test(event.message ?? '')).at(-1);
 

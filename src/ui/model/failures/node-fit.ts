@@ -15,7 +15,7 @@ export const tolerates = ({ spec }: PodObject, taint: Taint): boolean =>
 export const untoleratedTaint = (pod: PodObject, node: NodeObject): Taint | undefined =>
   node.spec?.taints?.find((taint) => taint.effect !== 'PreferNoSchedule' && !tolerates(pod, taint));
 
-/** Returns the requirement as a selector if the value doesn't meet it. */
+/** If the value doesn't meet the requirement, returns the requirement in selector syntax. Otherwise returns nothing. */
 function unmet({ key, operator, values = [] }: NodeRequirement, value: string | undefined): string[] {
   const isListed = value !== undefined && values.includes(value);
   const outcomes: Record<NodeRequirement['operator'], readonly [boolean, string]> = {
@@ -30,7 +30,7 @@ function unmet({ key, operator, values = [] }: NodeRequirement, value: string | 
   return isMet ? [] : [text];
 }
 
-/** Lists what the node lacks of the pod's node selector, and of the nearest term of its required node affinity. */
+/** Lists the node's unmet labels: those from the pod's node selector, and those from the closest term of its required node affinity. */
 export function unmetLabels({ spec }: PodObject, { metadata: { name, labels = {} } }: NodeObject): string[] {
   const selected = Object.entries(spec.nodeSelector ?? {}).flatMap(([key, value]) => (labels[key] === value ? [] : `${key}=${value}`));
   const terms = (spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []).map(
@@ -46,7 +46,7 @@ export function unmetLabels({ spec }: PodObject, { metadata: { name, labels = {}
 const amountOf = (resource: string, quantity: string | undefined): number =>
   quantity === undefined ? 0 : resource === 'cpu' ? milliValue(quantity) : quantityValue(quantity);
 
-/** Counts as the scheduler does, with init containers, sidecars, pod-level requests and overhead. */
+/** Returns a pod's effective request as the scheduler counts it, with init containers, sidecars, pod-level requests and overhead. */
 export function requestOf({ spec }: PodObject, resource: string): number {
   if (resource === 'pods') return 1;
   const own = ({ resources }: Pick<ContainerSpec, 'resources'>): number => amountOf(resource, resources?.requests?.[resource]);

@@ -8,7 +8,10 @@ import { stateStyle } from '../state-styles.ts';
 import { isHost } from '../machine-roles.ts';
 import { diagnosisOf, type Diagnosis, type Facts } from './diagnosis.ts';
 
-/** Returns false while no API server is serving. The component then loses its Lease and exits, which is an effect and not the cause. */
+/**
+ * Whether no instance of a control plane component is running. It's false while no API server is serving, because the component then loses
+ * its Lease and exits, which is an effect and not the cause.
+ */
 export function isDownEverywhere(component: string, facts: Facts): boolean {
   const machines = [...facts.machines.values()];
   return (

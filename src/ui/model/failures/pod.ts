@@ -36,10 +36,10 @@ function explainOnNode(pod: PodObject, facts: Facts): string[] {
     [...initContainerStatuses, ...containerStatuses].some(({ lastState }) => lastState?.terminated);
   const isReady = conditionHolds(conditions, 'Ready');
   if (isReady && !hasExited) return [];
-  // The event that says why the kubelet stopped a container isn't a warning.
+  // After an exit, read all events and not only warnings. The one that says why the kubelet stopped a container is a normal event.
   const events = eventsOf(pod, facts, hasExited ? 'Event' : 'Warning');
   if (!events) return [];
-  // A notice about a field doesn't explain why a pod isn't ready.
+  // Skip the warnings that begin with "The field", which are notices about the spec and don't explain why a pod isn't ready.
   const aboutFailures = events.filter(({ message = '' }) => !/^The field\b/.test(message));
   const isPrepared = phase !== 'Pending' || conditionHolds(conditions, 'PodReadyToStartContainers');
   const texts = [...(isPrepared ? [] : explainSetup(events)), ...explainContainers(pod, events)];
@@ -58,7 +58,8 @@ export function diagnosePod(pod: PodObject, facts: Facts): Diagnosis[] {
   if (nodes && !node) return [diagnosisOf(failureTexts().pod.noSuchNode(metadata.name, spec.nodeName), 'Pod', pod)];
   if (node && isTroubled(pod) && !hasEnded(pod)) {
     const ready = node.status?.conditions?.find(({ type }) => type === 'Ready')?.status;
-    // The node controller changes only the pod's Ready condition, so its containers still look ready.
+    // If the node is NotReady but the pod's containers still look ready, blame the node. The node controller changes only the pod's Ready
+    // condition.
     const isLost = ready === 'Unknown' || (ready === 'False' && conditionHolds(status.conditions, 'ContainersReady'));
     if (isLost || explainMachine(facts.machines.get(spec.nodeName))) return diagnoseNode(node, facts).slice(0, 1);
   }
@@ -75,7 +76,9 @@ export const selectedPods = (selector: Selector, namespace: string | undefined, 
 
 const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
 
-/** A pod of a Deployment's earlier revision may have a mistake that has been corrected since. */
+/**
+ * Whether a pod belongs to its Deployment's current revision. A pod from an earlier one may have a mistake that has been corrected since.
+ */
 function isCurrent({ metadata: { ownerReferences, namespace } }: PodObject, facts: Facts): boolean {
   const owner = ownerReferences?.find(({ kind }) => kind === 'ReplicaSet');
   if (!owner) return true;

@@ -11,7 +11,10 @@ import { diagnoseNode, isDownEverywhere } from './node.ts';
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
-/** Only the scheduler evaluates these rules. Each has its words in the scheduler's message, its text and its field. */
+/**
+ * Rules that the page doesn't evaluate itself. Each entry has a pattern for the scheduler's message, the key of its explanation, and the
+ * pod's field.
+ */
 const RULES = [
   [/free ports/, 'hostPort', 'hostPort'],
   [/anti-affinity/, 'antiAffinity', 'podAntiAffinity'],
@@ -49,7 +52,7 @@ function obstacleOn(node: NodeObject, { pod, pods, reasons }: Rejection): readon
 function obstaclesOf(rejection: Rejection): Obstacle[] {
   const { pod, nodes } = rejection;
   const selected = nodes.filter((node) => unmetLabels(pod, node).length === 0);
-  // Nearly every pod is kept off the control plane nodes. That's worth saying only when there are no other nodes.
+  // Leave out the tainted control plane nodes unless there are no others. Nearly every pod is kept off them, so that explains nothing.
   const workers = selected.filter((node) => untoleratedTaint(pod, node)?.key !== CONTROL_PLANE);
   const obstacles: Obstacle[] = [];
   for (const node of workers.length > 0 ? workers : selected) {
@@ -97,7 +100,7 @@ function clauseOf(obstacle: Obstacle, rejection: Rejection): string | undefined 
   return detail === 'pods' ? clauses.full(names) : clauses.short(request, left, names);
 }
 
-/** Returns undefined if the nodes have changed since the scheduler's message, so that the pod may fit now. */
+/** Explains what rules the nodes out. Returns undefined if they have changed since the scheduler's message, so that the pod may fit now. */
 function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection): string | undefined {
   const texts = failureTexts().scheduling;
   const { pod, nodes, reasons } = rejection;

@@ -98,11 +98,11 @@ export function diagnoseService(service: Service, facts: Facts): Diagnosis[] {
   }
   const staying = pods.filter((pod) => !pod.metadata.deletionTimestamp);
   const ready = staying.filter((pod) => podTone(pod) === 'ready');
-  // The oldest pod of each owner is kept, so that scaling up doesn't change the sample.
+  // Sample the oldest pod of each owner, so that scaling up doesn't change the sample.
   const candidates = (ready.length > 0 ? ready : staying).toSorted(newestFirst);
   const byOwner = new Map(candidates.map((pod) => [(pod.metadata.ownerReferences?.[0] ?? pod.metadata).name, pod]));
   const samples = [...byOwner.values()].slice(0, OWNERS_MAX);
-  // Clients of a headless Service choose the port themselves.
+  // Don't check a headless Service's ports, because its clients choose the port themselves.
   const ports = (spec.clusterIP === 'None' ? [] : (spec.ports ?? []))
     .flatMap((port) => samples.map((pod) => explainPort(metadata.name, port, pod, facts)).find(Boolean) ?? [])
     .map(about);

@@ -116,7 +116,7 @@ export function diagnoseBudget(budget: Budget, facts: Facts): Diagnosis[] {
   ];
 }
 
-/** Lists the workloads whose pods would match, with their kinds. */
+/** Lists the workloads whose pod template matches a selector, with their kinds. */
 export const workloadsSelected = (selector: Selector, namespace: string | undefined, facts: Facts): (readonly [string, Workload])[] =>
   (['Deployment', 'StatefulSet', 'DaemonSet'] as const).flatMap((kind) =>
     (facts.list<Workload>(kind) ?? [])

@@ -1,6 +1,6 @@
 /**
- * Groups the API servers' requests by the command that sent them, for the Access scene and the Requests panel. It separates what the
- * learner did from what programs do by themselves, so that a client that polls never takes the learner's place. It's pure.
+ * Groups the API servers' requests by the command that sent them, for the Access scene and the Requests panel. It separates the learner's
+ * requests from those that programs send by themselves, so that a polling client never displaces the learner's. It's pure.
  */
 import { clientOf } from './clients.ts';
 import type { Span } from './followed-request.ts';
@@ -17,9 +17,9 @@ export interface ApiCall {
   /** The command's main request. It's missing if no API server has responded. */
   readonly request: Span | undefined;
   readonly label: string;
-  /** It's empty for a command on the workstation. */
+  /** The client's description, or empty for a command on the workstation. */
   readonly client: string;
-  /** The learner has caused it directly. */
+  /** Whether the learner caused this call directly. */
   readonly isOwn: boolean;
 }
 
@@ -28,7 +28,10 @@ const isRemote = ({ attributes }: Span): boolean => 'client.pod' in attributes |
 const isDiscovery = (request: Span): boolean =>
   !text(request, 'k8s.resource') && codeOf(request) < 400 && /^\/(api|openapi)/.test(text(request, 'url.path'));
 
-/** A command sends several requests. A read that finds nothing may be routine, as before `apply` creates an object. */
+/**
+ * Picks the most telling of a command's requests: a failed write, else the last write, else a forbidden read, else the first read. A read
+ * that finds nothing is routine, as before `apply` creates an object.
+ */
 function mainRequestOf(all: readonly Span[]): Span | undefined {
   const own = all.filter((span) => text(span, 'k8s.resource') !== '');
   const writes = own.filter((span) => text(span, 'http.request.method') !== 'GET');
@@ -44,7 +47,10 @@ function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): 
   return list;
 }
 
-/** Returns the commands and the requests that have none, oldest first. A command on the bridge is known only by its connection. */
+/**
+ * Groups requests by their command, oldest first. A request without a command is its own group. A command on the bridge is identified by
+ * its connection.
+ */
 function groupsOf(spans: readonly Span[], commands: readonly Span[]): Pick<ApiCall, 'root' | 'request'>[] {
   const requests = new Map<string, Span[]>();
   for (const span of spans.filter(hasDecision))
@@ -52,12 +58,12 @@ function groupsOf(spans: readonly Span[], commands: readonly Span[]): Pick<ApiCa
   const groups = commands.map((root) => {
     const sent = requests.get(root.traceId) ?? [];
     requests.delete(root.traceId);
-    // `kubectl exec` ends after what it ran, which is the more interesting of the two.
+    // Sort `kubectl exec` by its start, so that the requests of the command that it ran count as newer. They're the more interesting ones.
     return { root, request: mainRequestOf(sent), atMs: sent.some(isExec) ? root.wallMs : endMsOf(root) };
   });
   for (const sent of requests.values()) {
     const request = mainRequestOf(sent)!;
-    // The lab's kubectl reports its command when it exits. Until then, it could be a lesson's check.
+    // Skip a local kubectl or Helm request until its command's span arrives, when it exits. Until then, it could be a lesson's check.
     const awaitsCommand = /^(kubectl|Helm)$/.test(agentOf(request)) && !isRemote(request);
     if (awaitsCommand || (isDiscovery(request) && !/^(curl|Wget)$/.test(agentOf(request)))) continue;
     groups.push({ root: request, request, atMs: endMsOf(request) });

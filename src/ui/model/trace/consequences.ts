@@ -22,7 +22,7 @@ type Kind = NonNullable<Hop['kind']>;
 
 interface Search {
   readonly spans: readonly Span[];
-  /** Lab wall clock of the command. */
+  /** When the command began, on the lab's wall clock. */
   readonly sinceMs: number;
 }
 
@@ -35,7 +35,7 @@ const hopAt = ({ sinceMs }: Search, kind: Kind, span: Span, who: string, did: st
   afterMs: span.wallMs - sinceMs,
   tookMs: span.endMs - span.startMs,
 });
-/** Returns no hop if the span is missing. */
+/** Returns a list with one hop, or an empty list if the span is missing. */
 const hopsAt = (search: Search, kind: Kind, span: Span | undefined, who: string, did: string): Hop[] =>
   span ? [hopAt(search, kind, span, who, did)] : [];
 
@@ -77,7 +77,7 @@ function podHops(search: Search, pod: Span): Hop[] {
     spans.find(
       (span) => span.component === 'kube-apiserver' && text(span, 'k8s.resource') === resource && span.wallMs >= pod.wallMs && isIt(span),
     );
-  // A pod that doesn't fit at first is tried again.
+  // Take the last scheduling attempt, because a pod that doesn't fit at first is tried again.
   const scheduled = spans.findLast((span) => span.name === 'schedule' && text(span, 'k8s.pod.uid') === uid && span.wallMs >= pod.wallMs);
   const binding = api('pods/binding', (span) => keyOf(span) === keyOf(pod));
   const sync = mine('syncPod');
@@ -102,7 +102,7 @@ function containerHops(search: Search, sync: Span, uid: string): Hop[] {
   const { consequences: did } = traceTexts();
   const imageOf = (span: Span): string => text(span, 'container.image.name');
   return inside.flatMap((span) => {
-    // Replicas that start together each ask for the image.
+    // List each image's pull only once, although replicas that start together each request it.
     if (span.name === 'PullImage' && inside.find((each) => imageOf(each) === imageOf(span)) === span)
       return [hopAt(search, 'runtime', span, 'containerd', did.pulled(imageOf(span)))];
     if (span.name !== 'StartContainer' || text(span, 'k8s.pod.uid') !== uid) return [];
@@ -110,7 +110,7 @@ function containerHops(search: Search, sync: Span, uid: string): Hop[] {
   });
 }
 
-/** Everything that is known to follow from `write`, in the order of time along one path. */
+/** Returns the hops that followed from `write`, in time order along one chain of objects. */
 export function consequences(spans: readonly Span[], write: Span, sinceMs: number): Hop[] {
   const search: Search = { spans, sinceMs };
   const hops: Hop[] = [];

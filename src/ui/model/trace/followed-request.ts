@@ -12,14 +12,14 @@ export interface RequestStage {
 
 /** One place that the request passed through. */
 export interface Hop {
-  /** Missing, like `span`, in the hops of a request to an application. */
+  /** The hop's type. Like `span`, it's undefined for a request to an application. */
   readonly kind?:
     | ('command' | 'balancer' | 'apiserver' | 'aggregator' | 'extension')
     | ('read' | 'forward' | 'leader' | 'follower' | 'commit')
     | ('reconcile' | 'write' | 'schedule' | 'bind' | 'sync' | 'runtime' | 'status');
   readonly span?: Span;
   readonly stages?: readonly RequestStage[];
-  /** Key of the thing on the map: `machine`, `machine/component`, or `part:namespace/name` of an application. */
+  /** The hop's key on the map: `machine`, `machine/component`, or `part:namespace/name` for a workload. */
   readonly at: string;
   /** The pod's `namespace/name`, if the hop is at a pod. */
   readonly pod?: string;
@@ -35,10 +35,10 @@ export interface Hop {
 export interface FollowedRequest {
   readonly traceId: string;
   readonly command: string;
-  /** Lab wall clock. */
+  /** When the command began, on the lab's wall clock. */
   readonly wallMs: number;
   readonly hops: readonly Hop[];
-  /** How many of the hops are the request's own; the rest followed from it. */
+  /** How many of the hops belong to the request itself. The rest are its consequences. */
   readonly ownHops: number;
   /** The number of other requests that the command sent. */
   readonly earlierRequests: number;

@@ -12,7 +12,7 @@ const READING = ['get', 'list', 'watch'];
 const isAggregator = ({ name }: Span): boolean => name === 'aggregator';
 const isEtcdCall = ({ name }: Span): boolean => name.startsWith('etcd ');
 
-/** `1.3 ms`, `0.9 s`. */
+/** Formats a duration, such as `1.3 ms` or `2.9 s`. */
 export function tookText(ms: number): string {
   return ms < 1_000 ? `${ms.toFixed(1)} ms` : `${(ms / 1_000).toFixed(1)} s`;
 }
@@ -47,7 +47,7 @@ function hopOf(kind: NonNullable<Hop['kind']>, span: Span, sinceMs: number, word
   return { kind, span, ...words, afterMs: span.wallMs - sinceMs, tookMs: took(span) };
 }
 
-/** An update that conflicts passes some stages again, and each is listed once. */
+/** Returns the API server's stages, each only once. An update that conflicts passes through some of them again. */
 function stagesOf(spans: readonly Span[]): RequestStage[] {
   const known: Readonly<Record<string, Omit<RequestStage, 'span'>>> = traceTexts().stages;
   return spans.flatMap((span) => {
@@ -125,7 +125,7 @@ export function followRequest(spans: readonly Span[], root: Span, loadBalancer: 
     const all = [...hops, { at: root.machine, title: places.then, did: request.unheard }];
     return { traceId: root.traceId, command: commandOf(root), wallMs: root.wallMs, hops: all, ownHops: all.length, earlierRequests: 0 };
   }
-  // A pod reaches an API server through the `kubernetes` Service.
+  // Whether the request bypassed the load balancer. One from a pod does, because it goes through the `kubernetes` Service.
   const isDirect = text(main, 'client.pod') !== '' || (main === root && !text(main, 'client.bridge') && agentOf(main) !== 'dashboard');
   if (loadBalancer && !isDirect)
     hops.push({ kind: 'balancer', at: loadBalancer, title: places.balancer, did: request.balanced(main.machine) });

@@ -12,7 +12,7 @@ export const endMsOf = ({ wallMs, startMs, endMs }: Span): number => wallMs + en
 
 export const codeOf = (span: Span): number => count(span, 'http.response.status_code');
 
-/** Whether it's a request that the API server has recorded for the scenes. */
+/** Whether a span is an API request with the access decision that the Access scene shows. */
 export const hasDecision = ({ attributes }: Span): boolean => 'apiserver.decision' in attributes;
 
 /** The program that sent a request, without its version. */

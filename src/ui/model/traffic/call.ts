@@ -7,18 +7,21 @@ import type { Directory, End } from './directory.ts';
 export interface Call {
   readonly from: End;
   readonly to: End;
-  /** `cart:7070`. */
+  /** The address that was called, such as `cart:7070`. */
   readonly address: string;
   readonly isFailed: boolean;
   /** The response, or an empty string if there was none. */
   readonly answer: string;
   /** The NetworkPolicies that refused it, as `namespace/name`. */
   readonly policies: readonly string[];
-  /** When it began, lab wall clock. */
+  /** When the call began, on the lab's wall clock. */
   readonly wallMs: number;
 }
 
-/** A refusal can be dated this long before its call, because a node reports a flow once a second and clocks differ slightly. */
+/**
+ * A policy refusal's timestamp can be this much earlier than its call's, because a node reports a flow once a second and clocks differ
+ * slightly.
+ */
 export const REFUSAL_EARLIER_MS = 1_500;
 
 /** Whether the span reports a packet that a NetworkPolicy dropped. */

@@ -28,13 +28,13 @@ export class Directory {
   readonly #addresses = new Map<string, End>();
   readonly #pods = new Map<string, PodObject>();
   readonly #parts = new Map<string, PodObject[]>();
-  /** By key and by cluster IP. */
+  /** The Services, keyed both by `namespace/name` and by cluster IP. */
   readonly #services = new Map<string, ServiceObject>();
   readonly #selected = new Map<ServiceObject, readonly End[]>();
 
   constructor(pods: readonly PodObject[], services: readonly ServiceObject[], machines: Iterable<{ name: string; address: string }>) {
     for (const pod of pods) {
-      // The address of a pod that has ended is given out again.
+      // Skip pods that have ended, because their addresses are reused.
       if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') continue;
       const end = endOf(pod);
       this.#pods.set(keyOf(pod), pod);
@@ -67,7 +67,7 @@ export class Directory {
     const [first, second, third] = host.replace(/\.svc(\..*)?$/, '').split('.');
     const service = this.#services.get(host) ?? this.#services.get(`${second ?? home}/${first}`);
     if (service) return this.#selectedBy(service);
-    // `db-0.db`: one pod of a headless Service.
+    // A name such as `db-0.db` is one pod of a headless Service.
     const headless = this.#services.get(`${third ?? home}/${second}`);
     if (!headless) return [];
     const pod = this.#pods.get(`${third ?? home}/${first}`);

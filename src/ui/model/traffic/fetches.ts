@@ -23,20 +23,20 @@ interface Step {
   readonly call: Call;
 }
 
-/** A kernel's handling of the request's own connection, and its destination. */
+/** One step that the request's connection takes through a node's kernel, such as a Service rule, and where that step sent it. */
 interface Station {
   readonly span: Span;
   readonly to: End;
 }
 
-/** The stations in causal order. Timestamps from different machines can't be trusted to give it. */
+/** The kernel steps in causal order. Timestamps from different machines are too unreliable to sort them. */
 const STATIONS = ['balancer', 'service.rule', 'policy.refused', 'pod.accept'];
-/** The cloud's load balancers are also kernel rules, so they're recognized by their machine. */
+/** Returns a kernel step's name in `STATIONS`. A cloud load balancer is a Service rule too, so it's recognized by its machine. */
 const stationOf = ({ machine, name }: Span): string => (machine === 'load-balancer' ? 'balancer' : name);
 
 const took = ({ startMs, endMs }: Span): number => endMs - startMs;
 
-/** Each call, followed by those that it led to. */
+/** Sorts the calls depth-first: each call is followed by those that it caused. */
 function inOrder(steps: readonly Step[]): Step[] {
   const sorted = steps.toSorted((a, b) => a.span.wallMs - b.span.wallMs);
   const ids = new Set<string | undefined>(steps.map(({ span }) => span.spanId));
@@ -72,7 +72,7 @@ function stationHop({ span, to }: Station): Hop {
 /** The requests of one cluster that can be followed. */
 export class Fetches {
   readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[]; readonly way: Station[] }>();
-  /** The spans whose request is unknown, by trace, oldest first. */
+  /** Spans whose request hasn't arrived yet, keyed by trace ID, oldest first. */
   readonly #waiting = new Map<string, Span[]>();
   #waitingCount = 0;
   readonly #directory: () => Directory;
@@ -81,7 +81,7 @@ export class Fetches {
     this.#directory = directory;
   }
 
-  /** Oldest first. */
+  /** The requests' root spans, oldest first. */
   get roots(): Span[] {
     return [...this.#kept.values()].map(({ root }) => root);
   }
@@ -105,7 +105,7 @@ export class Fetches {
     const { root, steps, way } = kept;
     if (span.name !== 'call') {
       const address = text(span, 'network.peer.address') || text(span, 'server.address');
-      // A dropped packet is retransmitted, but each station is listed only once.
+      // List each kernel step only once, although a dropped packet is retransmitted.
       if (span.parentSpanId !== root.spanId || way.some((each) => stationOf(each.span) === stationOf(span))) return false;
       way.push({ span, to: this.#directory().at(address) ?? { part: address } });
       return true;
@@ -157,7 +157,7 @@ export class Fetches {
     }
   }
 
-  /** A packet has no trace ID, so its refusal is matched by source, destination and time. */
+  /** Returns the NetworkPolicies that blocked a call. A packet has no trace ID, so refusals are matched by source, destination and time. */
   #policiesAgainst(span: Span, calls: readonly Call[]): readonly string[] {
     const refusals = [...this.#waiting.values()]
       .flat()

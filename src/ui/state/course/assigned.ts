@@ -1,4 +1,4 @@
-/** Lists the lessons and tasks of an assignment. The content of an author's course is the assignment of a URL that names none. */
+/** Lists the lessons and tasks of an assignment. If the URL names none, the content of the author's course serves as the assignment. */
 import type { CourseSettings } from '#course';
 import { isOwnLesson, type Course, type LessonHead } from '#lessons';
 import { reasonOf } from '../../i18n/reason-of.ts';
@@ -13,7 +13,7 @@ export interface AssignedItem extends Pick<LessonHead, 'id' | 'title' | 'minutes
 
 export interface Assigned {
   readonly items: readonly AssignedItem[];
-  /** Each is an unknown ID, or the reason why a file can't be read. */
+  /** The entries that couldn't be loaded: each is an unknown ID, or the reason why a file can't be read. */
   readonly problems: readonly string[];
 }
 
@@ -29,7 +29,7 @@ export const ownEntries = (assignment?: Assignment): Entries => [
   ).values(),
 ];
 
-/** Rejects only if the built-in content can't be loaded. */
+/** Loads the titles and lengths of an assignment's entries. It rejects only if the built-in content can't be loaded. */
 export async function readAssigned(course: Course, entries: Entries, language?: string): Promise<Assigned> {
   async function read({ kind, path }: Entries[number]): Promise<AssignedItem | string> {
     const source = kind === 'lesson' ? course : course.practice;

@@ -5,7 +5,7 @@ import { readAssigned, type Assigned, type AssignedItem, type Entries } from './
 import { openLesson } from './open-lesson.ts';
 import { openTask } from './open-task.ts';
 
-/** It lives as long as the component that creates it. */
+/** An assignment's items and the learner's progress in them. It lives as long as the component that creates it. */
 export class AssignmentView {
   readonly #views: Views;
   readonly #entries: Entries;

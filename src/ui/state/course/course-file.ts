@@ -5,7 +5,7 @@ import { pageCourse } from '../page-course.ts';
 /** Returns the file path that a URL's path stands for, without the leading slash. */
 export const filePathOf = ({ pathname }: URL): string => decodePercent(pathname.slice(1));
 
-/** `address` is a path from the course's folder, as it is or as a relative URL. */
+/** Reads a file from the course's archives. `address` is relative to the course's folder, either as a plain path or as a URL. */
 export async function courseFile(address: string): Promise<Uint8Array<ArrayBuffer> | undefined> {
   const course = pageCourse();
   if (!course || /^(\w+:|[/\\]{2})/.test(address)) return undefined;

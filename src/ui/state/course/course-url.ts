@@ -6,7 +6,10 @@ import { readParameters } from '../parameters.ts';
 import { isReading } from '../router/router.svelte.ts';
 import { mayLeaveByHistory } from './leave-task.ts';
 
-/** Removes `step` once the saved progress has it. While a task is open, `seed` is the task's. An exam's tasks never appear in the URL. */
+/**
+ * Writes the open lesson, task or exam to the URL. It removes `step` once that is saved as progress. While a task is open, `seed` is the
+ * task's. An exam's tasks never appear in the URL.
+ */
 export function writeToUrl({ present, practice, exam }: Course, { addressBar, parameters }: Views): void {
   const query = new URLSearchParams(location.search);
   const open = practice.present?.isExam ? undefined : practice.present;
@@ -20,7 +23,10 @@ export function writeToUrl({ present, practice, exam }: Course, { addressBar, pa
   });
 }
 
-/** Resolves as soon as the other cluster is in front, so that the URL follows the user during its setup. */
+/**
+ * Switches to another cluster by calling `open`. It resolves as soon as that cluster is shown, so that the URL keeps following the user
+ * during its setup.
+ */
 async function switchCluster(course: Course, views: Views, open: () => Promise<unknown>): Promise<void> {
   const { lab, router, learning } = views;
   if (!(await mayLeaveByHistory(views))) return router.showLesson();
@@ -41,13 +47,16 @@ async function switchCluster(course: Course, views: Views, open: () => Promise<u
   unsubscribe?.();
 }
 
-/** The open cluster stays during an exam, and on a page that doesn't show it, so that a look at Learn loses no work. */
+/**
+ * Opens the lesson, task or exam that the URL names. It changes nothing during an exam or in a view such as Learn, so that looking there
+ * loses no work.
+ */
 export function openFromUrl(course: Course, views: Views): Promise<void> | undefined {
   const { router, learning } = views;
   const { lesson, task, exam } = readParameters(location.search);
   if (course.exam.isOpen || isReading(router.stage)) return undefined;
   if (exam && course.exam.running) return switchCluster(course, views, () => course.exam.resume());
-  // An earlier variant in the history must not replace the task's stored attempt.
+  // Ignore a different seed in the URL if the attempt is stored, so that going back in the history doesn't replace that attempt.
   const isSameVariant = task?.seed === learning.task?.seed || learning.attempt?.status === 'kept';
   if (lesson === learning.lesson?.lesson.id && task?.id === learning.task?.task.id && isSameVariant) return undefined;
   return switchCluster(course, views, () =>

@@ -9,7 +9,7 @@ import { openFromUrl, writeToUrl } from './course-url.ts';
 import { on } from 'svelte/events';
 import { savingTexts } from '../../i18n/en/saving.ts';
 
-/** Shows the lesson or task that has come to the front, or the learner's own cluster. */
+/** Updates the view when a lesson or task opens, or when the page returns to the learner's own cluster. */
 function showSession({ lab, router, addressBar, learning }: Views): void {
   const isFromUrl = !lab.lab || addressBar.isSwitching;
   if (isFromUrl && addressBar.isReturning) return addressBar.read();
@@ -19,16 +19,16 @@ function showSession({ lab, router, addressBar, learning }: Views): void {
   if (!isFromUrl && learning.lesson) router.go(router.home);
   router.showLesson();
   router.adjust({ panel });
-  // The link that opened the page already has its entry in the history.
+  // Don't add a history entry, because the link that opened the page already has one.
   if (isFromUrl) router.takeNavigation();
 }
 
-/** Firefox asks the user, so the page requests it only once. */
+/** Requests persistent storage, but only once, because Firefox prompts the user for it. */
 function requestPersistence({ storage }: Views): void {
   if (!keptChoice('persistence', ['asked']) && keepChoice('persistence', 'asked')) void storage.checkPersistence(true);
 }
 
-/** Returns the function that stops following. */
+/** Starts following the course, and returns a function that stops it. */
 export function followCourse(course: Course, views: Views): () => void {
   const { lab, router, addressBar, learning, terminals, trace } = views;
   /** Whether the open attempt began after the latest reset. */
@@ -44,7 +44,7 @@ export function followCourse(course: Course, views: Views): () => void {
       if (learning.lesson) keepChoice('lessons', 'begun');
     }
     if (session !== learning.session || lesson?.reopenings !== learning.lesson?.reopenings) {
-      // Notices from before the first cluster are about the URL, so they stay.
+      // Swap the notices only if a cluster is already shown. Earlier notices are about the URL, so they stay.
       if (lab.lab) lab.notices.changeCluster(session !== undefined, isOpen);
       showSession(views);
     }
@@ -54,7 +54,7 @@ export function followCourse(course: Course, views: Views): () => void {
     const { phase, yourTurn } = learning.lesson?.session.state ?? {};
     if (phase === 'preparing' || yourTurn === 'preparing') trace.setupEndMs = Infinity;
     else if (trace.setupEndMs === Infinity) trace.setupEndMs = learning.lesson ? (lab.lab?.time.now ?? 0) : 0;
-    // A task's setup would give its solution away.
+    // Once a task's setup has ended, clear the history of it, which would give away the solution.
     if (task?.phase === 'preparing' && learning.task?.phase === 'working') {
       lab.forgetPast();
       trace.forgetBefore(lab.sinceMs);
@@ -71,7 +71,7 @@ export function followCourse(course: Course, views: Views): () => void {
       void lab.notices.untilLoaded(() => course.setLanguage(activeLanguage()));
     });
     void views.storage.checkPersistence(false);
-    // Progress that another tab or the user has deleted must not be written back.
+    // Reload the progress when another tab writes it, but not when it's deleted, because a refresh would write it back.
     $effect(() => on(window, 'storage', ({ newValue }) => newValue !== null && course.refresh()));
     return course.subscribe(() => untrack(follow));
   });

@@ -11,7 +11,7 @@ export async function confirmDiscard(attemptTitle: string, isByLink = false): Pr
   return (await ask({ title: title(attemptTitle), lines, answers: [{ id: 'discard', label: act, isDestructive: true }] })) !== '';
 }
 
-/** The default is the open attempt. */
+/** Asks before an attempt's cluster is discarded, and resolves to whether that may happen. `head` defaults to the open attempt. */
 export async function mayDiscard(
   { learning }: Views,
   head = learning.attempt?.head,
@@ -44,7 +44,9 @@ export async function mayStop(tasks: readonly number[], reasons: readonly string
   );
 }
 
-/** A lesson's steps can be replayed, but the work on a task can't. */
+/**
+ * Resolves to whether the open task may be left, asking first if needed. Lessons need no such check, because their steps can be replayed.
+ */
 export async function mayLeaveTask(views: Views): Promise<boolean> {
   const { task, course } = views.learning;
   return !task || (task.isExam ? mayStop(await course!.exam.clusters.busyTasks()) : mayLeaveByHistory(views));

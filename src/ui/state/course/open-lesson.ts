@@ -3,7 +3,7 @@ import type { Views } from '../context.ts';
 import { frameTexts } from '../../i18n/en/frame.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 
-/** Without a step, it resumes where the learner left off. Errors are shown on the page. */
+/** Opens a lesson at `step`, or else where the learner left off. Errors are shown on the page. */
 export async function openLesson(views: Views, id: string, step?: number): Promise<void> {
   const { lab, router, learning } = views;
   const hasFailed = (): boolean => learning.lesson?.lesson.id === id && learning.lesson.session.state.phase === 'failed';

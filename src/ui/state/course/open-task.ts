@@ -5,7 +5,9 @@ import { practiceTexts } from '../../i18n/en/practice.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { mayDiscard, mayLeaveTask, mayReplace } from './leave-task.ts';
 
-/** With a seed, it starts on a fresh cluster. Otherwise it continues an unsolved attempt. The page says what goes wrong. */
+/**
+ * Opens a task. With a seed, it starts on a fresh cluster, and otherwise it continues an unsolved attempt. Errors are shown on the page.
+ */
 export async function openTask(views: Views, id: string, seed?: number): Promise<void> {
   const { lab, learning } = views;
   const startsOver = seed !== undefined && learning.task?.task.id === id;

@@ -15,7 +15,7 @@ import { activeLanguage } from '../../i18n/active-language.svelte.ts';
 
 const NO_QUIZZES: ReadonlyMap<string, QuizResult> = new Map();
 
-/** Lives as long as the component that makes it. */
+/** The lessons' metadata and the learner's progress. It lives as long as the component that creates it. */
 export class PathView {
   readonly #views: Views;
   heads = $state.raw<readonly LessonHead[]>([]);
@@ -57,7 +57,7 @@ export class PathView {
     return this.#progress?.problem ?? '';
   }
 
-  /** By part. */
+  /** The quiz results, keyed by the part of the course. */
   get quizzes(): ReadonlyMap<string, QuizResult> {
     return this.#progress?.all.quizzes ?? NO_QUIZZES;
   }
@@ -83,7 +83,7 @@ export class PathView {
     return this.deeper.filter(({ id, part }) => id !== FIND_THE_FAULT && trackOf(part) === track);
   }
 
-  /** A core lesson's place in its track, from 1. It's undefined for any other lesson. */
+  /** A core lesson's position in its track, counted from 1. Undefined for any other lesson. */
   placeOf(id: string): { readonly place: number; readonly count: number } | undefined {
     const head = this.core.find((each) => each.id === id);
     const core = head && this.coreOf(trackOf(head.part));

@@ -4,7 +4,7 @@ import type { Assignment } from '../parameters.ts';
 
 export type ScormVersion = '1.2' | '2004';
 
-/** The number of steps of each lesson that counts. A task is here under its `taskKey`. */
+/** The step count of each graded lesson, keyed by ID. A task is listed under its `taskKey`. */
 export type Counted = Readonly<Record<string, number>>;
 
 /** The IDs of the lessons and tasks that a package has. */
@@ -12,16 +12,16 @@ export type KnownIds = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
 
 export interface ScormPackage {
   readonly version: ScormVersion;
-  /** Without it, the browser's language is used. */
+  /** The package's language. Defaults to the browser's. */
   readonly language?: string;
   /** The course's `scorm.*` texts in that language. */
   readonly texts?: FlatTexts;
-  /** Without it, the package has the whole course. */
+  /** The package's only lesson. If it's undefined, the package has the whole course. */
   readonly lesson?: string;
   readonly steps: Counted;
-  /** The student sees this set, and its tasks count too. */
+  /** The lessons and tasks that the student sees. The tasks count toward the score too. */
   readonly assignment?: Assignment;
-  /** The assignment is the page's own course, so the lab's URL doesn't have to list it. */
+  /** Whether the assignment is the page's own course, so that the lab's URL doesn't have to list it. */
   readonly isCourse?: boolean;
   readonly known: KnownIds;
 }

@@ -3,7 +3,7 @@ import type { TaskHead } from '#lessons';
 import type { Views } from '../context.ts';
 import { activeLanguage } from '../../i18n/active-language.svelte.ts';
 
-/** It lives as long as the component that creates it. */
+/** The tasks' metadata and the learner's results. It lives as long as the component that creates it. */
 export class TaskList {
   readonly #views: Views;
   heads = $state.raw<readonly TaskHead[]>([]);

@@ -6,7 +6,7 @@ const CHANNEL = 'tabernetes-erase';
 /** The other tabs get this long to end their clusters. */
 const OTHER_TABS_MS = 1_000;
 
-/** It's kept in the history's entry, which a link can't set. */
+/** The progress of an erase. It's stored in `history.state`, so that a link can't trigger one. */
 type EraseState = 'erasing' | 'erased';
 
 export const eraseState = (): EraseState | undefined => (['erasing', 'erased'] as const).find((state) => state === history.state);
@@ -16,14 +16,17 @@ export function reloadAs(state: EraseState | null): void {
   location.reload();
 }
 
-/** Call it before anything else listens for `beforeunload`, because nothing may keep the tab from reloading. */
+/**
+ * Reloads this tab when another one erases the data. Call it before anything else listens for `beforeunload`, so that nothing can block
+ * that reload.
+ */
 export function followErasing(): void {
   addEventListener('beforeunload', (event) => eraseState() && event.stopImmediatePropagation(), { capture: true });
   const listen = async (): Promise<void> => new BroadcastChannel(CHANNEL).addEventListener('message', () => reloadAs('erased'));
   void ignoreFailure(listen(), 'a browser that denies the channel also denies storage');
 }
 
-/** In a learning platform, the other students' data stays. */
+/** Whether a storage key or database should be erased. On a learning platform, other students' data stays. */
 const isErased = (name: string): boolean => /^tabernetes[-/]/.test(name) && (!name.includes('#') || name.endsWith(studentSuffix()));
 
 const clear = (storage: Storage): void =>
@@ -36,7 +39,7 @@ const deleteDatabase = (name: string): Promise<unknown> =>
     const request = Object.assign(indexedDB.deleteDatabase(name), { onsuccess: resolve, onerror: (): void => reject(request.error) });
   });
 
-/** The tab that asked deletes everything. Each other tab deletes only what it has stored for itself. */
+/** Erases the data. The tab in which the user asked deletes everything, and every other tab clears only its own session storage. */
 export async function erase(): Promise<void> {
   clear(sessionStorage);
   if (eraseState() !== 'erasing') return;

@@ -9,11 +9,11 @@ export type PlatformProgress = (key: string) => { read(): string | null; write(t
 /** The frame around a lab. */
 export type LabFrame = HTMLIFrameElement & { platformProgress?: PlatformProgress; platformStudent?: string; isUncounted?: boolean };
 
-/** Undefined outside a learning platform. */
+/** The platform's progress stores, or undefined outside a learning platform. */
 export const platformProgress = (): PlatformProgress | undefined => (window.frameElement as LabFrame | null)?.platformProgress;
 
 /** The platform's ID of the student. It's undefined outside a learning platform, and if the platform gives none. */
 export const platformStudent = (): string | undefined => (window.frameElement as LabFrame | null)?.platformStudent;
 
-/** Whether the platform launched the lab without credit. Work from such a visit must not carry over to a graded one. */
+/** Whether the platform launched the lab without credit. Work from such a launch must not carry over to a graded one. */
 export const isUncounted = (): boolean => (window.frameElement as LabFrame | null)?.isUncounted === true;

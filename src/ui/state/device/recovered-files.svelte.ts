@@ -1,6 +1,6 @@
 /**
- * Holds what outlives a cluster: the learner's files from discarded home directories, and the unsaved text of every editor. Whatever
- * storage refuses stays in memory, and the page then asks before it closes.
+ * The store behind Recovered files: the learner's files from discarded clusters, and every editor's unsaved text. If storage rejects a
+ * file, it stays in memory, and the page then asks before it closes.
  */
 import { SvelteMap, SvelteSet } from 'svelte/reactivity';
 import type { HomeFile } from '#lab';
@@ -9,7 +9,7 @@ import { ignoreFailure, isSameData } from '#stdlib';
 
 /** The key of each file starts with its format. */
 const PREFIX = 'format-1/';
-/** One cluster's files may take half of this, so that they don't push out all earlier ones. */
+/** The limits for all recovered files. One cluster's files may take only half, so that they don't push out all earlier ones. */
 export const RECOVERED_LIMITS = { count: 1_000, mebibytes: 16 } as const;
 const RETRY_AFTER_MS = 10_000;
 
@@ -22,7 +22,7 @@ export interface RecoveredFile extends Pick<HomeFile, 'path' | 'data'> {
   /** Set for an editor's unsaved text. */
   readonly draft?: {
     readonly place: string;
-    /** The page's editor reopens the text in a tab. `base` is the file that it was based on. */
+    /** Set if the page's editor should reopen the text in a tab. `base` is the file content that the text was based on. */
     readonly tab?: { readonly base: Uint8Array | undefined } | undefined;
   };
 }
@@ -40,10 +40,10 @@ function beyond(files: readonly RecoveredFile[], share: number): RecoveredFile[]
 
 export class RecoveredFiles {
   readonly #files = new SvelteMap<string, RecoveredFile>();
-  /** These changes aren't stored yet. Undefined is a deletion. */
+  /** The changes that aren't stored yet, by file ID. Undefined means a deletion. */
   readonly #pending = new SvelteMap<string, RecoveredFile | undefined>();
   readonly #tooLarge = new SvelteSet<string>();
-  /** An editor of this page still has these drafts. */
+  /** The IDs of the drafts that are still open in an editor on this page. */
   readonly #editing = new SvelteSet<string>();
   readonly #values: ValueStore | undefined;
   readonly #pageId = newFileId();
@@ -52,10 +52,10 @@ export class RecoveredFiles {
   #retry: number | undefined;
   #lastTurn: Promise<void> = Promise.resolve();
 
-  /** The newest comes first. */
+  /** All files, newest first. */
   readonly all = $derived([...this.#files.values()].sort((a, b) => b.atMs - a.atMs || (a.path < b.path ? -1 : 1)));
   readonly listed = $derived(this.all.filter(({ id }) => !this.#editing.has(id)));
-  /** These last only as long as the page. */
+  /** The files that couldn't be stored, and will be lost when the page closes. */
   readonly unstored = $derived(this.listed.filter(({ id }) => this.#tooLarge.has(id) || (this.#hasFailed && this.#pending.has(id))));
 
   constructor(values: ValueStore | undefined) {
@@ -77,7 +77,7 @@ export class RecoveredFiles {
     }));
   }
 
-  /** A file that is here already with the same content only becomes the newest. */
+  /** Adds files. If one with the same path and content is already here, it moves to the top instead of being duplicated. */
   async add(files: readonly HomeFile[], origin: string): Promise<void> {
     if (files.length === 0) return;
     await this.load();
@@ -113,12 +113,12 @@ export class RecoveredFiles {
     for (const copy of kept) if (!isSameData(copy.data, this.#files.get(copy.id)?.data)) this.keepDraft(copy);
   }
 
-  /** The editor is gone, and its text was neither saved nor discarded. */
+  /** Lists a draft as a recovered file. Call it when its editor has gone without saving or discarding the text. */
   release(id: string): void {
     this.#editing.delete(id);
   }
 
-  /** The learner has restored, downloaded or dismissed these, so the page no longer points them out. */
+  /** Marks files as restored, downloaded or dismissed, so that the page no longer shows a notice about them. */
   acknowledge(files: readonly RecoveredFile[]): void {
     for (const file of files) this.put({ ...file, isAcknowledged: true });
   }
@@ -146,7 +146,7 @@ export class RecoveredFiles {
     this.#storeSoon();
   }
 
-  /** The changes that come in during one write share the next. */
+  /** Schedules a write. Changes that arrive during one write are stored together in the next. */
   #storeSoon(): void {
     if (this.#isWriteDue) return;
     this.#isWriteDue = true;

@@ -4,20 +4,20 @@ import { isUncounted, platformProgress, platformStudent } from './platform-progr
 
 const ownFolder = (): string => location.pathname.replace(/[^/]*$/, '');
 
-/** A path never contains `#`. */
+/** The student's suffix for storage names, or '' outside a learning platform. It starts with `#`, which never occurs in a folder's path. */
 export const studentSuffix = (): string =>
   platformProgress() || platformStudent() ? `#${encodeURIComponent(platformStudent() ?? '')}` : '';
 
 export const scoped = (name: string, folder = ownFolder()): string =>
   `${name}${isUncounted() ? '-uncounted' : ''}@${folder}${studentSuffix()}`;
 
-/** Both calls throw where storage is denied or full. */
+/** A text store in localStorage. Both methods throw if storage is denied or full. */
 export const localText = (key: string): TextStore => ({
   read: () => localStorage.getItem(key),
   write: (text) => localStorage.setItem(key, text),
 });
 
-/** Progress in format 1 belonged to the whole site. It counts for each folder, but not for a platform's student. */
+/** The store for this folder's progress. It falls back to the site-wide progress of format 1, except for a learning platform's student. */
 export function deviceProgress(key: string): TextStore {
   const own = localText(scoped(key));
   const old = localText(key);

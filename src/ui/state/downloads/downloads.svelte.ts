@@ -1,11 +1,11 @@
-/** Holds the page's offer to take a file that a command couldn't download. The rest of this folder loads on first use. */
+/** Holds the state of the page's offer to upload a file that a command couldn't download. The rest of this folder loads on first use. */
 import type { ValueStore } from '#lessons';
 import type { DownloadFailure } from './fetch-file.ts';
 import type { KeptDownloads } from './kept-downloads.svelte.ts';
 
 interface UploadOffer {
   readonly url: string;
-  /** It's missing once the learner has supplied the file. */
+  /** Why the download failed. Undefined once the learner has supplied the file. */
   readonly failure?: DownloadFailure;
 }
 
@@ -34,7 +34,7 @@ export class Downloads {
     this.#offer = offer;
   }
 
-  /** Several commands can need a permission at once, and the answer to one may cover the next. */
+  /** Asks one permission question at a time. Several commands can need one at once, and the answer to one may cover the next. */
   askInTurn<Answer>(ask: () => Promise<Answer>): Promise<Answer> {
     return (this.#lastQuestion = this.#lastQuestion.then(ask, ask));
   }

@@ -14,7 +14,10 @@ const SITE_RESPONSE_TIMEOUT_MS = 5_000;
 /** A number is the HTTP status of the host's response. */
 export type DownloadFailure = keyof typeof english.causes | number;
 
-/** Counts the bytes as they arrive, because `Content-Length` may be missing or describe compressed data. */
+/**
+ * Reads a body up to the size limit. It counts the bytes as they arrive, because `Content-Length` may be missing or describe compressed
+ * data.
+ */
 async function readBody({ body }: Response): Promise<Uint8Array | 'tooLarge'> {
   const chunks: BlobPart[] = [];
   let size = 0;
@@ -26,7 +29,9 @@ async function readBody({ body }: Response): Promise<Uint8Array | 'tooLarge'> {
   return new Uint8Array(await new Blob(chunks).arrayBuffer());
 }
 
-/** The site needs no list of its files, so a teacher can add one without building. */
+/**
+ * Looks for a URL's file in the site's `downloads` folder. There's no index of those files, so a teacher can add one without rebuilding.
+ */
 export async function fetchFromSite(url: string): Promise<Uint8Array | 'tooLarge' | undefined> {
   const path = sitePathOf(url);
   if (!path || location.protocol === 'file:') return undefined;
@@ -41,8 +46,8 @@ export async function fetchFromSite(url: string): Promise<Uint8Array | 'tooLarge
 }
 
 /**
- * Predicts a failure without contacting the host, to avoid a pointless permission prompt. A page must refetch itself to read its CSP
- * header.
+ * Predicts a failure without contacting the host, to avoid a pointless permission prompt. It refetches the page, which is the only way to
+ * read its own CSP header.
  */
 export async function foreseeFailure(url: string): Promise<DownloadFailure | undefined> {
   if (!navigator.onLine) return 'offline';
@@ -54,7 +59,7 @@ export async function foreseeFailure(url: string): Promise<DownloadFailure | und
   return policyAllows(page?.headers.get('content-security-policy') ?? '', url, location.host) ? undefined : 'policy';
 }
 
-/** The caller must have the learner's permission. */
+/** Downloads a file from its real host. The caller must have the learner's permission. */
 export async function fetchFromHost(url: string, command: AbortSignal, hasCopy = false): Promise<Uint8Array | DownloadFailure> {
   const timeout = AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS);
   const silence = new AbortController();

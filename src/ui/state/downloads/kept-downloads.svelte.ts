@@ -42,12 +42,12 @@ export class KeptDownloads {
     return bytes as Uint8Array | undefined;
   }
 
-  /** The newest file comes first. */
+  /** Lists the saved files, newest first. */
   async files(): Promise<KeptFile[]> {
     return (await this.#list<KeptFile>(FILE)).sort((a, b) => b.sequence - a.sequence);
   }
 
-  /** Removes the oldest files if the new one exceeds a limit. */
+  /** Saves a file, and removes the oldest ones if that exceeds a limit. */
   async add(url: string, bytes: Uint8Array): Promise<void> {
     const others = (await this.files()).filter((file) => file.url !== url);
     let room = TOTAL_BYTES_MAX - bytes.length;

@@ -1,4 +1,4 @@
-/** The chunks of a streamed body. Not every browser can iterate over a stream by itself. */
+/** Yields the chunks of a streamed body, because not every browser can iterate over a stream. */
 export async function* chunksOf(body: ReadableStream<Uint8Array>): AsyncGenerator<Uint8Array> {
   const reader = body.getReader();
   try {

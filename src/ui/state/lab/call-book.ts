@@ -20,7 +20,7 @@ export interface Edge {
   readonly key: string;
   readonly from: string;
   readonly to: string;
-  /** The last call of any of its pods failed. */
+  /** Whether the last call from any of the calling workload's pods failed. */
   readonly isFailed: boolean;
   readonly policies: readonly string[];
 }
@@ -40,7 +40,7 @@ export function onePerEdge(calls: readonly Call[]): Call[] {
   return [...chosen.keys()].sort().map((key) => chosen.get(key)!);
 }
 
-/** Edges have no timestamps, so they stay equal while the results stay the same. */
+/** Turns calls into edges. Edges have no timestamps, so they stay equal while the results stay the same. */
 export const edgesOf = (calls: readonly Call[]): Edge[] =>
   onePerEdge(calls).map((call) => ({
     key: edgeOf(call),
@@ -68,7 +68,7 @@ export class CallBook {
   note(span: Span): void {
     const { name, attributes: attrs } = span;
     const key = `${name} ${attrs['client.address']} ${attrs['server.address']} ${attrs['server.port']} ${attrs['network.peer.address']}`;
-    // A call that timed out is reported after later calls that succeeded.
+    // Keep the call that began last. One that timed out is reported after later calls that succeeded, and must not replace them.
     if ((this.#pending.get(key)?.wallMs ?? 0) <= span.wallMs) this.#pending.set(key, span);
     this.#pending.keep(FLOWS_MAX);
   }
@@ -111,9 +111,9 @@ export class CallBook {
     const key = `${callerOf(call)} ${call.address}`;
     const before = this.#flows.get(key) ?? [];
     if (before.some(({ wallMs }) => wallMs > call.wallMs) && !call.to.pod) return;
-    // One Service may lead to several versions, each with a last answer of its own.
+    // Keep the last calls to the other workloads behind this address. One Service may lead to several versions.
     const others = before.filter(({ to }) => call.to.pod && to.pod && to.part !== call.to.part && !directory.isGone(to));
-    // A part whose last pod has gone keeps its name and place, whatever its Service is called.
+    // If the workload's last pod is gone, keep showing the call against that workload, and not under its Service's name.
     const isDeserted = before.length > 0 && directory.podsOf(call.to.part).length === 0;
     renew(this.#flows, key, isDeserted ? before.map(({ to }) => ({ ...call, to: { part: to.part } })) : [...others, ...calls]);
   }

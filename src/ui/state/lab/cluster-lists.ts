@@ -25,7 +25,7 @@ export class ClusterLists {
     this.all = [this.pods, this.nodes, this.leases, ...this.#workloads] as const;
   }
 
-  /** Watches a new cluster, and reports the changes that are worth a line in the activity log. */
+  /** Watches a new cluster, and calls `report` with the changes that belong in the activity log. */
   start(lab: Lab, report: (facts: readonly Fact[]) => void): void {
     const follow = <T extends KubeObject>(list: WatchedList<T>, follower: Follower<T>): void => {
       list.onShown = () => report(follower(list.items));

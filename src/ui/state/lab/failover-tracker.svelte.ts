@@ -2,11 +2,11 @@
 import { followFailover, leadershipOf, type FailoverStory, type Leadership } from '../../model/failover-story.ts';
 
 export class FailoverTracker {
-  /** It is undefined until etcd has lost a leader. */
+  /** The latest failover. Undefined until etcd has lost a leader. */
   story = $state.raw<FailoverStory>();
   #leadership: Leadership | undefined;
 
-  /** A cluster that has never been ready has no leader to lose, so a story begins only while `isReady`. */
+  /** Updates the failover. One begins only while `isReady`, because a cluster that has never been ready has no leader to lose. */
   update(cluster: Parameters<typeof followFailover>[2], isReady: boolean): void {
     if (isReady || this.story) this.story = followFailover(this.story, this.#leadership, cluster);
     this.#leadership = leadershipOf(cluster.machines) ?? this.#leadership;

@@ -10,7 +10,7 @@ export function followList(view: LabView, list: () => WatchedList<KubeObject> | 
   $effect(() => {
     const following = list();
     const { lab, spec } = view;
-    // Another cluster has other resource versions, so the list starts over.
+    // Reading `spec` restarts the list for each new cluster, whose resource versions are different.
     if (!spec || !lab || !following) return;
     following.start(fetch ?? ((input, init) => lab.fetch(input, init)));
     return () => following.stop();

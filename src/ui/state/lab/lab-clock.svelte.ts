@@ -19,7 +19,7 @@ export class LabClock {
   readonly until = new UntilNext(() => void this.setPaused(true));
   readonly #notices: Notices;
   #time: Lab['time'] | undefined;
-  /** A status in which only the time has advanced waits here for the next second. */
+  /** A status in which only the time has changed. It's held back until the next second. */
   #pending: TimeStatus | undefined;
   #ticks = 0;
 
@@ -32,7 +32,7 @@ export class LabClock {
     return this.#time?.now ?? 0;
   }
 
-  /** A paused clock takes the rate when it resumes. */
+  /** Sets the clock's rate. If the clock is paused, the rate applies when it resumes. */
   chooseRate(rate: number): void {
     this.chosenRate = rate;
     if (this.status.rate > 0) void this.setPaused(false);

@@ -1,6 +1,6 @@
 /**
- * The page's view of a lab. It routes the lab's events to the parts that hold the state, and decides when they are redrawn: a few times
- * a second at most, and at once for each mark on the time bar. Detaching it leaves the lab as it is.
+ * The page's reactive view of a lab. It routes the lab's events to the stores that hold the state, and decides when they are redrawn: at
+ * most a few times a second, but at once for each mark on the time bar. Detaching it leaves the lab running.
  */
 import type { ClusterSpec, Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
 import { ignoreFailure } from '#stdlib';
@@ -40,13 +40,13 @@ import { UPDATE_INTERVAL_MS, UpdateScheduler } from '../updates/update-scheduler
 /** The state behind every component of the page. */
 export class LabView {
   lab = $state.raw<Lab>();
-  /** It's a new object after each reset, load and restore, so whatever reads it starts over with the cluster. */
+  /** The cluster's spec. It's a new object after each reset, load and restore, so effects that read it run again for the new cluster. */
   spec = $state.raw<ClusterSpec>();
-  /** The view keeps the old cluster's state until the restored one answers. */
+  /** Whether a snapshot is being restored. The view keeps the old cluster's state until the restored one responds. */
   isRestoring = $state(false);
-  /** The next `cluster` event belongs to the restore of this snapshot. */
+  /** The snapshot that is being restored. The next `cluster` event belongs to that restore. */
   #restored: SnapshotInfo | undefined;
-  /** This view shows a recorded moment: it has no lab, and its clock stands at that moment. */
+  /** Whether this view shows a recorded moment. It then has no lab, and its clock is stopped at that moment. */
   isPast = false;
   /** Spans from before this time on the lab's wall clock are dropped. */
   sinceMs = 0;
@@ -82,7 +82,10 @@ export class LabView {
   readonly nodes = this.#lists.nodes;
   readonly leases = this.#lists.leases;
 
-  /** The map draws this. Everything that acts on the cluster reads the view itself. */
+  /**
+   * What the map draws: the stored picture while a cluster resumes, and otherwise this view. Code that acts on the cluster reads the view
+   * itself.
+   */
   get drawn(): DrawnCluster {
     return this.picture.cluster ?? this;
   }
@@ -163,7 +166,7 @@ export class LabView {
 
   /** Clears the view's history, but keeps the cluster's current state. */
   forgetPast(): void {
-    // A list that hasn't arrived would seem empty, and its objects new afterward.
+    // Flush only the lists that have arrived. Any other would seem empty, and its objects would later be reported as new.
     for (const list of this.#lists.all) if (list.state === 'watching') list.catchUp();
     this.#flush();
     this.#clearPast(this.lab?.time.now ?? 0);
@@ -201,7 +204,8 @@ export class LabView {
     this.#startOver(lab);
     void this.#listMachines(lab);
     this.boot.phase = 'booting';
-    // A lab announces a new cluster just before it boots it, so `ready` belongs to the new cluster only a moment later.
+    // Read `lab.ready` a microtask later. A lab announces a new cluster just before booting it, so it's still the old cluster's promise
+    // now.
     void Promise.resolve().then(() => this.#waitForBoot(lab.ready));
   }
 
@@ -219,7 +223,7 @@ export class LabView {
     if (page) {
       this.recording.moments = page.marks;
       this.activity.entries = page.moment.happened;
-      // A cluster that is paused or has no quorum can't list its objects.
+      // Fill the lists from the recorded moment, because a cluster that is paused or has no quorum can't list its objects.
       restoreLists(this, page.moment);
     }
     for (const machine of machines) this.machineList.buffer(machine);
@@ -255,13 +259,14 @@ export class LabView {
   }
 
   #onMachine(machine: MachineInfo): void {
-    // A stuck machine holds the restore up until the user restarts it.
+    // Ignore reports during a restore, except from a stuck machine. That blocks the restore until the user restarts it.
     if (this.isRestoring && machine.state !== 'stuck') return;
     const previous = this.machineList.buffer(machine);
     if (this.phase === 'ready' && kubeconfigServer([machine]) !== kubeconfigServer(previous ? [previous] : []))
       for (const list of this.#lists.all) list.nudge(true);
     if (differsOnlyInFigures(previous, machine)) this.#slowBatch.request();
-    // A mark can't wait for the next update: at 60× that is half a minute away, and a hidden page has none. A terminal must also see a restart.
+    // Flush at once if the change gets a mark on the time bar, or if a stuck machine restarts, which a terminal must see. The next regular
+    // update can be half a lab minute away at 60×, and never comes on a hidden page.
     else if (previous?.state === 'stuck' || (this.phase !== 'booting' && happenings(previous, machine).some(isMarked))) this.#flush();
     else this.#machineBatch.request();
   }
@@ -287,10 +292,10 @@ export class LabView {
     this.picture.tick();
     this.#recoverBoot();
     this.#markBoot();
-    // Without a story or a fault, only a machine's report can begin a failover.
+    // Check on each tick only during a failover or a fault. Otherwise, only a machine's report can begin a failover.
     if (this.failover.story || this.faults.length > 0) this.#updateFailover();
     if (!this.clock.tick(this.pace.isInView)) return;
-    // While a picture stands in for them, the lists would only compete with the first command.
+    // Don't retry the lists while a booting cluster's stored picture is shown. They would only compete with the first command.
     if (this.phase !== 'booting' || !this.picture.cluster) for (const list of this.#lists.all) list.nudge();
     if (!this.pace.passSecond()) return;
     this.clock.flush();
@@ -317,7 +322,7 @@ export class LabView {
   }
 
   captureMoment(phase: Moment['phase']): ShownPage['moment'] {
-    // Buffered changes belong to the moment.
+    // Flush first, so that the moment includes the buffered changes.
     this.#flush();
     return captureMoment(this, phase);
   }

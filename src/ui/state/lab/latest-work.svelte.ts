@@ -6,14 +6,14 @@ import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 
 type Span = LabEvents['span'];
 
-/** The limit per component. */
+/** The most spans to keep per component. */
 const SPANS_MAX = 6;
 /** The number of pods whose scheduling decisions are kept. The oldest is evicted first. */
 const DECISIONS_MAX = 200;
 const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 /** The key of the list with all API servers' writes. */
 export const WRITES = 'writes';
-/** These name the latest request of each client on the bridge, and their latest write of each Lease. */
+/** The keys of two lists: the latest request of each client on the bridge, and those clients' latest write of each Lease. */
 export const BRIDGE = { clients: 'bridge', leases: 'bridge-leases' };
 
 const isWrite = ({ component, attributes }: Span): boolean =>
@@ -23,10 +23,10 @@ const isWrite = ({ component, attributes }: Span): boolean =>
   // Access and token reviews are POST requests, but store nothing.
   !/^(subjectaccess|selfsubject|localsubject|token)/.test(String(attributes['k8s.resource']));
 
-/** Health checks are constant, and would crowd out everything else. */
+/** Whether a span is a health check. These are so frequent that they would crowd out everything else. */
 const isHealthCheck = ({ attributes }: Span): boolean => /^\/(readyz|livez|healthz)/.test(String(attributes['url.path']));
 
-/** Whether a span replaces an older one in a list, as the same kind of request from one client or another Lease write does. */
+/** Whether a span should replace `old` in its list, because it's the same kind of request from the same client, or another Lease write. */
 function isRepeated(span: Span, old: Span, key: string): boolean {
   const { component, spanId, attributes } = span;
   if (key === BRIDGE.clients) return agentOf(span) === agentOf(old) && (!attributes['client.is_command'] || userOf(span) === userOf(old));
@@ -71,7 +71,7 @@ class SpansByObject {
 
 /** Buffers spans until `show` publishes them. */
 export class LatestWork {
-  /** Newest first, by `machine/component`. */
+  /** Each component's latest spans, newest first, keyed by `machine/component`. */
   readonly spans = new SvelteMap<string, readonly Span[]>();
   readonly #spans = new KeyedBuffer<readonly Span[]>();
   readonly #byObject = { decisions: new SpansByObject(), bindings: new SpansByObject(), writers: new SpansByObject() };
@@ -95,7 +95,8 @@ export class LatestWork {
   #noteWrite(span: Span): void {
     const [uid, resource] = [text(span, 'k8s.object.uid'), text(span, 'k8s.resource')];
     const { 'client.pod': pod, 'client.is_command': isCommand } = span.attributes;
-    // A command on the bridge may be a script's, but its changes to an existing object are more likely the learner's.
+    // For a command on the bridge, count only a create as a program's write. The command may come from a script, but a change to an
+    // existing object is more likely the learner's.
     const isProgram = pod !== undefined || isCommand === false || (isCommand && text(span, 'http.response.status_code') === '201');
     if (resource === 'pods/binding' || resource === 'bindings') this.#byObject.bindings.note(uid, span);
     else if (isProgram && !/\/|^(events|leases)$/.test(resource)) this.#byObject.writers.note(uid, span);

@@ -1,4 +1,7 @@
-/** Supplies the facts for diagnoses. It starts to follow a list or a port when one asks for it, and stops when none does anymore. */
+/**
+ * Supplies the facts for diagnoses. It starts following a list or a port when a diagnosis asks for it, and stops when none needs it
+ * anymore.
+ */
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
 import type { decisions } from '#lab';
@@ -10,7 +13,7 @@ import { leasesOfOthers } from './other-actors.ts';
 import type { LabView } from './lab-view.svelte.ts';
 import { WatchedList } from './watched-list.svelte.ts';
 
-/** No further port is followed once this many lists and ports are. */
+/** No more ports are followed once this many lists and ports are being followed. */
 const FOLLOWED_MAX = 100;
 /** A list or a port is dropped after no diagnosis has needed it for this much lab time. */
 const UNUSED_MS = 30_000;
@@ -23,7 +26,7 @@ export class LiveFacts implements Facts {
   readonly #stops = new Map<string, () => void>();
   // eslint-disable-next-line svelte/prefer-svelte-reactivity -- no view reads it
   readonly #used = new Set<string>();
-  /** Every reader depends on this, so each sweep makes it ask again for what it needs. */
+  /** The time of the last sweep. Every diagnosis depends on it, so each sweep makes them ask again for what they need. */
   #sweptMs = $state(0);
   #users = 0;
 
@@ -42,14 +45,14 @@ export class LiveFacts implements Facts {
   /** Keeps the facts up to date until the returned function is called. */
   retain(): () => void {
     this.#users++;
-    // A scene that replaces another takes its watches over.
+    // Release a microtask later, so that a scene that replaces another can take over its watches.
     return () =>
       void Promise.resolve().then(() => {
         if (--this.#users === 0) for (const key of this.#stops.keys()) this.#stop(key);
       });
   }
 
-  /** Call it as the clock advances. */
+  /** Stops following the lists and ports that no diagnosis has used since the last sweep. Call it as the clock advances. */
   sweep(nowMs: number): void {
     if (Math.abs(nowMs - this.#sweptMs) < UNUSED_MS) return;
     for (const key of this.#stops.keys()) if (!this.#used.has(key)) this.#stop(key);
@@ -95,7 +98,10 @@ export class LiveFacts implements Facts {
     return this.#ports.get(key);
   }
 
-  /** Facts are read inside derived values, which must not change state, so the work starts a moment later. */
+  /**
+   * Marks a list or port as used, and starts following it if it's new. That starts a moment later, because derived values read facts and
+   * must not change state.
+   */
   #follow(key: string, start: () => void): void {
     void this.#sweptMs;
     this.#used.add(key);

@@ -4,13 +4,13 @@ import type { LabView } from './lab-view.svelte.ts';
 import { startTicker } from '../updates/ticker.ts';
 import { UpdateScheduler } from '../updates/update-scheduler.ts';
 
-/** The intervals are in real milliseconds. Faster lab time needs more samples to show a countdown at all. */
+/** The polling intervals, in real milliseconds. Faster lab time needs the shorter one to show a countdown at all. */
 const POLL_MS = 500;
 const FAST_POLL_MS = 125;
 
 /** The latest result of a polled query. */
 export class MachineFeed<Value> {
-  /** It is undefined until the first response arrives. */
+  /** The latest result. Undefined until the first response arrives. */
   value = $state.raw<Value>();
   error = $state.raw<unknown>();
   #isWaiting = false;

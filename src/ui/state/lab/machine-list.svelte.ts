@@ -6,7 +6,7 @@ import { happenings, type Fact } from '../../model/happenings.ts';
 import { withRunningRole } from '../../model/machine-roles.ts';
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 
-/** A machine without the indexes and facts of its etcd member, which change with every write. */
+/** Serializes a machine without its etcd member's indexes and facts, which change with every write. */
 const outlineOf = (machine: MachineInfo): string =>
   JSON.stringify({
     ...machine,
@@ -14,7 +14,10 @@ const outlineOf = (machine: MachineInfo): string =>
   });
 
 export class MachineList {
-  /** An item keeps its identity while only etcd's indexes and counters change, so only the components that read those are redrawn. */
+  /**
+   * The machines, by name. An object isn't replaced when only etcd's indexes and counters change, so only the components that read those
+   * are redrawn.
+   */
   readonly items = new SvelteMap<string, MachineInfo>();
   /** The last applied report of each machine, as plain data. */
   readonly reports = new SvelteMap<string, MachineInfo>();

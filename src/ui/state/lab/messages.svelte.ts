@@ -18,12 +18,12 @@ const QUIET_MS = 12_000;
 /** This many recent frames on one link trigger a pulse immediately. The count decays with a half-life of `BURST_MS`. */
 const BURST_FRAMES = 60;
 const BURST_MS = 250;
-/** More simultaneous marks would clutter the map and slow the page down. */
+/** The most marks to show at once. More would clutter the map and slow the page down. */
 const MARKS_MAX = 40;
-/** A link is dense from this many frames per real second, counting both directions. */
+/** From this many frames per real second in both directions, a link counts as dense and shows a rate instead of marks. */
 const DENSE_PER_SECOND = 150;
 const SECOND_MS = 1_000;
-/** A slow mark stops at this many places on its way, for a second each. */
+/** The number of positions at which a slow mark rests along its link, for a second each. */
 export const SLOW_STOPS = 4;
 const BACK = '<';
 
@@ -39,10 +39,10 @@ export interface Mark {
 
 export class Messages {
   marks = $state.raw<readonly Mark[]>([]);
-  /** The marks of a calm cluster, and the stop that they have all reached. */
+  /** The marks of a calm cluster, which step instead of moving smoothly. `stop` is the position that they have all reached. */
   slowMarks = $state.raw<readonly Mark[]>([]);
   stop = $state(0);
-  /** Frames a second on the links that are dense. */
+  /** The frames per second on each dense link. */
   dense = $state.raw<Readonly<Record<string, number>>>({});
   /** The user's setting for showing messages. */
   isOn = $state(true);
@@ -50,7 +50,7 @@ export class Messages {
   isWanted = (): boolean => false;
   /** Whether the cluster runs at real speed and without a fault. */
   isCalm = (): boolean => false;
-  /** While a crowd of pods changes, there is no pulse, because drawing takes the machines' CPU time. */
+  /** Whether many pods are changing. Pulses are skipped then, because drawing would take CPU time from the machines. */
   isCrowded = (): boolean => false;
   #ids = 0;
   #isSeen = false;
@@ -59,7 +59,10 @@ export class Messages {
   /** Frames per link since the meter was started. */
   readonly #metered = new KeyedBuffer<number>();
   #meter: number | undefined;
-  /** The next value of `dense`. A link spans the map, so showing it in a frame of its own would repaint all the machines again. */
+  /**
+   * The next value of `dense`. It's published with other updates, because a link spans the map, so a separate update would repaint every
+   * machine.
+   */
   #rates = this.dense;
   /** The frames not yet shown, per link and direction. */
   readonly #frames = new KeyedBuffer<number>();
@@ -167,7 +170,7 @@ export class Messages {
     if (this.slowMarks.length > 0) this.#slowBatch.request();
   }
 
-  /** Turns the gathered frames into marks. Those that find no room beside the marks `underWay` keep waiting. */
+  /** Turns the buffered frames into marks. Frames for which there's no room beside the marks `underWay` stay buffered. */
   #takeMarks(underWay: readonly Mark[], untilMs: number): Mark[] {
     const begun: Mark[] = [];
     for (const [key, frames] of this.#frames.take()) {
