@@ -44,7 +44,7 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
         ports.telemetry.close();
         releaseCallbacks([requestLink, requestMemoryDisk, onFailure]);
       };
-      // For the watchdog: the first message says that this worker runs, and each ping gets another.
+      // Send the watchdog an empty message now, to show that this worker is running, and another for each ping.
       const pong = (): void => ports.telemetry.postMessage(undefined);
       ports.telemetry.onmessage = pong;
       pong();

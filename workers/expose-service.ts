@@ -1,4 +1,7 @@
-/** The worker's side of `WorkerPool.connect`: each port that arrives gets an instance of its own, until the page closes it. */
+/**
+ * The worker's side of `WorkerPool.connect`. It creates one instance of the service for each port that the page sends, until the page
+ * closes that port.
+ */
 import * as Comlink from 'comlink';
 import { collectAfterResume } from '#host/browser';
 
@@ -15,6 +18,7 @@ export function exposeService(create: () => { close(): void }): void {
     });
     Comlink.expose(service, port);
   });
-  // The page waits for this (src/lab/browser/site-workers.ts). A service is a single file.
+  // Tell the page that this worker has loaded (see src/lab/browser/site-workers.ts). The lists are empty, because a service is a single
+  // file.
   postMessage({ earlyFiles: [], lazyFiles: [] });
 }

@@ -1,4 +1,4 @@
-/** This worker runs the load balancer. */
+/** The worker for the load balancer. */
 import { startLoadBalancer } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

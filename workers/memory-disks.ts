@@ -1,4 +1,4 @@
-/** This worker holds the disks of labs that run from memory, and reads and writes whole disks for saves and snapshots. */
+/** The worker that holds in-memory disks, and reads and writes whole disks for saves and snapshots. */
 import { createMemoryDisks } from '#host/browser';
 import { exposeService } from './expose-service.ts';
 

@@ -1,4 +1,4 @@
-/** This worker runs a worker node. */
+/** The worker for a Kubernetes worker node. */
 import { startWorkerNode } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

@@ -1,4 +1,4 @@
-/** This worker runs the workstation, which has the learner's shell and kubectl. */
+/** The worker for the workstation, which has the learner's shell and kubectl. */
 import { startWorkstation } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

@@ -1,21 +1,24 @@
 /**
- * A machine's worker starts here on a site. It imports what a boot needs, and the rest on first use. Chromium caches a worker's
- * compiled code only for `import()`. The page's side is src/lab/browser/site-workers.ts.
+ * The entry script of a machine's worker in the website build. It imports what a boot needs, and the rest on first use. It uses `import()`,
+ * because Chromium caches a worker's compiled code only for that. The page's side is src/lab/browser/site-workers.ts.
  */
 import { missingFile, moduleLoader, type Manifest } from '#loader';
 import { errorMessage } from '#stdlib';
 
-/** scripts/worker-entries.mjs writes these in. A boot needs the first `early` files. `importFile` hides `import()` from the bundler. */
+/**
+ * scripts/worker-entries.mjs defines `FILES` and `importFile` at build time. A boot needs the first `early` files. `importFile` hides
+ * `import()` from the bundler.
+ */
 declare const FILES: { readonly manifest: Manifest; readonly early: number };
 declare const importFile: (url: string) => Promise<unknown>;
 
-/** The page sets this if the worker starts from a blob. */
+/** This script's real URL. The page sets it if the worker starts from a blob. */
 const { entryUrl } = self as { entryUrl?: string };
 const base = new URL('../shared/', entryUrl ?? location.href).href;
 const { manifest, early } = FILES;
 const urls = manifest.map(([path]) => new URL(path, base).href);
 
-/** The page downloads a file once for all machines. */
+/** Gets a file's text from the page, which downloads it once for all machines. */
 async function downloadText(url: string): Promise<string> {
   const { port1, port2 } = new MessageChannel();
   postMessage({ copy: url }, [port2]);
@@ -36,6 +39,6 @@ function report(error: unknown): never {
 Object.assign(self, { importLazy: (path: string) => load(path).catch(report) });
 const earlyFiles = urls.slice(0, early);
 postMessage({ earlyFiles });
-// The machine's main module must run only once, so after a failure the page starts another worker.
+// Don't retry a failed import here, because the machine's main module must run only once. The page starts a new worker instead.
 const loading = entryUrl ? load(manifest[early - 1]![0]) : Promise.all(earlyFiles.map(importFile));
 loading.then(() => postMessage({ lazyFiles: urls.slice(early) }), reportError);

@@ -2,7 +2,10 @@
 import { download } from '#loader';
 
 declare const self: ServiceWorkerGlobalScope;
-/** Written in by scripts/site-variants.mjs: a hash of all files, their names, and the script and course archives that index.html names. */
+/**
+ * Defined at build time by scripts/site-variants.mjs: a hash of all files, their names, and the script and course archives that index.html
+ * refers to.
+ */
 declare const BUILD: {
   readonly version: string;
   readonly files: readonly string[];
@@ -15,7 +18,7 @@ const { scope } = self.registration;
 const BUILDS = `tabernetes ${scope} build `;
 const cacheName = BUILDS + version;
 const PAGE = 'index.html';
-/** Leaves some connections free for the running lab. */
+/** The most parallel downloads, which leaves some connections free for the running lab. */
 const FETCHES_AT_ONCE = 4;
 
 /** Returns the path below the lab's folder, without the query. It's empty for any other URL. */
@@ -36,7 +39,7 @@ export const isOfBuild = (path: string): boolean => files.includes(path);
 /** Whether the file name has a content hash, in which case a copy from any build is valid. */
 export const isHashed = (path: string): boolean => /^(page|workers|assets)\/.*-[\w-]{8}\.\w+$/.test(path);
 
-/** The copy of a file, if there is one. */
+/** Returns the cached copy of a file, if there is one. */
 export const keptFile = (path: string): Promise<Response | undefined> =>
   caches.match(scope + path, { ignoreVary: true, ...(isHashed(path) ? {} : { cacheName }) });
 

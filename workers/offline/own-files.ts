@@ -1,4 +1,6 @@
-/** Keeps the files that a teacher can change without building: lessons and tasks with their images, downloads and embed.json. */
+/**
+ * Caches the files that a teacher can change without rebuilding the site: lessons and tasks with their images, downloads and embed.json.
+ */
 import { downloadOptional, isTemporaryFailure } from '#loader';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -29,7 +31,7 @@ async function keep(url: string): Promise<void> {
   try {
     await remember(url, await downloadOptional(url, { mode: 'same-origin' }));
   } catch (error) {
-    // The copy is complete without a file that the server didn't have either.
+    // Ignore the failure if the server didn't have this file last time either. The offline copy is complete without it.
     if (!last) throw error;
   }
 }

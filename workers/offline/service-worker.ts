@@ -9,7 +9,7 @@ import { isOnSite, keepImages, keepOwnFile, keptOwnFile, remember, withoutQuery 
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** Bounds the cache in a browser where some lab is always open. */
+/** The most older builds to keep cached. It matters if some lab is always open, because their caches are otherwise never deleted. */
 const OLDER_BUILDS_MAX = 8;
 /** A bad connection can hang without failing, so fall back to the cache after this time. */
 const ANSWERS_WITHIN_MS = 2_000;
@@ -30,23 +30,23 @@ async function newest(fetching: Promise<Response>, kept: () => Promise<Response 
   return isAnswered ? fetching : keptOr(kept(), () => fetching);
 }
 
-/** A response that comes too late still updates the copy. */
+/** Responds with a teacher's file from the server, or from the cache if the server is slow. A late response still updates the cache. */
 function ownFile(event: FetchEvent): Promise<Response> {
   const { url } = event.request;
   const fetching = fetch(event.request);
   event.waitUntil(fetching.then((response) => remember(url, response.clone())).then(() => keepImages(url)));
   const kept = async (): Promise<Response | undefined> => (await keptOwnFile(url)) ?? keptFile(pathOf(url));
   const respond = (): Promise<Response> => newest(fetching, kept);
-  // A slow server must not bring back an origin that the teacher has removed.
+  // For embed.json, wait for the server however slow it is, because a cached copy could allow an origin that the teacher has removed.
   return pathOf(url) === 'embed.json' ? fetching.then(respond, respond) : respond();
 }
 
 /**
- * Handles a lab's message, which names one of its scripts and the files it fetched before this worker took over. Returns whether it runs
- * this build.
+ * Handles the message that a lab's page sends at startup, which names one of its scripts and the files that it fetched before this service
+ * worker took over. Returns whether that page runs this build.
  */
 async function greet({ script, fetched }: { readonly script: string; readonly fetched: readonly string[] }): Promise<boolean> {
-  // Other pages of the site may have emptied the caches.
+  // Cache the build again if needed, because other pages on the same origin may have cleared the caches.
   await keepBuild();
   await Promise.all(fetched.filter(isOwnFile).map(keepOwnFile));
   const isSameBuild = isOfBuild(pathOf(script));

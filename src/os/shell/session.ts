@@ -35,7 +35,7 @@ export interface SessionOptions {
   readonly dialect?: Dialect;
 }
 
-/** A session that remembers its state between lines. */
+/** A shell that keeps its state between command lines. */
 export interface ShellSession {
   readonly state: ShellState;
   readonly process: Process;

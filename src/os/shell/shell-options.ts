@@ -2,7 +2,7 @@
 import type { Dialect } from './dialect.ts';
 import type { ShellState } from './state.ts';
 
-/** Reads a list of `name` and `name:letter`. */
+/** Parses a space-separated list of `name` or `name:letter` into a map from name to letter. */
 const table = (text: string): ReadonlyMap<string, string | undefined> =>
   new Map(text.split(/\s+/).map((entry) => entry.split(':') as [string, string]));
 
@@ -33,7 +33,7 @@ export function optionLetters(state: ShellState): string {
   return [...order].filter((letter) => letters.includes(letter)).join('');
 }
 
-/** `state.shopt` holds `name` after `shopt -s`, and `-name` after `shopt -u`. */
+/** Whether a `shopt` option is on. `state.shopt` holds `name` after `shopt -s`, and `-name` after `shopt -u`. */
 export const isShoptOn = ({ shopt }: ShellState, name: string, byDefault: boolean): boolean =>
   byDefault ? !shopt.has(`-${name}`) : shopt.has(name);
 

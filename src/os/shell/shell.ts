@@ -77,7 +77,7 @@ async function runScript(session: ShellSession, text: string): Promise<number> {
   const { process } = session;
   const io = standardDescriptors(process.stdin, keptOpen(process.stdout), keptOpen(process.stderr));
   const { job, done } = session.start(text, io);
-  // A container's first process gets only the signals that it handles, and the real shells handle this one.
+  // As a container's PID 1, handle Ctrl+C explicitly, as the real shells do. PID 1 never receives a signal that it has no handler for.
   if (process.pid === 1 && process.terminal) process.onSignal('INT', () => job.send('INT'));
   await done;
   return session.end(io);
@@ -101,7 +101,10 @@ async function readLine(reader: SharedReader): Promise<string | undefined> {
   return text?.concat(decode());
 }
 
-/** Runs each command as soon as it arrives, because the writer may be waiting for its output, and it may read the input after it. */
+/**
+ * Runs commands from standard input, each as soon as it arrives. It can't read ahead, because the writer may be waiting for output, or a
+ * command may read the input that follows it.
+ */
 async function runStream(session: ShellSession): Promise<number> {
   const { process } = session;
   const reader = shareReader(process.stdin);
@@ -120,7 +123,7 @@ async function runStream(session: ShellSession): Promise<number> {
   return session.end(io);
 }
 
-/** Returns a terminal for `bash -i` in a pipeline. Its keys are the shell's standard input. */
+/** Creates a terminal for `bash -i` in a pipeline, which gets its keystrokes from the shell's standard input. */
 function terminalOverPipes({ stdin, stdout }: Process): Terminal {
   const { stdio, keyboard, untilStarved, hangUp } = createPseudoTerminal(stdout);
   const feed = async (): Promise<void> => {

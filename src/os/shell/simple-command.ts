@@ -117,7 +117,7 @@ async function callFunction(fn: ShellFunction, args: readonly string[], shell: R
 async function spawnProgram(launch: Launch & { program: Program }, shell: RunningShell): Promise<number> {
   const { process } = shell.host;
   const { terminal } = shell;
-  // This slows down loops that may never end. A loop through a list pays only for its commands.
+  // Charge for the process start, to slow down loops that may never end. A `for` loop over a list is finite, so it's exempt.
   if (!shell.state.loopsEnd) await shell.host.pace.spend(UNITS_PER_PROCESS);
   const child = process.spawn(endingOnBrokenPipe(launch.program), {
     name: launch.name,
@@ -167,7 +167,7 @@ async function withRedirections(
   try {
     if (node.redirects.length > 0) io = await shell.redirect(node.redirects);
   } catch (error) {
-    // bash redirects a program after the fork, so an error in an expansion ends only that process.
+    // In bash, an expansion error in an external program's redirection fails only that command, because bash redirects after the fork.
     const isForked = state.dialect === 'bash' && name !== '' && !state.functions.has(name) && !shell.host.builtins.has(name);
     if (!(error instanceof RedirectionError || (isForked && error instanceof ShellError))) throw error;
     const status = await reportRedirection(shell, error);
@@ -215,7 +215,7 @@ export async function runSimpleCommand(node: Command, shell: RunningShell): Prom
   }
   if (name === 'exec' && rest.length === 0) {
     await trace(shell, name);
-    // Redirections of a bare exec stay for the rest of the shell.
+    // The redirections of `exec` without a command apply to the shell itself from now on.
     return withRedirections(node, name, shell, ({ io }) => {
       for (const [fd, descriptor] of io) (shell.io as Map<number, typeof descriptor>).set(fd, descriptor);
       return 0;

@@ -15,13 +15,13 @@ export type ArrayValue = Map<number | string, string>;
 export interface Variable {
   value: string | ArrayValue | undefined;
   isAssociative?: boolean;
-  /** This array was declared, but never assigned. */
+  /** Whether this array was declared but never assigned. */
   isUnassigned?: boolean;
-  /** After `declare -n`, the value names the variable that is meant. */
+  /** Whether this is a reference made with `declare -n`. Its value is then the name of another variable. */
   isReference?: boolean;
   /** The conversion that `declare -i`, `-l` or `-u` applies on assignment. */
   becomes?: 'integer' | 'lower' | 'upper';
-  /** `LOGIN_DEFAULT` names it, and nothing has assigned it since. */
+  /** Whether the variable still has the default value that the login gave it (see login-kubeconfig.ts). */
   isLoginDefault?: boolean;
   exported: boolean;
   readonly: boolean;
@@ -54,7 +54,7 @@ export interface CompletionSpec {
   readonly words?: string;
 }
 
-/** The options of `set`. One that is missing has its default, which `isOptionOn` knows. */
+/** The options of `set`. A missing option has its default value, so read them with `isOptionOn`. */
 export interface ShellOptions {
   [name: string]: boolean | undefined;
   errexit: boolean;
@@ -71,17 +71,20 @@ export interface ShellOptions {
 /** Everything a session keeps. A subshell works on a copy. */
 export interface ShellState {
   dialect: Dialect;
-  /** In a stand-in image, the real `sh` may be bash and find files that the lab lacks. It then accepts more, and survives more errors. */
+  /**
+   * Whether this shell runs in a substitute for an unknown image. The real `sh` there may be bash, and may have files that the lab lacks,
+   * so the shell accepts bash syntax and continues after more errors.
+   */
   isLenient?: boolean | undefined;
-  /** `local -` has saved these options in the current function. */
+  /** The options that `local -` has saved, to restore when the current function returns. */
   optionsAtReturn?: ShellOptions | undefined;
-  /** `jobs` lists these in a subshell, as in `kill $(jobs -p)`. */
+  /** The parent shell's jobs, which `jobs` lists in a subshell, as in `kill $(jobs -p)`. */
   parentJobs?: readonly Job[];
-  /** `trap` lists these in a subshell, until it sets one. dash lists only the ignored signals. */
+  /** The parent shell's traps, which `trap` lists in a subshell until that sets its own. dash lists only the ignored signals. */
   parentTraps?: ReadonlyMap<string, string> | undefined;
   /** The argument and the letter in it that `getopts` has reached. An assignment to OPTIND resets this. */
   getopts?: { readonly index: number; readonly offset: number } | undefined;
-  /** The default is the process's. */
+  /** The shell's umask. If it's unset, the process's umask applies. */
   umask?: number;
   /** When `$SECONDS` was 0, if it has been assigned. */
   secondsFromMs?: number;
@@ -97,16 +100,19 @@ export interface ShellState {
   script: Script;
   /** The running command's offset in the script. */
   position: number;
-  /** How far the shell has read. In bash, a function call moves it to the function's start. A few errors name this line. */
+  /**
+   * The offset up to which the shell has read its input, which some errors use for their line number. In bash, a function call moves it to
+   * the function's start.
+   */
   outerPosition: number;
   /** The function call stack, innermost first. */
   calls: readonly string[];
-  /** Where each of them was called. */
+  /** The call site of each function in `calls`. */
   callSites: readonly (() => { line: number; file: string })[];
   variables: Map<string, Variable>;
   /** Variables shadowed by `local`, innermost call last; undefined where there was none. */
   readonly scopes: Map<string, Variable | undefined>[];
-  /** The same for the assignments in front of running commands, as in `A=1 command`. */
+  /** Variables shadowed by the prefix assignments of running commands, as in `A=1 command`. Undefined means that there was none. */
   overridden: readonly ReadonlyMap<string, Variable | undefined>[];
   functions: Map<string, ShellFunction>;
   aliases: Map<string, string>;
@@ -137,14 +143,14 @@ export interface ShellState {
   /** The nesting depth of `eval`. */
   evals: number;
   substitutions: number;
-  /** How much was assigned since the variables were last measured. */
+  /** The total length assigned since the variables were last checked against their size limit. */
   assignedLength: number;
   /** Whether all enclosing loops iterate over a list, and so are finite. It's undefined outside of loops. */
   loopsEnd?: boolean | undefined;
   /** $_ */
   lastArgument: string;
   history: string[];
-  /** These history entries came from the page that embeds the lab, so they never count as typed. */
+  /** The history entries that the embedding page sent. They never count as typed by the learner. */
   readonly hostCommands: Set<string>;
   isInteractive: boolean;
   /** True in a subshell: `exit` ends only it. */
@@ -213,7 +219,7 @@ export function createShellState(env: Readonly<Record<string, string>>, cwd: str
   };
 }
 
-/** Functions and subshells inherit each of these traps only under its option. */
+/** The traps that functions and subshells inherit only if an option is on, each with that option. */
 export const INHERITED_TRAPS: Readonly<Record<string, string>> = { ERR: 'errtrace', DEBUG: 'functrace', RETURN: 'functrace' };
 
 /** Returns a copy for a subshell, without jobs and signal traps. */
@@ -244,7 +250,7 @@ export function copyState(state: ShellState): ShellState {
   };
 }
 
-/** bash lists an associative array by the last ten bits of each key's FNV-1 hash. */
+/** An element's position in bash's listing order: its index, or for an associative array the low ten bits of its key's FNV-1 hash. */
 const rankOf = (key: number | string): number =>
   typeof key === 'number' ? key : new Int8Array(bytesOf(key)).reduce((hash, byte) => Math.imul(hash, 16_777_619) ^ byte, 0x811c9dc5) & 1023;
 
@@ -254,14 +260,14 @@ export const elementsOf = (value: ArrayValue): (readonly [key: number | string, 
     .reverse()
     .sort((a, b) => a[2] - b[2]);
 
-/** The index after the last one. */
+/** Returns the array's highest index plus one. */
 export function nextIndexOf(value: ArrayValue): number {
   let last = -1;
   for (const key of value.keys()) if (typeof key === 'number' && key > last) last = key;
   return last + 1;
 }
 
-/** The most that all variables of a shell hold together, in UTF-16 units. Each element also counts `ELEMENT_LENGTH`. */
+/** The size limit for all of a shell's variables together, in UTF-16 units. Each element adds an overhead of `ELEMENT_LENGTH`. */
 const VARIABLES_LENGTH_MAX = 8 * TEXT_LENGTH_MAX;
 const ELEMENT_LENGTH = 48;
 
@@ -293,7 +299,7 @@ export function targetOf(state: ShellState, name: string, depth = 0): string {
 
 export const variableOf = (state: ShellState, name: string): Variable | undefined => state.variables.get(targetOf(state, name));
 
-/** Unlike JavaScript, the C library leaves ß as it is. */
+/** Converts to uppercase as the C library does, which leaves ß unchanged. */
 export const upperCase = (text: string): string => text.replace(/[^ß]+/g, (part) => part.toUpperCase());
 
 /** Applies `declare -l` or `-u` to a new value. */

@@ -1,4 +1,4 @@
-/** Lets a program read /dev/stdin like any other file. Files are read without waiting, so the input has to be there beforehand. */
+/** Lets a program read /dev/stdin like any other file. File reads are synchronous, so standard input has to be buffered beforehand. */
 import { descriptorOfPath, type Files, type Process, type Program } from '#host';
 import { readBytes } from './input.ts';
 
@@ -22,7 +22,10 @@ export async function bufferStdin<P extends Process>(process: P, words: readonly
   return { ...process, files };
 }
 
-/** Wraps a program that reads its files whole. The arguments after `--` belong to another command, as in `kubectl exec`. */
+/**
+ * Wraps a program so that it can read /dev/stdin as a file. Arguments after `--` aren't checked for it, because they belong to another
+ * command, as in `kubectl exec`.
+ */
 export const withStdinFile =
   (program: Program): Program =>
   (process) => {

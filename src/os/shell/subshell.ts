@@ -1,4 +1,4 @@
-/** Subshells, and the boundary at which a shell's exit becomes a status. */
+/** Runs subshells, and converts a shell's `exit` into an exit status. */
 import { BrokenPipeError } from '#host';
 import { Abort, FunctionReturn, LoopControl, ShellExit } from './control-flow.ts';
 import { reportError } from './errors.ts';

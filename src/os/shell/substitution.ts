@@ -13,7 +13,8 @@ async function runSubstitution(shell: RunningShell, { script, text, pos }: Subst
   const { state } = shell;
   if (!script) return 0;
   state.substitutions++;
-  // Escaped backticks, arithmetic and expanded braces are parsed apart from their script, so their positions index another text.
+  // Switch to the substitution's own text if it was parsed separately, as in escaped backticks, arithmetic and expanded braces. Its
+  // positions refer to that text.
   if (script.source !== undefined || !state.script.text.startsWith(text, pos))
     state.script = { ...state.script, text: script.source ?? ' '.repeat(pos) + text, firstLine: lineOf(state) };
   if (state.dialect !== 'dash' && !state.shopt.has('inherit_errexit')) state.options.errexit = false;
@@ -30,7 +31,7 @@ async function runSubstitution(shell: RunningShell, { script, text, pos }: Subst
   }
 }
 
-/** Shells drop NUL bytes as they read, so those take no memory. */
+/** Reads a substitution's output, and drops NUL bytes as they arrive, as shells do. They therefore don't count toward the size limit. */
 async function readWithoutNul(shell: RunningShell, reader: ByteReader): Promise<string> {
   let hasNul = false;
   const read = (): Promise<Uint8Array | undefined> =>
@@ -58,7 +59,7 @@ export async function substituteCommand(
   const running = shell
     .subshell((inner) => runSubstitution(inner, part), { io, tested: shell.tested && shell.state.dialect === 'bash' })
     .finally(() => pipe.writer.close());
-  // When the output is too long, the writer gets a broken pipe.
+  // Close the pipe once reading ends, so that a script whose output is too long gets a broken pipe.
   const [status, text] = await Promise.all([running, read(pipe.reader).finally(() => pipe.reader.cancel())]);
   shell.state.substitutionStatus = status;
   if (shell.state.dialect === 'bash') shell.state.status = status;

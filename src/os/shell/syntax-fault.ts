@@ -8,7 +8,7 @@ export interface SyntaxFault {
   /** The error's offset in the script. */
   readonly position: number;
   readonly messages: DialectMessage;
-  /** bash prints the line as well. */
+  /** Whether the error is an unexpected token, for which bash also prints the line. */
   readonly isToken: boolean;
 }
 
@@ -64,7 +64,10 @@ function tokenFault(position: number, token: string, expecting?: string): Syntax
   };
 }
 
-/** The parser reports an empty group at its opening bracket, and a missing keyword after the token that it found instead. */
+/**
+ * Returns the offset of the unexpected token. The parser's own position is off: it's at the opening bracket for an empty group, and after
+ * the token for a missing keyword.
+ */
 function unexpectedTokenAt(text: string, { message, pos }: ParseError): number {
   if (message.startsWith("expected '") && pos < text.length) {
     const from = Math.max(0, pos - TOKEN_LENGTH_MAX);
@@ -94,7 +97,7 @@ function faultOf(text: string, [first, next]: readonly ParseError[], dialect: Di
   const closing = /^expected '([^']+)'/.exec(message)?.[1]?.replace('esac', ';;');
   if (message.includes('redirect target') && /^[ \t]*\n/.test(text.slice(pos) + (dialect === 'bash' ? '\n' : '')))
     return tokenFault(pos + Number(dialect !== 'bash'), 'newline');
-  // dash and ash don't expect `do` before the word list of a `for` has ended.
+  // If the input ends inside the word list of a `for`, dash and ash don't say that they expected `do`.
   if (start >= text.length && closing === 'do' && /\bin\b/.test(text.split(/[;\n]/).at(-1)!)) return endFault(text, undefined);
   if (start >= text.length) return endFault(text, closing ?? (message.includes('brace group') ? '}' : undefined));
   const token = /^(;;&?|;&|&&|\|\||\|&|<<-?|>>|[;&|()<>]|[^\s;&|()<>]+)/.exec(text.slice(start))![0];

@@ -27,7 +27,7 @@ export interface TestScope {
   readonly cwd: string;
   readonly credentials?: Credentials;
   readonly dialect?: Dialect;
-  /** The program `test` has no shell, and so no variables, options or descriptors. */
+  /** The shell, for the `test` builtin. The standalone program has none, and so can't test variables, options or descriptors. */
   readonly shell?: RunningShell;
 }
 
@@ -168,7 +168,10 @@ function evaluateByGrammar(words: readonly string[], scope: TestScope, closing: 
   });
 }
 
-/** Returns the value of the words before `closing`, which is the `]`. Up to four words are read by their count. Throws TestSyntaxError. */
+/**
+ * Evaluates a `test` expression. `closing` is the `]`, if any. As in POSIX, up to four words are interpreted by their number. Throws
+ * TestSyntaxError.
+ */
 export function evaluateTest(words: readonly string[], scope: TestScope, closing?: string): boolean {
   const [first = '', second = '', third = ''] = words;
   const { length } = words;

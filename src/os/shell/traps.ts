@@ -16,7 +16,7 @@ export function updateSignalHandlers({ state, host, job }: RunningShell, name: s
       host.pendingTraps.add(signal);
       for (const listener of host.trapListeners) listener();
     };
-    // Ctrl+C has already reached the children.
+    // For INT and USR, stop the script without signaling its children. Ctrl+C has already reached them.
     const endScript = (): void => (signal === 'INT' || signal.startsWith('USR') ? job.abort(signal) : job.send(signal));
     if (state.traps.has(signal)) host.process.onSignal(signal, onTrapped);
     else if (!state.isSubshell && !state.isInteractive)
@@ -24,7 +24,10 @@ export function updateSignalHandlers({ state, host, job }: RunningShell, name: s
   }
 }
 
-/** Subshells share their shell's process, so each takes only the signals that it has a trap for. */
+/**
+ * Returns a pending signal that this shell has a trap for. Subshells share one process, so other signals are left for the shells that trap
+ * them.
+ */
 const nextTrap = ({ host: { pendingTraps }, state }: RunningShell): string | undefined =>
   pendingTraps.size === 0 ? undefined : [...pendingTraps].find((signal) => state.traps.get(signal));
 

@@ -1,4 +1,4 @@
-/** A shell that reads line by line has to know whether the text so far is a whole command. */
+/** Decides whether the text read so far is a complete command, or the shell has to read another line. */
 import { exhaustionText } from '#host';
 import { parse, type HereDoc } from 'unbash';
 
@@ -8,7 +8,7 @@ function hasOpenHereDocument(node: unknown): boolean {
   return type === 'HereDoc' ? delimiter !== undefined && !closing : Object.values(node).some(hasOpenHereDocument);
 }
 
-/** An appended quote starts a string, unless it lands in a comment. */
+/** Whether the text ends inside a comment. It appends a quote, which would open a string anywhere else. */
 const endsInComment = (text: string): boolean => unfinishedPart(`${text} "`) !== 'quote';
 
 /** Returns what the next line would continue, or undefined if the command is whole. */

@@ -4,7 +4,7 @@ import { cleanPath, type Files } from '#host';
 import { concatBytes } from '#stdlib';
 
 const UNIX = { host: 3, link: 0o120000, file: 0o100000, directory: 0o040000 } as const;
-/** A zip's dates are from 1980 to 2099. These are a day inside that range, for any time zone. */
+/** The range of file dates to write. Zip supports 1980 to 2099, and these are a day inside that range to allow for any time zone. */
 const DATES_MS = { first: 315_619_200_000, last: 4_102_272_000_000 } as const;
 
 /** Packs a directory under its own name. A link to a file is stored as that file, and any other link as a link. */

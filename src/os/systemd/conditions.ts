@@ -15,7 +15,7 @@ const TESTS: Readonly<Record<string, (kernel: Kernel, value: string) => boolean>
 
 export const isSupportedCondition = (key: string): boolean => Object.hasOwn(TESTS, /^(?:Condition|Assert)(.*)/.exec(key)?.[1] ?? '');
 
-/** Returns a setting that isn't met. Of the values that start with `|`, one is enough. */
+/** Returns a condition that isn't met, if any. Among the conditions that start with `|`, only one has to hold. */
 export function unmetCondition(
   kernel: Kernel,
   settings: ReadonlyMap<string, readonly string[]>,

@@ -34,7 +34,7 @@ export interface Command {
   readonly ignoresFailure?: boolean;
   readonly cwd?: string;
   readonly credentials?: Credentials;
-  /** The text of the executable file, and the command line that it gets. For a script, that is its interpreter. */
+  /** The program to run: its executable file's contents, its name and its arguments. For a script, the program is the interpreter. */
   readonly launch?: { readonly executable: string; readonly name: string; readonly argv: readonly string[] };
   readonly failure?: { readonly step: keyof typeof EXIT_CODES; readonly what: string; readonly reason: string };
 }
@@ -65,7 +65,7 @@ function userOf(files: Files, unit: UnitDefinition): Partial<Command> {
 const outputPath = (setting = ''): string | undefined => /^\w+:(\/.*)/.exec(setting)?.[1];
 const limitedFiles = (init: Process): Files => withSpaceLimit(init.kernel!.root, init.fileSpace);
 
-/** Creates `StateDirectory=` and its relatives, and the files for the output. */
+/** Creates the directories of `StateDirectory=` and similar settings, and the files for the output. */
 function createPaths(init: Process, unit: UnitDefinition, { uid, gid }: Credentials): Pick<Command, 'failure'> {
   const files = limitedFiles(init);
   let hasDirectories = false;
@@ -113,12 +113,15 @@ function findLaunch(init: Process, [path = '', ...args]: readonly string[], cred
       texts.length > 0 ? `Failed to execute ${path}` : `Unable to locate executable '${path}'`,
       found?.reason.split(': ').at(-1) ?? NO_FILE,
     );
-  // Only a shell runs a script that has no `#!` line.
+  // Refuse a script without a `#!` line, as execve does. Only shells run those.
   if (texts.length > 1 && !texts[0]!.startsWith('#!')) return fail('EXEC', `Failed to execute ${path}`, 'Exec format error');
   return { launch: { executable: texts.at(-1)!, name: found.name, argv: found.argv } };
 }
 
-/** Returns the reason instead if an environment file can't be read. `key` is the setting that has the command. */
+/**
+ * Resolves a command line from the setting `key`, such as `ExecStart`. Returns an error message instead if an environment file can't be
+ * read.
+ */
 export function prepareCommand(
   init: Process,
   unit: UnitDefinition,
@@ -152,14 +155,14 @@ export function prepareCommand(
   };
 }
 
-/** Output that goes to a file counts against the machine's space for files. */
+/** Returns a writer that appends a service's output to a file, subject to the machine's limit on file space. */
 export const appendingTo = (init: Process, path: string): ByteWriter => ({
   path,
   write: async (chunk) => limitedFiles(init).append(path, chunk),
   close: () => undefined,
 });
 
-/** A command that couldn't be prepared still gets a process, which says why and exits. */
+/** Starts a command's process. If the command couldn't be prepared, the process only reports why and exits. */
 export function spawnCommand(
   init: Process,
   unit: UnitDefinition,

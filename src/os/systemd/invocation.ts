@@ -27,7 +27,7 @@ export type Phase =
   | 'stop-post'
   | 'dead';
 
-/** These phases run the commands of a setting, one after another. */
+/** For each phase that runs commands: the setting that lists them, the next phase, and the next phase after a failure. */
 const STEPS: { readonly [phase in Phase]?: readonly [key: string, next: Phase, afterFailure: Phase] } = {
   condition: ['ExecCondition', 'start-pre', 'stop-sigterm'],
   'start-pre': ['ExecStartPre', 'start', 'stop-sigterm'],
@@ -55,7 +55,7 @@ export interface InvocationState {
   result: ServiceResult;
   deadlineMs?: number | undefined;
   main?: ServiceProcess | undefined;
-  /** The latest process that isn't the main one. */
+  /** The control process: the latest one that isn't the main process, such as an `ExecStartPre=` command. */
   control?: ServiceProcess;
   hasReloadFailed?: boolean;
 }
@@ -91,7 +91,7 @@ export class Invocation {
     const { main, control, phase } = state;
     if (phase === 'dead') return;
     if (main && !main.status && this.owner.definition.type === 'forking') {
-      // Only its start command knows how to bring back a process that it has forked.
+      // Run a forking service's start command again, because only that command can recreate the daemon that it forked.
       state.main = undefined;
       return this.#enter(phase.startsWith('stop') ? 'stop-post' : 'start');
     }
@@ -192,7 +192,7 @@ export class Invocation {
     this.#enter(state.phase, state.index + 1);
   }
 
-  /** The main process of a forking service is the one in `PIDFile=`, or else the oldest that is left. */
+  /** Finds a forking service's main process: the one in `PIDFile=`, or else the oldest remaining one. */
   #adoptMain({ key, command }: ServiceProcess): void {
     const { files, kernel } = this.init;
     const named = Number(textAt(files, resolvePath('/run', this.owner.definition.value('PIDFile') ?? '.')));
@@ -242,7 +242,7 @@ export class Invocation {
     if (targets.length === 0) return this.#enter(phase === 'stop-sigterm' ? 'stop-sigkill' : 'stop-post');
     // `#onExit` calls this again when either process exits.
     if (livePid(main) !== undefined || livePid(control) !== undefined) return;
-    // A process that was forked meanwhile hasn't had the signal yet.
+    // Send SIGKILL again, because a process that was forked in the meantime hasn't received it.
     const kernel = this.init.kernel!;
     if (phase === 'stop-sigkill') for (const pid of targets) kernel.signal(pid, 'KILL');
     void Promise.all(targets.map((pid) => kernel.wait(pid))).then(() => this.state.phase === phase && this.#terminate());

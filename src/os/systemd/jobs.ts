@@ -14,7 +14,7 @@ export interface Units {
 
 export class Jobs {
   readonly #starts = new Map<Service, Promise<JobResult>>();
-  /** These units will start once others have started or stopped. A stop takes them out. */
+  /** The units that are waiting for other units to start or stop before they start. Stopping a unit removes it from this set. */
   readonly queued = new Set<Service>();
 
   constructor(private readonly units: Units) {}
@@ -32,7 +32,7 @@ export class Jobs {
     return this.#named(service, 'Requires').flatMap((other) => this.refusal(other, seen) ?? [])[0];
   }
 
-  /** Returns the result of the first unit's job. Units that can't start are left out. */
+  /** Starts units and their dependencies, skipping those that can't start. Returns the result of the first unit's job. */
   start(names: readonly string[]): Promise<JobResult> {
     const all = new Set(this.#startable(names));
     const [first] = all;
@@ -100,7 +100,7 @@ export class Jobs {
     return service !== other && this.#named(service, ...keys).includes(other.name);
   }
 
-  /** A target is reached after the units that it pulls in. */
+  /** Whether `service` is ordered after `other`. A target is implicitly ordered after the units that it wants or requires. */
   #isAfter(service: Service, other: Service): boolean {
     const isMember =
       !service.definition.isService && this.#names(service, other, 'Wants', 'Requires') && !this.#names(other, service, 'After');
@@ -116,7 +116,7 @@ export class Jobs {
     return all;
   }
 
-  /** A job waits only for jobs that come before it in this list, so a cycle can't block it. */
+  /** Sorts units by their start order. A job waits only for earlier jobs in this list, so an ordering cycle can't block it. */
   #inOrder(services: ReadonlySet<Service>): Service[] {
     const [visited, ordered] = [new Set<Service>(), new Set<Service>()];
     const visit = (service: Service): void => {

@@ -3,16 +3,19 @@ import { klogLine } from '#client';
 import { createRateLimit, type ByteWriter, type Clock, type Machine, type RecordedLog as Log, type Recorder } from '#host';
 import { fullName } from './unit-files.ts';
 
-/** These components run in the lab's own units of the same names. They log through their telemetry, and all others print their logs. */
+/**
+ * The components that run in the lab's built-in units of the same name. They log through the telemetry API, whereas other services print to
+ * standard output.
+ */
 export const LAB_COMPONENTS: readonly string[] = ['kubelet', 'containerd', 'node-network', 'load-balancer', 'lab-cloud'];
 
-/** A unit that prints more lines than this has to wait. */
+/** The rate limit for a unit's output. A unit that prints faster has to wait. */
 const LINES = { burst: 1_000, perSecond: 100 } as const;
 const LINE_LENGTH_MAX = 4_096;
 
 const SYSTEMD = 'systemd';
 const KERNEL = 'kernel';
-/** Whatever a service prints has the priority info, even if the service calls it an error. */
+/** The syslog priorities of the log levels. A service's own output always has the priority info, even if the service calls it an error. */
 const PRIORITIES = { error: 3, warning: 4, info: 6 } as const;
 
 export interface JournalEntry {
@@ -103,7 +106,10 @@ export class UnitLog {
   }
 }
 
-/** Earlier versions named a line's unit only in its text, and a process only in the line about its start. `pids` collects those. */
+/**
+ * Works out the unit and PID of a log line that an earlier release stored. Such a line has its unit only in its text, and the PID only
+ * appears in the unit's start message. `pids` collects those PIDs by unit.
+ */
 function earlierSource({ component, message, attributes = {} }: Log, pids: Map<string, number>): { unit: string; pid: number } {
   const [, name = String(attributes['unit']), suffix] =
     component === SYSTEMD ? (/^([\w-]+)(\.service)?: /.exec(message) ?? []) : ['', component];

@@ -20,7 +20,7 @@ export interface SavedService {
   readonly unmetCondition?: string | undefined;
 }
 
-/** Earlier versions ran only the lab's own units, each with a single command. */
+/** A service as earlier releases saved it. They ran only the lab's own units, each with a single command. */
 export interface EarlierService extends Pick<SavedService, 'lifecycle' | 'sinceWallMs'> {
   readonly definition: {
     readonly fragmentPath: string;

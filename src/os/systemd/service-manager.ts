@@ -8,7 +8,7 @@ import type { UnitFileState } from './unit-links.ts';
 
 /** A unit as systemctl shows it. */
 export interface UnitStatus {
-  /** Without `.service`. */
+  /** The unit's name, without `.service`. */
   readonly name: string;
   readonly definition: UnitDefinition;
   readonly fileState: UnitFileState | undefined;
@@ -39,7 +39,7 @@ export interface ServiceManager {
   unit(name: string): UnitStatus | undefined;
   /** Returns the job, or the reason why systemd refuses it. */
   enqueue(type: JobType, name: string): Promise<JobResult> | string;
-  /** kubeadm uses these two. They return whether the job succeeded, and a restart reads the unit files again first. */
+  /** `stop` and `restart` are for kubeadm, and return whether the job succeeded. `restart` reloads the unit files first. */
   stop(name: string): Promise<boolean>;
   restart(name: string): Promise<boolean>;
   resetFailed(name: string): void;

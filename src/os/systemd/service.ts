@@ -30,7 +30,7 @@ export class Service implements InvocationOwner {
   #startsMs: readonly number[];
   #unmetCondition: string | undefined;
   #hasStarted: boolean;
-  /** These jobs wait until the unit has started, reloaded or ended. */
+  /** The callbacks of the jobs that are waiting for the unit to start, reload or stop. */
   readonly #waiting: ((result: JobResult) => void)[] = [];
 
   constructor(
@@ -104,7 +104,7 @@ export class Service implements InvocationOwner {
 
   /** Starts the processes of a snapshot again. */
   resume(): void {
-    // While the actor is starting, the unit may have been edited to run another program.
+    // Don't label the process as the component if the unit is still starting, because it may have been edited to run another program.
     this.#invocation.resume(this.isMainComponent && this.actor.state !== 'starting' ? this.component : undefined);
   }
 
@@ -132,7 +132,7 @@ export class Service implements InvocationOwner {
     return result;
   }
 
-  /** Also cancels a pending restart. A failed unit stays failed. */
+  /** Stops the unit, and cancels a pending restart. A failed unit stays failed. */
   async stop(): Promise<JobResult> {
     if (this.isDown) return 'done';
     if (this.state !== 'deactivating') this.#finishJobs('canceled');
@@ -225,7 +225,7 @@ export class Service implements InvocationOwner {
     this.#invocation.start();
   }
 
-  /** Returns false if the unit has hit its start limit. */
+  /** Counts a start against the start rate limit, and returns false if the limit is exceeded. */
   #countStart(): boolean {
     const nowMs = this.init.clock.monotonicMs();
     const intervalMs = this.definition.timeMs('StartLimitIntervalSec') ?? START_LIMIT.intervalMs;

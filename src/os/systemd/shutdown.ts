@@ -7,7 +7,7 @@ import type { Systemd } from './systemd.ts';
 const NOTICE_MS = 100;
 /** The time between SIGTERM and SIGKILL. */
 const GRACE_MS = 3_000;
-/** A stalled disk or an unreachable file server doesn't keep the machine on for longer than this. */
+/** How long to wait for the final sync, so that a stalled disk or an unreachable file server can't block the shutdown. */
 const SYNC_TIMEOUT_MS = 30_000;
 
 async function shutDown(
@@ -30,7 +30,7 @@ async function shutDown(
   // As on Linux, a write that fails doesn't stop the shutdown.
   const writes = Promise.allSettled([machine.sync(), ...[...kernel.mounts.values()].map(({ files }) => files.sync())]);
   await Promise.race([writes, clock.sleep(SYNC_TIMEOUT_MS)]);
-  // The resets of the killed processes' connections still have to reach their peers.
+  // Wait briefly, so that the TCP resets from the killed processes reach their peers.
   await clock.sleep(NOTICE_MS);
   recorder.requestPower(action);
 }

@@ -32,7 +32,10 @@ export class Systemd implements ServiceManager {
     this.#onState = listener;
   }
 
-  /** Starts the enabled units, or continues those of a snapshot. The files of the `updated` units come from a newer version of the lab. */
+  /**
+   * Starts the enabled units, or resumes those in a snapshot. `updated` lists the units whose files a newer version of the lab has
+   * replaced.
+   */
   boot(updated: readonly string[] = []): void {
     const { checkpoint, files } = this.init;
     const queued = checkpoint.keep('queued-units', () => [...this.#jobs.queued].map(({ name }) => name)) ?? [];
@@ -102,7 +105,8 @@ export class Systemd implements ServiceManager {
     const { files } = this.init;
     const name = this.services.has(shortName(given)) ? shortName(given) : primaryName(files, given);
     const known = this.services.get(name);
-    // A real systemd forgets a unit that nothing uses, so it sees the current files the next time.
+    // Reread the files of an inactive unit that isn't enabled. A real systemd would have unloaded it, and so sees changes without a
+    // daemon-reload.
     const isUnused = known?.state === 'inactive' && known.needsReload && this.#links.state(name) !== 'enabled';
     if (isUnused) known.readFiles();
     if (known && (known.state !== 'inactive' || known.definition.loadState !== 'not-found')) return known;
@@ -115,7 +119,7 @@ export class Systemd implements ServiceManager {
             (each) => each.state === 'inactive' && each.hasRun && !each.component && !this.#jobs.queued.has(each),
           );
     if (spare) this.#unload(spare);
-    // A machine must stay reachable, however many units are enabled.
+    // Always load ssh, even above the limit, so that the machine stays reachable.
     return this.services.size < UNITS_MAX || name === 'ssh' ? this.#add(name) : `A machine in this lab loads at most ${UNITS_MAX} units.`;
   }
 

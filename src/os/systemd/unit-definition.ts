@@ -5,7 +5,7 @@ import { fullName, type UnitSource } from './unit-files.ts';
 import { logicalLines, readCommands, tokenize, splitTokens, type CommandLine } from './unit-syntax.ts';
 
 export const UNIT_TEXT_MAX = 64 * 1024;
-/** A restart always takes some time, or a failing unit would never let the lab's clock move. */
+/** The minimum restart delay. Without one, a failing unit would restart endlessly and the lab's clock could never advance. */
 const RESTART_MIN_MS = 100;
 
 const SYNONYMS: Readonly<Record<string, readonly string[]>> = {
@@ -140,7 +140,7 @@ export class UnitDefinition {
     return true;
   }
 
-  /** Returns why the value wasn't added. */
+  /** Adds a setting's value. Returns an error message if it's invalid. */
   #add(key: string, written: string, { check }: Directive): string | undefined {
     const known = written.includes('%') ? specifiers(this.name, this.host) : {};
     let unknown: string | undefined;

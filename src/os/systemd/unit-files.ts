@@ -4,7 +4,7 @@ import { baseName, resolvePath } from '#shell';
 
 export const VENDOR_UNITS = '/usr/lib/systemd/system';
 export const LOCAL_UNITS = '/etc/systemd/system';
-/** The first directory that has a file wins. */
+/** The directories that are searched for unit files. The first one that has a file wins. */
 const SEARCHED: readonly string[] = [LOCAL_UNITS, '/run/systemd/system', '/usr/local/lib/systemd/system', VENDOR_UNITS];
 export const MASK = '/dev/null';
 const LINKS_MAX = 8;
@@ -26,7 +26,7 @@ export const shortName = (name: string): string => name.replace(/\.service$/, ''
 export const isUnitName = (name: string): boolean => /^[\w:.\\@-]{1,255}$/.test(name) && SUFFIX.test(name);
 export const isTemplate = (name: string): boolean => fullName(name).includes('@.');
 
-/** A path that can't be followed counts as missing. */
+/** Stats a path. One that can't be resolved counts as missing. */
 export function statOf(files: Files, path: string, follow = true): FileStat | undefined {
   try {
     return files.stat(path, { follow });
@@ -47,7 +47,7 @@ export function followLinks(files: Files, start: string): string {
   return path;
 }
 
-/** An instance such as `etcd@a` also uses the files of its template. */
+/** Lists the possible paths of a unit's file. An instance such as `etcd@a` also uses its template's. */
 const pathsOf = (name: string): string[] =>
   [...new Set([fullName(name), fullName(name).replace(/@.+\./, '@.')])].flatMap((file) =>
     SEARCHED.map((directory) => `${directory}/${file}`),

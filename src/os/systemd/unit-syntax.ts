@@ -72,7 +72,7 @@ export function tokenize(text: string): Word[] {
 
 export const splitTokens = (text: string): string[] => tokenize(text).map((word) => word.text);
 
-/** A semicolon by itself separates commands. */
+/** Parses the commands in a setting such as `ExecStart=`. A semicolon as a word of its own separates them. */
 export function readCommands(text: string): CommandLine[] {
   const lists: string[][] = [[]];
   for (const word of tokenize(text))

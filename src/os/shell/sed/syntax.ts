@@ -2,7 +2,7 @@
 import { PatternError, type Pattern as Compiled, type Regexps } from '#stdlib';
 import { fromByteString, toByteString } from '../record-reader.ts';
 
-/** A mistake in a script. `at` counts the characters that had been read, if GNU sed names a place. */
+/** A syntax error in a sed script. `at` is its character position, if GNU sed's message includes one. */
 export class SedSyntaxError extends Error {
   constructor(
     readonly at: number | undefined,
@@ -13,7 +13,7 @@ export class SedSyntaxError extends Error {
   }
 }
 
-/** Undefined stands for the empty pattern, which reuses the last regular expression. */
+/** A compiled regular expression, or undefined for the empty pattern `//`, which reuses the previous one. */
 export type Pattern = Compiled | undefined;
 
 /** Which lines a command is for. */
@@ -23,7 +23,7 @@ export type Address =
   | { readonly kind: 'pattern'; readonly pattern: Pattern }
   /** `first~step`. As the end of a range, it means the next multiple of `step`. */
   | { readonly kind: 'step'; readonly first: number; readonly step: number }
-  /** addr,+N */
+  /** `+N` as the end of a range: the N lines after its start. */
   | { readonly kind: 'more'; readonly count: number };
 
 /** A part of an `s` command's replacement: text, a group reference, or a case conversion. */
@@ -34,13 +34,13 @@ export interface Command {
   readonly to?: Address;
   readonly isNegated: boolean;
   readonly letter: string;
-  /** Text of a, i, c; label of b, t, T, `:`; file of r and R. */
+  /** The text of `a`, `i` and `c`, the label of `b`, `t`, `T` and `:`, or the file of `r` and `R`. */
   readonly text: string;
   /** The characters that y replaces. */
   readonly mapping?: ReadonlyMap<string, string>;
   readonly pattern?: Pattern;
   readonly replacement?: readonly ReplacementPart[];
-  /** Flags of s. */
+  /** Which match `s` replaces. This and the next fields come from the flags of `s`. */
   readonly nth: number;
   readonly isGlobal: boolean;
   readonly isPrinted: boolean;
@@ -48,7 +48,7 @@ export interface Command {
   readonly file?: string;
   /** The exit code of q and Q, or the width of l. */
   readonly number?: number;
-  /** Where the matching `}` or the label of a jump is. */
+  /** The index of the command to jump to: a block's closing `}`, or a branch's label. */
   end: number;
 }
 
@@ -106,7 +106,7 @@ class Reader {
     while (this.at < this.script.length && characters.test(this.script[this.at]!)) this.at++;
   }
 
-  /** Reads up to an unescaped delimiter on the same line. In a pattern, a bracket expression hides it. */
+  /** Reads up to the next unescaped delimiter on the same line. In a pattern, a delimiter inside `[…]` doesn't count. */
   private delimited(delimiter: string, isPattern: boolean, subject: string): string {
     const unit = isPattern ? /\\[^]|\[\^?\]?(?:\[:[a-z]+:\]|[^\]\n])*\]?|[^\n]/y : /\\[^]|[^\n]/y;
     let text = '';
@@ -120,7 +120,10 @@ class Reader {
     return text;
   }
 
-  /** GNU sed has read the separator after an s command by the time that it checks the expression. */
+  /**
+   * The position after a following `;` or newline. GNU sed reports errors in an `s` command's pattern there, because it has already read
+   * that far.
+   */
   private get afterSeparator(): number {
     return this.at + Number(/[;\n]/.test(this.script[this.at] ?? ''));
   }

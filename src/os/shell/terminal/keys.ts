@@ -11,7 +11,7 @@ export const [BRACKETED_PASTE_ON, BRACKETED_PASTE_OFF] = ['\x1b[?2004h', '\x1b[?
 
 const SEQUENCE = /^\x1b(?:\[([\d;?>]*)([A-Za-z~])|O([A-DFHP-S]))/;
 const UNFINISHED_SEQUENCE = /^\x1b\[[\d;?>]{0,16}$/;
-/** A sequence is known by its last letter, or by its first number if it ends in a tilde. */
+/** Key names for escape sequences, by their last letter, or by their first number if they end in a tilde. */
 const SEQUENCE_KEYS: Readonly<Record<string, string>> = {
   A: 'up',
   B: 'down',
@@ -32,7 +32,7 @@ const SEQUENCE_KEYS: Readonly<Record<string, string>> = {
   6: 'page-down',
   7: 'home',
   8: 'end',
-  // No keyboard has this key. The page sends it before a command of the page that embeds the lab.
+  // A made-up key. The lab's terminal sends it to mark the next line as a command from the embedding page.
   202: 'host-command',
   ...Object.fromEntries([15, 17, 18, 19, 20, 21, 23, 24].map((number, index) => [number, `f${index + 5}`])),
 };
@@ -51,7 +51,10 @@ export const keyName = (character: string): string =>
 /** Whether a key is a single character instead of a named key. */
 export const isCharacter = (key: string): boolean => [...key].length === 1;
 
-/** In `plain`, modifiers are dropped. In `meta`, Escape and a key is `alt-KEY`, as is Ctrl with an arrow. In `literal`, no key has a name. */
+/**
+ * How keys are named. `plain` drops modifiers. `meta` reports Escape followed by a key, and Ctrl with an arrow, as `alt-KEY`. `literal`
+ * returns the raw characters.
+ */
 type KeyStyle = 'plain' | 'meta' | 'literal';
 
 /** Returns the first key and its length, or undefined if it's incomplete. An unknown sequence is the empty key. */

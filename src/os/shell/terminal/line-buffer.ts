@@ -3,7 +3,7 @@ import { characterWidth } from '#stdlib';
 
 const KILL_RING_LENGTH = 10;
 const UNDO_STEPS_MAX = 1_000;
-/** Readline undoes typed text in pieces of this length. */
+/** Readline undoes typed text in groups of up to this many characters. */
 const UNDO_RUN_LENGTH = 20;
 const WORD = /[\p{L}\p{N}\p{M}]/u;
 const NOT_WORD = /[^\p{L}\p{N}\p{M}]/u;
@@ -27,7 +27,7 @@ export class LineBuffer {
   #action: 'kill' | 'yank' | undefined;
   #previousAction: 'kill' | 'yank' | undefined;
 
-  /** All lines of an editor share the kill ring, whose newest entry comes first. */
+  /** `killRing` holds cut text, newest first. All lines of an editor share it. */
   constructor(
     public text: string,
     private readonly killRing: string[],
@@ -49,7 +49,10 @@ export class LineBuffer {
     this.replace(this.cursor, this.cursor, text);
   }
 
-  /** Every key has to pass through here, because kills in a row are joined. It returns false if the key isn't an editing key. */
+  /**
+   * Applies an editing key, or returns false if it isn't one. Call it for every key, because it tracks whether kills are consecutive and
+   * should be joined.
+   */
   edit(key: string): boolean {
     [this.#previousAction, this.#action] = [this.#action, undefined];
     const command = this.#commands[key];

@@ -11,7 +11,7 @@ interface Position {
   readonly column: number;
 }
 
-/** Writing a cell's text at its position moves the cursor to the next cell. */
+/** The text to write at one screen position. Writing it leaves the cursor at the next cell. */
 interface Cell extends Position {
   text: string;
 }
@@ -40,7 +40,7 @@ function layOut({ prompt, text, cursor }: Content, startColumn: number, columns:
   const put = (shown: string, width: number): void => {
     if (width === 0 && cells.length > 0) return void (cells.at(-1)!.text += shown);
     if (column > 0 && column + width > columns) {
-      // A wide character doesn't fit into the last column.
+      // Pad the row with a space, because this wide character doesn't fit into the last column.
       if (cursorCell === cells.length) cursorCell++;
       put(' ', 1);
     }
@@ -53,7 +53,7 @@ function layOut({ prompt, text, cursor }: Content, startColumn: number, columns:
   for (const character of text) {
     if (offset >= cursor) cursorCell ??= cells.length;
     offset += character.length;
-    // After a full row, the blank makes the terminal wrap.
+    // Write a space before a line break in column 0. After a full row, the terminal doesn't wrap until it gets another character.
     if (character === '\n') put(column === 0 ? ` ${LINE_BREAK}` : LINE_BREAK, 1);
     else if (character === '\t') for (let left = TAB_COLUMNS - (column % TAB_COLUMNS); left > 0; left--) put(' ', 1);
     else for (const shown of caretNotation(character)) put(shown, characterWidth(shown));
@@ -64,7 +64,7 @@ function layOut({ prompt, text, cursor }: Content, startColumn: number, columns:
 
 const step = (by: number, back: string, forward: string): string => (by === 0 ? '' : `\x1b[${Math.abs(by)}${by < 0 ? back : forward}`);
 
-/** The methods return terminal output for the caller to write. */
+/** Draws the prompt and the line being edited. Its methods return terminal output for the caller to write. */
 export class LineDisplay {
   #content: Content = { prompt: '', text: '', cursor: 0 };
   #shown: readonly Cell[] = [];
@@ -86,7 +86,7 @@ export class LineDisplay {
     let output = columns === this.#columns ? '' : this.#eraseAfterResize();
     const { cells, cursor } = layOut(content, this.#startColumn, columns);
     if (cursor.row < this.#topRow) output += this.#scrollBack(Math.max(0, Math.min(cursor.row, cells.at(-1)!.row - rows + 1)));
-    // A line that is taller than the screen ends early, so that the cursor stays visible.
+    // Cut off a line that is taller than the screen, so that the cursor stays visible.
     const visible = cells.filter(({ row }) => row < Math.max(this.#topRow + rows, cursor.row + Math.min(rows, 2)));
     const end = { ...visible.pop()!, text: '' };
     visible.push(end);
@@ -126,7 +126,10 @@ export class LineDisplay {
     return output;
   }
 
-  /** xterm.js rewraps every line at a resize, except for the one with the cursor. */
+  /**
+   * Returns the output that erases the line after a resize. It allows for xterm.js, which rewraps every line except the one with the
+   * cursor.
+   */
   #eraseAfterResize(): string {
     const { columns } = this.terminal;
     const lineStart = this.#content.text.slice(0, this.#content.cursor).lastIndexOf('\n') + 1;

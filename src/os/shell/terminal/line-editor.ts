@@ -17,9 +17,9 @@ export interface Completion {
 export interface EditorOptions {
   readonly history: readonly string[];
   readonly complete?: (before: string, signal: AbortSignal) => Promise<Completion>;
-  /** These sequences come before and after each line. The page recognizes a prompt for commands by them. */
+  /** The escape sequences to write before and after reading each line. The page uses them to detect a command prompt. */
   readonly modes?: readonly [on: string, off: string];
-  /** These history entries came from a host page. */
+  /** The history entries that the embedding page sent. */
   readonly hostCommands?: ReadonlySet<string>;
   readonly marks?: CommandMarks | undefined;
 }
@@ -62,12 +62,12 @@ export class LineEditor {
   #lastKey: Input = '';
   #lastSearch = '';
   #lastArgument = { age: 0, text: '' };
-  /** A host page's command has displaced this text, which returns at the next prompt. */
+  /** Unfinished input that a command from the embedding page interrupted. It's restored at the next prompt. */
   #draft = { text: '', hasHostText: false };
-  /** A host page has sent the current line. */
+  /** Whether the embedding page sent the current line. */
   isHostCommand = false;
   #hasInsertedHostText = false;
-  /** The learner has typed everything before the current key. */
+  /** Whether the learner typed all input before the current key. */
   #wasTyped = false;
 
   constructor(
@@ -100,7 +100,7 @@ export class LineEditor {
     }
   }
 
-  /** The current line may contain text from a host page, for example from the history. */
+  /** Whether the current line may contain text from the embedding page, for example through the history. */
   get hasHostText(): boolean {
     const { history, hostCommands } = this.options;
     return this.isHostCommand || this.#hasInsertedHostText || hostCommands?.has(history[this.#index] ?? '') === true;
@@ -181,7 +181,7 @@ export class LineEditor {
     return undefined;
   }
 
-  /** As in bash, `^C` covers the two characters at the cursor. */
+  /** Abandons the line after Ctrl+C. As in bash, `^C` overwrites the two characters at the cursor. */
   async #interrupt(content = this.#content): Promise<LineResult> {
     const { text, cursor } = content;
     await this.#write(this.#display.finish({ ...content, text: text.slice(0, cursor) + text.slice(cursor).replace(/^.{0,2}/u, '^C') }));

@@ -1,9 +1,12 @@
-/** Programs other than the shell ask for passwords and commands with these functions. */
+/** Password prompts and command prompts for programs other than the shell. */
 import type { Process, Terminal } from '#host';
 import { linesOf } from '../input.ts';
 import { LineEditor } from './line-editor.ts';
 
-/** xterm's mode for the Meta key marks these prompts. Unlike bracketed paste, it leaves pasted lines to run one by one. */
+/**
+ * The sequences that tell the page that a program is at its prompt. They toggle xterm's Meta key mode, and not bracketed paste as the shell
+ * does, so that pasted lines still run one by one.
+ */
 const META_KEY_MODE = ['\x1b[?1034h', '\x1b[?1034l'] as const;
 
 /** Removes the prompt marks for a terminal that doesn't want them. A program in a container can't know that, so it always writes them. */

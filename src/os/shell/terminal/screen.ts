@@ -7,7 +7,9 @@ import { resolvePath } from '../paths.ts';
 
 export type { Input };
 
-/** The page would take `BRACKETED_PASTE_ON` on the normal screen for a shell's prompt. It ignores this combined sequence. */
+/**
+ * Shows the cursor and enables bracketed paste in one sequence. The page would mistake a separate `BRACKETED_PASTE_ON` for a shell prompt.
+ */
 const CURSOR_AND_BRACKETED_PASTE_ON = '\x1b[?25;2004h';
 
 /** `style` holds SGR parameters, such as `36` for cyan. */
@@ -61,7 +63,10 @@ function rowText(row: Row, columns: number): string {
 
 type Draft = () => { readonly name: string; readonly text: string };
 
-/** Each report has the whole text, so a long one is reported less often, and a very long one not at all. */
+/**
+ * How often an editor sends its unsaved text to the page. Each report has the whole text, so a long text is sent less often, and one above
+ * `lengthMax` never.
+ */
 const DRAFT = { afterMs: 250, charactersPerMs: 200, lengthMax: 2 * 1024 ** 2 };
 
 class FullScreen implements Screen {
@@ -113,7 +118,7 @@ class FullScreen implements Screen {
     while (this.#pasted.length === 0) {
       const input = await this.readInput(draw);
       if (typeof input !== 'object') return input;
-      // Control characters in a paste must not run commands.
+      // Strip control characters from a paste, so that they can't trigger commands.
       this.#pasted = [...input.paste.replace(/[^\P{Cc}\n\t]/gu, '')].reverse();
     }
     return keyName(this.#pasted.pop()!);
@@ -138,14 +143,14 @@ class FullScreen implements Screen {
     if (!this.#giveBack || !this.terminal.hasInput) return false;
     this.#keys.release();
     const keys = (await this.terminal.read()) ?? '';
-    // A paste is never dropped, and a Ctrl+C inside it is text.
+    // Look for Ctrl+C only before a paste. Inside a paste it's text, and the paste must not be dropped.
     const at = keys.split(PASTE_START, 1)[0]!.indexOf('\x03');
     this.terminal.unread(keys.slice(at + 1));
     return at >= 0;
   }
 
   stop(): Promise<void> {
-    // The write doesn't return while the process is stopped.
+    // The empty write waits for `fg`, because a stopped process gets no results.
     return this.suspend(() => (this.terminal.stopJob(), this.terminal.output.write('')));
   }
 

@@ -38,7 +38,7 @@ const repeatChange: Action = (editor, prefix) => {
   if (editor.visual) fail();
   const change = editor.lastChange ?? fail();
   const count = change.selection ? change.count : (prefix.count ?? change.count);
-  // Each repetition of `"1p` puts the next older deletion.
+  // Each time `.` repeats `"1p`, it uses the next numbered register, which holds an older deletion.
   const register = change.register?.replace(/[1-8]/, (digit) => String(Number(digit) + 1)) ?? prefix.register;
   if (change.selection) selectSize(editor, change.selection);
   editor.keyboard.replay([...(register ? ['"', register] : []), ...String(count ?? ''), ...change.keys]);
@@ -74,7 +74,7 @@ const followJumps: Action = (editor, { count = 1 }, key) => {
   const target = editor.mark(name);
   if (jumps.index === jumps.marks.length) editor.recordJump();
   editor.cursor = target;
-  // The new entry has replaced the target's if both are in the same line.
+  // If the target is on the same line as the jump just recorded, that entry has replaced it, so point to the newest one.
   jumps.index = jumps.marks.includes(name) ? jumps.marks.indexOf(name) : jumps.marks.length - 1;
 };
 

@@ -2,7 +2,7 @@
 import { fail } from './errors.ts';
 import { checkSize, indentOf, lastColumn, type Position } from './text.ts';
 
-/** This edit has replaced `removed` with `count` lines. */
+/** One edit: the lines `removed` at `row` were replaced with `count` new lines. */
 interface Edit {
   readonly row: number;
   readonly count: number;
@@ -10,7 +10,7 @@ interface Edit {
   readonly wasEmpty: boolean;
 }
 
-/** `u` reverts one step. The other fields hold the state before its edits. */
+/** The edits that one `u` reverts. The other fields hold the state before those edits. */
 interface UndoStep {
   readonly edits: Edit[];
   readonly cursor: Position;
@@ -22,12 +22,12 @@ interface UndoStep {
 const UNDO_STEPS_MAX = 1_000;
 const UNDO_CHARACTERS_MAX = 32_000_000;
 const SPREAD_MAX = 10_000;
-/** Undo and redo put these marks back. The others only move with their lines. */
+/** The marks that undo and redo restore. All other marks only move with their lines. */
 const RESTORED_MARKS = /^[a-z<>]$/;
 
 const sizeOf = (lines: readonly string[]): number => lines.reduce((sum, line) => sum + line.length + 1, 0);
 
-/** Works in place, unless there are too many items to pass as arguments. */
+/** Splices a list and returns it. It works in place, unless there are too many items to spread as arguments. */
 function spliced<T>(list: T[], at: number, count: number, items: readonly T[]): T[] {
   if (items.length > SPREAD_MAX) return list.slice(0, at).concat(items, list.slice(at + count));
   list.splice(at, count, ...items);
@@ -37,15 +37,15 @@ function spliced<T>(list: T[], at: number, count: number, items: readonly T[]): 
 export class Buffer {
   cursor: Position = { row: 0, column: 0 };
   readonly marks = new Map<string, Position>();
-  /** An empty buffer shows one line, but its file has none. */
+  /** Whether the buffer has no lines at all. It's still displayed as one empty line. */
   isEmpty: boolean;
-  /** This estimates the cost of all reads and edits since the editor last reset it. A short line costs 1. */
+  /** The estimated cost of all reads and edits since the editor last reset this counter. A short line costs 1. */
   work = 0;
   version = 0;
   savedVersion = 0;
-  /** `:global` flags the lines that it has yet to visit. None of them is above `first`. */
+  /** The lines that `:global` still has to process. No flagged line is above row `first`. */
   flagged: { rows: boolean[]; first: number } | undefined;
-  /** `U` restores this text of the line that was edited last. */
+  /** The original text of the most recently edited line, which `U` restores. */
   #original: { readonly row: number; readonly line: string; readonly column: number } | undefined;
   #lines: string[];
   #size: number;
@@ -133,7 +133,7 @@ export class Buffer {
     return after;
   }
 
-  /** Some commands take an undo step even if they change nothing, so that `u` after them doesn't revert an earlier change. */
+  /** Opens an undo step. Some commands need one even if they change nothing, so that a following `u` doesn't revert an earlier change. */
   startStep(): void {
     if (!this.#openStep) this.#beginStep(this.#newStep());
   }
@@ -162,17 +162,20 @@ export class Buffer {
     return true;
   }
 
-  /** Restores the state before a step. That is a change too, and reverting the returned step cancels it. */
+  /** Restores the state before a step. Returns the inverse step, for redo. */
   #revert(step: UndoStep): UndoStep {
     const present = this.#newStep();
     const edits = step.edits.toReversed().map(({ row, count, removed, wasEmpty }) => this.#apply(row, count, removed, wasEmpty));
     for (const [name, position] of step.marks) if (RESTORED_MARKS.test(name)) this.marks.set(name, position);
     this.version = step.version;
-    // The size counts toward the undo limit again after a redo.
+    // Keep the step's size, so that it counts toward the undo limit again after a redo.
     return { ...present, edits, cursor: step.cursor, size: step.size };
   }
 
-  /** Each edit suggests a row: the step's cursor row if it's at most one row away, or else its first restored row. The topmost wins. */
+  /**
+   * Returns the cursor position after an undo, which is the topmost of one row per edit. That's the saved cursor's row if the edit is
+   * within a line of it, and otherwise the edit's first restored row.
+   */
   #cursorAfterReverting({ edits, cursor }: UndoStep): Position {
     const touchesCursor = ({ row, removed }: Edit): boolean => cursor.row >= row - 1 && cursor.row <= row + removed.length;
     const rows = edits.flatMap((edit) => (touchesCursor(edit) ? [cursor.row] : edit.removed.length > 0 ? [edit.row] : []));

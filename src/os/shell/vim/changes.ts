@@ -1,4 +1,4 @@
-/** These Normal mode commands edit the text without a motion. `.` repeats them. */
+/** The Normal mode commands that edit text without a motion. `.` repeats them. */
 import type { Editor } from './editor.ts';
 import { join, put, swapCase } from './edits.ts';
 import { fail } from './errors.ts';

@@ -41,7 +41,7 @@ async function previewSearch(editor: Editor, { prompt, text }: Line): Promise<vo
     const { source } = splitPattern(text, prompt);
     if (source) editor.currentMatch = await findNext(editor, source, editor.cursor, prompt === '/' ? 1 : -1);
   } catch (error) {
-    // The pattern may still be incomplete. Enter reports its error.
+    // Ignore an invalid pattern while it's being typed. Its error is reported on Enter.
     if (!(error instanceof VimError)) throw error;
   }
   editor.messages = [];

@@ -44,7 +44,7 @@ export interface Prefix {
   readonly register?: string | undefined;
 }
 
-/** `.` repeats this. A change in Visual mode applies to a selection of the same size. */
+/** The last change, which `.` repeats. A change made in Visual mode is repeated on a selection of the same size. */
 export interface Change extends Prefix {
   readonly keys: Input[];
   readonly selection?: { readonly shape: Shape; readonly rows: number; readonly cells: number } | undefined;
@@ -61,7 +61,7 @@ interface OpenFile {
   modifiedMs?: number | undefined;
 }
 
-/** Work is counted as in `Buffer.work`. One typed key may cause `WORK_MAX`, which ends a macro that would never stop. */
+/** The most work (see `Buffer.work`) that one typed key may cause. It ends a macro that would never stop. */
 const WORK_MAX = 30_000_000;
 /** Ctrl+C interrupts a command only after this much work. Before that, it's an ordinary key. */
 const WORK_BEFORE_INTERRUPT = 100_000;
@@ -73,7 +73,7 @@ const MESSAGES_MAX = 10_000;
 
 export class Editor {
   options = defaultOptions();
-  /** A file starts with these options, which `:setlocal` doesn't change. */
+  /** The option values that each newly opened file starts with. `:setlocal` doesn't change them. */
   readonly globalOptions = defaultOptions();
   readonly features = { syntax: true, detection: true, plugin: false, indent: false };
   autocommands: { readonly group: string; readonly event: string; readonly pattern: string; readonly command: string }[] = [];
@@ -87,12 +87,15 @@ export class Editor {
   readonly keyboard = new Keyboard({ read: () => this.#read(), waitForKey: () => this.#waitForKey(), pace: () => this.pace() });
 
   mode: 'normal' | 'insert' | 'replace' = 'normal';
-  /** `repeatedCells` is the width of a selection that `.` has made. */
+  /** The selection in Visual mode. `repeatedCells` is its width if `.` created it. */
   visual: { readonly shape: Shape; readonly anchor: Position; readonly repeatedCells?: number } | undefined;
   commandLine: { readonly prompt: string; text: string; column: number } | undefined;
-  /** After Ctrl+O, Insert mode resumes once one command has run. `endRow` is set if the cursor was past that row's last character. */
+  /**
+   * Set after Ctrl+O in Insert mode, which resumes after one Normal mode command. `endRow` is set if the cursor was past that row's last
+   * character.
+   */
   resume: { readonly mode: 'insert' | 'replace'; endRow?: number | undefined; isDue?: boolean } | undefined;
-  /** Vertical motions aim for this cell. It's Infinity after `$`, and undefined for the cursor's own cell. */
+  /** The screen column that vertical motions aim for. It's Infinity after `$`, and undefined to use the cursor's own. */
   wantedCell: number | undefined;
 
   lastChange: Change | undefined;
@@ -108,7 +111,7 @@ export class Editor {
 
   readonly view = { top: 0, left: 0, halfPage: 0 };
   messages: Message[] = [];
-  /** An earlier command has left this message, so the next one replaces it. */
+  /** A message that is still on the screen from an earlier command. The next message replaces it. */
   seenMessage: Message | undefined;
   /** The view highlights this match during an incremental search or a confirmation. */
   currentMatch: { readonly start: Position; readonly end: Position } | undefined;
@@ -182,7 +185,7 @@ export class Editor {
     this.cursor = this.buffer.firstNonBlank(clamp(row, 0, this.buffer.lastRow));
   }
 
-  /** Moves to another row, and keeps the wanted cell. */
+  /** Moves to another row, as close as possible to the remembered screen column. */
   goToRow(row: number): void {
     this.wantedCell ??= this.cursorCell;
     this.buffer.cursor = this.atCell(clamp(row, 0, this.buffer.lastRow), this.wantedCell);
@@ -283,7 +286,7 @@ export class Editor {
       text: `${this.buffer.lines().join('\n')}\n`,
     }));
     await this.environment.screen.setWantsCtrlV(this.mode === 'normal' && !this.commandLine);
-    // A mapping has timed out, and its read is still waiting.
+    // Redraw if a read is still pending from a mapping that timed out, because that read won't draw again by itself.
     if (this.#reading) await this.modes.draw(this);
     const input = await this.#startReading();
     this.#reading = undefined;

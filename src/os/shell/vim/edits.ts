@@ -1,4 +1,4 @@
-/** Normal mode and the Ex commands share these edits of a region. */
+/** Edits of a region that Normal mode and the Ex commands share. */
 import type { Editor } from './editor.ts';
 import { fail } from './errors.ts';
 import { shiftedWidth, whitespace, withIndent } from './indent.ts';

@@ -1,4 +1,4 @@
-/** These errors end a command. Each also ends the macro or mapping that is running. */
+/** The errors that end a vim command. Each also ends any macro or mapping that is running. */
 
 /** A command has failed. The message is empty where Vim only beeps. */
 export class VimError extends Error {}
@@ -6,7 +6,7 @@ export class VimError extends Error {}
 /** A command has reached a limit or was interrupted. Unlike other errors, this one also ends an enclosing `:normal` or `:silent!`. */
 export class LimitError extends VimError {}
 
-/** Vim would read more keys after this unsupported one, so they must not run as commands. */
+/** Thrown for an unsupported command that would read more keys in Vim. Those keys must not run as commands. */
 export class UnsupportedPrefix extends VimError {}
 
 /** The editor is exiting. */

@@ -1,4 +1,4 @@
-/** This file detects a file's type, applies that type's settings and runs autocommands. */
+/** Detects a file's type, applies that type's settings and runs autocommands. */
 import { baseName } from '../paths.ts';
 import { matchesPattern } from '../pattern.ts';
 import type { Editor } from './editor.ts';

@@ -1,4 +1,4 @@
-/** These functions read and write files, and keep their encoding and line ends. */
+/** Reads and writes vim's files, preserving their encoding and line endings. */
 import { FileError, type FileStat } from '#host';
 import { binaryString, bytesOfBinaryString, decodeMarked, encodeMarked, hasRawBytes, type TextFormat } from '#stdlib';
 import { failureText } from '../messages.ts';
@@ -37,7 +37,7 @@ export function tryFiles<T>(work: () => T, onFailure: (reason: string) => T): T 
   }
 }
 
-/** Returns undefined for a file that is missing or out of reach. Reading or writing it reports the reason. */
+/** Stats a file, or returns undefined if it's missing or inaccessible. A later read or write reports the reason. */
 export const statOf = (editor: Editor, name: string): FileStat | undefined =>
   tryFiles(
     () => editor.environment.process.files.stat(pathOf(editor, name)),
@@ -89,7 +89,7 @@ export function describeContent({ lines, encoding, isDos, hasFinalNewline }: Con
   return `${tags} ${lines.length}L, ${bytes}B`.trimStart();
 }
 
-/** Shows a message about a file. It loses its start if it would need a second row. */
+/** Shows a message about a file, truncated at the start if it doesn't fit on one row. */
 export function showFileMessage(editor: Editor, name: string, text: string): void {
   const message = `"${name}" ${text}`;
   const room = editor.environment.screen.columns - 1;

@@ -1,4 +1,4 @@
-/** These functions measure and set indentation, and compute it for YAML. */
+/** Measures and sets indentation, and computes it for YAML. */
 import type { Editor } from './editor.ts';
 import { shiftWidth, type Options } from './options.ts';
 import { cellOf, indentOf, repeat, spaces, withoutIndent } from './text.ts';
@@ -22,18 +22,21 @@ export function shiftedWidth(line: string, levels: number, options: Options, isR
 const BLOCK_START = /[:[{]$|[:-] [|>][+-]?(\d)?[+-]?(?:[ \t]*$|[ \t]+#)/;
 const ENTRY = /^(?!#).*:( |$)/s;
 
-/** A line of these kinds lines up with an earlier `sibling`. A key lines up with the key after a dash. */
+/**
+ * The kinds of YAML line that are aligned with an earlier line that matches `sibling`. With `skipsDash`, a key is aligned with the key
+ * after a `- `.
+ */
 const ALIGNED_KINDS = [
   { pattern: /^[\]}]/, sibling: /./s, closesBlock: true },
   { pattern: /^-( |$)/, sibling: /^-( |$)/ },
   { pattern: ENTRY, sibling: ENTRY, skipsDash: true },
 ];
 
-/** Returns the width of a YAML line's indentation. It reads the lines above once, until one of them settles the width. */
+/** Computes a YAML line's indentation. It scans upward once, until it finds a line that determines the width. */
 export function yamlIndent({ buffer, options }: Editor, row: number): number {
   const [own, ownWidth] = [withoutIndent(buffer.line(row)), indentWidth(buffer.line(row), options)];
   const kind = ALIGNED_KINDS.find(({ pattern }) => pattern.test(own));
-  // Lines that are indented further belong to a block that has ended.
+  // Skip earlier lines that are indented more than `deepest`, because they belong to a block that has ended.
   let deepest = kind?.closesBlock ? ownWidth - 1 : ownWidth;
   let mayContinueLine = !kind?.closesBlock;
   let unsettledWidth: number | undefined;

@@ -13,9 +13,9 @@ import { followCursor, scrollPages } from './viewport.ts';
 interface InsertRequest {
   readonly mode?: 'insert' | 'replace';
   readonly count?: number;
-  /** `o` and `O` repeat their text on new lines. */
+  /** Whether a count repeats the text on new lines, as for `o` and `O`. */
   readonly repeatsLines?: boolean;
-  /** After Ctrl+O, typing starts a new change. */
+  /** Whether Insert mode is resuming after Ctrl+O. Typing then starts a new change. */
   readonly isResumed?: boolean;
   readonly prepare?: (typing: Typing) => void;
 }
@@ -55,13 +55,16 @@ export function togglePaste({ options }: Editor, key: string): boolean {
   return true;
 }
 
-/** As in Vim, `.` and a count repeat a paste of several lines as if it were typed, except for its control characters. */
+/**
+ * Converts a paste into the keys that `.` and a count replay. As in Vim, a multiline paste is replayed as if typed, but its control
+ * characters stay literal.
+ */
 export const keysOfPaste = (paste: string): Input[] =>
   paste.includes('\n') ? Array.from(paste, (one) => (one === '\n' ? 'enter' : one < ' ' ? { paste: one } : one)) : [{ paste }];
 
 class Insertion {
   readonly typing: Typing;
-  /** The cursor has moved, which cancels the count. */
+  /** Whether the cursor was moved during the insert, which cancels the count. */
   hasMoved: boolean;
   #keys: Input[] = [];
   #previousKey: Input | undefined;
@@ -90,7 +93,7 @@ class Insertion {
         if (typeof key === 'object' || isCharacter(key) || EDITING_KEYS[key]) this.#type(key);
         else await this.#command(key);
       } catch (error) {
-        // An interrupted macro must not leave the editor in Insert mode.
+        // Rethrow these errors to leave Insert mode, so that an interrupted macro doesn't leave the editor in it.
         if (error instanceof LimitError || error instanceof UnsupportedPrefix) throw error;
         if (error instanceof PasteInterruption) this.#type({ paste: error.text });
         else editor.report(error);

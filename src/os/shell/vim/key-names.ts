@@ -1,4 +1,4 @@
-/** These functions convert between the screen's keys, a register's text, and the `<Esc>` notation. */
+/** Converts between key names, a register's text, and the `<Esc>` notation. */
 import { isCharacter, keyName, type Input } from '../terminal/keys.ts';
 import { unsupported } from './errors.ts';
 
@@ -28,7 +28,7 @@ export function characterOf(key: string): string | undefined {
   return /^ctrl-.$/.test(key) ? String.fromCharCode(key.charCodeAt(5) & 31) : CHARACTERS[key];
 }
 
-/** In a macro's text, U+0080 encloses the name of a special key, and U+0081 encloses a paste. */
+/** Encodes keys as a macro's text. A special key's name is enclosed in U+0080, and a paste in U+0081. */
 export const textOfKeys = (keys: readonly Input[]): string =>
   keys.map((key) => (typeof key === 'object' ? `\x81${key.paste}\x81` : (characterOf(key) ?? `\x80${key}\x80`))).join('');
 

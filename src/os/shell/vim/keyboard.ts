@@ -47,7 +47,7 @@ export class Keyboard {
     return this.#replays.length > 0;
   }
 
-  /** Puts keys in front of all others. */
+  /** Queues keys to be read before all other input. */
   replay(keys: readonly Input[], { count = 1, canRemap = false } = {}): void {
     if (this.#replays.length >= REPLAYS_MAX) throw new LimitError('E169: Command too recursive');
     if (keys.length > 0 && count > 0) this.#replays.push({ keys, count, canRemap, at: 0 });
@@ -121,7 +121,7 @@ export class Keyboard {
     this.replay(keys.slice(found?.from.length ?? 1), { canRemap: true });
     if (!found) return false;
     const { from, to, canRemap } = found;
-    // A mapping such as `vmap > >gv` doesn't trigger itself.
+    // If a mapping's result starts with its own keys, as in `vmap > >gv`, don't remap the first key, or it would recurse forever.
     const literal = from.every((key, at) => key === to[at]) ? 1 : 0;
     this.replay(to.slice(literal), { canRemap });
     this.replay(to.slice(0, literal));

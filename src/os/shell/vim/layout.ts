@@ -1,8 +1,11 @@
-/** This file turns a line into screen cells: it expands tabs, spells out control characters and applies 'list'. */
+/** Turns a line into screen cells: it expands tabs, spells out control characters and applies 'list'. */
 import type { Options } from './options.ts';
 import { blanksBefore, characterAt, controlNotation, widthAt } from './text.ts';
 
-/** `text` is empty in the second cell of a wide character. A special cell shows something other than its character. */
+/**
+ * Called for each screen cell. `text` is empty in the second cell of a wide character. `isSpecial` means that the cell shows a substitute,
+ * such as `^M`.
+ */
 type CellVisitor = (cell: number, text: string, column: number, isSpecial: boolean) => void;
 
 type LayoutOptions = Pick<Options, 'list' | 'listchars' | 'tabstop' | 'wrap'>;

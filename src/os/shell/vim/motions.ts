@@ -12,9 +12,12 @@ import { bottomRow, cursorRows, textColumns } from './viewport.ts';
 
 export interface Target {
   readonly to: Position;
-  /** A text object also has a start. */
+  /** The start of the region. Only text objects set it. */
   readonly from?: Position;
-  /** An `exact` target is exclusive, and stays so at the start of a line. */
+  /**
+   * Whether the region includes its end. `exact` is like `exclusive`, but without Vim's rule that moves an end in column 0 back to the
+   * previous line.
+   */
   readonly reach: 'exclusive' | 'exact' | 'inclusive' | 'lines';
   readonly isJump?: boolean;
   readonly wantedCell?: number;
@@ -29,7 +32,7 @@ export interface MotionRequest {
 
 type Motion = (editor: Editor, request: MotionRequest) => Target | Promise<Target>;
 
-/** Moving too far stops at the first or last row, but it fails if the cursor is already there. */
+/** Returns the row `distance` away from the cursor, clamped to the buffer. It fails if the cursor can't move at all. */
 function rowAway({ cursor, buffer }: Editor, distance: number): number {
   const row = clamp(cursor.row + distance, 0, buffer.lastRow);
   return distance !== 0 && row === cursor.row ? fail() : row;
@@ -79,7 +82,7 @@ const horizontal: Motion = (editor, { key, count, operator }) => {
 
 const wordForward: Motion = (editor, { key, count, operator }) => {
   const scanner = new Scanner(editor.buffer, editor.cursor, key < 'a');
-  // `cw` leaves the blanks after the word.
+  // Unlike `dw`, `cw` doesn't include the blanks after the word.
   const isChange = operator === 'c' && /w/i.test(key) && !scanner.isOnBlank;
   const isToEnd = isChange || /e/i.test(key);
   for (let done = 0; done < count; done++) {

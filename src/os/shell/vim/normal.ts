@@ -1,4 +1,4 @@
-/** This file reads one command of Normal or Visual mode and runs it: `["x][count]` and then a motion, an operator, a change or an action. */
+/** Reads and runs one Normal or Visual mode command: `["x][count]` and then a motion, an operator, a change or an action. */
 import { ACTIONS } from './actions.ts';
 import { CHANGES } from './changes.ts';
 import type { Editor, Prefix } from './editor.ts';
@@ -15,7 +15,7 @@ import { compare } from './text.ts';
 import { endVisual, selectionSize, selectObject, swapEnds } from './visual.ts';
 
 interface Command extends Prefix {
-  /** A command of two keys, such as `gg`, has both in its name. */
+  /** The command's key, or both keys for a command such as `gg`. */
   readonly key: string;
   /** The index in `keyboard.trail` where the command's own keys start. */
   readonly trailStart: number;
@@ -55,7 +55,7 @@ const VISUAL_SHORTHANDS: Readonly<Record<string, string>> = {
   U: 'gU',
   '~': 'g~',
 };
-/** In Vim, these commands take a motion, a character or text. */
+/** Unsupported commands that would read a motion, a character or text in Vim. The keys after them must not run as commands. */
 const UNSUPPORTED_PREFIXES = /^(Q|g[QRrhHNqw?@'`]|gctrl-h|z[fuy=\d]|ctrl-w[g\d:])$/;
 const UNSUPPORTED_MOTIONS = /^([()vV:]|ctrl-v|[g[\]].+)$/;
 
@@ -166,7 +166,10 @@ async function dispatch(editor: Editor, command: Command): Promise<unknown> {
   return action(editor, command, key);
 }
 
-/** A paste replaces the selection. Otherwise it goes after the cursor, or before it in the first column. */
+/**
+ * Inserts pasted text in Normal or Visual mode. It replaces any selection. Otherwise it goes after the cursor, or before it in the first
+ * column.
+ */
 function paste(editor: Editor, text: string): void {
   const { buffer } = editor;
   let at = editor.cursor.column === 0 ? editor.cursor : editor.after(editor.cursor);
@@ -200,7 +203,7 @@ export async function runNormal(editor: Editor): Promise<void> {
     if (!(error instanceof PasteInterruption)) throw error;
     if (error.text) paste(editor, error.text);
   } finally {
-    // `.` has only queued its command.
+    // After Ctrl+O, Insert mode resumes next. `.` is the exception, because it has only queued its command, which still has to run.
     if (resume && editor.keyboard.trail.join('').replace(/^\d+/, '') !== '.') resume.isDue = true;
     if (resume && editor.cursor.column >= editor.line.length) resume.endRow = editor.cursor.row;
     editor.keyboard.trail = [];

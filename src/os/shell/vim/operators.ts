@@ -13,7 +13,7 @@ import { columnOf, indentOf, repeat, spaces, withoutIndent } from './text.ts';
 
 export interface Operation {
   readonly key: string;
-  /** Only a selection's operator has a count. Otherwise the motion takes it. */
+  /** The count for an operator in Visual mode. In Normal mode, the count goes to the motion instead. */
   readonly count: number;
   readonly register: string | undefined;
   /** The argument of `r`. */
@@ -29,7 +29,7 @@ async function insertInBlock(editor: Editor, region: Region, cell: number, count
     if (cell === Infinity) return [buffer.line(row), ''];
     const { before, after, width } = cutAtCells(editor, row, cell);
     if (width < cell) return pads ? [before + spaces(cell - width), ''] : undefined;
-    // Only a tab can be split.
+    // If the cell is in the middle of a character, split a tab into spaces, but keep a wide character whole.
     const column = columnOf(buffer.line(row), cell, editor.options.tabstop);
     return buffer.line(row)[column] === '\t' ? [before, after] : [before, buffer.line(row).slice(column)];
   };
@@ -38,14 +38,14 @@ async function insertInBlock(editor: Editor, region: Region, cell: number, count
   if (pads && cell < Infinity && editor.cellOf(buffer.endOf(first)) < cell) buffer.setLine(first, partsOf(first)![0]);
   const old = buffer.line(first);
   const edge = columnOf(old, cell, editor.options.tabstop);
-  // If `c` has split a tab and deleted the rest of the line, the cursor is on the last blank.
+  // If `c` has split a tab into spaces and deleted the rest of the line, Vim starts inserting on the last space instead of after it.
   const isOnSplitTab = !pads && edge === old.length && edge > region.start.column;
   const column = isOnSplitTab ? edge - 1 : edge;
   editor.cursor = { row: first, column };
   if (!(await insert(editor, { count })) || editor.cursor.row !== first || buffer.lastRow !== lastRow) return false;
   const growth = editor.line.length - old.length;
   if (growth <= 0) return false;
-  // Text that was typed in front of a tab can lie left of the block, and isn't copied.
+  // Copy only the inserted text that lies inside the block. Text typed in front of a tab can end up left of it.
   const text = editor.line.slice(
     pads || isOnSplitTab || region.block?.isRagged ? column : columnOf(editor.line, cell, editor.options.tabstop),
     column + growth,
@@ -67,7 +67,7 @@ const change: Operator = (editor, region, { register }) => {
   const indent = options.autoindent ? indentOf(editor.line) : '';
   if (!buffer.isEmpty) {
     editor.registers.storeDeleted(register, contentOf(editor, region));
-    // Undo returns to the second line, as in Vim.
+    // Move to the second line first, so that undo puts the cursor there, as in Vim.
     if (end.row > start.row) editor.cursor = { ...start, row: start.row + 1 };
     buffer.splice(start.row, end.row - start.row + 1, [indent]);
   }

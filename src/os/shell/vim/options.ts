@@ -1,4 +1,4 @@
-/** This file lists the options, and implements one argument of `:set`. */
+/** Lists vim's options, and applies one argument of `:set`. */
 import { fail, unsupported } from './errors.ts';
 
 /** Debian's values before a vimrc or defaults.vim is read. 'indentkeys' has its value for YAML. */
@@ -51,7 +51,7 @@ const DEFAULTS = {
   write: true,
 };
 
-/** These options describe how the editor always works, so they accept only this value. */
+/** Options that this editor can't change. `:set` accepts only the value listed here. */
 const FIXED = {
   background: 'dark',
   backup: false,

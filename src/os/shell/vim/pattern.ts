@@ -1,9 +1,9 @@
-/** This file translates Vim's patterns into Perl's syntax, for the bounded engine in src/stdlib. */
+/** Translates Vim's patterns into Perl's syntax, for the regular expression engine in src/stdlib. */
 import { fail, unsupported } from './errors.ts';
 
 export interface Translation {
   readonly source: string;
-  /** `\c` and `\C` override the options. */
+  /** Set by `\c` or `\C` in the pattern, which override the 'ignorecase' option. */
   readonly ignoreCase: boolean | undefined;
   readonly isMultiline: boolean;
 }

@@ -1,4 +1,4 @@
-/** These prompts wait until a message has been read. */
+/** The prompts that pause until the user has read a message. */
 import type { Input } from '../terminal/keys.ts';
 import type { Editor } from './editor.ts';
 import { isCancel } from './key-names.ts';
@@ -6,7 +6,9 @@ import { wrappedMessages } from './status.ts';
 
 export const PRESS_ENTER = 'Press ENTER or type command to continue';
 
-/** Enter, Space, Escape and Ctrl+C only dismiss the prompt. Any other key also starts the next command. */
+/**
+ * Handles the key that dismisses a prompt. Enter, Space, Escape and Ctrl+C only dismiss it, and any other key also starts the next command.
+ */
 export function continueWith({ keyboard }: Editor, key: Input): void {
   if (key !== 'enter' && key !== ' ' && !isCancel(key)) keyboard.replay([key], { canRemap: true });
 }

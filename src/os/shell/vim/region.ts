@@ -31,12 +31,15 @@ export function motionRegion(editor: Editor, { from = editor.cursor, to, reach, 
   // Vim's help describes these two rules under "exclusive-linewise" and "d-special".
   if (reach === 'exclusive' && end.column === 0 && end.row > start.row) [end, isLines] = [buffer.endOf(end.row - 1), startsLine];
   isLines ||= operator === 'd' && end.row > start.row && startsLine && withoutIndent(buffer.line(end.row).slice(end.column)) === '';
-  // In the first column, Vim changes case even if the motion is empty: in the whole line, or in the file's first character.
+  // Copy a quirk of Vim: after an empty motion in the first column, a case operator such as `gU` still changes the whole line, or in the
+  // first line its first character.
   if (operator.startsWith('g') && end.row === start.row && end.column === 0) end = end.row > 0 ? buffer.endOf(end.row) : editor.after(end);
   return { shape: isLines ? 'lines' : 'characters', start, end, isJump };
 }
 
-/** A selection that extends past the end of a line includes the line break, unless the operator works on whole lines anyway. */
+/**
+ * Returns the selection as a region. If it extends past the end of a line, it includes the line break, unless `takesLineBreak` is false.
+ */
 export function selectedRegion(editor: Editor, takesLineBreak = true): Region {
   const { buffer, cursor } = editor;
   const { shape, anchor, repeatedCells } = editor.visual!;

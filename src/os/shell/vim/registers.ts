@@ -31,7 +31,7 @@ export class Registers {
     return this.find(name) ?? fail(`E353: Nothing in register ${name}`);
   }
 
-  /** A capital letter appends. */
+  /** Stores text in a register. An uppercase name appends to the lowercase register. */
   set(name: string, register: Register): void {
     const old = /[A-Z]/.test(name) ? this.find(name) : undefined;
     this.#contents.set(name.toLowerCase(), old ? appended(old, register) : register);
@@ -45,7 +45,10 @@ export class Registers {
     this.#unnamed = target.toLowerCase();
   }
 
-  /** Deleted lines move through the registers 1 to 9. So does a part of a line that was deleted with a jump. */
+  /**
+   * Stores deleted text. Whole lines go to register 1, shifting the older ones up to 9. So does part of a line, if a jump motion deleted
+   * it.
+   */
   storeDeleted(name: string | undefined, register: Register, isJump = false): void {
     if (name === '_') return;
     if (name) this.storeYanked(name, register);

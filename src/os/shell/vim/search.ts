@@ -1,4 +1,4 @@
-/** These functions find a pattern's matches in the buffer. */
+/** Finds a pattern's matches in the buffer. */
 import { PatternError, type Pattern } from '#stdlib';
 import type { Editor } from './editor.ts';
 import { fail } from './errors.ts';
@@ -41,7 +41,7 @@ function matchesIn(pattern: Pattern, lines: readonly string[], firstRow: number)
   return found;
 }
 
-/** A pattern that can span lines is matched once, against all text from `firstRow` on. */
+/** Creates the matcher for a pattern. A pattern that can span lines is run once, against all text from `firstRow` on. */
 export function matcherFor(
   editor: Editor,
   source: string,

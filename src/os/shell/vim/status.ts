@@ -1,4 +1,4 @@
-/** This file builds the rows below the text: the command line, messages, the mode and the ruler. */
+/** Builds the rows below the text: the command line, messages, the mode and the ruler. */
 import type { Row } from '../terminal/screen.ts';
 import { textWidth, truncateToWidth } from '#stdlib';
 import type { Editor, Message } from './editor.ts';

@@ -6,7 +6,7 @@ import { Scanner, unmatchedBracket } from './scanner.ts';
 import { blanksBefore, compare, indentOf, isBlank, ordered, withoutIndent, type Position } from './text.ts';
 import { wordObject } from './word-objects.ts';
 
-/** An object extends a selection of more than one character. This returns that selection's anchor. */
+/** Returns the selection's anchor if it spans more than one character, in which case a text object extends it. */
 const anchorOf = ({ visual, cursor }: Editor): Position | undefined =>
   visual && compare(visual.anchor, cursor) !== 0 ? visual.anchor : undefined;
 
@@ -62,7 +62,7 @@ function brackets(editor: Editor, count: number, isAround: boolean, pair: string
   const [start, end] = ordered(anchor ?? cursor, cursor);
   let open = !anchor && pair === '{}' && cursor.column < indentOf(line).length ? buffer.firstNonBlank(cursor.row) : start;
   if (!anchor && line[open.column] === pair[0]) open = editor.after(open);
-  // Outside of all brackets, the object is the next pair.
+  // If the cursor isn't inside such brackets, use the next pair after it.
   const isInside = unmatchedBracket(buffer, open, pair, -1, false);
   for (let done = 1; ; done++) {
     open =

@@ -1,4 +1,4 @@
-/** These functions step through a line and measure it. A column counts UTF-16 units, and a cell is a place on the screen. */
+/** Steps through a line and measures it. A "column" is an offset in UTF-16 units, and a "cell" is a column on the screen. */
 import { characterWidth } from '#stdlib';
 import { LimitError } from './errors.ts';
 
@@ -38,7 +38,7 @@ export function blanksBefore(line: string, column: number): number {
   return column;
 }
 
-/** A combining mark and the second half of a surrogate pair belong to the character before them. */
+/** Whether the unit at `column` continues the previous character: a combining mark, or the second half of a surrogate pair. */
 function isContinuation(line: string, column: number): boolean {
   const code = line.charCodeAt(column);
   return code >= 0x300 && ((code >= 0xdc00 && code <= 0xdfff) || /[\p{Mn}\p{Me}]/u.test(line[column]!));
@@ -98,9 +98,9 @@ const CLASSES = [
 
 export type CharacterClass = (typeof CLASSES)[number][0] | 'punctuation';
 
-/** A word is a run of characters of one class. The end of a line is blank. */
+/** Returns a character's class, such as blank, word or punctuation. A word is a run of one class, and the end of a line counts as blank. */
 export function classOf(character: string): CharacterClass {
-  // Most characters are ASCII letters, and the patterns are slow.
+  // Fast path for ASCII letters, because the regular expressions below are slow.
   const letter = character.charCodeAt(0) | 0x20;
   if (letter >= 0x61 && letter <= 0x7a) return 'word';
   return CLASSES.find(([, pattern]) => pattern.test(character))?.[0] ?? 'punctuation';

@@ -1,4 +1,4 @@
-/** This class applies the text keys of Insert and Replace mode, with the indentation options. */
+/** Applies the keys that edit text in Insert and Replace mode, following the indentation options. */
 import type { Editor } from './editor.ts';
 import { indentWidth, shiftedWidth, whitespace, withIndent, yamlIndent } from './indent.ts';
 import { shiftWidth } from './options.ts';
@@ -8,18 +8,21 @@ import { blanksBefore, columnOf, compare, indentOf, isBlank, spaces, withoutInde
 export class Typing {
   /** The position where the current change began. */
   start: Position;
-  /** Ctrl+W and Ctrl+U stop here once. It follows `start`, until Ctrl+G u or a move to the right pins it. */
+  /**
+   * The position where Ctrl+W and Ctrl+U stop once before erasing further. It equals `start`, until Ctrl+G u or a move to the right fixes
+   * it in place.
+   */
   #stop: Position;
   #isStopPinned = false;
   #hasMoved = false;
   #hasEdited = false;
-  /** The editor has indented this line, and removes that again if nothing is typed. */
+  /** Whether this line's indentation was added automatically. It's removed again if nothing is typed. */
   hasAutoIndent = false;
-  /** Backspace restores these characters in Replace mode. */
+  /** The characters overwritten in Replace mode, which Backspace restores. */
   overwritten: string[] = [];
-  /** Backspace erases typed spaces one by one, even with 'softtabstop'. */
+  /** Whether the user has typed a space. Backspace then erases spaces one by one, even with 'softtabstop'. */
   #hasTypedSpace = false;
-  /** Once a line is indented by hand, keys such as `:` no longer indent it again. */
+  /** Whether the user has changed this line's indentation. Keys such as `:` then no longer reindent it. */
   #isIndentedByHand = false;
 
   constructor(private readonly editor: Editor) {
@@ -35,7 +38,7 @@ export class Typing {
     return smartindent && !indentexpr && !paste;
   }
 
-  /** Tab and Backspace move by this many cells, unless it's 0. */
+  /** The number of cells that Tab and Backspace move by, or 0 if soft tabs are off. */
   get #softTab(): number {
     const { options } = this.editor;
     return (options.smarttab && withoutIndent(this.#before) === '') || options.softtabstop < 0 ? shiftWidth(options) : options.softtabstop;
@@ -68,7 +71,7 @@ export class Typing {
     if (isVertical) this.#isIndentedByHand = false;
   }
 
-  /** Ctrl+V and Ctrl+R let Backspace erase a whole soft tab again. */
+  /** Makes Backspace erase a whole soft tab again, instead of one space. Ctrl+V and Ctrl+R call this. */
   forgetTypedSpace(): void {
     this.#hasTypedSpace = false;
   }
@@ -84,7 +87,7 @@ export class Typing {
     }
     if (text) editor.cursor = editor.buffer.replace(editor.cursor, end, text);
     if (text.includes('\n')) this.#isIndentedByHand = false;
-    // A paste doesn't count as typing, unless blanks at its end would be lost.
+    // A multiline paste leaves the auto-indent removable, unless that would strip blanks at the paste's end.
     this.hasAutoIndent &&= text.includes('\n') && !isBlank(text.at(-1)) && !isBlank(editor.line[editor.cursor.column]);
   }
 
@@ -153,7 +156,7 @@ export class Typing {
     this.hasAutoIndent &&= withoutIndent(this.editor.line) === '';
   }
 
-  /** `0` and Ctrl+D remove the `0` and all indentation. */
+  /** Implements `0` followed by Ctrl+D, which removes the `0` and all indentation. */
   clearIndent(): void {
     this.erase('character');
     this.shift(-Infinity);

@@ -1,4 +1,4 @@
-/** This file draws the text with its colors, line numbers and selection. */
+/** Draws the text with its colors, line numbers and selection. */
 import type { Row, Span } from '../terminal/screen.ts';
 import type { Editor } from './editor.ts';
 import { VimError } from './errors.ts';
@@ -43,7 +43,7 @@ function highlightsOf(editor: Editor, { selection, matches }: Frame, row: number
     const hasLineBreak = selection.shape === 'lines' || (!selection.block && row < selection.end.row);
     styles.fill(STYLES.selection, from, hasLineBreak ? to + 1 : to);
   }
-  // The terminal's cursor would be invisible on the selection's color.
+  // Don't highlight the cursor's own cell, because the terminal's cursor would be invisible on the selection's color.
   if (editor.visual && !editor.currentMatch && row === editor.cursor.row) styles[editor.cursor.column] = undefined;
   return styles;
 }
@@ -81,7 +81,7 @@ function lineRows(editor: Editor, frame: Frame, row: number, firstCell: number, 
   const cells: Span[] = [];
   const end = layOut(line, options, width, (cell, text, column, isSpecial) => {
     const at = cell - firstCell;
-    // The window's edge can cut a wide character in half.
+    // Show `<` or `>` where the window's edge cuts a wide character in half.
     if (text === '' && (at === 0 || at === size)) cells[Math.max(0, at - 1)] = { text: at === 0 ? '<' : '>', style: STYLES.special };
     else if (at >= 0 && at < size)
       cells.push({ text, style: highlights[column] ?? styleOf(cell, isSpecial ? STYLES.special : colors[column]) });

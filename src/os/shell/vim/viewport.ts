@@ -1,4 +1,4 @@
-/** These functions decide which lines the window shows, and scroll it. */
+/** Decides which lines the window shows, and scrolls it. */
 import type { Editor } from './editor.ts';
 import { fail } from './errors.ts';
 import { layOut } from './layout.ts';
@@ -82,7 +82,7 @@ export function scrollHalfPage(editor: Editor, direction: Direction, count: numb
   editor.goToLine(clamp(cursor.row + distance, ...cursorRows(editor)));
 }
 
-/** Two lines of the old page stay visible. */
+/** Scrolls by whole pages, keeping two lines of the old page visible. */
 export function scrollPages(editor: Editor, direction: Direction, count: number): void {
   const { view, buffer } = editor;
   const edge = direction > 0 ? buffer.lastRow : 0;

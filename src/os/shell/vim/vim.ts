@@ -19,7 +19,7 @@ const FLAG_SETTINGS = { R: 'readonly', m: 'nowrite', M: 'nowrite nomodifiable', 
 
 async function readStartupFile(editor: Editor, options: GivenOptions): Promise<void> {
   const own = ['~/.vimrc', '~/.vim/vimrc', '~/.exrc'].map((name) => expandFileName(editor, name)).find((name) => statOf(editor, name));
-  // BusyBox's vi has no settings for file types.
+  // Use the user's vimrc, or else Vim's defaults. BusyBox's vi gets no defaults, because it has no settings for file types.
   const name =
     options.value('u') ?? (options.has('clean') ? 'DEFAULTS' : (own ?? (editor.environment.process.isBusybox ? 'NONE' : 'DEFAULTS')));
   if (name === 'NONE' || name === 'NORC') return runEx(editor, 'set noruler | syntax off | filetype off');
@@ -41,7 +41,7 @@ async function start(editor: Editor, options: GivenOptions, input: Uint8Array | 
   for (const { name, value } of options.sequence) {
     if (name && (/^[CToOp]$/.test(name) || (name === 'i' && value !== 'NONE'))) editor.show(`Not supported in this vim: -${name}`, 'error');
     const command = name === 'c' ? value : !name && value.startsWith('+') ? value.slice(1) || '$' : '';
-    // The first search includes the first line.
+    // Start `+/pattern` from line 0, so that it can match in the first line.
     await runEx(editor, command.startsWith('/') && editor.cursor.row === 0 ? `0${command}` : command).catch(report);
   }
 }
@@ -49,7 +49,7 @@ async function start(editor: Editor, options: GivenOptions, input: Uint8Array | 
 async function runCommands(editor: Editor): Promise<never> {
   for (;;) {
     try {
-      // `u` undoes a macro or a mapping as a whole.
+      // Don't end the undo step during a macro or a mapping, so that `u` undoes it as a whole.
       if (!editor.keyboard.isReplaying) {
         editor.buffer.endStep();
         followCursor(editor);

@@ -1,4 +1,4 @@
-/** These functions start, change and end a selection. */
+/** Starts, changes and ends a selection in Visual mode. */
 import type { Change, Editor } from './editor.ts';
 import { fail } from './errors.ts';
 import type { Target } from './motions.ts';

@@ -33,7 +33,7 @@ class Runs {
     return next !== column && next < line.length ? { row, column: next, line } : undefined;
   }
 
-  /** Returns the adjoining place, which may be in another line. */
+  /** Returns the adjoining position, which may be in another line. */
   beyond(place: Place): Place | undefined {
     const next = this.beside(place);
     const row = place.row + this.direction;
@@ -49,19 +49,19 @@ class Runs {
     return place;
   }
 
-  /** Moves over any blanks that adjoin a place in its line. */
+  /** Extends a position over any adjoining blanks in its line. */
   withBlanks(place: Place): Place {
     const next = this.beside(place);
     return next && isOnBlank(next) ? this.endOfRun(next) : place;
   }
 
-  /** An `aw` piece is a word and then blanks, or blanks and then a word or an empty line. */
+  /** Returns the end of one `aw`: a word and its trailing blanks, or leading blanks and then a word or an empty line. */
   endOfSpacedWord(start: Place): Place | undefined {
     if (!isOnBlank(start)) return this.withBlanks(this.endOfRun(start));
     let place = this.beyond(start);
     while (place?.line && isOnBlank(place)) place = this.beyond(place);
     if (place) return this.endOfRun(place);
-    // Blanks at the start of the text are a piece, but those at its end aren't.
+    // Only blanks are left. As in Vim, they count as an object at the start of the text, but not at its end.
     return this.direction < 0 ? { ...TEXT_START, line: this.buffer.line(0) } : undefined;
   }
 }
@@ -90,18 +90,20 @@ export function wordObject(
     const start = isFirst ? first : (runs.beyond(last) ?? failAtEdge(runs));
     last = isAround ? (runs.endOfSpacedWord(start) ?? failAtEdge(runs)) : runs.endOfRun(start);
     if (runs === backward) {
-      // Vim can't begin a piece on the text's first character. It also leaves that character out of `iw` on blanks and `aw` on a word.
+      // Two quirks of Vim when extending backward: an object can't begin on the text's first character, and `iw` on blanks or `aw` on a
+      // word stops just short of it.
       if (compare(start, TEXT_START) === 0) failAtEdge(runs);
       if (compare(last, TEXT_START) === 0 && isOnBlank(start) !== isAround) last = forward.beside(last)!;
     } else if (!isAround && start.column === start.line.length) {
-      // There's no character here, so a later piece spills into the next line. A first one steps back, except from an empty line above another.
+      // `iw` starts where there is no character, as on an empty line. As in Vim, a later repetition extends into the next line. The first
+      // one steps back instead, except on an empty line that isn't the last.
       if (!isFirst) last = forward.beyond(start) ?? start;
       else if (start.line !== '' || start.row === buffer.lastRow) last = backward.beyond(start) ?? start;
       if (!isFirst && !visual && piece === count - 1) reach = 'exclusive';
     }
   }
 
-  // Without blanks at either end, `aw` takes those in front, unless they're the indentation.
+  // If the object has no blanks at either end, `aw` includes the preceding ones, unless they're the line's indentation.
   if (isAround && !anchor && !isOnBlank(first) && !isOnBlank(last)) {
     const widened = backward.withBlanks(first);
     if (widened.column > 0) first = widened;

@@ -1,9 +1,9 @@
-/** This file colors YAML and JSON, one line at a time. It uses the terminal's palette, whose colors all suit its background. */
+/** Syntax highlighting for YAML and JSON, one line at a time. It uses the terminal's palette, whose colors all suit its background. */
 import type { Buffer } from './buffer.ts';
 import { indentOf } from './text.ts';
 
 const COLORS = { comment: '34', key: '36', punctuation: '33', constant: '35', string: '32', property: '31' };
-/** Like Vim's 'synmaxcol', this limits the cost of a long line. */
+/** The most columns that are highlighted in one line, like Vim's 'synmaxcol'. */
 const COLUMNS_MAX = 3_000;
 const LOOK_BACK_ROWS = 200;
 

@@ -1,4 +1,4 @@
-/** The operators where they differ from jq's: they keep comments and styles, integers have 64 bits, and `==` matches wildcards. */
+/** yq's operators, where they differ from jq's: they keep comments and styles, integers have 64 bits, and `==` matches wildcards. */
 import { numberScalar } from '#stdlib/yaml';
 import { step } from '../jq/evaluate.ts';
 import { operate } from '../jq/values.ts';
@@ -34,7 +34,7 @@ export function fingerprint(scope: Metered, node: Node): string {
   return isNull(node) ? 'null' : `${typeOf(node)}${JSON.stringify(node.value)}[${items.sort().join()}]`;
 }
 
-/** Go's `%v`. */
+/** Formats a float as Go's `%v` does. */
 const floatText = (value: number): string => (value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : numberScalar(value, true));
 
 function calculate(operator: string, left: Node, right: Node): Node {
@@ -67,7 +67,10 @@ function add(scope: Metered, left: Node, right: Node): Node {
   return { ...left, tag: text.tag, value: operate('+', left.value, isNull(right) ? '' : right.value) as string };
 }
 
-/** The flags: `+` appends sequences, `d` merges them by index, `?` takes only existing keys, `n` only new ones, and `c` replaces tags. */
+/**
+ * Merges `source` into `target`, for the `*` operator. The flags: `+` appends sequences, `d` merges them by index, `?` takes only existing
+ * keys, `n` only new ones, and `c` replaces tags.
+ */
 function merge(scope: Metered, target: Node, source: Node, flags: string): void {
   const mayWrite = !flags.includes('n') || isNull(target);
   if (mayWrite && source.anchor) target.anchor = source.anchor;
@@ -128,7 +131,7 @@ function holds(scope: Metered, operator: string, left: Node | undefined, right: 
   return operate(operator, a, b) as boolean;
 }
 
-/** `operator` includes the flags of a merge. A side without results is undefined. */
+/** Applies a binary operator. `operator` includes any merge flags, as in `*d`. A side that had no results is undefined. */
 export function combine(scope: Metered, operator: string, left: Node | undefined, right: Node | undefined): Node[] {
   if (/^[=!<>]/.test(operator)) return [placed(fromValue(scope, holds(scope, operator, left, right)), left)];
   if (left && right) return [arithmetic(scope, operator[0]!, left, right, operator.slice(1))];

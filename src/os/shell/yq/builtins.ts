@@ -25,7 +25,7 @@ import {
 import { expandVariables, substitute, variable } from './substitution.ts';
 import { descendantsOf, explode, remove } from './traverse.ts';
 
-/** The keys are names with the number of arguments. A function gets its input node, and the first result of each argument. */
+/** Functions by `name/arity`. Each gets its input node, and the first result of each argument. */
 type Functions<Result> = Readonly<Record<string, (node: Node, ...args: Nodes) => Result>>;
 
 const valueFunctions = (context: Context): Functions<unknown> => ({
@@ -56,7 +56,7 @@ const valueFunctions = (context: Context): Functions<unknown> => ({
   },
 });
 
-/** A function that returns nothing has changed its input, which is then its result. */
+/** The builtins that work on one node. One that returns undefined has changed its input in place, and that input is its result. */
 const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> => ({
   'yq::recurse/0': (node) => descendantsOf(node, false),
   'yq::recurse_keys/0': (node) => descendantsOf(node, true),
@@ -71,7 +71,7 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
   'with_header/1': ({ header }, result) => Object.assign(result, { header }),
   'put/2': (node, value, flags) => void overwrite(context, node, value, flags.value.includes('c')),
   'put_attribute/2': (node, name, { value }) => void setAttribute(node, name.value, value),
-  // jq's `contains` may compare every pair of values, and doesn't count its steps.
+  // Charges the step budget for jq's `contains`, which may compare every pair of values but doesn't count its steps.
   'count_pairs/1': (node, other) => void step(context, (descendantsOf(node, false).length * descendantsOf(other, false).length) >> 4),
   'explode_aliases/0': (node) => explode(context, node),
   'order_keys/0': ({ kind, children }) => (kind === 'map' ? children.sort((a, b) => (a.key!.value < b.key!.value ? -1 : 1)) : []),
@@ -95,7 +95,7 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
   },
 });
 
-/** These functions convert between jq's streams of results and yq's selections. */
+/** The builtins that convert between jq's streams of results and yq's selections (lists of nodes). */
 function selectionBuiltins(context: Context): Readonly<Record<string, Builtin>> {
   const nodes = (item: Item): Nodes => nodesOf(context, item);
   const items = (found: Nodes): Item[] => itemsOf(context, found);
@@ -118,15 +118,15 @@ function selectionBuiltins(context: Context): Readonly<Record<string, Builtin>> 
     'nodes/0': (item) => items(nodes(item)),
     'backwards/0': (item) => items(nodes(item)).reverse(),
     'each/1': (item, args, scope) => items(nodes(item).flatMap((node) => gather(new Selection(context, [node]), args, scope, node))),
-    // In a query, a missing key has no result. Elsewhere, it's created.
+    // `query` evaluates read-only, so a missing key gives no result instead of being created.
     'query/1': (...args) => items(query(...args)),
     'text/1': (...args) => [{ value: query(...args)[0]?.value ?? '' }],
     'with_children/1': (item, ...rest) => items([copy(context, nodes(item)[0]!, gather(item, ...rest))]),
-    // An empty selection stands in for missing results. or_missing does that only if there's an input.
+    // `or_none` yields an empty selection if there are no results. `or_missing` does that only if it has an input.
     'or_none/1': (...args) => orNone(gather(...args)),
     'or_missing/1': (item, ...rest) => (nodes(item).length > 0 ? orNone : items)(gather(item, ...rest)),
     'nodes_or_none/0': (item) => orNone(nodes(item)),
-    // The documents of eval-all are one group, and any other node is a group of its own.
+    // Splits the input into the groups that an operator runs on: all documents together for eval-all, and otherwise one node each.
     'groups/0': (item) => (isCombined(item) ? [item] : items(nodes(item))),
     'is_combined/0': (item) => [{ value: isCombined(item) }],
     'variable/1': (item, args, scope) => items(nodes(scope.variables.get(gather(item, args, scope)[0]!.value) ?? none)),

@@ -8,7 +8,7 @@ type Resolve = (name: string, argumentCount: number) => string;
 
 const SELF: Filter = { type: 'identity' };
 const BOUND: Filter = { type: 'variable', name: 'bound' };
-/** These functions run once on their whole input, and the others on each node. */
+/** The functions that run once on their whole input. All others run on each node. */
 const RUN_ONCE: readonly string[] = ['del', 'with', 'eval', 'error', 'env', 'strenv', 'splitdoc'];
 
 const literal = (value: unknown): Filter => ({ type: 'literal', value });
@@ -21,7 +21,7 @@ const operand = (filter: Filter): Filter => call('or_none', call('query', filter
 const index = (of: Filter, key: Filter, isOptional: boolean): Filter =>
   isOptional ? bind(key, binary('|', of, call('each', { type: 'try', body: index(SELF, BOUND, false) }))) : { type: 'index', of, key };
 
-/** Two edits with a comma between them print their input only once. */
+/** Whether an expression outputs its own input, as edits do. Two such expressions joined by a comma print that input only once. */
 function returnsInput(expression: Expression): boolean {
   if (expression.type === 'call') return ['.', 'del', 'with', 'explode', 'sortkeys', 'setpath', 'delpaths'].includes(expression.name);
   if (isBinary(expression, ',', '|')) return returnsInput(expression.left) && returnsInput(expression.right);
@@ -58,7 +58,7 @@ function compileBinary(expression: Binary, sub: (part: Expression) => Filter): F
     return bind(call('last', call('groups')), call('update', a, call('last', result), literal(flags)));
   }
   if (operator === '//' || operator === '+') return perGroup(call(operator === '+' ? 'sum' : 'alternative', a, b));
-  // jq loops over the right side first, and yq over the left.
+  // Bind the left side first, because yq iterates over it in the outer loop, and jq over the right side.
   const result = binary(operator + flags, BOUND, call('or_none', b));
   const filter = bind(call('or_missing', a), operator === 'and' || operator === 'or' ? call('at', BOUND, result) : result);
   return perGroup(/^[=<>]/.test(operator) ? filter : call('query', filter));
@@ -77,7 +77,7 @@ export function compile(expression: Expression, resolve: Resolve): Filter {
   const atLeastOnce = (filter: Filter): Filter => binary('|', call('nodes_or_none'), filter);
   switch (expression.type) {
     case 'literal':
-      // A number keeps its spelling, such as 1.10.
+      // Pass a non-string literal as text and tag it afterward, so that a number such as 1.10 keeps its spelling.
       return atLeastOnce(expression.tag === '!!str' ? literal(expression.value) : binary('|', literal(expression.value), call('retag')));
     case 'template':
       return atLeastOnce({

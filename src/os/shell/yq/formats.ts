@@ -104,7 +104,7 @@ export function encode(scope: Traversal, given: Node, format: string, layout: La
   const unwrapped = node.kind === 'scalar' && layout.unwrapsScalars ? `${node.value}\n` : undefined;
   switch (format) {
     case 'yaml':
-      // A document that is commented out has nothing but a foot comment.
+      // Print only the comments of a document that is entirely commented out. They're stored as its foot comment.
       if (!node.parent && node.footComment && unwrapped === '\n') return `${node.footComment.trimEnd()}\n`;
       return node.header && unwrapped === '\n' ? '' : (unwrapped ?? writeYamlNode(node, layout));
     case 'json':
@@ -125,7 +125,10 @@ export function encode(scope: Traversal, given: Node, format: string, layout: La
   }
 }
 
-/** jq's reader checks the syntax. Its values can't be used, because JavaScript reorders numeric keys and rounds large integers. */
+/**
+ * Parses JSON into nodes. jq's reader only checks the syntax. Its values can't be used, because JavaScript reorders numeric keys and rounds
+ * large integers.
+ */
 function readJsonNodes(text: string): Node[] {
   // Unlike jq, yq allows a comma before a closing bracket.
   readValues(text.replace(/("[^"\\]*(?:\\.[^"\\]*)*"?)|,(?=\s*[\]}])/g, '$1'));

@@ -17,7 +17,10 @@ export interface Context extends Traversal {
   readFile(name: string): string;
 }
 
-/** A selection usually has one node. The input of an expression can have any number, because yq's pipe passes on all results at once. */
+/**
+ * A list of YAML nodes, as one item for jq's engine. It usually has one node, but can have any number, because yq's pipe passes on all
+ * results at once.
+ */
 export class Selection implements Item {
   constructor(
     readonly context: Metered,
@@ -29,7 +32,7 @@ export class Selection implements Item {
   }
 }
 
-/** A plain value becomes a new node, at the position of `from`. */
+/** Returns an item's nodes. A plain value is converted into a new node, with the parent and key of `from`. */
 export const nodesOf = (context: Metered, item: Item, from?: Node): Nodes =>
   item instanceof Selection ? item.nodes : [placed(fromValue(context, item.value), from)];
 

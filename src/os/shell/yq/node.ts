@@ -95,7 +95,7 @@ export function copy(scope: Metered, node: Node, children: readonly Node[] = nod
   );
 }
 
-/** Gives a result the position of the node that it was computed from. */
+/** Gives a result the parent and key of the node that it was computed from. */
 export const placed = (result: Node, from: Node | undefined): Node => Object.assign(result, { parent: from?.parent, key: from?.key });
 
 export function fromValue(scope: Metered, value: unknown): Node {
@@ -134,7 +134,7 @@ export function toValue(scope: Metered, node: Node): unknown {
   return isNull(node) ? null : isNumber(node) ? numberOf(node) : node.tag === '!!bool' ? isTruthy(node) : node.value;
 }
 
-/** The parent first, and the document last. */
+/** Returns a node's ancestors, from its parent up to the document. */
 export const ancestorsOf = ({ parent }: Node): Node[] => (parent ? [parent, ...ancestorsOf(parent)] : []);
 
 export const originOf = (node: Node): Origin =>
@@ -149,7 +149,7 @@ export const pathText = (node: Node): string =>
     .map(({ tag, value }, at) => (tag === '!!int' || (at > 0 && value.includes('.')) ? `[${value}]` : at > 0 ? `.${value}` : value))
     .join('');
 
-/** Takes the other node's comments, and its style and tag unless the node has a style or a custom tag of its own. */
+/** Copies `other`'s comments to `node`. It also copies the style and the tag, unless `node` has its own style or a custom tag. */
 export function takeAttributes(node: Node, other: Node, replacesTag = false): void {
   if (node.kind !== other.kind) Object.assign(node, { kind: other.kind, children: [], value: '' });
   if (replacesTag || !/^![^!]/.test(node.tag)) node.tag = other.tag;

@@ -104,7 +104,7 @@ class TreeBuilder {
       if (!isPair<ParsedNode, ParsedNode>(item)) append(node, entry.node);
       else {
         if (entry.node.kind === 'map' || entry.node.kind === 'seq') throw unsupported('maps and sequences as keys');
-        // `append` copies the key, but later comments still have to reach it.
+        // `append` copies the key. Put the original object back, because later comments are attached through it.
         const child = append(node, this.#build(item.value, depth + 1), entry.node);
         child.key = Object.assign(entry.node, child.key);
       }

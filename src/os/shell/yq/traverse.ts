@@ -6,11 +6,11 @@ import { append, copy, isNull, nullNode, resolved, scalar, setChildren, YqError,
 
 export interface Traversal extends Metered {
   isReadOnly: boolean;
-  /** By the YAML specification, a map's own keys win over merged ones. By yq's default, the later ones win. */
+  /** Whether a map's own keys win over merged ones, as the YAML specification says. By default, yq lets the later key win. */
   readonly mergesBySpec: boolean;
 }
 
-/** Keys and the right side of `==` may contain `*` and `?`. */
+/** Compiles a pattern with `*` and `?`, as used in keys and on the right side of `==`. */
 export function wildcard(pattern: string): (text: string) => boolean {
   if (!/[*?]/.test(pattern)) return (text) => text === pattern;
   const glob = compileGlob(pattern.replace(/[\\[(]/g, '\\$&'));
@@ -19,12 +19,15 @@ export function wildcard(pattern: string): (text: string) => boolean {
 
 const isMerge = ({ key }: Node): boolean => key!.tag === '!!merge';
 
-/** A map's values with the merged ones. Of several merged maps, yq prefers the first when it explodes, and otherwise the last. */
+/**
+ * Returns a map's values, including those from merge keys (`<<`). If several merged maps have a key, the first wins for `explode`, and
+ * otherwise the last.
+ */
 function entriesOf(scope: Traversal, map: Node, isExploding = false): readonly Node[] {
   step(scope, map.children.length >> 6);
   if (!map.children.some(isMerge)) return map.children;
   const entries = new Map<string, Node>();
-  // When it explodes, an own key moves behind those of a single merged map.
+  // For `explode` with a single merged map, an overriding key keeps its own position instead of taking the merged key's.
   const movesOwnKeys = isExploding && map.children.find(isMerge)!.kind !== 'seq';
   for (const child of map.children) {
     if (!isMerge(child)) {
@@ -63,7 +66,7 @@ function addNull(scope: Metered, parent: Node, key?: Node): Node {
   return append(parent, nullNode(), key);
 }
 
-/** The results of `.key` and `.[key]`. A `?` suppresses only the JqError. */
+/** Returns the results of `.key` and `.[key]`. A trailing `?` in the expression suppresses only a JqError from here. */
 export function childrenAt(scope: Traversal, given: Node, key: Node): readonly Node[] {
   const node = resolved(given);
   if (isNull(node) && !scope.isReadOnly) become(node, key.tag === '!!int' ? 'seq' : 'map');
@@ -82,7 +85,7 @@ export function childrenAt(scope: Traversal, given: Node, key: Node): readonly N
   return [item];
 }
 
-/** The results of `..`, or with keys those of `...`. */
+/** Returns the results of `..`, or with `withKeys` those of `...`. */
 export function descendantsOf(node: Node, withKeys: boolean, found: Node[] = []): Node[] {
   found.push(node);
   for (const child of node.children) {

@@ -44,12 +44,14 @@ function inlineText(node: Node, isInFlow = false): string {
 const hasInnerComments = ({ children }: Node): boolean =>
   children.some((child) => COMMENTS.some((name) => child[name] || child.key![name]) || hasInnerComments(child));
 
-/** A flow collection takes one line, which has no room for comments on its items. */
+/**
+ * Whether a collection is written in block style. That includes a flow collection with comments on its items, which don't fit on one line.
+ */
 const isBlock = (node: Node): boolean => node.children.length > 0 && (node.style !== 'flow' || hasInnerComments(node));
 
 class Writer {
   readonly lines: string[] = [];
-  /** A blank line separates a foot comment from the next line in this column. */
+  /** The indentation of the foot comment that was just written. A next line with the same indentation gets a blank line before it. */
   #footColumn = -1;
 
   constructor(readonly layout: YamlLayout) {}

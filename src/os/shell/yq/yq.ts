@@ -62,7 +62,7 @@ function jobOf(process: Process, flags: Flags): Job {
   return { flags, isEvalAll, source, fileNames: args, inputFormat: input ?? detected, outputFormat: output ?? (input ? 'yaml' : detected) };
 }
 
-/** Only YAML may be in UTF-16, and `-i` writes it back as UTF-8. Other encodings are refused. */
+/** Decodes an input file. It must be UTF-8, except that YAML may also be UTF-16, which `-i` writes back as UTF-8. */
 function textOf(bytes: Uint8Array, format = 'yaml'): string {
   const { text, encoding } = decodeMarked(bytes);
   if (hasRawBytes(text) || (encoding !== 'utf-8' && format !== 'yaml')) throw new YamlError('invalid UTF-8');
@@ -112,7 +112,7 @@ function createPrinter({ flags, outputFormat }: Job, context: Context): (node: N
   };
   let previous: Origin | undefined;
   return (node) => {
-    // YAML 1.1 reads these words as booleans, so they keep their quotes.
+    // `--prettyPrint` resets all styles, except that words such as "yes" keep their quotes, because YAML 1.1 would read them as booleans.
     if (flags.on('prettyPrint'))
       for (const each of descendantsOf(node, true)) if (!/^(?:y|yes|n|no|on|off)$/i.test(each.value)) each.style = '';
     const origin = originOf(node);
@@ -125,7 +125,9 @@ function createPrinter({ flags, outputFormat }: Job, context: Context): (node: N
   };
 }
 
-/** Unlike jq, yq has no result before it has all of them, so a large input gets more steps. The cap bounds the memory that they can fill. */
+/**
+ * The step budget, which grows with the input because yq, unlike jq, computes all results before it prints any. The cap limits memory use.
+ */
 const STEPS = { perNode: 100, cap: 5 * STEPS_MAX };
 
 function stepLimitFor(documents: readonly Node[]): number {

@@ -1,7 +1,7 @@
-/** These types describe an Ex command and one call of it. */
+/** The types for an Ex command's definition and for one call of it. */
 import type { Editor } from '../editor.ts';
 
-/** Line 0, which means "above the first line", is row -1. */
+/** The rows that an Ex command applies to, counted from 0. Vim's line 0, which means "above the first line", is row -1. */
 export interface Range {
   readonly first: number;
   readonly last: number;
@@ -19,9 +19,15 @@ export interface Call extends Range {
 export interface ExCommand {
   /** The names are written as in Vim's help, such as `d[elete]`, with spaces between them. */
   readonly names: string;
-  /** A command that takes a range defaults to the current line or to all lines. `gap` also allows line 0. */
+  /**
+   * Whether the command takes a range, and its default: `line` for the current line, or `all`. `gap` is like `line`, but also allows line
+   * 0.
+   */
   readonly range?: 'line' | 'gap' | 'all';
-  /** `words` end at `|` or at a comment, `keys` only at `|`, and `rest` is the rest of the line. `register` allows a count too. */
+  /**
+   * The kind of argument. `words` ends at `|` or a comment, `keys` only at `|`, and `rest` is the rest of the line. `register` allows a
+   * count too.
+   */
   readonly takes?: 'count' | 'register' | 'words' | 'keys' | 'rest';
   run(editor: Editor, call: Call): unknown;
 }

@@ -1,4 +1,4 @@
-/** These Ex commands open, read and write files, and exit. */
+/** The Ex commands that open, read and write files, and exit. */
 import { isCapable, isPermitted } from '#host';
 import { Buffer } from '../buffer.ts';
 import type { Editor } from '../editor.ts';
@@ -76,7 +76,7 @@ export async function openFile(editor: Editor, name: string, input?: Uint8Array)
   await (stat ? runAutocommands(editor, 'bufread', 'bufreadpost', 'bufenter') : runAutocommands(editor, 'bufnewfile', 'bufenter'));
 }
 
-/** `:w!` can also write a read-only file that belongs to the user. */
+/** Writes or appends to a file. With `isForced` (`:w!`), it can also write a read-only file that belongs to the user. */
 function store(editor: Editor, name: string, bytes: Uint8Array, how: 'write' | 'append', isForced: boolean): void {
   const { files, credentials } = editor.environment.process;
   const path = pathOf(editor, name);

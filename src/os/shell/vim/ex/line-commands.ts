@@ -1,4 +1,4 @@
-/** These Ex commands edit whole lines. */
+/** The Ex commands that edit whole lines. */
 import type { Editor } from '../editor.ts';
 import { join, put, remove, reportGrowth, reportLines, shift, undo, yank } from '../edits.ts';
 import { fail, unsupported, unsupportedPrefix } from '../errors.ts';
@@ -114,7 +114,7 @@ function shiftLines(editor: Editor, { first, last, name }: Call): void {
   editor.goToLine(first);
   const before = editor.buffer.lines(first, last);
   shift(editor, linesRegion(editor, first, last), name[0] === '>' ? name.length : -name.length);
-  // The cursor's column comes from the last line that has moved or is empty.
+  // Take the cursor's column from the last line that was shifted or is empty.
   const moved = editor.buffer.lines(first, last).findLast((line, at) => line === '' || line !== before[at]);
   editor.cursor = { row: last, column: indentOf(moved ?? '').length };
 }
@@ -149,7 +149,7 @@ export const LINE_COMMANDS: readonly ExCommand[] = [
   { names: 'u[ndo]', run: (editor) => undo(editor, 'undo', 1) },
   { names: 'red[o]', run: (editor) => undo(editor, 'redo', 1) },
   { names: 'star[tinsert]', run: (editor, { hasBang }) => editor.keyboard.replay([hasBang ? 'A' : 'i']) },
-  // After these commands, Vim would send the next keys somewhere other than this file's Normal mode.
+  // Unsupported commands that switch Vim to another mode or window. The keys after them are dropped, so that they don't edit this file.
   {
     names: 'a[ppend] i[nsert] c[hange] sp[lit] vs[plit] new vne[w] ene[w] tabe[dit] tabnew ter[minal] E[xplore]',
     range: 'gap',

@@ -1,4 +1,4 @@
-/** These Ex commands only show something. */
+/** The Ex commands that only display information. */
 import type { Editor } from '../editor.ts';
 import { showFileMessage } from '../files.ts';
 import { wrapText } from '../layout.ts';

@@ -1,4 +1,4 @@
-/** This file reads the range in front of an Ex command, such as `%`, `.,+3` or `'a;/end/-1`. */
+/** Parses the range in front of an Ex command, such as `%`, `.,+3` or `'a;/end/-1`. */
 import type { Editor } from '../editor.ts';
 import { splitPattern } from '../pattern.ts';
 import { findNext, usePattern } from '../search.ts';

@@ -1,4 +1,4 @@
-/** These Ex commands run other commands. */
+/** The Ex commands that run other commands. */
 import type { Editor } from '../editor.ts';
 import { reportGrowth } from '../edits.ts';
 import { fail, LimitError, VimError } from '../errors.ts';

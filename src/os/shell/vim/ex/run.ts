@@ -1,4 +1,4 @@
-/** This file parses a line of Ex commands and runs them. */
+/** Parses a line of Ex commands and runs them. */
 import type { Editor } from '../editor.ts';
 import { fail } from '../errors.ts';
 import { blanksBefore, isBlank } from '../text.ts';
@@ -61,7 +61,7 @@ function withCount({ buffer }: Editor, { takes }: ExCommand, call: Call): Call {
   };
 }
 
-/** Runs a line's first command, and returns the others. */
+/** Runs the first command on a line, and returns the rest of the line. */
 async function runFirst(editor: Editor, line: string): Promise<string> {
   const { rest, ...range } = await readRange(editor, line.replace(/^[\s:]+/, ''));
   if (/^($|["|])/.test(rest)) {

@@ -1,4 +1,4 @@
-/** A vimrc uses these Ex commands. */
+/** The Ex commands that a vimrc uses, such as `:set` and `:source`. */
 import type { Editor } from '../editor.ts';
 import { fail, LimitError, unsupported, VimError } from '../errors.ts';
 import { detectFileType, EVENTS, setFileType } from '../file-types.ts';
@@ -7,13 +7,13 @@ import { keysOfNotation, textOfKeys } from '../key-names.ts';
 import { listOptions, setOption } from '../options.ts';
 import type { Call, ExCommand } from './command.ts';
 
-/** Vim's defaults.vim has these settings. It's read if there is no vimrc. */
+/** The settings from Vim's defaults.vim, which apply if there is no vimrc. */
 export const DEFAULTS_SCRIPT =
   'set history=200 ruler showcmd scrolloff=5 incsearch nrformats-=octal | filetype plugin indent on | syntax on | inoremap <C-U> <C-G>u<C-U>';
 
 const AUTOCOMMANDS_MAX = 1_000;
 
-/** Unlike in Vim, a bad argument doesn't cancel the others, because it may be an option that only this editor lacks. */
+/** Implements `:set`. Unlike in Vim, a bad argument doesn't cancel the others, because it may be an option that only this editor lacks. */
 async function set(editor: Editor, { name, argument }: Call): Promise<void> {
   if (argument === '' || argument === 'all')
     return ['--- Options ---', ...listOptions(editor.options, argument === 'all')].forEach((line) => editor.print(line));

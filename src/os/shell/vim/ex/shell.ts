@@ -1,4 +1,4 @@
-/** These Ex commands run a shell command, on the terminal or as a filter. */
+/** The Ex commands that run a shell command, on the terminal or as a filter. */
 import { BrokenPipeError, readerOf, type ByteWriter } from '#host';
 import { bytesOf, concatBytes } from '#stdlib';
 import { prepareLaunch, spawnChild, type ChildOptions } from '../../launch.ts';
@@ -19,7 +19,7 @@ function expandCommand(editor: Editor, text: string): string {
   ));
 }
 
-/** The shell runs as a job of its own, so Ctrl+C reaches neither the editor nor a `kubectl edit` that's waiting for it. */
+/** Runs the user's shell as a separate job, so that Ctrl+C reaches neither the editor nor a `kubectl edit` that's waiting for it. */
 async function runShell({ environment: { process, programs } }: Editor, args: readonly string[], options: ChildOptions): Promise<number> {
   const name = process.env['SHELL'] || 'sh';
   const launch = prepareLaunch(name, args, programs, { files: process.files, cwd: process.cwd, path: process.env['PATH'] });

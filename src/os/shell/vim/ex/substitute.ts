@@ -61,7 +61,7 @@ function parse(editor: Editor, { name, argument }: Call): Substitution & { count
   };
 }
 
-/** This applies replacements from top to bottom, and translates the old text's positions into the new text's. */
+/** Applies replacements from top to bottom, and translates positions in the old text into positions in the new text. */
 class Replacer {
   #oldEnd: Position = { row: 0, column: 0 };
   #newEnd: Position = { row: 0, column: 0 };
@@ -118,7 +118,8 @@ async function run(editor: Editor, call: Call): Promise<void> {
   let answer = flags.includes('c') && !onlyCounts ? 'n' : 'a';
   let [total, lines, isFound] = [0, 0, false];
   for (const [at, line] of buffer.lines(first, last).entries()) {
-    // Only a line's first match may be an empty one at its end.
+    // Keep the first match, and with `g` the later ones too. As in Vim, skip a later empty match at the line's end, unless the pattern has
+    // `$` or `\>`.
     const matches = matcher(first + at, line).filter(
       ({ start, end }, index) =>
         index === 0 || (flags.includes('g') && (start.column < line.length || compare(start, end) < 0 || /[$>]/.test(source))),
