@@ -33,7 +33,7 @@ interface Dns {
   readonly dnsOptions: string[];
 }
 
-/** The resolver that pods inherit from the node. */
+/** Reads the node's resolv.conf, whose DNS settings pods can inherit. */
 function hostDns(files: Files, path: string): Dns {
   const dns: Dns = { dnsServers: [], dnsSearches: [], dnsOptions: [] };
   if (!path || files.stat(path)?.kind !== 'file') return dns;
@@ -46,7 +46,7 @@ function hostDns(files: Files, path: string): Dns {
   return dns;
 }
 
-/** The resolver of a pod by its DNS policy. */
+/** Returns a pod's DNS settings according to its dnsPolicy. */
 function dnsOf(pod: Pod, settings: KubeletSettings, files: Files): Dns {
   const policy = pod.spec?.dnsPolicy ?? 'ClusterFirst';
   const useCluster = policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && !pod.spec?.hostNetwork);
@@ -76,7 +76,7 @@ function hostnameOf(pod: Pod, settings: KubeletSettings): string {
   return (pod.spec?.hostname || pod.metadata.name).slice(0, 63).replace(/[-.]+$/, '');
 }
 
-/** A pod has a fully qualified name only if it has a subdomain. */
+/** Returns a pod's fully qualified domain name, which it only has if it sets a subdomain. */
 function fqdnOf(pod: Pod, settings: KubeletSettings): string | undefined {
   const { subdomain, hostnameOverride, hostNetwork } = pod.spec ?? {};
   if (!subdomain || hostnameOverride || hostNetwork || !settings.clusterDomain) return undefined;
@@ -205,7 +205,7 @@ export function terminationMessagePathOf(uid: string, name: string, attempt: num
   return `${podDirectory(uid)}/containers/${name}/${attempt}`;
 }
 
-/** A container's configuration. Throws ContainerConfigError and MountError. */
+/** Builds a container's CRI configuration. Throws ContainerConfigError or MountError. */
 export async function containerConfigOf(
   pod: Pod,
   container: Container,

@@ -10,11 +10,11 @@ import {
   type SavedLifecycle,
 } from '#lifecycle';
 
-/** Lists lifecycles and publishes their states. */
+/** The telemetry calls that register a state machine for display, and publish its state. */
 export type LifecycleTelemetry = Pick<Telemetry, 'trackLifecycle' | 'report'>;
 
 interface ContainerLifecycleOptions {
-  /** The name has the form `namespace/pod/container`. */
+  /** The container's name, as `namespace/pod/container`. */
   readonly name: string;
   readonly image: string;
   readonly clock: Clock;
@@ -24,14 +24,17 @@ interface ContainerLifecycleOptions {
   readonly saved?: SavedLifecycle | undefined;
 }
 
-/** The real kubelet reports a container that has vanished from the runtime in this way. */
+/** The exit code and reason for a container that has vanished from the runtime, as the real kubelet reports them. */
 const VANISHED = { exitCode: 137, reason: 'ContainerStatusUnknown' };
 
 function exitOf({ id, exitCode, reason, startedAt, finishedAt }: cri.ContainerStatus): ContainerEvent {
   return { type: 'EXITED', containerId: id, ranMs: startedAt ? finishedAt - startedAt : 0, detail: { exitCode, reason } };
 }
 
-/** Runtime calls in flight don't survive a snapshot, so a resumed container returns to the state before the call. */
+/**
+ * The state to resume in, for each state that waits on a runtime call. Calls in flight don't survive a snapshot, so the container goes back
+ * to the state before the call.
+ */
 const BEFORE_CALL: Readonly<Record<string, string>> = { pulling: 'waiting', stopping: 'running' };
 const withoutCalls = (saved: SavedLifecycle): SavedLifecycle => ({ ...saved, state: BEFORE_CALL[saved.state] ?? saved.state });
 
@@ -76,7 +79,7 @@ export class ContainerLifecycle {
     return this.#actor.getSnapshot().context;
   }
 
-  /** A container is only created after its state machine has accepted `PULL`. */
+  /** Whether the container may be created, which is only after its state machine has accepted `PULL`. */
   get mayCreate(): boolean {
     return this.state === 'pulling';
   }
@@ -93,7 +96,7 @@ export class ContainerLifecycle {
     return this.#actor.save('image', 'containerId', 'restartDelayMs', 'sinceExitMs', 'failedPull');
   }
 
-  /** Sends an event only if the runtime's latest attempt differs from the state machine's. */
+  /** Updates the state machine from the container's latest attempt in the runtime. It sends no event if the two already agree. */
   observe(latest: cri.ContainerStatus | undefined): void {
     const { containerId } = this.context;
     const isKnown = containerId === latest?.id;
@@ -110,18 +113,19 @@ export class ContainerLifecycle {
     } else if (!isKnown || this.#isAlive()) this.send(exitOf(latest));
   }
 
-  /** Clears both back-offs if the spec names another image than before. */
+  /** Records the image in the container's spec. If it has changed, the pull and restart back-offs are cleared. */
   useImage(image: string): void {
     if (image !== this.context.image) this.send({ type: 'IMAGE_CHANGED', image });
   }
 
   /**
-   * Requests a new attempt after `latest`. The state machine either allows it or backs off, depending on the last exit that was known when
-   * the sync began. So after a failed probe, the time that the container ran counts toward its back-off.
+   * Asks the state machine to restart the container, which it either allows or delays with a back-off. The back-off counts from
+   * `knownExitMs`, the last exit that was known when the sync began. So after a failed probe, the time that the container ran counts toward
+   * it.
    */
   requestRestart(latest: cri.ContainerStatus, knownExitMs: number): void {
     if (this.state !== 'exited' && this.state !== 'created') return;
-    // The node's clock may have been set back since the exit.
+    // Clamp to zero, because the node's clock may have been set back since the exit.
     const sinceExitMs = Math.max(0, this.#clock.wallMs() - latest.finishedAt);
     const sinceKnownExitMs = Math.max(sinceExitMs, this.#clock.wallMs() - knownExitMs);
     const delayMs = this.context.restartDelayMs;

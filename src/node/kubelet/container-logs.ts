@@ -21,7 +21,7 @@ export function removePodLogs(files: Files, pod: Pod): void {
   if (!files.stat(LINKS)) return;
   const prefix = `${pod.metadata.name}_${pod.metadata.namespace}_`;
   for (const name of files.list(LINKS)) {
-    // A new pod of the same name has links of its own.
+    // Check the link's target too, so that the links of a new pod with the same name are kept.
     const link = `${LINKS}/${name}`;
     if (name.startsWith(prefix) && files.readLink(link).startsWith(`${directory}/`)) files.remove(link);
   }

@@ -31,7 +31,10 @@ function protectedBytes(spec: PodSpec, container: Container): number {
   return ownBytes + spareBytes / (containers.length + initContainers.length);
 }
 
-/** The more of the machine's memory a Burstable container requests, the later it's killed. */
+/**
+ * Computes a container's oom_score_adj from its pod's QoS class. The more of the machine's memory a Burstable container requests, the later
+ * it's killed.
+ */
 export function oomScoreAdjOf({ spec }: Pod, container: Container, machineBytes: number): number {
   const { guaranteed, burstableMin, burstableMax, bestEffort } = OOM_SCORE_ADJ;
   const qosClass = podQosClass(spec);

@@ -29,11 +29,11 @@ export interface StartRequest {
   readonly runtime: RuntimePod | undefined;
   readonly facts: NodeFacts;
   readonly failedPulls: ImageRequest['failedPulls'];
-  /** The kubelet has just stopped the container because of a probe. */
+  /** Whether the kubelet has just stopped the container because a probe failed. */
   readonly hasFailedProbe: boolean;
 }
 
-/** Both resolve with the reason why the container keeps waiting, or with undefined if it is running. */
+/** Starts containers. Both methods resolve with the reason why the container is still waiting, or with undefined if it's running. */
 export interface ContainerStarter {
   start(request: StartRequest): Promise<WaitingReason | undefined>;
   /** Runs a container's postStart hook again if a snapshot has interrupted it. */
@@ -120,7 +120,7 @@ export function createContainerStarter(context: KubeletContext, volumes: Volumes
     linkLog(pod, container.name, containerId, attempt);
     return runPostStart(request, containerId);
   };
-  /** /var/log/containers has a link for each container, which log collectors follow. */
+  /** Links a container's log into /var/log/containers, where log collectors look for it. */
   const linkLog = (pod: Pod, name: string, containerId: string, attempt: number): void => {
     const { files } = process;
     const { namespace } = pod.metadata;

@@ -24,7 +24,10 @@ export interface ApiReader {
 
 /** Lab-only hooks that customize how the kubelet handles an image. */
 export interface ImageHooks {
-  /** Returns how a stand-in simulates the image, or undefined if the lab has the image's program. */
+  /**
+   * Returns how the image is simulated if a stand-in (a placeholder program) runs for it, or undefined if the lab has the image's own
+   * program.
+   */
   simulationOf?(image: cri.Image): Simulation | undefined;
   readonly labLimitOf?: LabLimitOf;
   /** Returns the user to run as when the pod sets `runAsNonRoot` and the image would otherwise run as root. */
@@ -38,9 +41,9 @@ export interface KubeletContext {
   readonly settings: KubeletSettings;
   readonly cri: CriClient;
   readonly imageHooks: ImageHooks;
-  /** Undefined in standalone mode. */
+  /** The API client, or undefined if the kubelet runs standalone, without an API server. */
   readonly client: RestClient | undefined;
-  /** The node's Lease and status don't count toward `kubeAPIQPS`. */
+  /** A separate client for the node's Lease and status, so that they don't count toward the `kubeAPIQPS` rate limit. */
   readonly heartbeatClient: RestClient | undefined;
   readonly api: ApiReader | undefined;
   readonly recorder: EventRecorder;
@@ -52,7 +55,7 @@ export function podDirectory(uid: string): string {
   return `/var/lib/kubelet/pods/${uid}`;
 }
 
-/** `web_default(uid)`, as messages name a pod. */
+/** Formats a pod as the kubelet's messages do, such as `web_default(uid)`. */
 export function formatPod(pod: Pod): string {
   return `${pod.metadata.name}_${pod.metadata.namespace ?? ''}(${pod.metadata.uid ?? ''})`;
 }

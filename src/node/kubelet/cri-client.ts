@@ -57,12 +57,15 @@ export function rpcText(error: unknown, stripUnknown = false): string {
 }
 
 const RUNTIME_TIMEOUT_MS = 120_000;
-/** A real pull times out only if it stalls. The lab uses a fixed deadline, far above the pull time of any catalog image. */
+/** The deadline for a pull, far above the pull time of any catalog image. A real pull has none, and only times out if it stalls. */
 const PULL_TIMEOUT_MS = 600_000;
 
 type Instance = cri.PodSandboxStatus | cri.ContainerStatus;
 
-/** By attempt before time, since the machine's clock may have been set back between two of them. */
+/**
+ * Sorts instances newest first. The attempt number counts before the creation time, because the machine's clock may have been set back
+ * between attempts.
+ */
 const newestFirst = (a: Instance, b: Instance): number => b.metadata.attempt - a.metadata.attempt || b.createdAt - a.createdAt;
 
 export function criClient(process: Process, port: number): CriClient {

@@ -1,11 +1,17 @@
-/** A `fileKeyRef` takes a variable from a file in an emptyDir volume, which an init container usually writes. */
+/**
+ * Implements `fileKeyRef`, which takes an environment variable from a file in an emptyDir volume. An init container usually writes that
+ * file.
+ */
 import type { EnvVar, Pod } from '#api';
 import { cleanPath, type Files, type Process } from '#host';
 import { errorMessage } from '#stdlib';
 import type { Volumes } from './volumes/index.ts';
 
 type FileKeyRef = NonNullable<NonNullable<EnvVar['valueFrom']>['fileKeyRef']>;
-/** Returns undefined for an optional key that is missing. Throws an Error with the kubelet's text. */
+/**
+ * Reads the value that a `fileKeyRef` points to. Returns undefined if an optional key is missing. Throws an Error with the kubelet's
+ * message.
+ */
 export type ReadFileKey = (reference: FileKeyRef) => string | undefined;
 
 const LINKS_MAX = 255;
@@ -19,7 +25,10 @@ function syntaxProblem(rest: string): string {
   return rest.split("'", 3).length < 3 ? 'unclosed single quote' : 'unexpected content after closing quote';
 }
 
-/** Reads `NAME='value'` entries, comments and blank lines up to the key. Throws an Error at anything else. */
+/**
+ * Finds a key's value in an env file, which may have `NAME='value'` entries, comments and blank lines. Throws an Error if anything else
+ * comes before the key.
+ */
 export function findEnvValue(text: string, key: string): string | undefined {
   const entry = /[ \t]*(?:([^\s#=][^=\n]*)(?<![ \t])=(?:'([^']*)'[ \t]*|[ \t]+))?(?:#.*)?\r?(?:\n|$)/y;
   for (let at = 0; at < text.length; at = entry.lastIndex) {

@@ -9,7 +9,7 @@ import type { ReadFileKey } from './env-files.ts';
 /** Reported as the waiting reason CreateContainerConfigError. */
 export class ContainerConfigError extends Error {}
 
-/** Variables that refer to each other can double in size with every line. */
+/** The most characters that $(VAR) expansion may produce, because variables that refer to each other can double in size with every line. */
 const EXPANDED_MAX = 16 * 1024 ** 2;
 
 /** Expands $(NAME) references. $$ is a dollar sign, and an unknown reference stays as it is. */
@@ -97,7 +97,10 @@ function sourcesOf(api: ApiReader | undefined, namespace: string): Sources {
   };
 }
 
-/** Rejects with ContainerConfigError, or with the client's error if the API server is unreachable. */
+/**
+ * Builds a container's environment variables. Rejects with ContainerConfigError, or with the client's error if the API server is
+ * unreachable.
+ */
 export async function makeEnvironment(
   pod: Pod,
   container: Container,

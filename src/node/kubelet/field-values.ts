@@ -49,7 +49,10 @@ export function fieldValue(pod: Pod, path: string, facts: NodeFacts): string {
 
 const ceilDivide = (value: number, divisor: number): number => Math.ceil(value / (divisor || 1));
 
-/** The text of a resource field: `limits.cpu` in whole units of the divisor, rounded up; a missing limit is the pod's, or else the node's allocatable. */
+/**
+ * Returns the value of a resourceFieldRef such as `limits.cpu`, in units of the divisor and rounded up. A missing limit defaults to the
+ * pod's, or else to the node's allocatable amount.
+ */
 export function resourceValue(
   pod: Pod,
   container: Container,

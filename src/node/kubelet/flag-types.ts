@@ -1,7 +1,7 @@
 /** The flags of kubelet, with the types of its real `--help`. */
 import type { FlagNames } from '#stdlib';
 
-/** The flags that it does not share with other components. */
+/** The flags that the kubelet doesn't share with other components. */
 export const KUBELET_FLAGS: FlagNames = Object.freeze({
   bool: `anonymous-auth authentication-token-webhook cgroups-per-qos contention-profiling cpu-cfs-quota
     enable-controller-attach-detach enable-debugging-handlers enable-load-reader enable-server exit-on-lock-contention

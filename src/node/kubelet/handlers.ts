@@ -7,13 +7,13 @@ import { formatPod, type KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';
 import { ContainerConfigError, createExpander } from './environment.ts';
 
-/** `output` is the failure text for the kubelet's event. */
+/** The result of a probe's or hook's action. `output` is the failure text for the kubelet's event. */
 export interface ActionResult {
   readonly ok: boolean;
   readonly output: string;
-  /** The action couldn't be tried, so a probe neither passes nor fails. */
+  /** Whether the action couldn't be tried at all, in which case a probe neither passes nor fails. */
   readonly isUnknown?: boolean;
-  /** A probe that passes reports this in an event. */
+  /** A warning to record as an event although the probe passed. */
   readonly warning?: string;
 }
 
@@ -24,7 +24,10 @@ function portOf(port: string | number | undefined, container: Container): number
   return container.ports?.find((candidate) => candidate.name === port)?.containerPort;
 }
 
-/** The real kubelet tries to read an unknown name as a number, and reports that error. */
+/**
+ * The result for a port name that the container doesn't declare. Like the real kubelet, it reports that the name can't be parsed as a
+ * number.
+ */
 const unknownPort = (name: unknown): ActionResult => ({
   ok: false,
   isUnknown: true,
@@ -45,13 +48,13 @@ export type KeptClients = Map<string, HttpClient>;
 
 type HttpGet = NonNullable<Probe['httpGet']>;
 
-/** A hook sends the same request as a probe, but accepts any status code. */
+/** Who sends an HTTP request. A lifecycle hook sends the same request as a probe, but accepts any status code. */
 type Sender = 'probe' | 'lifecycle';
 
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308];
 const REDIRECTS_MAX = 10;
 
-/** A probe's own header replaces a default one, and an empty value removes it. */
+/** Builds the request headers. An entry in `httpHeaders` replaces the default of the same name, and an empty value removes it. */
 function probeHeaders({ settings }: KubeletContext, sender: Sender, { httpHeaders = [] }: HttpGet, host: string): [string, string][] {
   const defaults: [string, string][] = [
     ['host', host],
@@ -170,7 +173,7 @@ export async function runProbe(
 ): Promise<ActionResult> {
   const timeoutSeconds = probe.timeoutSeconds ?? 1;
   if (probe.exec) {
-    // Only the values that are written in the manifest are known here.
+    // Expand $(VAR) using only the literal values in the manifest, because `valueFrom` values aren't known here.
     const variables = Object.fromEntries((container.env ?? []).map(({ name, value = '' }) => [name, value]));
     const expand = createExpander();
     let { command = [] } = probe.exec;

@@ -8,7 +8,7 @@ import type { KubeletContext } from './context.ts';
 import { rpcText } from './cri-client.ts';
 import { definitionOf } from './own-images.ts';
 
-/** `reason` becomes the container's `state.waiting.reason`. */
+/** An error that keeps an image from being used. `reason` becomes the container's `state.waiting.reason`. */
 export class ImageError extends Error {
   constructor(
     readonly reason: 'ErrImagePull' | 'ImagePullBackOff' | 'InvalidImageName' | 'ErrImageNeverPull' | 'ImageInspectError',
@@ -36,7 +36,7 @@ export interface Images {
   pullUnmounted(pod: Pod): Promise<void>;
 }
 
-/** A container uses its own image, and those of the image volumes that it mounts. */
+/** An image that a container needs: its own, or that of an image volume that it mounts. */
 interface ImageUse {
   readonly image?: string | undefined;
   readonly imagePullPolicy?: string | undefined;
@@ -49,7 +49,10 @@ const volumeImagesOf = ({ pod, container }: ImageRequest): ImageUse[] =>
       : [],
   );
 
-/** Defaults to `Always` if the tag is `latest` or missing, as the API server does. Static pods don't pass through the API server. */
+/**
+ * Returns the pull policy. It defaults to `Always` if the tag is `latest` or missing, as in the API server, which static pods don't pass
+ * through.
+ */
 function pullPolicyOf({ image = '', imagePullPolicy }: ImageUse): string {
   if (imagePullPolicy) return imagePullPolicy;
   const name = image.slice(image.lastIndexOf('/') + 1);
@@ -67,7 +70,7 @@ export function referenceProblem(image: string): string | undefined {
   return REFERENCE.test(image) ? undefined : 'invalid reference format';
 }
 
-/** A pull that no container waits for has no lifecycle. */
+/** A request to pull an image. `lifecycle` is missing if no container is waiting for the image. */
 type PullRequest = Pick<ImageRequest, 'subject' | 'failedPulls'> & Partial<Pick<ImageRequest, 'lifecycle'>>;
 type RecordEvent = (type: EventType, reason: string, message: string) => void;
 
@@ -114,7 +117,7 @@ async function pullUnmounted(pod: Pod, ensure: (use: ImageUse, request: PullRequ
     try {
       await ensure({ image: image.reference, imagePullPolicy: image.pullPolicy }, { subject: pod, failedPulls: new Map() });
     } catch (error) {
-      // An Event has reported the ImageError.
+      // Ignore an ImageError, because it has already been recorded as an Event.
       if (!(error instanceof ImageError)) throw error;
     }
   }
@@ -157,7 +160,8 @@ export function createImages(context: KubeletContext): Images {
     return pull(context, image, request, recordEvent);
   };
   const ensureAll = async (uses: readonly ImageUse[], request: ImageRequest): Promise<string> => {
-    // The images share one back-off, and an image that is already here would end it. So the pulls come first.
+    // Handle the images that need a pull first. All of a container's images share one back-off, which an image that's already present would
+    // reset.
     const missing: ImageUse[] = [];
     for (const use of uses) if (!(await cri.imageStatus(use.image ?? ''))) missing.push(use);
     const refreshed = uses.filter((use) => pullPolicyOf(use) === 'Always');

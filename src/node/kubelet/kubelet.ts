@@ -102,7 +102,10 @@ interface Parts {
   readonly statuses: StatusManager;
 }
 
-/** Computes and publishes the status of a pod. The final one is that of a deleted pod whose containers have stopped. */
+/**
+ * Returns a function that computes and publishes a pod's status. `isFinal` marks the last status of a deleted pod, after its containers
+ * have stopped.
+ */
 function reporter({ context, probes, statuses }: Parts): (record: PodRecord, runtime: RuntimePod | undefined, isFinal?: boolean) => void {
   return ({ pod, lifecycle, waiting, resize }, runtime, isFinal) => {
     lifecycle.observe(pod, runtime);
@@ -218,7 +221,7 @@ async function run(process: Process, settings: KubeletSettings, imageHooks: Imag
       const uid = pod.metadata.uid!;
       probes.remove(uid);
       report(record, runtime, !isStaticPod(pod));
-      // The pod is kept until its volumes are seen to be unmounted, which the volume manager does in a loop of its own.
+      // Wait one poll interval, as a real kubelet does until its volume manager's separate loop has unmounted the volumes.
       if (pod.spec?.volumes?.length) await process.clock.sleep(UNMOUNT_POLL_MS);
       if (!isStaticPod(pod) && pod.metadata.deletionTimestamp !== undefined) {
         await statuses.flush(uid);

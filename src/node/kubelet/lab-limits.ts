@@ -20,11 +20,13 @@ export interface LabLimits {
   checkExits(pod: Pod, runtime: RuntimePod | undefined): void;
 }
 
-/** An event expires after an hour, and repeating it sooner would use up the pod's share of events. */
+/**
+ * How long to wait before repeating an event. Events expire after an hour, and repeating one often would use up the pod's event rate limit.
+ */
 const REPEAT_MS = 30 * 60_000;
 const REMEMBERED_MAX = 1_000;
 const LOG_LINES = 8;
-/** A container that exits with a higher code was killed by a signal. */
+/** The highest exit code that a program chooses itself. A higher one means that it was killed by a signal. */
 const OWN_EXIT_CODE_MAX = 128;
 
 /** Creates the checker of one kubelet. */

@@ -7,7 +7,7 @@ import type { Container, Pod } from '#api';
 interface LimitedField {
   /** Dotted paths relative to the pod's spec, or to any container if they start with `container`. Lists are traversed. */
   readonly paths: readonly string[];
-  /** This finishes a sentence that starts with the field's name. */
+  /** The explanation for the user, worded to follow the field's name, such as "has no effect in this lab, because …". */
   readonly text: string;
   /** Returns true for values, or list items, that do work in the lab. */
   readonly works?: (value: never, container: Container) => boolean;
@@ -16,7 +16,10 @@ interface LimitedField {
 const inSecurityContexts = (path: string): string[] => [`securityContext.${path}`, `container.securityContext.${path}`];
 const noEffect = (reason: string): string => `has no effect in this lab, because ${reason}.`;
 
-/** A container has these by default. The lab's root can also look into other processes, which is what debuggers add SYS_PTRACE for. */
+/**
+ * The capabilities that a container can add without a notice, because it has them by default. SYS_PTRACE is included because root in the
+ * lab can already look into other processes, which is why debuggers add it.
+ */
 const GRANTED_CAPABILITIES =
   /^(CAP_)?(CHOWN|DAC_OVERRIDE|FSETID|FOWNER|MKNOD|NET_RAW|SET(GID|UID|FCAP|PCAP)|NET_BIND_SERVICE|SYS_(CHROOT|PTRACE)|KILL|AUDIT_WRITE)$/i;
 
@@ -75,7 +78,7 @@ const LIMITED_FIELDS: readonly LimitedField[] = [
   },
 ];
 
-/** Returns the values at a path, without the empty ones. Charts often write `seLinuxOptions: {}`. */
+/** Returns the non-empty values at a path. Empty ones don't count, because charts often write `seLinuxOptions: {}`. */
 function valuesAt(value: unknown, path: readonly string[]): unknown[] {
   if (!value) return [];
   if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, path));

@@ -21,15 +21,16 @@ export interface NodeReporter {
 }
 
 const LEASE_NAMESPACE = 'kube-node-lease';
-/** A resumed kubelet has nothing new to report, so it lets the control plane come up first. */
+/** How long a resumed kubelet waits before it reports. It has nothing new to say, so it lets the control plane come up first. */
 const RESUME_DELAY_MS = 500;
 const REGISTER_RETRY_MAX_MS = 7_000;
 /**
- * The period of the kubelet's updateRuntimeUp. Checks are more frequent until the network is first ready, so the first pods start sooner.
+ * How often the runtime's status is checked (the kubelet's updateRuntimeUp). Checks are more frequent until the network is first ready, so
+ * that the first pods start sooner.
  */
 const RUNTIME_CHECK_MS = 5_000;
 const FIRST_RUNTIME_CHECK_MS = 500;
-/** The runtime counts as down only after this long without a response, which tolerates restarts (maxWaitForContainerRuntime). */
+/** How long the runtime may be unresponsive before it counts as down, which lets it restart (maxWaitForContainerRuntime). */
 const RUNTIME_SILENT_MAX_MS = 30_000;
 const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
   ['MemoryPressure', 'False', 'NodeHasSufficientMemory'],
@@ -56,7 +57,8 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
   const saved = process.checkpoint.keep('node', save) || undefined;
   if (saved) {
     ({ uid, reportedWallMs } = saved);
-    // A prepared cluster's last heartbeat is as old as the build.
+    // Only keep the saved report schedule if the last heartbeat is recent. In a prebuilt cluster it's as old as the build, so a new one is
+    // due at once.
     if (clock.wallMs() - reportedWallMs < settings.nodeStatusReportFrequencyMs) lastReportMs = saved.lastReportMs;
     for (const [type, status] of saved.recorded) recorded.set(type, status);
   }
@@ -165,7 +167,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       await client!.create(resources.leases, lease);
     }
   };
-  /** Every `periodMs`, one at a time; failures are logged and the next period tries again. */
+  /** Runs `work` every `periodMs`, without overlap. A failure is logged, and the next period tries again. */
   const repeat = async (what: string, periodMs: number, work: () => Promise<void>): Promise<never> => {
     for (;;) {
       const startedMs = clock.monotonicMs();
@@ -212,7 +214,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       if (!client) return;
       if (!saved) recorder.event(nodeSubject, 'Normal', 'Starting', 'Starting kubelet.');
       const run = async (): Promise<void> => {
-        // The Lease waits for the Node that owns it, unless the kubelet isn't allowed to register.
+        // Lease renewal starts once the Node that owns the Lease is registered, or without it if the kubelet isn't allowed to register.
         let renewing: Promise<void> | undefined;
         const keepLease = (): void =>
           void (renewing ??= repeat('Failed to update lease', (settings.leaseDurationSeconds * 1000) / 4, renew));

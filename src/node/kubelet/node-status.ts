@@ -28,7 +28,7 @@ export function networkProblemOf(runtime: cri.StatusResponse | undefined): strin
   return `container runtime network not ready: NetworkReady=false reason:${network.reason} message:${network.message}`;
 }
 
-/** The four conditions; times of transition are kept where the status did not change. */
+/** Builds the node's Ready and three pressure conditions. A condition whose status hasn't changed keeps its lastTransitionTime. */
 function nodeConditionsOf(observation: NodeObservation, previous: readonly NodeCondition[] | undefined): NodeCondition[] {
   const nowText = formatTime(observation.nowMs);
   const problems: string[] = [];
@@ -158,7 +158,7 @@ export function initialNode(settings: KubeletSettings, status: NodeStatus): Node
   };
 }
 
-/** Quantities in one form each: `8388608Ki` is `8Gi`. */
+/** Lists resources with their quantities in canonical form, so that `8388608Ki` and `8Gi` compare as equal. */
 const quantities = (list: Readonly<Record<string, string | number>> | undefined): string[] =>
   Object.entries(list ?? {})
     .map(([name, value]) => `${name} ${canonicalQuantity(value)}`)

@@ -1,6 +1,7 @@
 /**
- * Plans one sync of a pod from its spec and the runtime's state. It finds the containers whose turn has come, and decides on each of
- * them separately. The sandbox stays for as long as a container that the pod is waiting for has work left.
+ * Plans one sync of a pod from its spec and the runtime's state. It finds the containers that should run now (the next init container, or
+ * else the app containers), and decides for each whether to start, kill or leave it. The sandbox is stopped once none of them has anything
+ * left to do.
  */
 import type { Container, Pod } from '#api';
 import { restartPolicyOf, restartsAfter } from '#apimachinery';
@@ -13,7 +14,8 @@ export interface ContainerKill {
   readonly status: cri.ContainerStatus;
   readonly message: string;
   /**
-   * The failed probe, such as `LivenessProbe`. It's empty for a spec change, which restarts the container regardless of the restart policy.
+   * The probe that failed, such as `LivenessProbe`. It's empty if the cause is a spec change, which restarts the container regardless of
+   * the restart policy.
    */
   readonly reason: string;
 }
@@ -27,9 +29,9 @@ interface ContainerStep {
 }
 
 export interface PodPlan {
-  /** `replace` and `stop` first stop the pod's existing containers and sandboxes, if any. */
+  /** What to do with the sandbox. `replace` and `stop` first stop the pod's existing containers and sandboxes, if any. */
   readonly sandbox: 'keep' | 'replace' | 'stop';
-  /** The steps are in the order in which containers start. */
+  /** One step per container, in the order in which the containers start. */
   readonly steps: readonly ContainerStep[];
 }
 
@@ -66,7 +68,7 @@ export const longRunningOf = ({ spec }: Pod): Container[] => [
 export const isFinished = (pod: Pod, container: Container, status: cri.ContainerStatus | undefined): boolean =>
   status?.state === 'CONTAINER_EXITED' && !restartsAfter(pod, container, status.exitCode);
 
-/** A pod's sandboxes are numbered from 0. */
+/** Returns the attempt number for a pod's next sandbox. The first is 0. */
 export const nextSandboxAttempt = (runtime: RuntimePod | undefined): number => (runtime?.sandboxes[0]?.metadata.attempt ?? -1) + 1;
 
 /** A container, with its newest instance in the sandbox that the pod will use. */
@@ -88,7 +90,7 @@ const FAULTS = {
   startup: { reason: 'StartupProbe', applies: ({ status }, { probes }) => probes.startup(status!.id) === false },
 } satisfies Record<string, { reason: string; applies(slot: Slot, signals: Signals): boolean }>;
 
-/** The faults that the kubelet looks for, each with its text for the Killing event. The first one that applies counts. */
+/** The FAULTS to check for each type of container, each with its text for the Killing event. The first that applies is used. */
 const WATCHED = {
   app: [
     [FAULTS.resize, 'resize requires restart'],
@@ -126,7 +128,10 @@ function stepFor(pod: Pod, slot: Slot, signals: Signals): ContainerStep {
   return { container, role, starts: false };
 }
 
-/** Returns the runtime's view of the pod's newest sandbox, provided that it alone is ready and has the network that the pod asks for. */
+/**
+ * Returns the runtime's pod with only the containers of its newest sandbox, if that sandbox is usable: it's the only ready one, and has the
+ * network that the pod asks for.
+ */
 function usablePart(pod: Pod, runtime: RuntimePod | undefined): RuntimePod | undefined {
   const sandbox = runtime?.sandboxes[0];
   if (!sandbox || runtime.sandboxes.findLast(({ state }) => state === 'SANDBOX_READY') !== sandbox) return undefined;
@@ -138,13 +143,14 @@ export function planPod(pod: Pod, runtime: RuntimePod | undefined, signals: Sign
   const { containers, initContainers, ephemeralContainers } = pod.spec!;
   const usable = usablePart(pod, runtime);
   const slotOf = (container: Container, role: Slot['role']): Slot => ({ container, role, status: newest(usable, container.name) });
-  // Init containers run again in each sandbox, but an app container's result outlasts its sandbox.
+  // Init containers run again in each new sandbox, but an app container that has finished in an earlier sandbox stays finished.
   const hasWorkLeft = ({ container, role, status }: Slot): boolean =>
     !isFinished(pod, container, status ?? (role === 'app' ? newest(runtime, container.name) : undefined));
 
   const apps = containers.map((container) => slotOf(container, 'app'));
   const inits = (initContainers ?? []).map((container) => slotOf(container, isRestartable(container) ? 'sidecar' : 'init'));
-  // Initialization never goes back: once a container exists, those before it block nothing, even if they crash or are removed.
+  // Initialization never goes backward: once a container exists, the init containers before it no longer block, even if they crash or are
+  // removed.
   const reached = [...inits, ...apps].findLastIndex(({ status }) => status);
   const blocker = inits.find((slot, at) => at >= reached && isBlocking(slot, signals));
   const awaited = (blocker ? [blocker] : apps).filter(hasWorkLeft);

@@ -12,7 +12,7 @@ import { runHook } from './handlers.ts';
 import type { ContainerKill } from './pod-actions.ts';
 import type { PodRecord } from './pod-record.ts';
 
-/** The process gets at least this long after SIGTERM, even if a preStop hook used up the grace period. */
+/** The shortest time between SIGTERM and SIGKILL, even if a preStop hook has used up the grace period. */
 const MINIMUM_GRACE_SECONDS = 2;
 
 /** The pod's termination grace period in seconds. */
@@ -56,7 +56,10 @@ async function stopGracefully(
   await cri.stopContainer(containerId, Math.max(hook || (turn && graceSeconds > 0) ? MINIMUM_GRACE_SECONDS : 0, leftSeconds()));
 }
 
-/** Stops one running container. `message` is the text of the Killing event. The hook runs at once, but SIGTERM waits for `turn`. */
+/**
+ * Stops one running container. `message` is the text of the Killing event. The preStop hook runs at once, but SIGTERM is only sent once
+ * `turn` resolves.
+ */
 export async function killContainer(
   context: KubeletContext,
   record: PodRecord,

@@ -31,7 +31,7 @@ export class PodLifecycle {
   /** Each function removes one state machine from the node's telemetry. Undefined after `unlist`. */
   #listed: Stop[] | undefined = [];
 
-  /** A container's state machine resumes when the container is first observed. */
+  /** The containers' saved state machines from a snapshot, by name. Each is resumed when its container is first observed. */
   readonly #saved: Map<string, SavedLifecycle>;
 
   constructor(process: Process, pod: Pod, requestSync: () => void, saved?: SavedPodLifecycle, maxRestartDelayMs?: number) {
@@ -69,7 +69,7 @@ export class PodLifecycle {
     return this.#actor.state;
   }
 
-  /** Whether the pod is pending or running, so that its worker may start things. */
+  /** Whether the pod is pending or running, so that its worker may start its sandbox and containers. */
   get isActive(): boolean {
     return this.state.startsWith('pending') || this.#isRunning();
   }
@@ -108,7 +108,7 @@ export class PodLifecycle {
     return { pod: this.#actor.save('failure', 'outcome'), containers: Object.fromEntries([...this.#saved, ...containers]) };
   }
 
-  /** Returns undefined for a container that the pod's spec doesn't name. */
+  /** Returns a container's lifecycle, or undefined if the pod's spec has no such container. */
   container(name: string): ContainerLifecycle | undefined {
     return this.#containers.get(name);
   }
@@ -144,7 +144,7 @@ export class PodLifecycle {
     return this.#outcome() ?? (this.#isRunning() ? 'Running' : 'Pending');
   }
 
-  /** Follows the pod's Ready condition. */
+  /** Updates the pod's state machine from its Ready condition. */
   observeReadiness({ conditions }: PodStatus): void {
     const ready = conditions?.find(({ type }) => type === 'Ready');
     if (ready?.status === 'True') {

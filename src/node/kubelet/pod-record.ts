@@ -4,7 +4,7 @@ import type { PodLifecycle, SavedPodLifecycle } from './pod-lifecycle.ts';
 import type { WaitingReason } from './pod-status.ts';
 import type { ResizeProblem } from './resize.ts';
 
-/** Each worker has one record, which lasts until its pod has terminated. */
+/** A pod worker's state, which lasts until the pod has terminated. */
 export interface PodRecord {
   pod: Pod;
   readonly lifecycle: PodLifecycle;
@@ -20,7 +20,7 @@ export interface PodRecord {
   readonly retries: Map<string, Retry>;
 }
 
-/** A failed start, which enters `waiting` when it's tried again. */
+/** A failed container start that the status doesn't show yet. It moves to `PodRecord.waiting` when the retry is due. */
 interface Retry {
   readonly failure: WaitingReason;
   readonly dueMs: number;
@@ -32,10 +32,10 @@ export interface Stopping {
   isHookDone: boolean;
 }
 
-/** A record in a snapshot. The pod itself comes from its source. */
+/** A PodRecord as saved in a snapshot. The pod isn't saved, because it's read from the API or its manifest again. */
 export interface SavedPodRecord extends Pick<PodRecord, 'resize' | 'mountBackOff' | 'stopping'> {
   readonly lifecycle: SavedPodLifecycle;
-  /** Older snapshots lack these. */
+  /** The pending retries by container name. Older snapshots lack them. */
   readonly retries?: readonly (readonly [string, Retry])[];
   readonly waiting: readonly (readonly [string, WaitingReason])[];
 }

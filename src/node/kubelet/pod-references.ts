@@ -1,7 +1,7 @@
 /** Finds the ConfigMaps and Secrets that pods reference in their environment, volumes and imagePullSecrets. Pure. */
 import type { Pod } from '#api';
 
-/** Keys `namespace/name`. */
+/** The referenced objects, as `namespace/name` keys. */
 export interface PodReferences {
   readonly configMaps: ReadonlySet<string>;
   readonly secrets: ReadonlySet<string>;

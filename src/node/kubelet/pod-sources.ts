@@ -90,7 +90,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     syncingMirrors = true;
     try {
       for (const pod of staticPods.values()) {
-        // Two manifests with one name would replace each other's mirror without end.
+        // Only mirror one static pod per name, or two manifests with the same name would replace each other's mirror forever.
         if (staticByName(fullName(pod)) !== pod) continue;
         await mirrors.ensure(pod, lister?.get(fullName(pod)));
         statuses.reconcile(pod.metadata.uid!);
@@ -121,7 +121,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       }
       void syncMirrors();
     };
-  /** A static pod waits for the one of the same name that is still ending, as when its manifest was edited. */
+  /** Starts a static pod, unless one with the same name is still terminating, as happens after its manifest was edited. */
   const startStatic = (pod: Pod): void => {
     const ending = [...staticWorkerNames.values()].some((name) => name === fullName(pod));
     if (!ending) {

@@ -1,4 +1,7 @@
-/** The eviction manager: looks at memory and disk every ten seconds, sets the node's pressure conditions, and evicts one pod at a time until there is room. */
+/**
+ * The eviction manager. It checks memory and disk every ten seconds, sets the node's pressure conditions, and evicts one pod at a time
+ * until enough is free.
+ */
 import type { Pod } from '#api';
 import { FILE_SPACE_BYTES, hasFreeSpace, SYSTEM_DISK_BYTES } from '#host';
 import { errorMessage } from '#stdlib';
@@ -52,7 +55,8 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
   const measureUsage = async (): Promise<{ available: Availability; usageOf: (pod: Pod) => ContainerUsage[] }> => {
     const stats = await cri.listStats();
     const used = process.kernel!.usage.read().memoryBytes;
-    // The space for files is smaller than the disk that the node reports, so the share that `df` shows is what counts.
+    // The simulated file space is smaller than the disk that the node reports, so apply its free fraction (as `df` shows it) to the
+    // reported size.
     const freeShare = (await hasFreeSpace(probe)) ? process.fileSpace().availableBytes / FILE_SPACE_BYTES : 0;
     const diskBytes = Math.floor((facts.storageBytes - SYSTEM_DISK_BYTES) * freeShare);
     return {

@@ -18,13 +18,13 @@ function bytesBelow(files: Files, path: string): number {
 
 /** A pod's local storage usage in bytes. */
 export interface LocalUsage {
-  /** By the volume's name. */
+  /** The bytes in each emptyDir, by volume name. */
   readonly emptyDirs: ReadonlyMap<string, number>;
-  /** By the container's name. */
+  /** The bytes in each container's logs, by container name. */
   readonly logs: ReadonlyMap<string, number>;
 }
 
-/** Only pods with a storage limit are measured for the limit check. */
+/** Whether a pod has a storage limit. Other pods aren't measured for the limit check. */
 export const hasStorageLimits = ({ spec }: Pod): boolean =>
   (spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) ||
   (spec?.containers ?? []).some(({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined);

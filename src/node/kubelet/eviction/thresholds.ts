@@ -22,7 +22,7 @@ export interface ContainerUsage {
 /** Why a pod may not run on this node, or may not keep running. */
 export type Rejection = PodFailure;
 
-/** A threshold is met while less than `bytes` of its resource is available. */
+/** An eviction threshold. It's met while less than `bytes` of its resource is available. */
 export interface Threshold {
   readonly signal: string;
   readonly shortage: Shortage;
