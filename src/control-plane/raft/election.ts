@@ -1,6 +1,6 @@
 /**
- * Leader election (§5.2). A member that stops hearing from its leader asks the others for their votes. Each member votes once per
- * term, and the winner needs a majority, so a term can't have two leaders. A pre-vote is a trial run that changes nothing (D9.6).
+ * Leader election (§5.2). A member that stops hearing from its leader asks the others for their votes. Each member votes once per term, and
+ * the winner needs a majority, so a term can't have two leaders. A pre-vote is a trial run that changes nothing (dissertation §9.6).
  */
 import { isTermAndVoteDurable } from './durability.ts';
 import { hasMajority, isVoter } from './majority.ts';
@@ -44,14 +44,16 @@ export function sendVoteRequests(member: Member): void {
   }
 }
 
-/** Whether the request would depose a working leader. A member that was cut off or removed sends such requests (D4.2.3). */
+/** Whether the request would depose a working leader. A member that was cut off or removed sends such requests (dissertation §4.2.3). */
 export function isDisruptive(member: Member, request: VoteRequest): boolean {
   const { checkQuorum, electionTicks } = member.settings;
   const hasWorkingLeader = member.leadership !== undefined || member.ticksSinceLeader < electionTicks;
   return checkQuorum && hasWorkingLeader && request.term > member.term && !request.transfer;
 }
 
-/** Decides on a vote or a pre-vote. The member doesn't consult its configuration, which may be behind the candidate's (D4.1). */
+/**
+ * Decides on a vote or a pre-vote. The member doesn't consult its configuration, which may be behind the candidate's (dissertation §4.1).
+ */
 export function receiveVoteRequest(member: Member, request: VoteRequest): void {
   const granted = isFreeToVote(member, request) && isCandidateUpToDate(member, request);
   if (request.type === 'preVote') {

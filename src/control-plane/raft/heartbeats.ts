@@ -7,7 +7,9 @@ import { send, type Leadership, type Member } from './member.ts';
 import type { MessageOf } from './messages.ts';
 import { reportEvent } from './roles.ts';
 
-/** Counts a tick on a leader. One that's cut off from the majority steps down, so that its clients try another member (D6.2). */
+/**
+ * Counts a tick on a leader. One that's cut off from the majority steps down, so that its clients try another member (dissertation §6.2).
+ */
 export function tickLeader(member: Member, leadership: Leadership): void {
   leadership.ticksSinceHeartbeat++;
   if (++member.ticksWaited < member.settings.electionTicks) return;

@@ -1,7 +1,7 @@
 /**
  * Raft, the consensus algorithm that keeps etcd's members in agreement about one log. The core has no clock, disk or network.
- * docs/contribute/RAFT.md describes its behavior. In the comments, § cites the paper "In Search of an Understandable Consensus
- * Algorithm" by Ongaro and Ousterhout, and D cites Ongaro's dissertation.
+ * docs/contribute/RAFT.md describes its behavior. In the comments, a bare § cites the paper "In Search of an Understandable Consensus
+ * Algorithm" by Ongaro and Ousterhout, and "dissertation §" cites Ongaro's dissertation.
  */
 
 // Read the files in this order:
@@ -16,10 +16,10 @@
 //   follower.ts             How the others receive it.
 //   commit.ts               When an entry is committed and applied (§5.4.2).
 //   durability.ts           What goes to the disk, and when.
-//   heartbeats.ts           How the leader keeps its role, or gives it up (D6.2).
-//   reads.ts                How a read avoids stale data without writing an entry (D6.4).
-//   membership.ts           How members join and leave (D4).
-//   transfer.ts             How the leader hands over to another member (D3.10).
+//   heartbeats.ts           How the leader keeps its role, or gives it up (dissertation §6.2).
+//   reads.ts                How a read avoids stale data without writing an entry (dissertation §6.4).
+//   membership.ts           How members join and leave (dissertation §4).
+//   transfer.ts             How the leader hands over to another member (dissertation §3.10).
 //   receive.ts, raft.ts     How messages and the host reach these rules.
 
 export type { Message } from './messages.ts';

@@ -1,6 +1,6 @@
 /**
- * Membership changes (D4.1). If two configurations differ by one voter, any majority of one overlaps any majority of the other,
- * so members can switch at different times. Unlike in the dissertation, they switch when they apply the change, because the
+ * Membership changes (dissertation §4.1). If two configurations differ by one voter, any majority of one overlaps any majority of the
+ * other, so members can switch at different times. Unlike in the dissertation, they switch when they apply the change, because the
  * application may still refuse it then. There is no joint consensus.
  */
 import { isVoter } from './majority.ts';
@@ -23,7 +23,7 @@ export function hasChangeToApply(member: Member): boolean {
   return false;
 }
 
-/** Switches to a configuration. A leader that isn't in it keeps sending, so that the others learn of the commit (D4.2.2). */
+/** Switches to a configuration. A leader that isn't in it keeps sending, so that the others learn of the commit (dissertation §4.2.2). */
 export function adoptConfiguration(member: Member, configuration: Configuration): void {
   member.configuration = configuration;
   const { leadership } = member;
@@ -32,7 +32,7 @@ export function adoptConfiguration(member: Member, configuration: Configuration)
   if (leadership.transfer && !isVoter(configuration, leadership.transfer.to)) leadership.transfer = undefined;
 }
 
-/** Reports to the role machine that the configuration has made this member a learner or a voter (D4.2.1). */
+/** Reports to the role machine that the configuration has made this member a learner or a voter (dissertation §4.2.1). */
 export function reportMembership(member: Member): void {
   const { role, configuration, id } = member;
   if (role === 'learner' && isVoter(configuration, id)) reportEvent(member, 'PROMOTED');

@@ -1,4 +1,7 @@
-/** How a client's request enters the log. Only the leader creates entries (§5.3), so other members forward requests to it (D6.2). */
+/**
+ * How a client's request enters the log. Only the leader creates entries (§5.3), so other members forward requests to it (dissertation
+ * §6.2).
+ */
 import { isVoter } from './majority.ts';
 import { enqueue, type Leadership, type Member } from './member.ts';
 import { NONE, type Proposal, type ProposalOutcome, type RaftId } from './types.ts';

@@ -1,7 +1,7 @@
 /**
- * Linearizable reads (D6.4). A read must see every write that finished before it started, but a leader may have been replaced
- * without knowing it. If a majority answers a heartbeat that left after the read arrived, no newer leader existed at that time.
- * Heartbeats carry a round number, so that a delayed answer to an earlier one confirms nothing.
+ * Linearizable reads (dissertation §6.4). A read must see every write that finished before it started, but a leader may have been replaced
+ * without knowing it. If a majority answers a heartbeat that left after the read arrived, no newer leader existed at that time. Heartbeats
+ * carry a round number, so that a delayed answer to an earlier one confirms nothing.
  */
 import { reachedByMajority } from './majority.ts';
 import { enqueue, send, type Member } from './member.ts';

@@ -8,7 +8,7 @@ import { send, type Follower, type Member } from './member.ts';
 import type { MessageOf } from './messages.ts';
 import type { Entry } from './types.ts';
 
-/** Sends a follower what it's missing and has room for. The entries don't have to be on the leader's disk yet (D10.2.1). */
+/** Sends a follower what it's missing and has room for. The entries don't have to be on the leader's disk yet (dissertation §10.2.1). */
 export function replicate(member: Member, follower: Follower): void {
   const { log, settings } = member;
   if (follower.nextIndex >= log.firstIndex) {

@@ -36,7 +36,7 @@ function enterRole(member: Member, role: Role, event: RoleEvent): void {
 
   if (role === 'leader') startLeading(member);
   else if (role === 'candidate' || role === 'pre-candidate') {
-    // A pre-candidate only asks whether it could win the next term. If it can't, it has disturbed no other member (D9.6).
+    // A pre-candidate only asks whether it could win the next term. If it can't, it has disturbed no other member (dissertation §9.6).
     const type = role === 'candidate' ? 'vote' : 'preVote';
     const term = member.term + 1;
     if (type === 'vote') startTerm(member, term, member.id);

@@ -1,6 +1,6 @@
 /**
- * Leadership transfer (D3.10). The leader refuses proposals, brings the target up to date, and tells it to campaign right away.
- * An ordinary election follows, so a transfer is as safe as a timeout that expires early.
+ * Leadership transfer (dissertation §3.10). The leader refuses proposals, brings the target up to date, and tells it to campaign right
+ * away. An ordinary election follows, so a transfer is as safe as a timeout that expires early.
  */
 import { matchIndexOf } from './commit.ts';
 import { isVoter } from './majority.ts';

@@ -20,7 +20,7 @@ export interface WaitingReason {
 export interface StatusInput {
   readonly pod: Pod;
   readonly runtime: RuntimePod | undefined;
-  /** By container name. */
+  /** Why containers are waiting, by container name. */
   readonly waiting: ReadonlyMap<string, WaitingReason>;
   readonly isReady: (container: Container, status: cri.ContainerStatus) => boolean;
   readonly isStarted: (container: Container, status: cri.ContainerStatus) => boolean;
@@ -112,7 +112,7 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
   };
 }
 
-/** An ephemeral container counts neither as started nor as ready. */
+/** Builds an ephemeral container's status, in which it counts neither as started nor as ready. */
 const ephemeralStatusOf =
   (input: StatusInput) =>
   (container: Container): ContainerStatus => {
@@ -137,7 +137,7 @@ export function containerStatusesOf(input: StatusInput): ContainerStatuses {
   };
 }
 
-/** Takes the status of a container that has exited, and may already be waiting for its restart. */
+/** Whether a container that has exited will restart. Its status may show it as terminated, or as already waiting for the restart. */
 const willRestart = (pod: Pod, container: Container, { state, lastState }: ContainerStatus): boolean =>
   restartsAfter(pod, container, (state?.terminated ?? lastState!.terminated!).exitCode) ||
   (!state?.terminated && restartPolicyOf(pod, container) !== 'Never');
@@ -153,7 +153,10 @@ function phaseAlone(pod: Pod, container: Container, status: ContainerStatus): Po
 /** A pod is in the first of these phases that any of its app containers is in. */
 const PHASE_PRECEDENCE: readonly PodPhase[] = ['Pending', 'Running', 'Failed', 'Succeeded'];
 
-/** The phase that follows from the containers' states. A pod ends only after its sidecars, but their exit codes don't count. */
+/**
+ * Computes the pod's phase from its containers' states. A pod only finishes once its sidecars have exited, but their exit codes don't
+ * count.
+ */
 export function suggestedPhase(pod: Pod, { inits, statuses }: ContainerStatuses): PodPhase {
   const hasInitFailed = pod.spec?.initContainers?.some((container, at) => {
     const exitCode = inits[at]?.state?.terminated?.exitCode ?? 0;
@@ -178,7 +181,7 @@ const NOT_LOCATED: ContainerState = {
   },
 };
 
-/** When an initialized pod is deleted, its app containers that never ran count as failed. */
+/** Computes the last container statuses of a deleted pod. If the pod was initialized, app containers that never ran count as failed. */
 export function finalStatusesOf(input: StatusInput): ContainerStatuses {
   const all = containerStatusesOf(input);
   const isInitialized = all.inits.every(({ ready, containerID }, at) =>
@@ -310,7 +313,7 @@ export function podStatusOf(input: StatusInput, { inits, statuses, ephemerals }:
   const nowText = formatTime(input.nowMs);
   const sandbox = runtime?.sandboxes.find((candidate) => candidate.state === 'SANDBOX_READY');
   const podIp = pod.spec?.hostNetwork ? (runtime ? input.hostIp : undefined) : sandbox?.ip || previous?.podIP;
-  // A restarted kubelet knows of a rejection only from the reason that its predecessor reported.
+  // Whether the pod was rejected before any container was created. After a kubelet restart, only the previous status's `reason` shows that.
   const rejectedOnly = (input.rejected ?? (phase === 'Failed' && previous?.reason)) && statuses.every((status) => !status.containerID);
   return {
     conditions: [

@@ -42,8 +42,8 @@ export interface PodSyncOptions {
 }
 
 /**
- * Resolves to the longest delay before the next sync in milliseconds, or undefined to wait for the periodic one. Rejects with RpcError if
- * the runtime is unreachable.
+ * Syncs a pod once. Resolves to the longest delay before the next sync in milliseconds, or undefined to wait for the periodic one. Rejects
+ * with RpcError if the runtime is unreachable.
  */
 export type PodSync = (record: PodRecord) => Promise<number | undefined>;
 
@@ -53,11 +53,12 @@ const MOUNT_RETRY_MS = 500;
 const MOUNT_RETRY_MAX_MS = 122_000;
 const SANDBOX_RETRY_MS = 10_000;
 /**
- * A controller replaces a rejected pod, often on the same node. Its request limit slows that loop on a real cluster. The lab's controllers
- * have none by default, so without this delay they would create hundreds of pods per second.
+ * The delay before the rejection of a pod that has an owner is reported. A controller replaces a rejected pod, often on the same node. On a
+ * real cluster, its API rate limit slows that loop. The lab's controllers have none by default, and would otherwise create hundreds of pods
+ * per second.
  */
 const REJECTION_DELAY_MS = 1_000;
-/** Dead instances of a container that are kept for its last state and `logs --previous`. */
+/** How many exited instances of a container are kept, for its `lastState` and `logs --previous`. */
 const DEAD_CONTAINERS_KEPT = 1;
 const HOSTNAME_LENGTH_MAX = 64;
 
@@ -78,7 +79,7 @@ async function removeDead(context: KubeletContext, { pod, waiting }: PodRecord, 
   const kept = new Set<string>();
   for (const status of runtime.containers) {
     const name = status.labels[LABEL_CONTAINER_NAME] ?? '';
-    // While the status shows the newest exit as the current state, the one before it is the last state.
+    // Don't count the newest exited instance while the status shows it as `state`, so that the one before it is kept for `lastState`.
     const isCurrent = status === newest(runtime, name) && !waiting.has(name) && steps.some(({ container }) => container.name === name);
     if (status.state !== 'CONTAINER_EXITED' || isCurrent) {
       kept.add(status.podSandboxId);
@@ -95,13 +96,13 @@ async function removeDead(context: KubeletContext, { pod, waiting }: PodRecord, 
     if (!kept.has(sandbox.id) && sandbox.state === 'SANDBOX_NOTREADY') await context.cri.removePodSandbox(sandbox.id);
 }
 
-/** Whether the sync will start a container or stop the sidecars. The exit that led to this is reported first. */
+/** Whether the sync will start a container or stop the sidecars. That takes time, so the caller reports the pod's status first. */
 const hasSlowSteps = ({ sandbox, steps }: PodPlan, runtime: RuntimePod | undefined): boolean =>
   sandbox === 'keep'
     ? steps.some(({ starts, kill }) => starts && !kill)
     : sandbox === 'stop' && Boolean(runtime?.containers.some(({ state }) => state === 'CONTAINER_RUNNING'));
 
-/** Only a sync that creates a sandbox gets a tracing span. */
+/** Starts the tracing span for a pod's sync. It's only called for a sync that creates a sandbox. */
 const beginSpan = ({ process }: KubeletContext, { metadata }: Pod): Span =>
   process.telemetry.span('syncPod', {
     'k8s.pod.name': metadata.name,
@@ -109,9 +110,11 @@ const beginSpan = ({ process }: KubeletContext, { metadata }: Pod): Span =>
     'k8s.namespace.name': metadata.namespace ?? '',
   });
 
-/** Returns the new sandbox's ID. On failure, it records an event and returns undefined, but it throws if the runtime is unavailable. */
+/**
+ * Creates a sandbox and returns its ID. On failure, it records an event and returns undefined, but it throws if the runtime is unavailable.
+ */
 async function createSandbox({ cri, recorder, settings, process }: KubeletContext, pod: Pod, attempt: number): Promise<string | undefined> {
-  // Such a pod gets here only if it names its node, and so bypasses the scheduler.
+  // Refuse a pod with ResourceClaims, because the lab has no devices. It only gets here by setting nodeName, which bypasses the scheduler.
   if (pod.spec?.resourceClaims?.length) {
     recorder.event(pod, 'Warning', 'LabLimitation', NO_DEVICES_NOTICE);
     const message = 'Failed to prepare dynamic resources: nothing allocates devices in this lab';
@@ -167,7 +170,8 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       retryMs = earlier(retryMs, recordFailedStart(context, record, { container, failure, last, wasKilled: kill !== undefined }));
       if (!hasRestarted) options.report(record, await cri.pod(pod.metadata.uid!));
     };
-    // A report can send the pod back to `pending.sandbox`, so the steps are checked before each start.
+    // Advances the pod's state machine past the sandbox and init steps. It runs before each start, because a status report can send the pod
+    // back to `pending.sandbox`.
     const advance = (isInitialized: boolean): PodLifecycle => {
       if (podLifecycle.state === 'pending.sandbox') podLifecycle.send({ type: 'SANDBOX_READY' });
       if (isInitialized && podLifecycle.state === 'pending.initializing') podLifecycle.send({ type: 'INITIALIZED' });
@@ -177,7 +181,8 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     for (const step of starting)
       if (step.role === 'app' ? advance(true).mayStartAppContainers : advance(false).mayStartInitContainers) await start(step);
     advance(starting.some(({ role }) => role === 'app'));
-    // A real kubelet sees the new container only at its next relist. Until then, the status shows how the old one ended.
+    // After a restart, wait for as long as a real kubelet takes to see the new container when it polls the runtime. Until then, the status
+    // shows how the old one ended.
     if (hasRestarted) await clock.sleep(RELIST_MS);
     return retryMs;
   };
@@ -192,7 +197,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     }
   };
 
-  /** Returns the retry delay in milliseconds, or undefined once all volumes are set up. */
+  /** Sets up a pod's volumes. Returns the retry delay in milliseconds, or undefined once all are set up. */
   const setUpVolumes = async (record: PodRecord, facts: NodeFacts): Promise<number | undefined> => {
     const now = clock.monotonicMs();
     const before = record.mountBackOff;
@@ -244,7 +249,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
     options.report(record, await cri.pod(pod.metadata.uid!));
   };
 
-  /** Returns when to retry if the node's network or the pod's volumes aren't ready. */
+  /** Checks the node's network and sets up the pod's volumes. Returns the retry delay in milliseconds if either isn't ready. */
   const prepare = async (record: PodRecord, runtime: RuntimePod | undefined): Promise<number | undefined> => {
     const { pod, lifecycle } = record;
     const problem = pod.spec?.hostNetwork ? undefined : options.networkProblem();
@@ -266,7 +271,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       if (plan.sandbox === 'replace')
         recorder.event(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
       await killPod(context, record, runtime, graceSeconds);
-      // The dead sandboxes keep their shims and addresses until they are stopped.
+      // Stop the dead sandboxes too, because they keep their shims and IP addresses until then.
       for (const sandbox of runtime.sandboxes) await cri.stopPodSandbox(sandbox.id);
     } else {
       const podIp = podIpOf(pod, runtime);

@@ -37,7 +37,7 @@ export interface PodWorkers {
   remove(pod: Pod, graceSeconds?: number): void;
   /** Triggers a sync, for example after a change in the runtime. */
   wake(uid: string): void;
-  /** A probe's result has changed. The status shows that even while the worker waits for a container to stop. */
+  /** Called when a probe's result changes. It updates the pod's status even while the worker is waiting for a container to stop. */
   noteProbe(uid: string): void;
   wakeAll(): void;
   /**
@@ -55,7 +55,7 @@ interface Worker {
   graceSeconds: number | undefined;
   isWorking: boolean;
   isDirty: boolean;
-  /** The runtime has reported a start during the running sync. */
+  /** Whether the runtime has reported a container start during the current sync. */
   hasSeenStart?: boolean;
   stopTimer: Stop;
 }
@@ -122,7 +122,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
         else if (lifecycle.state === 'terminating') await terminate(worker, uid);
         else await settle(worker, uid);
       } catch (error) {
-        // The runtime was unreachable, or the API server was during a token request. Retry later.
+        // The sync failed because the runtime was unreachable, or a token request couldn't reach the API server. Retry later.
         const text = errorMessage(error);
         telemetry.log('error', `Error syncing pod, skipping: ${text}`, { podUID: uid });
         if (!(error instanceof RpcError)) telemetry.log('error', `unexpected: ${error instanceof Error ? (error.stack ?? text) : text}`);
@@ -158,7 +158,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     workers.set(uid, worker);
     return worker;
   };
-  /** A shorter grace period applies at once to containers that are already being stopped. */
+  /** Applies a shortened grace period at once to containers that are already being stopped. */
   const shortenGracePeriod = (worker: Worker): void => {
     const { lifecycle } = worker.record;
     if (lifecycle.state !== 'terminating' || !lifecycle.isStoppingContainers) return;
@@ -213,7 +213,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       const worker = workers.get(uid);
       if (!worker?.record.lifecycle.isActive) return;
       worker.record.lifecycle.fail(rejection);
-      // The worker may be busy with a long pull, so the status is reported from here.
+      // Report the status from here, because the worker may be busy with a long pull.
       context.cri.pod(uid).then(
         (runtime) => {
           options.report(worker.record, runtime);

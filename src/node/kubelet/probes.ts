@@ -1,4 +1,7 @@
-/** Probe workers: one per container instance and kind of probe, with thresholds, delays and periods as the kubelet's prober has them. */
+/**
+ * Runs startup, readiness and liveness probes, with one worker per probe and container instance. Thresholds, delays and periods work as in
+ * the kubelet's prober.
+ */
 import type { Container, Pod, Probe } from '#api';
 import type { EventRecorder } from '#client';
 import type { nodeInside } from '#contracts';
@@ -14,15 +17,21 @@ type ProbeKind = nodeInside.Probe['kind'];
 const FIELDS = { startup: 'startupProbe', readiness: 'readinessProbe', liveness: 'livenessProbe' } as const;
 const TITLES = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness' } as const;
 
-/** A probe that runs every second and has passed this often moves to whole seconds, where it shares a wake-up with the others. */
+/**
+ * The number of successes after which a probe with a one-second period is aligned to whole seconds, so that such probes share one timer
+ * wake-up.
+ */
 const STEADY_SUCCESSES = 3;
 
-/** A resumed container gets at most this long to start again. */
+/** The longest time for which probe failures are ignored after a resume from a snapshot (see `excuseMs`). */
 const EXCUSE_MAX_MS = 600_000;
 
 /** A probe worker's state, which is saved in snapshots. */
 interface Progress {
-  /** When the container started, by the monotonic clock. The wall clock of a prepared cluster jumps by the age of its build. */
+  /**
+   * When the container started, by the monotonic clock. The wall clock can't be used, because it jumps forward when a prebuilt cluster is
+   * loaded.
+   */
   readonly startedMs: number;
   successes: number;
   failures: number;
@@ -73,8 +82,10 @@ interface WorkerParts {
 }
 
 /**
- * A resume starts the container's command again, so its probe ignores failures for a while. A probe that was passing waits as long as the
- * first start took. One that can kill a container that is still starting waits until the command is as old as it was.
+ * Returns how long a probe ignores failures after a resume from a snapshot, which restarts the container's command.
+ *
+ * If the probe was passing, that's as long as the first start took. If a startup or liveness probe hadn't passed yet, it's the container's
+ * age, so that the command gets back the time that it had already run.
  */
 function excuseMs(kind: ProbeKind, { successes, startupMs }: Progress, ageMs: number): number {
   if (startupMs === undefined) return kind === 'readiness' ? 0 : Math.min(ageMs, EXCUSE_MAX_MS);

@@ -1,4 +1,4 @@
-/** Newer kubelets record an Event at each step of an in-place resize. */
+/** Records an Event at each step of an in-place resize, in the Kubernetes releases that do so. */
 import type { Container, Pod } from '#api';
 import type { KubeletContext } from './context.ts';
 import type { ResizePlan, ResizeProblem } from './resize.ts';
@@ -8,7 +8,7 @@ function summaryOf({ spec }: Pod, more: object): string {
   return JSON.stringify({ initContainers: listed(spec?.initContainers), containers: listed(spec?.containers), ...more });
 }
 
-/** `before` is the problem of the previous sync, which has already been reported. */
+/** Records the Events for a resize plan. `before` is the previous sync's problem, which has already been reported. */
 export function recordResize({ recorder, settings }: KubeletContext, pod: Pod, plan: ResizePlan, before: ResizeProblem | undefined): void {
   const { problem, toUpdate, toRestart } = plan;
   const reportsProgress = settings.release.has('resizeProgressEvents');

@@ -1,6 +1,6 @@
 /**
- * Follows the runtime's container events (evented PLEG, KEP-3386). When the stream breaks, events may be lost, so all pods are synced
- * again.
+ * Follows the runtime's stream of container events, like the kubelet's evented Pod Lifecycle Event Generator (KEP-3386). When the stream
+ * breaks, events may be lost, so all pods are synced again.
  */
 import type { Pod } from '#api';
 import { errorMessage } from '#stdlib';
@@ -11,8 +11,9 @@ import { RELIST_MS } from './start-retries.ts';
 const RETRY_MS = 1_000;
 
 /**
- * A real kubelet notices an exit only at its next relist. `kubectl run --rm -it` deletes its pod in that time.
- * Without the delay, the shell would restart first, ignore SIGTERM and hold the pod's name for the whole grace period.
+ * Whether a pod has an interactive container that restarts when it exits. Its exit is handled after a delay, as on a real kubelet, which
+ * only notices it at its next poll. `kubectl run --rm -it` deletes the pod in that time. Otherwise the shell would restart first, ignore
+ * SIGTERM and hold the pod's name for the whole grace period.
  */
 const restartsAfterSession = ({ spec }: Pod): boolean => spec?.restartPolicy === 'Always' && spec.containers.some(({ stdin }) => stdin);
 

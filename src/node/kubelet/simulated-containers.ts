@@ -1,4 +1,7 @@
-/** Reports the containers in which a stand-in runs, with an event and a pod condition. A real kubelet has neither. */
+/**
+ * Reports the containers that run a stand-in (a placeholder for an image that the lab doesn't have), with an event and a pod condition. A
+ * real kubelet has neither.
+ */
 import type { PodCondition, PodStatus } from '#api';
 import { SIMULATED_CONDITION, simulatedContainers, simulationMessage, type Simulation } from '#apimachinery';
 import type { cri } from '#contracts';
@@ -21,12 +24,15 @@ export function simulationNotice(config: cri.ContainerConfig): string | undefine
   );
 }
 
-/** Returns the condition if the pod has a stand-in. A container that the runtime has removed stays listed as it was. */
+/**
+ * Returns the pod condition that lists the containers with a stand-in (a placeholder program), if there are any. A container that the
+ * runtime has removed stays listed.
+ */
 export function simulatedConditionOf(runtime: RuntimePod | undefined, previous: PodStatus | undefined, nowText: string): PodCondition[] {
   const before = previous?.conditions?.find(({ type }) => type === SIMULATED_CONDITION);
   if (!before && !runtime?.containers.some(simulationOf)) return [];
   const containers = new Map(simulatedContainers(previous?.conditions));
-  // The runtime lists the newest instance of a container first, and that one counts.
+  // Go from oldest to newest, so that the newest instance of each container decides.
   for (const container of runtime?.containers.toReversed() ?? []) {
     const name = container.labels[LABEL_CONTAINER_NAME] ?? '';
     const simulation = simulationOf(container);

@@ -27,7 +27,7 @@ function certificateProblem(
   }
 }
 
-/** Returns the first problem, if there is one. */
+/** Returns the error message of the first startup check that fails, if any. */
 export function startProblem(settings: KubeletSettings, files: Files, crypto: Crypto, isExpired = false): string | undefined {
   const { clientCaPath, runtimeEndpoint, kubeconfigPath, bootstrapKubeconfigPath } = settings;
   if (clientCaPath) {
@@ -49,7 +49,7 @@ export function startProblem(settings: KubeletSettings, files: Files, crypto: Cr
     return `failed to run Kubelet: unknown authorization mode ${settings.authorizationMode}`;
   const unusable = certificateProblem(settings, files, crypto);
   if (unusable) return `failed to run Kubelet: failed to create kubelet: failed to initialize file based certificate manager: ${unusable}`;
-  // The first line of /proc/swaps is its heading.
+  // Swap is on if /proc/swaps has more than its header line.
   if (settings.failsWithSwap && files.stat('/proc/swaps') && files.readText('/proc/swaps').trim().includes('\n'))
     return 'failed to run Kubelet: running with swap on is not supported, please disable swap or set --fail-swap-on flag to false';
   if (RUNTIME_ENDPOINTS.includes(runtimeEndpoint.replace(/^\//, 'unix:///'))) return undefined;

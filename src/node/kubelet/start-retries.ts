@@ -1,9 +1,9 @@
 /**
- * Decides when a failed start is tried again, and when the pod's status shows it.
+ * Decides when a failed container start is retried, and when the pod's status shows the failure.
  *
- * A real kubelet writes the status at the beginning of a sync, so a failure appears only with the next one. That comes within a second if
- * the runtime or a probe has news, and otherwise with the pod's retry. This is why a crashed container shows `Error` for a while before
- * `CrashLoopBackOff`. The lab syncs at other moments, so it keeps the time at which the real sync would come.
+ * A real kubelet writes the status at the beginning of a sync, so a failure only appears with the next sync. That comes within a second if
+ * the runtime or a probe reports a change, and otherwise with the pod's retry. This is why a crashed container shows `Error` for a while
+ * before `CrashLoopBackOff`. The lab syncs at other moments, so it records when the real sync would come.
  */
 import type { Container } from '#api';
 import type { cri } from '#contracts';
@@ -12,7 +12,7 @@ import type { KubeletContext } from './context.ts';
 import type { PodRecord } from './pod-record.ts';
 import type { WaitingReason } from './pod-status.ts';
 
-/** A real kubelet lists the runtime's containers this often. */
+/** How often a real kubelet polls ("relists") the runtime's containers. */
 export const RELIST_MS = 1_000;
 const RETRY_MS = 10_000;
 
@@ -21,12 +21,12 @@ interface FailedStart {
   readonly failure: WaitingReason;
   /** The container's latest attempt before this start. */
   readonly last: cri.ContainerStatus | undefined;
-  /** The kubelet has stopped that attempt in the same sync. */
+  /** Whether the kubelet stopped the `last` attempt in the same sync. */
   readonly wasKilled: boolean;
 }
 
 function retryDelayMs({ pod, waiting }: PodRecord, { container, failure, last }: FailedStart): number {
-  // Unlike a random number, this jitter is the same after a resume.
+  // Derive the jitter from a hash rather than a random number, so that it's the same after a resume from a snapshot.
   const jitter = (Math.abs(hashText(`${pod.metadata.uid}/${container.name}/${last?.metadata.attempt}`)) % 100) / 200;
   const jittered = (delayMs: number): number => Math.round(delayMs * (1 + jitter));
   if (failure.reason !== 'CrashLoopBackOff' || !last || waiting.get(container.name)?.reason === failure.reason) return jittered(RETRY_MS);
@@ -42,7 +42,8 @@ export function recordFailedStart(context: KubeletContext, record: PodRecord, st
   const { container, failure, wasKilled } = start;
   const shown = record.waiting.get(container.name)?.reason;
   const isBackOff = failure.reason.endsWith('BackOff');
-  // Any other failure follows a change in the runtime, or is the same as the last one.
+  // Delay showing CrashLoopBackOff after a crash, and a change between the two image pull errors. Any other failure shows at once, because
+  // it follows a change in the runtime or repeats the last one.
   const isDeferred = failure.reason === 'CrashLoopBackOff' ? !wasKilled : /ImagePull/.test(failure.reason) && /ImagePull/.test(shown ?? '');
   if (!isDeferred) record.waiting.set(container.name, failure);
   if (!isDeferred && !isBackOff) return failure.reason === 'ErrImagePull' ? RELIST_MS : RETRY_MS;
@@ -51,7 +52,7 @@ export function recordFailedStart(context: KubeletContext, record: PodRecord, st
   return delayMs;
 }
 
-/** Lets the status show each failure whose retry is due, or whose back-off has ended. */
+/** Moves each delayed failure into the pod's status once its retry is due or its back-off has ended. */
 export function releaseDueRetries({ retries, waiting, lifecycle }: PodRecord, nowMs: number): void {
   for (const [name, { failure, dueMs }] of retries) {
     if (nowMs < dueMs && lifecycle.container(name)?.isBackingOff) continue;

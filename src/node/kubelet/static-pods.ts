@@ -18,13 +18,13 @@ const ANNOTATION_CONFIG_SOURCE = 'kubernetes.io/config.source';
 const ANNOTATION_CONFIG_SEEN = 'kubernetes.io/config.seen';
 const ANNOTATION_MIRROR = 'kubernetes.io/config.mirror';
 
-/** Returns `file` or `http` for a static pod and its mirror. */
+/** Returns where a pod comes from: `file` or `http` for a static pod and its mirror, and otherwise `api`. */
 export const sourceOf = (pod: Pod): string => pod.metadata.annotations?.[ANNOTATION_CONFIG_SOURCE] ?? 'api';
 /** Whether a pod comes from this node's files or its manifest URL. */
 export const isStaticPod = (pod: Pod): boolean => ['file', 'http'].includes(sourceOf(pod)) && !isMirrorPod(pod);
 /** Whether a pod of the API is the mirror of a static one. */
 export const isMirrorPod = (pod: Pod): boolean => pod.metadata.annotations?.[ANNOTATION_MIRROR] !== undefined;
-/** `namespace/name`. */
+/** Returns a pod's `namespace/name`. */
 export const fullName = (pod: Pod): string => `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`;
 
 export const loadPodDefaults = () => import('./static-pod-defaults.ts');
@@ -86,7 +86,10 @@ export function podOfManifest(
   return pod;
 }
 
-/** Returns a static pod as this kubelet's release runs it, unless the release refuses it. */
+/**
+ * Returns a static pod with only the fields that this kubelet's release knows. If the release forbids the pod's references to API objects,
+ * it calls `onRefused` and returns undefined.
+ */
 export function acceptedPod({ process, settings }: KubeletContext, given: Pod, onRefused: (message: string) => void): Pod | undefined {
   const pod = podKnownTo(settings.release, given);
   const resource = settings.release.has('PreventStaticPodAPIReferences') && referencedResource(pod);
@@ -98,7 +101,10 @@ export function acceptedPod({ process, settings }: KubeletContext, given: Pod, o
 
 const PACKAGED_DIRECTORY = '/etc/kubernetes/manifests';
 
-/** Watches a directory of manifests, or a single one. `onPods` gets all pods of it, at first and after each change; a broken file is given to `onBroken` and skipped. */
+/**
+ * Watches a directory of static pod manifests, or a single file. `onPods` gets all the pods, at first and after each change. An invalid
+ * file is passed to `onBroken` and skipped.
+ */
 export function watchManifests(
   context: KubeletContext,
   onPods: (pods: readonly Pod[]) => void,
@@ -142,9 +148,10 @@ export function watchManifests(
     for (const path of [...seen.keys()]) if (!present.has(path)) seen.delete(path);
     onPods([...seen.values()].flatMap(({ pod }) => (pod ? [pod] : [])));
   };
-  // The kubelet's package brings this directory. Any other path is left missing, so that a misspelled one shows in the log.
+  // Create only the default directory, which the kubelet's package would install. Any other path is left missing, so that a misspelled one
+  // shows in the log.
   if (directory === PACKAGED_DIRECTORY && !files.stat(directory)) files.makeDirectory(directory, { recursive: true });
-  // An editor writes a file in several steps; what changes within an instant is read once.
+  // Debounce changes, because an editor writes a file in several steps.
   let isDue = false;
   const stopWatch = files.watch(directory, () => {
     if (isDue) return;
@@ -179,7 +186,8 @@ function mirrorOf(pod: Pod, nodeUid: string): Pod {
 /** Keeps the mirrors of static pods in the API. */
 export interface Mirrors {
   /**
-   * Returns a static pod's mirror. `seen` comes from the informer. If it's stale, the mirror that this kubelet has since created is used.
+   * Returns a static pod's mirror. `seen` is the informer's version. If that's stale, the mirror that this kubelet has since created is
+   * returned instead.
    */
   of(pod: Pod, seen: Pod | undefined): Pod | undefined;
   /** Creates or replaces a static pod's mirror if needed. Rejects on API errors. */
@@ -188,7 +196,7 @@ export interface Mirrors {
   remove(mirror: Pod): Promise<void>;
 }
 
-/** `nodeUid` returns the UID of the Node that owns the mirrors. */
+/** Creates the manager of mirror pods. `nodeUid` returns the UID of the Node that owns them. */
 export function createMirrors(context: KubeletContext, nodeUid: () => string | undefined): Mirrors {
   /** The mirrors that this kubelet created, by name. The watch can lag by a minute after an API server outage. */
   const made = new Map<string, Pod>();

@@ -18,7 +18,7 @@ const sum = (stats: readonly cri.ContainerStats[]): Usage => ({
 });
 
 function nodeUsage(context: KubeletContext): Usage {
-  // From the kernel: a sum over containers would shrink when one of them ends.
+  // Read the usage from the kernel, because a sum over containers would shrink when one of them ends.
   const { userSeconds, systemSeconds, memoryBytes } = context.process.kernel!.usage.read();
   return {
     memoryBytes,

@@ -27,8 +27,8 @@ export interface StatusManager {
 
 const RETRY_MS = 2_000;
 /**
- * While this many writes are in flight, other pods wait for the next response, and then send their newest status together. As with a real
- * kubelet, which writes one status at a time, a pod that starts in a large burst may never report a state that it has already left.
+ * The most status writes in flight. Beyond that, other pods wait for the next response, and then send only their newest status. So as on a
+ * real kubelet, a pod that starts in a large burst may never report a state that it has already left.
  */
 const PROMPT_WRITES_MAX = 5;
 const REPLACED_MAX = 8;
@@ -94,7 +94,10 @@ class WritesInFlight {
   }
 }
 
-/** The watch can lag behind the response to a write, and another write over one of the `replaced` resource versions would conflict. */
+/**
+ * The pod from the last status write, and the resource versions that this kubelet's writes have `replaced`. While the watch still shows one
+ * of those, the next write starts from `pod` to avoid a conflict.
+ */
 interface Written {
   readonly pod: Pod;
   readonly replaced: readonly (string | undefined)[];
@@ -109,7 +112,7 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
   const writes = new WritesInFlight();
   const written = new Map<string, Written>();
 
-  /** Returns false if the pod isn't in the API. */
+  /** Makes one attempt to send a pod's status. Returns false if the pod isn't in the API. */
   const sendOnce = async (uid: string, status: PodStatus | undefined): Promise<boolean> => {
     const watched = apiPod(uid);
     if (!client || !status || !watched) return false;

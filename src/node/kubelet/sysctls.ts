@@ -18,7 +18,7 @@ const SAFE: Readonly<Record<string, KernelNamespace>> = {
   'net.ipv4.tcp_wmem': 'net',
 };
 
-/** Parameters that Linux keeps per namespace, which a node may allow. */
+/** Returns the kernel namespace that a sysctl belongs to, if any. A node can only allow pods to set namespaced sysctls. */
 const namespaceOf = (name: string): KernelNamespace | undefined =>
   /^(kernel\.(shm|msg|sem)|fs\.mqueue\.)/.test(name) ? 'ipc' : name.startsWith('net.') ? 'net' : undefined;
 

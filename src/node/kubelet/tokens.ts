@@ -15,7 +15,7 @@ export interface TokenOptions {
 }
 
 export interface Tokens {
-  /** Rejects with the client's error if the request fails and no valid token is cached. */
+  /** Returns a token for the pod. Rejects with the client's error if the request fails and no valid token is cached. */
   get(pod: Pod, options: TokenOptions): Promise<string>;
   forget(uid: string): void;
 }
@@ -45,7 +45,8 @@ export function createTokens(client: RestClient, clock: Clock, checkpoint: Check
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${account}/token`;
     const { status } = await client.json<TokenRequest>({ method: 'POST', path, body });
     const expiresMs = parseTime(status.expirationTimestamp);
-    // By the API server's clock, so that a token is replaced once a wrong clock on either side has been corrected.
+    // Derive the issue time from the API server's clock, so that the token is replaced once a wrong clock on either side has been
+    // corrected.
     const issuedMs = expiresMs - expirationSeconds * 1_000;
     return { token: status.token, issuedMs, expiresMs, refreshAtMs: issuedMs + (expiresMs - issuedMs) * REFRESH_SHARE };
   };
@@ -59,7 +60,7 @@ export function createTokens(client: RestClient, clock: Clock, checkpoint: Check
         kept.set(key, fresh);
         return fresh.token;
       } catch (error) {
-        // The old one is good until it expires.
+        // If the refresh fails, keep using the cached token until it expires.
         if (known && clock.wallMs() < known.expiresMs) return known.token;
         throw error;
       }

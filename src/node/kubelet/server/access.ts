@@ -6,7 +6,7 @@ import { header, type HttpAnswer, type IncomingRequest } from '#host';
 import type { KubeletContext } from '../context.ts';
 import { text } from './text-answer.ts';
 
-/** Users who may do everything here, as the RBAC of kubeadm grants it through system:kubelet-api-admin. */
+/** The users with full access to the kubelet's API, which kubeadm grants through the ClusterRole system:kubelet-api-admin. */
 const ADMINISTRATORS: readonly string[] = ['kube-apiserver-kubelet-client'];
 /** How long a review's result is cached. */
 const REMEMBERED_MS = 120_000;

@@ -9,7 +9,7 @@ const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
 const CURRENT = `${DIRECTORY}/kubelet-server-current.pem`;
 
-/** The certificate has the node's name but no IP address, so clients that connect by IP can't verify it. */
+/** Creates a self-signed serving certificate. It has the node's name but no IP address, so clients that connect by IP can't verify it. */
 function selfSigned({ crypto, clock }: Process, nodeName: string): Identity {
   const key = crypto.generateKey();
   const now = clock.wallMs();

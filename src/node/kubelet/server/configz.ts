@@ -84,7 +84,7 @@ const DEFAULTS: Fields = {
   localStorageCapacityIsolation: true,
 };
 
-/** These fields are pointers in Go, so their zero is a value. Any other zero asks for the default. */
+/** The fields whose zero is a real value, because they're pointers in Go. In any other field, zero means the default. */
 const KEEPS_ZERO = /QPS$|Percent$|Bit$|^(healthzPort|oomScoreAdj|podPidsLimit|resolvConf|nodeStatusMaxImages)$/;
 
 function withDefault(value: unknown, fallback: unknown, name = ''): unknown {

@@ -1,4 +1,7 @@
-/** The kubelet's API: 10250 over TLS for the API server (logs, exec, attach, port-forward, pods, stats, metrics) and 10248 for health on the loopback. */
+/**
+ * Opens the kubelet's ports: 10250 with TLS for its API (logs, exec, attach, port-forward, pods, stats and metrics), and 10248 on loopback
+ * for /healthz.
+ */
 import { listenHttp, NetworkError, type HttpHandler, type Process } from '#host';
 import type { KubeletSettings } from '../configuration.ts';
 import { servingIdentity } from './certificate.ts';
@@ -12,7 +15,7 @@ const faultLogger =
   (error: unknown): void =>
     telemetry.log('error', `the kubelet's API failed: ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
 
-/** Listens on the port of /healthz, which answers from the start. */
+/** Starts serving /healthz, unless its port is turned off. */
 export async function serveHealth(process: Process, settings: KubeletSettings): Promise<void> {
   if (settings.healthzPort === 0) return;
   await listenHttp(
@@ -47,7 +50,7 @@ async function serveReadOnly({ context, ...rest }: KubeletServerOptions): Promis
   await listenHttp(process.network, settings.readOnlyPort, { address: settings.address }, handle, faultLogger(process));
 }
 
-/** Listens on the port of the API and on the read-only port, where they are turned on. */
+/** Starts listening on the API port and the read-only port, if they're turned on. */
 export async function serveKubelet(options: KubeletServerOptions): Promise<void> {
   const { process, settings } = options.context;
   if (settings.readOnlyPort > 0) await serveReadOnly(options);

@@ -1,4 +1,7 @@
-/** Reading a container's log as the kubelet serves it: CRI lines without their prefix, by tail, time and bytes, and following it as it grows. */
+/**
+ * Reads a container's log for the kubelet's API. It strips the CRI prefix from each line, applies the tail, time and size limits, and can
+ * follow the file as it grows.
+ */
 import { maybeParseTime } from '#apimachinery';
 import type { Clock, Files } from '#host';
 
@@ -56,7 +59,7 @@ export function logTail(files: Files, path: string, count: number): string {
   return [...format(lines, { follow: false, tailLines: undefined, sinceMs: undefined, timestamps: false, limitBytes: undefined })].join('');
 }
 
-/** While following an idle log, check this often whether the container is still running. */
+/** How often to check whether the container is still running, while following an idle log. */
 const FOLLOW_POLL_MS = 1_000;
 
 /** Yields the log in chunks until the end of the file, or with `follow` until `isRunning` returns false. */

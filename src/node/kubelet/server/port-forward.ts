@@ -9,7 +9,7 @@ import { channelMessage } from './exec-channel.ts';
 /** A connection into a pod, as the runtime's stream carries it. */
 type PortStream = RpcStream<{ readonly data: Uint8Array }, unknown>;
 
-/** Each port gets one connection. */
+/** The ports of a sandbox to forward. Each gets one connection. */
 export interface ForwardedPorts {
   readonly sandboxId: string;
   readonly ports: readonly number[];

@@ -1,4 +1,4 @@
-/** The kubelet's ports answer in plain text. */
+/** Builds the plain-text HTTP responses of the kubelet's ports. */
 import type { HttpAnswer } from '#host';
 
 export const text = (status: number, body: string): HttpAnswer => ({

@@ -10,7 +10,7 @@ import type { VolumeFile } from './volume-files.ts';
 const DATA = '..data';
 const DATA_TEMPORARY = '..data_tmp';
 
-/** `..2026_01_05_09_00_13.123000000`. */
+/** Returns the name of a timestamped directory, such as `..2026_01_05_09_00_13.123000000`. */
 const directoryName = (nowMs: number): string => {
   const iso = new Date(nowMs).toISOString();
   return `..${iso.slice(0, 19).replace(/[-:T]/g, '_')}.${iso.slice(20, 23)}000000`;

@@ -80,7 +80,8 @@ export async function expandOnNode(
   const { allocatedResources: capacity, allocatedResourceStatuses } = claim.status ?? {};
   const stage = allocatedResourceStatuses?.['storage'];
   const requiredBytes = storageBytes(capacity);
-  // For a shared volume, the first node updates the claim, and the others only grow their mounts.
+  // Whether this node's mount is still too small although the claim's expansion is complete. That happens with a shared volume, where only
+  // the first node updates the claim.
   const isBehind = stage === undefined && requiredBytes > (process.kernel?.mounts.get(volumePath)?.sizeBytes ?? Infinity);
   if (stage !== 'NodeResizePending' && !isBehind) return;
   try {

@@ -16,7 +16,7 @@ export class MountError extends Error {}
 export interface Volumes {
   /** Sets up what is missing and refreshes what may have changed. Rejects with MountError. */
   setUp(pod: Pod, facts: NodeFacts): Promise<void>;
-  /** The path of a volume on the machine; a MountError for kinds the lab does not have. */
+  /** Returns a volume's path on the machine. Throws MountError for a volume type that the lab doesn't support. */
   pathOf(pod: Pod, name: string): string;
   /** Returns the groups that the annotations of the pod's PersistentVolumes add to its containers. */
   groupsOf(pod: Pod): number[];
@@ -43,13 +43,16 @@ interface MountedClaim {
 }
 const claimKey = (pod: Pod, { name }: Volume): string => `${pod.metadata.uid ?? ''}/${name}`;
 
-/** A pod's own nfs or csi volume, or a PersistentVolume of these kinds under its name. */
+/** An NFS or CSI volume: either inline in a pod, or a PersistentVolume under its own name. */
 type NetworkVolume = Pick<Volume, 'name' | 'nfs' | 'csi'>;
 
 const mountPointOf = (pod: Pod, { name, nfs }: NetworkVolume): string =>
   `${podDirectory(pod.metadata.uid!)}/volumes/kubernetes.io~${nfs ? `nfs/${name}` : `csi/${name}/mount`}`;
 
-/** Returns the mount point. The kubelet mounts NFS itself, using the node's resolver, and calls the driver for CSI. */
+/**
+ * Mounts a network volume and returns the mount point. The kubelet mounts NFS itself, using the node's resolver, and calls the driver for
+ * CSI.
+ */
 async function mountOverNetwork(
   context: KubeletContext,
   pod: Pod,
@@ -147,7 +150,7 @@ async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Pr
   return { path, bound };
 }
 
-/** Like the real kubelet, this skips a value that isn't a number. */
+/** Returns the group ID in a PersistentVolume's gid annotation. Like the real kubelet, it ignores a value that isn't a number. */
 function annotatedGroups(claim: MountedClaim | undefined): number[] {
   const gid = claim?.bound.metadata.annotations?.['pv.beta.kubernetes.io/gid'] ?? '';
   return /^\d{1,10}$/.test(gid) ? [Number(gid)] : [];
@@ -174,7 +177,7 @@ export function createVolumes(context: KubeletContext): Volumes {
     );
   };
   const setUpOne = async (pod: Pod, volume: Volume, facts: NodeFacts): Promise<void> => {
-    // The runtime mounts an image when it creates the container.
+    // An image volume needs no setup, because the runtime mounts it when it creates the container.
     if (volume.image) return;
     if (volume.hostPath) return checkHostPath(files, volume);
     if (volumeClaimName(pod, volume) !== undefined) return setUpClaim(pod, volume);

@@ -20,7 +20,10 @@ export function giveToGroup(files: Files, path: string, gid: number, isReadOnly:
   if (stat.kind === 'directory') for (const name of files.list(path)) giveToGroup(files, `${path}/${name}`, gid, isReadOnly);
 }
 
-/** Gives a persistent volume to the pod's fsGroup. With `OnRootMismatch`, a volume whose root is right stays as it is. */
+/**
+ * Gives the pod's fsGroup ownership of a persistent volume. With `OnRootMismatch`, a volume whose root directory already matches is left
+ * alone.
+ */
 export function applyFsGroup(files: Files, path: string, { spec }: Pod, isReadOnly: boolean): void {
   const { fsGroup, fsGroupChangePolicy } = spec?.securityContext ?? {};
   if (fsGroup === undefined) return;

@@ -1,4 +1,4 @@
-/** The content of projected volumes (configMap, secret, downwardAPI, projected) as files to write; reading the API is the only effect. */
+/** Builds the files of configMap, secret, downwardAPI and projected volumes. It reads from the API, but writes nothing. */
 import type { Pod, Volume } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { decodeBase64 } from '#stdlib';
