@@ -2,7 +2,10 @@
 
 const SIDE_PANEL_PX = 1100;
 const SHORT_PX = 600;
-/** A smaller page is compact. A frame's height may follow its content, so only its width counts. */
+/**
+ * The smallest size for the full layout. A smaller page is compact. For an embed only the width counts, because its height may follow its
+ * content.
+ */
 const FULL_LAYOUT_PX = { whole: { width: 900, height: 480 }, embedded: { width: 720, height: 0 } };
 
 type Region = 'terminal' | 'lesson' | 'editor' | 'search';
@@ -16,19 +19,19 @@ export class Layout {
   #chosenLarge = $state<LargeRegion>();
   readonly #shown: Record<Region, boolean> = $state({ terminal: false, lesson: false, editor: false, search: false });
 
-  /** The page shows one tab at a time: the lesson, the view or the terminal. */
+  /** Whether the page shows only one tab at a time: the lesson, the view or the terminal. */
   readonly isCompact: boolean;
-  /** In a low frame, whatever isn't essential starts collapsed. */
+  /** Whether the page is so short that whatever isn't essential starts collapsed. */
   readonly isShort = $derived(this.#heightPx < SHORT_PX);
   readonly hasRoomForPanel = $derived(this.#widthPx >= SIDE_PANEL_PX);
-  /** On a compact page, the terminal takes the place of the view and the lesson. */
+  /** Whether a compact page is showing the terminal instead of the view and the lesson. */
   readonly isTerminalShown = $derived(this.#shown.terminal);
-  /** On a compact page, the lesson or task takes the view's place. */
+  /** Whether a compact page is showing the lesson or task instead of the view. */
   readonly isLessonShown = $derived(this.#shown.lesson);
   readonly isReadingStep = $derived(this.#stepLarge === 'terminal');
   /** The region that gets most of the height beside a lesson. It's undefined outside lessons. */
   readonly large = $derived(this.#stepLarge && (this.#shown.editor ? 'scene' : (this.#chosenLarge ?? this.#stepLarge)));
-  /** After `edit` in the terminal, the editor takes the view's place until its last tab closes or the user chooses a view. */
+  /** Whether the editor replaces the view. It does after `edit` in the terminal, until its last tab closes or the user chooses a view. */
   readonly isEditorInFront = $derived(this.#shown.editor);
   readonly isSearching = $derived(this.#shown.search);
 
@@ -38,7 +41,7 @@ export class Layout {
     this.isCompact = $derived(this.#widthPx < least.width || this.#heightPx < least.height);
   }
 
-  /** Takes the size that the page's container queries see. */
+  /** Records the page's size, as its container queries see it. */
   resize(widthPx: number, heightPx: number): void {
     [this.#widthPx, this.#heightPx] = [widthPx, heightPx];
   }
@@ -48,7 +51,7 @@ export class Layout {
     return (['terminal', 'lesson', 'view'] as const).find((tab) => tabs.includes(tab) && (tab === 'view' || this.#shown[tab])) ?? tabs[0];
   }
 
-  /** Each step of a lesson starts with its own large region. */
+  /** Sets the region that is large in a new lesson step, and clears the learner's override. */
   startStep(large: LargeRegion | undefined): void {
     [this.#stepLarge, this.#chosenLarge] = [large, undefined];
   }

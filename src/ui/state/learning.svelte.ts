@@ -1,7 +1,7 @@
 /** Holds the course, and the lesson or task that is open. */
 import type { Course, OpenLesson, OpenTask } from '#lessons';
 
-/** The rest of the page adapts to the lesson's step on screen. */
+/** What the rest of the page needs to know about the lesson step on screen. */
 interface ShownStep {
   readonly isPassed: boolean;
   readonly hasTimeBar: boolean;
@@ -13,23 +13,26 @@ export class Learning {
   #step = $state.raw<ShownStep>();
   #isAuthoring = $state(false);
 
-  /** The course loads when `lab.lessons` is first used. */
+  /** The course, or undefined until `lab.lessons` is first used and loads it. */
   readonly course = $derived(this.#course);
   readonly lesson = $derived(this.#open.lesson);
-  /** A task takes the lesson's column, so they are never both open. */
+  /** The open task. It uses the lesson's column, so a task and a lesson are never both open. */
   readonly task = $derived(this.#open.task);
-  /** Undefined while the learner's own cluster is shown. */
+  /** The open lesson's or task's session. Undefined while the learner's own cluster is shown. */
   readonly session: object | undefined = $derived((this.lesson ?? this.task)?.session);
-  /** It changes in place, so read its fields through `watch`. */
+  /** The current attempt. It's mutated in place, so read its fields through `watch`. */
   readonly attempt = $derived(this.watch(this.#course)?.attempts.current);
   readonly isExam = $derived(this.task?.isExam === true);
-  /** The learner is reading a step that has passed, so the next step's question isn't on screen yet. */
+  /** Whether the learner is still reading a step that has passed, so that the next step's question isn't on screen yet. */
   readonly isOnPassedStep = $derived(this.#step?.isPassed === true);
   readonly hidesTimeBar = $derived(this.lesson !== undefined && this.#step?.hasTimeBar === false);
-  /** The author's tools stay open when the lesson's file is read again. */
+  /** Whether the author's tools are open. It's kept here so that they stay open when the lesson's file is reloaded. */
   readonly isAuthoring = $derived(this.#isAuthoring);
 
-  /** The course's objects change in place. This returns one of them, and makes the caller run again after each change. */
+  /**
+   * Returns its argument, and makes the calling effect rerun after each change to the course. The course's objects are mutated in place, so
+   * they aren't reactive.
+   */
   watch<Part>(part: Part): Part {
     void this.#open;
     return part;

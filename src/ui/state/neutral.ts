@@ -32,7 +32,7 @@ export const awaitsGrade = ({ task: open }: Pick<Learning, 'task'>): boolean =>
 export function withholdsDiagnoses(learning: Pick<Learning, 'lesson' | 'task' | 'watch' | 'isOnPassedStep'>): boolean {
   const open = learning.watch(learning.lesson);
   if (!open) return awaitsGrade(learning);
-  // A lesson's variant may be the fault to find.
+  // Also withhold them in any lesson with variants, because its variant may be the fault to find.
   return open.lesson.variant !== undefined || open.session.state.phase === 'preparing' || awaitsPrediction(learning);
 }
 
@@ -44,7 +44,9 @@ export function hasNeutralHeadline(learning: Pick<Learning, 'lesson' | 'task' | 
   return mustStayNeutral(open.lesson, { phase, step: learning.isOnPassedStep ? -1 : step });
 }
 
-/** In "Your turn", finding the cause is often the exercise, so the strip and the map name it only on request. */
+/**
+ * Whether the learner is in "Your turn". Finding the cause is often the exercise there, so the strip and the map name it only on request.
+ */
 export function isInYourTurn(learning: Pick<Learning, 'lesson' | 'watch' | 'isOnPassedStep'>): boolean {
   const open = learning.watch(learning.lesson);
   return open !== undefined && !learning.isOnPassedStep && open.session.state.step >= open.lesson.steps.length;

@@ -9,7 +9,7 @@ export const hasCourseContent = (kind?: 'lesson' | 'task'): boolean =>
 export const isInCourse = (id: string, kind: 'lesson' | 'task'): boolean =>
   pageCourse()?.content.some((entry) => entry.path === id && entry.kind === kind) ?? false;
 
-/** The tools show solutions, so a published course doesn't have them. */
+/** Whether to offer the author's tools. They show solutions, so a published course doesn't have them. */
 export const hasAuthorTools = (): boolean => !pageCourse() || pageCourse()?.isPreview === true;
 
 /** Whether a lesson or task can only be an author's file, which may be missing. */

@@ -24,10 +24,10 @@ export function pageCourse(): AuthorCourse | undefined {
   return courses.get(element);
 }
 
-/** With the hash, the name fits into the stem that `chooseCluster` keeps for a cluster of another shape. */
+/** The most characters to keep of a course's ID. With the hash suffix, the name must fit `STEM_MAX` in requested-cluster.ts. */
 const ID_LENGTH_MAX = 27;
 
-/** Courses with the same ID differ in their folder or file name. */
+/** Returns a suffix for cluster names. It hashes the page's path too, so that courses with the same ID don't share clusters. */
 function suffixOf(id: string): string {
   const page = location.pathname.replace(/\.html?$/, '').replace(/\/(?:index)?$/, '');
   return `-${fnv1a(scoped(id, page)).toString(36)}`;
@@ -39,7 +39,10 @@ export function defaultCluster(): string {
   return id === undefined ? 'default' : id.slice(0, ID_LENGTH_MAX) + suffixOf(id);
 }
 
-/** Returns the course's own name for a named cluster. One that is stored under the plain name, as from before the course, still opens. */
+/**
+ * Returns the storage name for a named cluster, with the course's suffix. If a cluster is stored only under the plain name, as from before
+ * the course, it returns that name.
+ */
 export async function courseCluster(name: string, findStored: (name: string) => Promise<unknown>): Promise<string> {
   const id = pageCourse()?.id;
   if (id === undefined || name.includes(suffixOf(id))) return name;

@@ -32,7 +32,7 @@ export type Theme = (typeof THEMES)[number];
 export const DISPLAY_MODES = ['normal', 'contrast', 'projector'] as const;
 export type DisplayMode = (typeof DISPLAY_MODES)[number];
 
-/** Slowest and fastest rate of time, lab milliseconds per real one. */
+/** The range of `speed`, in lab milliseconds per real millisecond. */
 const SPEED_RANGE = { least: 0.05, most: 60 } as const;
 
 /** The IDs of the lessons and tasks that a teacher has assigned. */
@@ -48,27 +48,27 @@ export interface PageParameters {
   readonly step: number | undefined;
   /** Continues the running exam. The page sets it while one is open, so that a reload returns to it. */
   readonly exam: boolean;
-  /** The task to begin with. It takes `seed` for its variant, and wins over `lesson`. */
+  /** The task to open, with `seed` for its variant. It takes priority over `lesson`. */
   readonly task: { readonly id: string; readonly seed: number | undefined } | undefined;
   readonly assignment: Assignment | undefined;
   /** Stop time once the cluster is ready. */
   readonly paused: boolean;
-  /** Never empty; the first one opens. */
+  /** The panels to offer. The list is never empty, and the first one is shown at the start. */
   readonly panels: readonly NamedPanel[];
-  /** An embed whose URL lists its panels doesn't link to any others. */
+  /** Whether this is an embed whose URL lists its panels. It then doesn't link to any other panel. */
   readonly isConfined: boolean;
   /** When the machines start: immediately, when the placeholder image is clicked, or when it scrolls into view. */
   readonly start: (typeof STARTS)[number];
   readonly theme: Theme;
-  /** If undefined, the user's saved choice or the system's setting applies. */
+  /** The display mode. If it's undefined, the user's saved choice or the system's setting applies. */
   readonly looks: DisplayMode | undefined;
   /** If undefined, `loadFirstLanguage` chooses the language. */
   readonly language: string | undefined;
-  /** No chrome around the panels. */
+  /** Uses the embedded layout, without the full page's header and navigation. */
   readonly embed: boolean;
   /** The lab is a bar with tabs at the bottom of a course page. It implies `embed`. */
   readonly dock: boolean;
-  /** An embed that starts before the dock creates the same cluster that the dock would. */
+  /** Whether the URL opens the dock's cluster. An embed that starts before the dock then creates it with the dock's spec. */
   readonly isDockCluster: boolean;
   /** The user can view the cluster, but not change it. */
   readonly readonly: boolean;
@@ -86,7 +86,7 @@ export interface PageParameters {
   readonly compat: boolean;
   /** Lets real clients, such as kubectl, connect through the page's server. */
   readonly bridge: boolean;
-  /** Lab milliseconds per real one, once ready. */
+  /** The clock's rate once the cluster is ready, in lab milliseconds per real millisecond. */
   readonly speed: number;
   /** Shell lines to type once the cluster is ready. */
   readonly run: readonly string[];
@@ -94,7 +94,7 @@ export interface PageParameters {
   readonly notices: readonly string[];
 }
 
-/** More than any lesson has. */
+/** The highest valid `step`, which is more than any lesson has. */
 const STEPS_MAX = 99;
 const DOCK_NAME = '@dock';
 const SHELLS_MAX = 999;
@@ -173,7 +173,7 @@ function createReader(query: URLSearchParams) {
 
 type Reader = ReturnType<typeof createReader>;
 
-/** The lab checks the names too, but it loads later, and a bad URL must still open the page. */
+/** Reads and validates `hosts`. The lab validates the names too, but it loads later, and a bad URL must still open the page. */
 function readHosts(read: Reader): string[] | undefined {
   const hosts = read.list('hosts');
   const hasCluster = read.text('controlPlanes') !== '0';
@@ -211,8 +211,9 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
 }
 
 /**
- * The new-cluster form and share links set a version together with a topology, and it then applies only to the user's own cluster. A
- * version that is meant for the URL's lesson or task must not make that cluster count as a mismatch.
+ * Reads the spec, and decides whether `kubernetesVersion` is for the user's own cluster or for lessons. Together with a topology, as the
+ * new-cluster form and share links set it, it's only for the user's cluster. A version meant for the URL's lesson or task must not make
+ * that cluster count as a mismatch.
  */
 function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, 'spec' | 'courseVersion'> {
   const spec = readSpec(read);
@@ -222,7 +223,10 @@ function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, '
   return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
 }
 
-/** Returns the spec of a new cluster. Only a course, a dock and the plain page follow the current release, because other URLs may be older than it. */
+/**
+ * Returns the spec for a new cluster. Only a course, a dock and the plain page default to the current Kubernetes release, because other
+ * URLs may have been written for an older one.
+ */
 export function newClusterSpec(
   { spec, courseVersion, embed, isDockCluster, bridge, run }: PageParameters,
   isFramed: boolean,
@@ -271,12 +275,12 @@ export function readParameters(search: string): PageParameters {
   const read = createReader(new URLSearchParams(search));
   const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
   const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
-  // The compact layout has no Learn home.
+  // Ignore `dock` and `embed` with an assignment, because their layouts have no Learn home to show it on.
   const dock = read.flag('dock') && !assignment;
   const embed = (read.flag('embed') && !assignment) || dock;
   const named = [...readPanels(read)];
   if (dock && named.length === 0) named.push(...DOCK_PANELS);
-  // In the full layout, these are side panels and need a main view.
+  // Add the map if only side panels are named, because in the full layout they need a main view.
   if (!embed && named.length > 0 && named.every((name) => ['timeline', 'faults', 'api', 'browser'].includes(name))) named.push('map');
   const task = read.text('task');
   const lesson = read.text('lesson');
@@ -331,7 +335,7 @@ export function specAddress(search: string, shape: Partial<ClusterSpec>): string
 /** An undefined value removes the parameter. */
 export type Query = Readonly<Record<string, string | number | undefined>>;
 
-/** If no value differs, the query keeps its spelling. */
+/** Returns the URL with these parameters set. If no value changes, the query keeps its original encoding. */
 export function urlWith(href: string, query: Query = {}): URL {
   const url = new URL(href);
   for (const [name, value] of Object.entries(query)) {

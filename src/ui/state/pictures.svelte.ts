@@ -1,4 +1,7 @@
-/** Finds the picture of each cluster that comes to the front, and stores the picture of the learner's own cluster when it changes. */
+/**
+ * Loads the stored map picture of each cluster that the page switches to, and saves the picture of the learner's own cluster when it
+ * changes.
+ */
 import type { ClusterSpec, Lab, SnapshotInfo } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { healthyBackends } from '../model/cluster-summary.ts';
@@ -11,9 +14,9 @@ import type { Entries } from './undo/recording.svelte.ts';
 
 /** Where the encoded pictures of a lab come from. */
 export interface PictureSources {
-  /** The learner's own cluster starts with this one. */
+  /** The stored picture of the learner's own cluster. */
   readonly own: Promise<string | undefined>;
-  /** It's missing unless that cluster is stored. Undefined deletes its picture. */
+  /** Saves the picture of the learner's own cluster, or deletes it if passed undefined. It's missing if that cluster isn't stored. */
   readonly save: ((picture: string | undefined) => Promise<void>) | undefined;
   prepared(spec: Partial<ClusterSpec>): Promise<string | undefined>;
 }
@@ -23,7 +26,10 @@ const decoded = (loading: Promise<unknown> | undefined): Promise<MapPicture | un
 
 const valuesOf = <T>(entries: Entries<T>): T[] => entries.map(([, value]) => value);
 
-/** If the page didn't see the snapshot's cluster, as after a reload, the map keeps the one that it has. */
+/**
+ * Returns the picture to show while a snapshot is restored. If the page has no record of that moment, as after a reload, it's the current
+ * picture.
+ */
 function pictureAt({ undo, drawn }: LabView, snapshot: SnapshotInfo): MapPicture | undefined {
   const { moment, isBooting } = undo.loaded?.pageAt(snapshot) ?? {};
   if (isBooting) return undefined;
@@ -48,7 +54,7 @@ const outlineOf = ({ machines, nodes }: LabView): string =>
 export class Pictures {
   readonly #views: Views;
   #sources: PictureSources | undefined;
-  /** The learner's own cluster looked like this when it was last in front. */
+  /** The picture of the learner's own cluster from when it was last shown. */
   #own: MapPicture | Promise<MapPicture | undefined> | undefined;
   /** The attempt whose cluster the view shows. It's undefined for the learner's own. */
   #front: unknown;
@@ -57,20 +63,23 @@ export class Pictures {
     this.#views = views;
   }
 
-  /** The learner's own cluster is being opened. With `isInFront`, the page shows it before there is a lab. */
+  /** Call it when the learner's own cluster is being opened. With `isInFront`, the map shows its picture even before there is a lab. */
   open(sources: PictureSources, isInFront: boolean): void {
     this.#sources = sources;
     this.#own = decoded(sources.own);
     if (isInFront) this.#show(this.#own);
   }
 
-  /** Returns the picture of the cluster in front, as it's stored. */
+  /** Returns the current cluster's picture, encoded for storage. */
   encode(): string | undefined {
     const picture = this.#current;
     return picture && encodePicture(picture);
   }
 
-  /** Call it before the view is attached, so that it sees a cluster before the view forgets it. Returns a function that detaches it. */
+  /**
+   * Follows a lab's cluster changes. Call it before `LabView.attach`, so that it can capture a cluster before the view clears it. Returns a
+   * function that detaches it.
+   */
   attach(lab: Lab): () => void {
     const { lab: view, learning } = this.#views;
     let restored: SnapshotInfo | undefined;

@@ -1,4 +1,4 @@
-/** Says where the learner is working, so that drafts and editor tabs can return there. */
+/** Identifies the cluster or attempt that the learner is working in, so that drafts and editor tabs can be restored there. */
 import type { Views } from './context.ts';
 
 export interface Place {
@@ -11,13 +11,13 @@ export function placeOf({ learning, parameters: { cluster, ephemeral } }: Views)
   return { key, title };
 }
 
-/** Whether the cluster in front ends with the page. */
+/** Whether the current cluster is lost when the page closes. */
 export const isTemporary = ({ learning, storage }: Views): boolean =>
   learning.attempt ? learning.watch(learning.attempt).status !== 'kept' : storage.isInMemory;
 
 /**
- * A course may embed one lesson at several steps, or one task with several seeds, so each such frame has its own attempt. The page
- * rewrites `step` and `seed`, so it adds the attempt's name to the URL, where a reload and "Open the full lab" find it.
+ * Names a frame's attempt, because a course may embed one lesson at several steps, or one task with several seeds. The page rewrites `step`
+ * and `seed`, so the name is added to the URL, where a reload and "Open the full lab" find it.
  */
 export function nameAttempt({ addressBar, parameters: { lesson, step, task } }: Views): string | undefined {
   const value = task ? task.seed : step;

@@ -1,4 +1,4 @@
-/** Holds what the page waits for before its lab can run: a click on the still picture, another tab, or consent to a link's commands. */
+/** Holds what the page waits for before its lab can run: a click on the placeholder, another tab, or consent to a link's commands. */
 
 /** Another tab runs the cluster. It had the cluster first (`open`), or took it from this one (`moved`). */
 export interface Elsewhere {
@@ -22,7 +22,7 @@ export class Startup {
     return this.#elsewhere;
   }
 
-  /** A still picture takes the lab's place meanwhile. */
+  /** Whether the lab is waiting to be started. A placeholder is shown meanwhile. */
   get isWaitingForStart(): boolean {
     return this.#onStart !== undefined;
   }

@@ -20,12 +20,12 @@ export class StorageStatus {
   #loadClusters = $state.raw<LoadStoredClusters>();
   #offlineCopy = $state.raw<OfflineCopy>();
 
-  /** The cluster isn't stored, because the URL or the browser rules that out. */
+  /** Whether the cluster lives only in memory, because the URL or the browser rules out storing it. */
   get isInMemory(): boolean {
     return this.#isInMemory;
   }
 
-  /** The browser has promised not to delete the lab's data by itself. */
+  /** Whether the browser has promised not to evict the lab's data. */
   get isPersisted(): boolean {
     return this.#isPersisted;
   }
@@ -51,12 +51,12 @@ export class StorageStatus {
     return this.#loadClusters;
   }
 
-  /** It's undefined in a build without a service worker. */
+  /** The state of the offline copy. Undefined in a build without a service worker. */
   get offlineCopy(): OfflineCopy | undefined {
     return this.#offlineCopy;
   }
 
-  /** Returns a function that unsubscribes. */
+  /** Follows a lab's storage mode and errors. Returns a function that unsubscribes. */
   attach(lab: Lab): () => void {
     const follow = (): void => void (this.#isInMemory = lab.storage === 'memory');
     follow();

@@ -1,4 +1,4 @@
-/** Decides whether the page invites a newcomer. */
+/** Decides whether the page shows its welcome for newcomers. */
 import type { Views } from './context.ts';
 import { keptChoice } from './preferences/kept-choices.ts';
 import { hasBuiltInContent, hasCourseContent } from './offered.ts';
@@ -12,6 +12,9 @@ export const offersFirstLesson = ({ learning, parameters: { embed, readonly, pan
   panels.includes('lesson') &&
   !keptChoice('lessons', ['begun']);
 
-/** Until the first command or action on the map, the welcome replaces the controls that a newcomer doesn't need yet. It needs a cluster. */
+/**
+ * Whether to show the welcome, which hides the controls that a newcomer doesn't need yet. It lasts until the first command or action on the
+ * map, and never appears on blank machines.
+ */
 export const isWelcoming = (views: Views): boolean =>
   (views.lab.spec ?? views.parameters.spec).controlPlanes !== 0 && !views.preferences.isWelcomeDismissed && offersFirstLesson(views);

@@ -20,12 +20,12 @@ export class Workbench {
 
   readonly hasTabs = $derived(Boolean(this.#editor?.tabs.length));
   readonly status = $derived(this.#status);
-  /** Where the Files view has room for only one half, it shows the editor instead of the tree. */
+  /** Whether the Files view shows the editor instead of the tree, if it has room for only one of them. */
   readonly isEditorShown = $derived(this.#isEditorShown);
 
   readonly isRecoveredShown = $derived(this.#isRecoveredShown);
 
-  /** Creates the tabs at the first call. */
+  /** Returns the editor's tabs, creating them on the first call. */
   editor<Tabs extends EditorTabs>(create: () => Tabs): Tabs {
     return untrack(() => (this.#editor ??= create())) as Tabs;
   }

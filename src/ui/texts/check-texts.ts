@@ -25,7 +25,10 @@ interface CheckedTexts {
   /** The usable texts, by the paths that the page looks up. */
   readonly texts: FlatTexts;
   readonly errors: readonly Remark[];
-  /** Another release may have other keys and placeholders, so those never stop a build. Such a text appears in English. */
+  /**
+   * Unknown keys and wrong placeholders. They never stop a build, because the file may be for another release. Such a text appears in
+   * English.
+   */
   readonly warnings: readonly Remark[];
 }
 

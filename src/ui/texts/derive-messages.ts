@@ -1,12 +1,15 @@
 /**
- * Turns a catalog into messages for translators. A text with arguments is a function, so it's called with stand-ins that print as `{0}`,
+ * Turns a catalog into messages for translators. A text with arguments is a function, so it's called with dummy values that print as `{0}`,
  * `{1}` and so on. Each argument is then tried as 1, as 0 and as empty, and a different wording becomes a case of `plural` or `select`.
  */
 
 type TextFunction = (...args: unknown[]) => unknown;
 type Entry = readonly [key: string, message: string | undefined];
 
-/** As numbers, the stand-ins are this many seconds plus or minus their index, in milliseconds. No text has such a number. */
+/**
+ * When used as a number, a dummy argument is this many seconds, plus or minus its index, in milliseconds. No real text has such a number,
+ * so it can be found in the result.
+ */
 const SECONDS = 7_350;
 
 function standIn(index: number, seconds: number): object {
@@ -19,7 +22,7 @@ function standIn(index: number, seconds: number): object {
   };
 }
 
-/** Returns no texts if the function can't take these arguments. */
+/** Calls a text function and returns its messages, or none if it can't take these arguments. */
 function call(text: TextFunction, key: string, args: readonly unknown[]): Map<string, string | undefined> {
   try {
     return new Map(deriveMessages(text(...args), key));
@@ -99,7 +102,7 @@ function messagesOf(text: TextFunction, key: string): Entry[] {
   });
 }
 
-/** A message is undefined if its function computes with an argument, or looks it up. */
+/** Lists a catalog's messages by key. A message is undefined if its function computes with an argument, or uses it as a lookup key. */
 export function deriveMessages(texts: unknown, key: string): Entry[] {
   if (typeof texts === 'string') return [[key, texts]];
   if (typeof texts === 'function') return messagesOf(texts as TextFunction, key);

@@ -25,18 +25,21 @@ export function englishLabels(): string[] {
   return [...Object.values(PANEL_TITLES).map(({ en }) => en), ...acts.flatMap((act) => (act ? [act.en.title, act.en.does] : []))];
 }
 
-/** The page looks texts up by these paths. */
+/** Returns every English text, keyed by the path under which the page looks it up. */
 export function englishByPath(): FlatTexts {
   const derived = Object.entries(englishCatalogs()).flatMap(([region, texts]) => deriveMessages(texts, region));
   const all = Object.entries({ ...Object.fromEntries(derived), ...writtenMessages() });
   return Object.fromEntries([
-    // In the handbook, `figure` is a diagram's ID.
+    // Skip the handbook's `figure` fields, which are diagram IDs and not texts.
     ...all.flatMap(([key, message]) => (message && !/^handbook.*\.figure$/.test(key) ? [[key, message] as const] : [])),
     ...englishLabels().map((text) => [labelKey(text), text] as const),
   ]);
 }
 
-/** In a later release, a position in a list may hold another text. So an author's key has a hash of the English text in its place. */
+/**
+ * Returns the key that authors use for a text. A list index is replaced with a hash of the English text, because a later release may have
+ * another text at that index.
+ */
 export function keyOf(path: string, english: string): string {
   const named = path.replace(/\.\d+(?=\.|$)/g, '');
   return named === path ? path : `${named}.${fnv1a(english).toString(36)}`;

@@ -7,10 +7,10 @@ import { english as story } from '../i18n/en/story.ts';
 import type { FlatTexts } from '../i18n/overlay.ts';
 import { choice } from './derive-messages.ts';
 
-/** The functions only print these arguments, whatever their types are. */
+/** Returns `{name}`, typed so that it can be passed as any argument. The text functions only print these arguments. */
 const placeholder = (name: number | string): never => `{${name}}` as never;
 
-/** The last value is the case `other`. */
+/** Builds a `select` message with a case for each value. The last value becomes the case `other`. */
 const select = <const Value>(argument: number | string, values: readonly Value[], text: (value: Value) => string): string =>
   choice(
     `${argument}, select`,

@@ -9,7 +9,7 @@ const NOTICES_MAX = 6;
 
 export interface Notice {
   readonly id: number;
-  /** The text follows the current language. */
+  /** The message, in the current language. */
   readonly text: string;
   readonly tone: 'plain' | 'bad';
   /** Repeats the last action that failed with this text because a file was missing. */
@@ -18,7 +18,7 @@ export interface Notice {
 }
 
 export class Notices {
-  /** The oldest notice comes first. */
+  /** The notices, oldest first. */
   all = $state.raw<readonly Notice[]>([]);
   #lastId = 0;
   #own: readonly Notice[] = [];
@@ -41,7 +41,7 @@ export class Notices {
     this.all = [...this.all, notice].slice(-NOTICES_MAX);
   }
 
-  /** Reports a part of the page that has no room for a message. */
+  /** Reports that a component's code failed to load, for components that have no room to show the error themselves. */
   addNotLoaded(error: unknown, load: () => unknown): void {
     this.addFailure(() => frameTexts().notLoaded(reasonOf(error)), load);
   }
@@ -50,7 +50,7 @@ export class Notices {
   addFailure(text: () => string, load: () => unknown): void {
     this.#failedLoads.push({ text, load });
     addEventListener('online', this.#retryLoads, { once: true });
-    // The text about a missing file has its own button.
+    // Don't add a Retry button if the text is about a missing file, because that text comes with its own.
     const action = missingFileIn(text()) ? undefined : { label: () => componentTexts().retry, run: this.#retryLoads };
     this.add(text, 'bad', action, this.#retryLoads);
   }
@@ -72,9 +72,11 @@ export class Notices {
     retry?.();
   }
 
-  /** The notices about the learner's own cluster wait while a lesson or task is in front. */
+  /**
+   * Swaps the notices when the page switches clusters. Those about the learner's own cluster are set aside while a lesson or task is open.
+   */
   changeCluster(wasLesson: boolean, isLesson: boolean): void {
-    // These parts would otherwise stay missing, without a notice that offers Retry.
+    // Retry failed loads first. Their notices are about to go, so those components would stay missing with no Retry button.
     this.#retryLoads();
     if (!wasLesson) this.#own = this.all;
     this.all = isLesson ? [] : this.#own;

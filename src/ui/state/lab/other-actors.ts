@@ -5,7 +5,7 @@ import type { Span } from '../../model/trace/followed-request.ts';
 import type { LabView } from './lab-view.svelte.ts';
 import { BRIDGE } from './latest-work.svelte.ts';
 
-/** A client that only watches sends a new request within this time. */
+/** How long a bridge client counts as active after its last request. One that only watches sends a new request within this time. */
 const RECENT_MS = 600_000;
 const RECENT_COMMAND_MS = 60_000;
 
@@ -18,6 +18,6 @@ export const bridgeClients = (lab: LabView): Span[] =>
 export const leasesOfOthers = (lab: LabView): ForeignLease[] =>
   lab.phase === 'ready' ? foreignLeases(lab.leases.all, lab.machines, lab.work.spans.get(BRIDGE.leases) ?? [], lab.nowMs) : [];
 
-/** Whether the scheduler or the controller manager is at work, on a machine or anywhere else. */
+/** Whether the scheduler or the controller manager has an active leader, on one of the machines or outside them. */
 export const hasLeader = (lab: LabView, component: string): boolean =>
   isActive(lab.machines.values(), component) || leasesOfOthers(lab).some(({ key }) => key === `kube-system/${component}`);

@@ -11,7 +11,7 @@ export class Refusal extends Error {
   }
 }
 
-/** The API server sends a Status in the format that the request asked for. */
+/** Extracts the error message from a response body. The API server sends its Status in the format that the request asked for. */
 async function messageIn(text: string, contentType: string): Promise<string | undefined> {
   if (contentType.includes('json')) return (JSON.parse(text) as { message?: string }).message;
   if (!contentType.includes('yaml')) return text.trim();

@@ -1,6 +1,6 @@
 /**
- * The requests and elections that can be followed: their spans, and the command that the Requests panel shows. While it's closed, a span
- * costs one push. Hops are assembled only while it's open, with the page's next update.
+ * Buffers the spans of requests and elections, and holds the command that the Requests panel shows. While that panel is closed, a span
+ * costs only an array push. Hops are assembled only while it's open, with the page's next update.
  */
 import type { Lab } from '#lab';
 import { hopNumbers, type FollowedRequest, type Span } from '../../model/trace/followed-request.ts';
@@ -13,7 +13,7 @@ import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
 /** The span buffer's limit, and how many spans are dropped at once when it's full. */
 const SPANS_MAX = 6_000;
 const SPANS_DROPPED = 1_500;
-/** The spans of the latest commands outlast the others, up to these limits. */
+/** When old spans are dropped, those of the latest commands are kept, up to these limits. */
 const KEPT = { commands: 20, spans: 1_000 };
 const ELECTION_SPANS_MAX = 600;
 const ELECTION_SPANS_DROPPED = 100;
@@ -37,7 +37,7 @@ interface Shown {
 
 export class RequestTrace {
   isOpen = $state(false);
-  /** Commands that can be followed, newest first; kept up to date while it is open. */
+  /** The commands that can be traced, newest first. They're updated only while the Requests panel is open. */
   commands = $state.raw<readonly Command[]>([]);
   #shown = $state.raw<Shown | undefined>(undefined);
   /** The selected command's hops. It's undefined while the panel is closed or there is no command. */
@@ -54,7 +54,7 @@ export class RequestTrace {
   #chosen: string | undefined;
   #loadBalancer: () => string | undefined = () => undefined;
   #sinceMs = 0;
-  /** Earlier commands belong to a lesson's setup, so they aren't listed. It's infinite while the setup is running. */
+  /** When the lesson's setup ended, or Infinity while it's running. Earlier commands belong to the setup, so they aren't listed. */
   setupEndMs = $state(0);
   #traffic: Traffic | undefined;
   #reader: SpanReader | undefined;
@@ -117,7 +117,7 @@ export class RequestTrace {
     if (this.isOpen) this.#batch.request();
   }
 
-  /** A client that polls must not push out the learner's commands. */
+  /** Drops the oldest spans, except those of the learner's latest commands, which a polling client must not push out. */
   #dropOldest(): void {
     const typed = this.spans.filter((span) => span.machine === 'workstation' && !isLessonCheck(span));
     const sent = this.spans.filter((span) => hasDecision(span) && (span.attributes['client.is_command'] || agentOf(span) === 'dashboard'));
@@ -128,7 +128,10 @@ export class RequestTrace {
     this.spans.unshift(...oldest.filter(({ traceId }) => kept.has(traceId)).slice(-KEPT.spans));
   }
 
-  /** A member without a quorum repeats its pre-vote forever. Those repeats go first, so that the start of the election stays. */
+  /**
+   * Buffers an election span. A member without a quorum repeats its pre-vote forever, so those repeats are dropped first, and the start of
+   * the election stays.
+   */
   #takeElection(span: Span): void {
     const spans = this.electionSpans;
     if (spans.push(span) <= ELECTION_SPANS_MAX) return;

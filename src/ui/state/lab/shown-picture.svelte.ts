@@ -1,4 +1,4 @@
-/** Holds the picture that the map draws while a cluster resumes, and decides when the live cluster takes its place. */
+/** Holds the stored picture that the map draws while a cluster resumes, and decides when to switch to the live cluster. */
 import type { ClusterSpec, LabFault, MachineInfo } from '#lab';
 import { componentOf, healthyBackends } from '../../model/cluster-summary.ts';
 import type { LeaseObject } from '../../model/leases.ts';
@@ -9,7 +9,7 @@ import { stateStyle } from '../../model/state-styles.ts';
 import { clusterVersions, type ClusterVersions } from '../../model/versions.ts';
 import type { BootStatus } from './boot-status.svelte.ts';
 
-/** A broken cluster never catches up with its picture. It's shown after this many ticks in which all of its machines were up. */
+/** How many ticks to wait, with all machines up, before showing the live cluster anyway. A broken one never catches up with its picture. */
 const TICKS_MAX = { booting: 16, ready: 3 };
 /** The previous cluster stays on the map for at most this many ticks while the next one's picture is loading. */
 const LOADING_TICKS_MAX = 3;
@@ -52,7 +52,7 @@ const clusterOf = ({ topology, wallMs, machines, faults, pods, nodes, leases }: 
   leases: listOf(leases),
 });
 
-/** Returns undefined until the cluster's machines are known. */
+/** Captures a cluster as a picture. Returns undefined until its machines are known. */
 export const pictureOf = ({ spec, nowMs, machines, faults, pods, nodes, leases }: DrawnCluster): MapPicture | undefined =>
   spec && machines.size > 0
     ? {
@@ -66,7 +66,10 @@ export const pictureOf = ({ spec, nowMs, machines, faults, pods, nodes, leases }
       }
     : undefined;
 
-/** A cluster answers before its last component is back, and the map would show that as a short outage. */
+/**
+ * Whether every component that is serving in the picture is back. A cluster responds before that, and switching earlier would look like a
+ * short outage.
+ */
 function hasCaughtUp(live: DrawnCluster, { machines }: DrawnCluster): boolean {
   const isBack = ({ name: machine, components }: MachineInfo): boolean =>
     components.every(({ name, state, leader }) => {
@@ -90,14 +93,17 @@ export class ShownPicture {
     this.#live = live;
   }
 
-  /** Without a picture, the map draws the live cluster. */
+  /** Shows a picture on the map, or the live cluster if it's undefined. */
   show(picture: MapPicture | undefined): void {
     this.cluster = picture && clusterOf(picture);
     this.#ticks = { loading: 0, booting: 0, ready: 0 };
     this.#awaited = undefined;
   }
 
-  /** The map draws `meanwhile` at first, so that it isn't torn down. A picture that arrives after its cluster's pods is dropped. */
+  /**
+   * Shows a picture once it has loaded, and `meanwhile` until then, so that the map isn't torn down. The picture is dropped if the live
+   * pods arrive first.
+   */
   async showWhenLoaded(loading: Promise<MapPicture | undefined>, meanwhile?: MapPicture): Promise<void> {
     this.show(meanwhile);
     this.#awaited = loading;

@@ -1,9 +1,9 @@
 /** The page's interface to the clusters in the browser's storage. */
 
-/** Both methods reject if storage is denied. */
+/** Lists and removes stored clusters. Both methods reject if storage is denied. */
 export interface StoredClusters {
-  /** `isOpen` means open in any tab, including this one. */
+  /** Lists the clusters. `isOpen` means open in any tab, including this one. */
   list(): Promise<readonly { readonly name: string; readonly isOpen: boolean }[]>;
-  /** Resolves to false if the cluster is open in a tab. */
+  /** Deletes a cluster, or resolves to false if it's open in a tab. */
   remove(name: string): Promise<boolean>;
 }

@@ -1,4 +1,7 @@
-/** The applications' traffic as the page knows it. Loaded with the first call; read once a second, and drawn only where it has changed. */
+/**
+ * The page's state for traffic between applications. It's loaded at the first call, updated once a second, and redrawn only where it has
+ * changed.
+ */
 import type { Lab, MachineInfo } from '#lab';
 import type { Batched } from '../updates/frame-batch.ts';
 import type { PodObject } from '../../model/objects.ts';
@@ -24,9 +27,9 @@ export class Traffic {
   /** Whether the map shows the call graph instead of the machines. */
   isGraphShown = $state(false);
   readonly fetches = new Fetches(() => this.directory);
-  /** Counts the changes of `fetches`, as they are shown. */
+  /** A counter that increases whenever changes to `fetches` are published. */
   fetchChanges = $state(0);
-  /** The request that the reader has chosen. */
+  /** The trace ID of the request that the reader has selected. */
   chosen: string | undefined;
   #hasFetched = false;
   #hasSpans = false;

@@ -39,7 +39,7 @@ export class UntilNext {
 
   onSpan({ component, attributes }: Pick<LabEvents['span'], 'component' | 'attributes'>): void {
     if (component !== 'kube-apiserver' || attributes['k8s.resource'] !== 'events') return;
-    // An event that repeats is counted by a patch.
+    // Count patches too, because a repeated Event is recorded by patching its count.
     const isWritten = ['create', 'patch'].includes(String(attributes['k8s.verb']));
     if (isWritten && Number(attributes['http.response.status_code']) < 300) this.#reach('event');
   }

@@ -5,7 +5,10 @@ import { reasonOf } from '../../i18n/reason-of.ts';
 import { keptChoice } from './kept-choices.ts';
 import { pageCourse } from '../page-course.ts';
 
-/** Await it before the first paint, so that no other language flashes. If the texts fail to load, it returns a notice to show. */
+/**
+ * Loads the initial language. Await it before the first paint, so that no other language flashes. If the texts fail to load, it returns a
+ * notice to show.
+ */
 export async function loadFirstLanguage(requested: string | undefined): Promise<(() => string) | undefined> {
   const course = pageCourse();
   const language = requested ?? keptChoice('language', languagesOf(course)) ?? course?.language ?? preferredLanguage(navigator.languages);

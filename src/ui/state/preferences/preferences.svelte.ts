@@ -16,7 +16,7 @@ export class Preferences {
     return this.#theme;
   }
 
-  /** If it's undefined, the page follows the system's setting. */
+  /** The chosen display mode. If it's undefined, the page follows the system's setting. */
   get displayMode(): DisplayMode | undefined {
     return this.#displayMode;
   }
@@ -30,7 +30,7 @@ export class Preferences {
     keepChoice('theme', theme);
   }
 
-  /** A course page sets the theme of its frame, which isn't remembered. */
+  /** Sets the theme without remembering it. A course page uses this for its frame. */
   overrideTheme(theme: Theme): void {
     this.#theme = theme;
   }

@@ -1,4 +1,4 @@
-/** Keeps the browser's URL and history in step with the router. Nothing else writes to the history. */
+/** Keeps the browser's URL and history in sync with the router. Nothing else writes to the history. */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { hashOf, parseHash } from './hash.ts';
@@ -6,7 +6,7 @@ import type { Router } from './router.svelte.ts';
 import { urlWith, type Query } from '../parameters.ts';
 import { eraseState } from '../device/erase.ts';
 
-/** This state marks the entries that the page has written, so that a reload or Back can be told from a link. */
+/** The `history.state` of entries that the page has written. It distinguishes a reload or Back from a link. */
 const VISITED = 'visited';
 
 export class AddressBar {
@@ -14,7 +14,7 @@ export class AddressBar {
   readonly #panels: readonly { readonly name: string }[];
   #query = $state.raw<Query>({});
   #href = $state(location.href);
-  /** Back or Forward is changing the cluster. The URL stays as it is meanwhile. */
+  /** Whether Back or Forward is switching the cluster. The URL isn't rewritten meanwhile. */
   #isSwitching = $state(false);
   #isReturning = history.state === VISITED;
   #switchCluster: (() => Promise<void> | undefined) | undefined;
@@ -26,7 +26,7 @@ export class AddressBar {
     this.read();
   }
 
-  /** The user came by a reload, Back or Forward, and hasn't navigated since. A lesson that opens then leaves the view as it is. */
+  /** Whether the user came by a reload, Back or Forward, and hasn't navigated since. A lesson that opens then leaves the view as it is. */
   get isReturning(): boolean {
     return this.#isReturning;
   }
@@ -37,7 +37,7 @@ export class AddressBar {
 
   read(): void {
     const place = parseHash(location.hash, this.#panels, this.#router.route);
-    // A link to another view means that view, even where a lesson would cover it.
+    // If a link names a view other than the default, show that view even where a lesson would cover it.
     const isLinkToView = place && history.state !== VISITED && place.route.stage !== this.#router.home;
     this.#router.restore(isLinkToView ? { ...place, front: place.front ?? 'view' } : place);
   }
@@ -56,12 +56,14 @@ export class AddressBar {
     this.#href = url.href;
   }
 
-  /** After Back or Forward, the callback opens the lesson or task that the URL names. It returns undefined if nothing has to change. */
+  /**
+   * Sets the callback for Back and Forward. It opens the lesson or task that the URL names, or returns undefined if nothing has to change.
+   */
   onVisit(switchCluster: () => Promise<void> | undefined): void {
     this.#switchCluster = switchCluster;
   }
 
-  /** Returns the function that stops following. An embedded lab adds nothing to its host's history. */
+  /** Syncs the URL with the router until the returned function is called. An embedded lab adds nothing to its host's history. */
   follow(isEmbedded: boolean): () => void {
     return $effect.root(() => {
       $effect(() => this.#write(isEmbedded));
@@ -78,7 +80,7 @@ export class AddressBar {
     this.#isSwitching = true;
     void switching.finally(() => {
       this.#isSwitching = this.#isReturning = false;
-      // The user may have gone further in the meantime.
+      // Handle the URL again if the user has pressed Back or Forward once more in the meantime.
       if (location.href !== href) this.#visit();
     });
   }

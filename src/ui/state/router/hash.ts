@@ -1,7 +1,7 @@
 /** Converts between a route and the URL's fragment, such as `#map/machine/worker-1/kubelet` or `#map?scene=node&node=worker-1`. */
 import { FIRST_ROUTE, STAGES, type Front, type Route, type Selection, SCENE_NAMES } from './route.ts';
 
-/** Any other question mark belongs to a search or to the Browser panel's address. */
+/** Matches the `?` that starts the fragment's options. Any other question mark belongs to a search or to the Browser panel's address. */
 const OPTIONS = /\?(?=(?:scene|replay|panel|front)=)/;
 const SUBJECTS = ['node', 'pod', 'service', 'workload', 'binding'] as const;
 
@@ -47,7 +47,9 @@ function panelParts({ panel, selection, browsing }: Route): readonly string[] {
   return panel === 'browser' && browsing ? [panel, browsing] : panel ? [panel] : [];
 }
 
-/** The panel follows the stage in the path, unless the stage's own page is there. */
+/**
+ * Builds a route's fragment. The panel follows the stage in the path, or becomes a `panel=` option if the path names a page of the stage.
+ */
 export function hashOf(route: Route, front?: Front): string {
   const { stage, scene, replay } = route;
   const [page, panel] = [pageParts(route), panelParts(route)];

@@ -1,4 +1,4 @@
-/** These types say what the page shows. `hash.ts` turns them into a URL and back. */
+/** The route types, which describe what the page shows. `hash.ts` turns them into a URL and back. */
 
 /** An item selected on the map. */
 export type Selection =
@@ -29,7 +29,7 @@ export interface Scene {
   /** A pod's name, or the start of one. */
   readonly pod?: string;
   readonly service?: string;
-  /** It's `namespace/Kind/name`, or the end of that. */
+  /** A workload as `namespace/Kind/name`, or a suffix of that, such as its name. */
   readonly workload?: string;
   /** A RoleBinding as `namespace/name`, or a ClusterRoleBinding as `/name`. */
   readonly binding?: string;
@@ -48,24 +48,26 @@ export function isSame(a: Selection | undefined, b: Selection): boolean {
   return a !== undefined && JSON.stringify(a) === JSON.stringify(b);
 }
 
-/** The fields of other stages keep their values, so that each view reopens where the user left it. */
+/** What the page shows. Fields that belong to other stages keep their values, so that each view reopens where the user left it. */
 export interface Route {
   readonly stage: Stage;
   /** The page within the handbook, Learn or Practice. */
   readonly topic: string;
   readonly scene: Scene;
-  /** A replay takes the scene's place. */
+  /** The open replay, which is shown instead of the scene. */
   readonly replay: ReplayChoice | undefined;
   readonly dashboard: DashboardRoute;
   readonly etcdKey: string | undefined;
   /** The open panel's name. */
   readonly panel: string | undefined;
   readonly selection: Selection | undefined;
-  /** The Browser panel shows this address. */
+  /** The address in the Browser panel. */
   readonly browsing: string;
 }
 
-/** The editor can cover the view. On a compact page, the terminal can too, and a view can cover the lesson. */
+/**
+ * What covers the usual content: the editor can cover the view. On a compact page, the terminal can too, and a view can cover the lesson.
+ */
 export type Front = 'editor' | 'terminal' | 'view' | undefined;
 
 export const FIRST_ROUTE: Route = {

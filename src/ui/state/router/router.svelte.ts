@@ -7,10 +7,13 @@ import { hashOf } from './hash.ts';
 import { FIRST_ROUTE, type Front, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
 import { hasCourseContent } from '../offered.ts';
 
-/** An exam's task has no view that shows the cluster. The browser's Back button may still lead to Learn. */
+/**
+ * The views and panels that are allowed during an exam, none of which shows the cluster. Learn is here because the Back button may lead to
+ * it.
+ */
 const IN_EXAM = ['learn', 'practice', 'task', 'files', 'help', 'selected'];
 
-/** These stages look the same whichever cluster is in front. */
+/** Whether a stage looks the same whichever cluster is open. */
 export const isReading = (stage: Stage): boolean => ['learn', 'practice', 'help', 'handbook'].includes(stage);
 
 export class Router {
@@ -19,14 +22,14 @@ export class Router {
   readonly #reachable: readonly string[] | undefined;
   readonly #taskHome: Stage;
   #route = $state.raw(FIRST_ROUTE);
-  /** The methods read this copy, because Svelte gives an effect's teardown the old value of a state. */
+  /** A non-reactive copy of the route for the methods to read, because in an effect's teardown, Svelte returns a state's old value. */
   #latest = FIRST_ROUTE;
   #hasNavigated = false;
   #topicTitle = $state.raw<readonly [page: string, title: string]>();
 
-  /** This view is beside a lesson at first. */
+  /** The view that is initially shown beside a lesson. */
   readonly home: Stage;
-  /** A URL without a fragment leads here. */
+  /** The screen that a URL without a fragment opens. */
   readonly start: { readonly route: Route; readonly front: Front };
   readonly route = $derived(this.#route);
   readonly stage = $derived(this.#route.stage);
@@ -38,7 +41,7 @@ export class Router {
   readonly panel = $derived(this.#route.panel);
   readonly selection = $derived(this.#route.selection);
   readonly browsing = $derived(this.#route.browsing);
-  /** Learn and Practice take the whole width. */
+  /** Whether Learn or Practice is showing. Both take the whole width. */
   readonly isOnList = $derived(this.stage === 'learn' || this.stage === 'practice');
   readonly topicTitle = $derived(this.#topicTitle?.[0] === `${this.stage}/${this.topic}` ? this.#topicTitle[1] : undefined);
 
@@ -69,7 +72,7 @@ export class Router {
     return hashOf(this.#route, this.front);
   }
 
-  /** The navigation marks this view. */
+  /** The view that the navigation highlights. */
   get current(): Stage {
     const { isEditorInFront, isLessonShown } = this.#layout;
     if (isEditorInFront && !isLessonShown) return 'files';
@@ -82,7 +85,10 @@ export class Router {
     return (!this.#learning.isExam || IN_EXAM.includes(name)) && (this.#reachable?.includes(name) ?? true);
   }
 
-  /** Use this for changes that the user didn't ask for. If they added entries, Back would lead to the same screen again. */
+  /**
+   * Changes the route without adding a history entry. Use it for changes that the user didn't ask for, or Back would lead to the same
+   * screen again.
+   */
   adjust(change: Partial<Route>): void {
     this.#route = this.#latest = { ...this.#latest, ...change };
   }
@@ -123,7 +129,7 @@ export class Router {
     this.#layout.enlarge('scene');
   }
 
-  /** In the navigation, Learn leads to the open lesson first and Practice to the open task, and from there to their lists. */
+  /** Handles a click in the navigation. Learn and Practice lead to the open lesson or task first, and on a second click to their lists. */
   choose(stage: Stage): void {
     const isOpen = stage === 'learn' ? this.#learning.lesson : stage === 'practice' && this.#learning.task;
     if (isOpen && (!this.#layout.isLessonShown || this.front === 'terminal')) this.showLesson();
@@ -138,7 +144,7 @@ export class Router {
     this.#layout.enlarge(undefined);
   }
 
-  /** The Files view and a task's desk have the editor in them. */
+  /** Shows the editor. It covers the view, except in Files and beside a task, which already contain it. */
   showEditor(): void {
     this.#layout.show({ editor: !['files', 'task'].includes(this.#latest.stage), lesson: false, terminal: false });
     if (this.#latest.stage === 'files') this.#layout.enlarge('scene');
@@ -160,7 +166,7 @@ export class Router {
   /** Opens a panel, or closes it with `undefined`. The selection stays. */
   open(panel: string | undefined): void {
     if (panel && !this.reaches(panel)) return;
-    // A replay would hide the panel.
+    // Close any replay, which would hide the panel.
     this.navigate({ panel, ...(panel && { replay: undefined }) });
     if (panel) this.#layout.show({ terminal: false, ...(this.#layout.isCompact && { lesson: false }) });
   }
@@ -201,7 +207,7 @@ export class Router {
     this.adjust({ replay });
   }
 
-  /** Back doesn't return to a lesson's replay, which would pause the cluster again. */
+  /** Closes the replay. In a lesson it replaces the history entry, so that Back doesn't reopen the replay and pause the cluster again. */
   closeReplay(): void {
     if (!this.#learning.lesson) return this.navigate({ replay: undefined });
     this.adjust({ replay: undefined });

@@ -2,7 +2,7 @@
 
 export const termTopic = (id: string): string => `glossary/${id}`;
 
-/** An empty query leads to the first page. */
+/** Returns the topic for a search. An empty query gives '', the handbook's first page. */
 export const searchTopic = (query: string): string => (query.trim() === '' ? '' : `search/${query}`);
 
 /** The query of a search's topic, and '' for any other topic. */

@@ -9,9 +9,9 @@ import type { ShellCommand } from './command-tracker.svelte.ts';
 import { TERMINALS_MAX, type Shell, type Terminals } from './terminals.svelte.ts';
 
 export const TICK_MS = 40;
-/** It's below the protocol's limit of open calls, so that `terminal.interrupt` still gets through. */
+/** The most blocks to queue. It's below the protocol's limit of open calls, so that `terminal.interrupt` still gets through. */
 const BLOCKS_MAX = 50;
-/** A prompt also shows briefly for a line that was typed ahead, or in a container's log. */
+/** How long a prompt must stay before it counts. One also shows briefly for a line that was typed ahead, or in a container's log. */
 const PROMPT_SETTLED_MS = 2 * TICK_MS;
 const QUESTION_AFTER_MS = 400;
 const OFFER_AFTER_MS = { endless: 600, other: 6_000 } as const;
@@ -20,13 +20,13 @@ const EXIT = /^\s*(?:exit|logout)\s*(?:#.*)?$/;
 const NEEDS_PODS = /^(?:k(?:ubectl)? (?:-n \S+ )?(?:exec|logs|port-forward|attach|cp)|curl|wget) /;
 const STARTS_PODS = /\b(?:apply|create|run|expose|scale|replace|install|upgrade)\b/;
 const FOR_WORKSTATION = /^(?:k|kubectl|helm|minikube|git) /;
-/** Controllers create pods, and kube-proxy its rules, within this time. */
+/** How long to wait after pods have stopped starting. Controllers create pods, and kube-proxy its rules, within this time. */
 const PODS_SETTLED_MS = 800;
 export const POD_START_MS = 15_000;
 
 interface QueueHooks {
   arePodsStarting?(): boolean;
-  /** A command for the workstation has failed in the shell that `login` opened. */
+  /** Called when a command that was meant for the workstation has failed in the remote shell that `login` opened. */
   onWrongShell?(login: string): void;
 }
 
@@ -53,17 +53,17 @@ const isOver = ({ command }: Sent): boolean => !command.isRunning || command.has
 const wasInterrupted = ({ command, isInterrupted }: Sent): boolean =>
   isInterrupted === true || command.exitCode === INTERRUPTED_EXIT_CODE || command.written.trimEnd().endsWith('^C');
 
-/** kubectl has attached to a shell that printed its prompt before that. */
+/** Whether kubectl has attached to a shell that had already printed its prompt, so that the prompt was missed. */
 const hasMissedPrompt = ({ line, written, output }: ShellCommand): boolean =>
   /try pressing enter\./.test(written) && (/[#$>]$/.test(output) || !line.includes(' -- ') || line.endsWith('sh'));
 
 export class CommandQueue {
   #blocks: Block[] = [];
   #lastId = 0;
-  /** The next command waits for this one, even if the reader has changed tabs. */
+  /** The last command that was sent. The next one waits for it, even if the reader has changed tabs. */
   #latest: Sent | undefined;
   #seen: readonly unknown[] = [];
-  /** How long the shell in front has had its status and its command. */
+  /** How long the visible shell's status and command have been unchanged. */
   #unchangedMs = 0;
   #podsSettledMs = PODS_SETTLED_MS;
 
@@ -73,7 +73,7 @@ export class CommandQueue {
     private readonly hooks: QueueHooks = {},
   ) {}
 
-  /** `prepare` runs before the first command. If it rejects, so does the block. */
+  /** Queues a block of commands. `prepare` runs before the first one, and if it rejects, so does the block. */
   add(commands: readonly string[], prepare: Block['prepare'], id = `run-${++this.#lastId}`): Promise<{ exitCode: number | null }> {
     if (this.#blocks.length >= BLOCKS_MAX) throw new Error(`${BLOCKS_MAX} calls of terminal.run haven't ended yet`);
     this.emit({ id, state: 'queued' });
@@ -125,7 +125,8 @@ export class CommandQueue {
     const status = shell.tracker?.status ?? 'starting';
     if (status === 'starting') return;
     const running = status === 'running' && shell.tracker?.current;
-    // A port-forward outlasts the page that started it, and a second one would find its port in use.
+    // If the same server command, such as a port-forward, is still running from an earlier page, adopt it. A second one would find its port
+    // in use.
     if (running && running.line === block.waiting[0] && kindOfCommand(running.line) === 'server')
       return this.#record(block, running, shell);
     if (status === 'running') return this.#offerWayOut(shell);
@@ -204,13 +205,13 @@ export class CommandQueue {
     });
   }
 
-  /** Ctrl+C is the usual end of a watch, so it's no failure, and the block continues. */
+  /** Ends a block once its last command is over. Ctrl+C is the usual way to end a watch, so it doesn't count as a failure. */
   #endIfOver(block: Block): void {
     const last = block.sent.at(-1);
     if (!last) return;
     const isShellGone = last.shell.tracker?.status === 'starting';
     const { exitCode, hasLoggedIn, line } = last.command;
-    // The commands that are waiting are probably meant for that shell, and could do harm in this one.
+    // If a login has failed, stop the waiting blocks too. They're probably meant for the remote shell, and could do harm in this one.
     if (exitCode && !hasLoggedIn && kindOfCommand(line) === 'shell') {
       this.#end(block, 'failed', exitCode);
       for (const other of this.#blocks) if (other.sent.length === 0) this.#end(other, 'stopped');

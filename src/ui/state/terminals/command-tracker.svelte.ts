@@ -1,6 +1,6 @@
 /**
- * Follows the commands of one shell by the marks in its output (src/os/shell/command-marks.ts). The prompts of a shell that it has
- * opened are recognized by bracketed paste, and those of a client such as psql by mode 1034. A shell behind ssh marks its commands, but
+ * Tracks one shell's commands through the marks, special escape sequences, in its output (src/os/shell/command-marks.ts). A nested shell's
+ * prompts are recognized by bracketed paste, and those of a client such as psql by mode 1034. A shell behind ssh marks its commands, but
  * one behind kubectl exec marks only the end of a host page's command.
  */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
@@ -15,12 +15,12 @@ const BOUNDARIES = /\x1b\]133;[CcDd][^\x07\x1b]*\x07|\x1b\[\?(?:2004|1034|1049)[
 const UNFINISHED = /\x1b(?:\[[0-9;?]*|\][^\x07]*)?$/;
 const OTHER_SEQUENCES = /\x1b(?:\[[0-9;?]*[ -/]*[@-~]|\][^\x07]*\x07|[=>78])/g;
 const CLEAR_SCREEN = '\x1b[2J';
-/** A full-screen program begins each row with this. */
+/** The cursor movement with which a full-screen program begins each row. */
 const ROW_START = /\x1b\[(\d+);1H/g;
-/** watch takes the whole screen too, but a lesson shows its output and stops it like any other command. */
+/** Matches a `watch` command. It's full-screen too, but a lesson shows its output and stops it like any other command. */
 const WATCH = /(?:^|[;&|]|\s)watch\s/;
 
-/** A background job keeps running after the prompt is back. */
+/** Matches the `&` that starts a background job, which keeps running after the prompt is back. */
 export const STARTS_JOB = /(?<![&>|])&(?![&>])/;
 
 /** Cuts output after each sequence that starts or ends a command or a prompt, so that the cursor can be read at those moments. */
@@ -48,11 +48,11 @@ export class ShellCommand {
   /** The total output length, including the characters that `written` has dropped. */
   writtenLength = $state(0);
   isRunning = $state(true);
-  /** It's missing if the command ran behind kubectl exec, never started, or was ended with its shell. */
+  /** The exit code. It's undefined if the command ran behind kubectl exec, never started, or was ended with its shell. */
   exitCode = $state<number>();
-  /** It has opened another shell, as `ssh worker-1` does. */
+  /** Whether the command has opened another shell, as `ssh worker-1` does. */
   hasLoggedIn = $state(false);
-  /** It has taken over the screen, as an editor or a pager does. */
+  /** Whether the command has taken over the screen, as an editor or a pager does. */
   isFullScreen = $state(false);
   /** The command that opened the remote shell. It's undefined on the workstation. */
   login: string | undefined;
@@ -66,7 +66,7 @@ export class ShellCommand {
     return plainText(this.written);
   }
 
-  /** A login, its `exit` and a comment only pass on the exit code of the command before them. */
+  /** Whether the exit code is really the previous command's, as it is for a login, an `exit` and a comment. */
   get passesOnExitCode(): boolean {
     return this.hasLoggedIn || this.line.split('\n').every((line) => /^(?:exit|logout)?\s*(?:#|$)/.test(line.trim()));
   }
@@ -77,24 +77,26 @@ export interface CommandListener {
   onEnd(command: ShellCommand): void;
 }
 
-/** `ready` and `typed` are at the shell's own prompt, without and with text. `login` is at the prompt of a shell that it has opened. */
+/**
+ * The shell's status. `ready` is an empty prompt, and `typed` a prompt with text. `login` is the prompt of a nested shell, as after ssh.
+ */
 export type ShellStatus = 'starting' | 'ready' | 'typed' | 'running' | 'login';
 
 export class CommandTracker {
   status = $state<ShellStatus>('starting');
   /** The innermost running command. */
   current = $state.raw<ShellCommand>();
-  /** A command has started a background job since the last reset. */
+  /** Whether a command has started a background job since the last reset. */
   hasStartedJob = false;
   readonly #listener: CommandListener;
   readonly #batch: FrameBatch;
-  /** The command of the shell itself. `current` differs from it while a command runs in its login. */
+  /** The command that this shell itself is running, such as `ssh`. `current` differs from it while a command runs in that nested shell. */
   #outer: ShellCommand | undefined;
   /** A command that has been sent, but that the shell hasn't started yet. */
   #expected: ShellCommand | undefined;
-  /** Only a command's first line can be empty: the editor starts every further line without text. */
+  /** Whether the prompt is at a command's first line. An empty continuation line doesn't count as an empty prompt. */
   #isFirstLine = false;
-  /** This command is on the alternate screen. */
+  /** The command that is on the alternate screen. */
   #screenOwner: ShellCommand | undefined;
   #unfinished = '';
   #unpublished = '';
@@ -137,13 +139,14 @@ export class CommandTracker {
     const [kind, value] = [mark[0], mark.slice(2)];
     if (kind === 'A') {
       this.#finish();
-      // Keys that were typed ahead come first. The line editor writes `typed=0` once it has read them all.
+      // The prompt isn't ready yet, because keys that were typed ahead come first. The line editor writes `typed=0` once it has read them
+      // all.
       if (this.status !== 'starting') this.status = 'running';
       this.#isFirstLine = true;
     } else if (mark.startsWith('P;typed=') && !this.#outer && !this.#expected)
       this.status = this.#isFirstLine && value === 'typed=0' ? 'ready' : 'typed';
     else if (kind === 'C') {
-      // A restored shell resumes its login or its job without a prompt.
+      // End the previous command if no prompt did. A restored shell resumes its login or its job without one.
       if (this.#outer) this.#finish();
       this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
     } else if (kind === 'D') this.#finish(Number(value));
@@ -166,7 +169,7 @@ export class CommandTracker {
       this.#screenOwner = mode === '1049h' ? this.current : undefined;
       if (this.current) this.current.isFullScreen = mode === '1049h' && !WATCH.test(this.current.line);
     }
-    // Full-screen programs use bracketed paste too.
+    // Ignore bracketed paste from a full-screen program, because it isn't a prompt.
     else if (this.#screenOwner?.isRunning) return;
     else if (mode.endsWith('l')) {
       this.#isFirstLine = false;
@@ -221,7 +224,10 @@ export class CommandTracker {
   }
 }
 
-/** A file that is printed to the terminal may contain anything that looks like a mark. */
+/**
+ * Decodes the command line in a mark. It tolerates invalid JSON, because a file that is printed to the terminal may contain something that
+ * looks like a mark.
+ */
 function lineOf(json: string): string {
   try {
     return String(JSON.parse(json));

@@ -1,4 +1,4 @@
-/** A lesson describes its marks to the terminals in this form. */
+/** The types for marks, the numbered highlights that a lesson puts on command output in the terminal. */
 import type { MarkRange } from '#lessons';
 import type { ShellCommand } from './command-tracker.svelte.ts';
 
@@ -23,7 +23,7 @@ export interface TerminalMark {
 
 export const markedText = ({ text, start, end }: MarkMatch): string => text.slice(start, Math.min(end, start + WORDS_MAX)).trim();
 
-/** Marks on one row share a badge, which lists them from left to right. */
+/** Returns the text of the badge that a row's marks share. It lists their numbers from left to right, such as `1,2` or `1–3`. */
 export function badgeText(marks: readonly { readonly number: number; readonly start: number }[]): string {
   const numbers = marks.toSorted((a, b) => a.start - b.start).map(({ number }) => number);
   const isRange = numbers.length > 2 && numbers.every((number, at) => number === numbers[0]! + at);

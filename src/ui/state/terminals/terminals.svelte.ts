@@ -8,7 +8,7 @@ export interface Shell {
   readonly state: 'loading' | 'waiting' | 'open' | 'ended' | 'failed';
   readonly tracker: CommandTracker | undefined;
   readonly isFullScreen: boolean;
-  /** A line is on its way to the shell, so the tracker's status is about to change. */
+  /** Whether a line is on its way to the shell, so that the tracker's status is about to change. */
   readonly hasPendingLine: boolean;
   run(line: string, isFromHost?: boolean): ShellCommand | undefined;
   /** Scrolls to a mark, and returns whether its line is still there. `isChosen` means that the learner has asked for it. */
@@ -22,10 +22,10 @@ export interface Shell {
   awaitWorkstation(): void;
 }
 
-/** A program occupies the shell while a host page's command is waiting. */
+/** Describes a program that occupies the shell while a host page's command is waiting. */
 export interface BusyShell {
   readonly line: string;
-  /** It's missing for an editor or a pager, which the reader has to quit. */
+  /** Stops the program. Undefined for an editor or a pager, which the reader has to quit. */
   readonly stop: (() => void) | undefined;
   readonly useSecondShell: (() => void) | undefined;
 }
@@ -33,9 +33,9 @@ export interface BusyShell {
 interface TerminalTab {
   readonly id: number;
   readonly title: string;
-  /** Typed into each shell that it opens. */
+  /** A command that is typed into each shell that this tab opens. */
   readonly line?: string;
-  /** Its shell starts as a copy of the one with this number. */
+  /** The number of the shell that this tab's shell starts as a copy of. */
   readonly copyOf?: number | undefined;
 }
 
@@ -57,13 +57,13 @@ const titleOf = (number: number): string => `workstation ${number}`;
 export class Terminals {
   tabs = $state.raw<readonly TerminalTab[]>([{ id: 1, title: 'workstation' }]);
   shown = $state(1);
-  /** While it's undefined, the page's layout decides. Output never changes it. */
+  /** The terminal's height. While it's undefined, the page's layout decides. Output never changes it. */
   heightPx = $state<number>();
-  /** Below most views, the terminal is only its bar until it's first needed. */
+  /** Whether the terminal has been expanded. Below most views, it stays collapsed to its bar until it's first needed. */
   isUnfolded = $state(false);
   /** Lines to type into the first terminal once it's open. See `takeLines`. */
   waitingLines = $state.raw<readonly string[]>([]);
-  /** The tab that was added for them, because the first one was busy. */
+  /** The ID of the tab that was added for the waiting lines, because the first tab was busy. */
   #addedForLines = $state<number>();
   isTranscript = $state(false);
   isScreenReaderMode = $state(false);
@@ -76,18 +76,23 @@ export class Terminals {
   marks = $state.raw<readonly TerminalMark[]>([]);
   /** Notified of the commands in all shells of the visible cluster. */
   listener: CommandListener | undefined;
-  /** Counts the requests to see the terminal, at which the dock closes its panel. */
+  /** Counts the requests to show the terminal. The dock closes its panel at each one. */
   showings = $state(0);
-  /** These shells wait out of sight, by the session of their cluster. The learner's own cluster has none. */
+  /**
+   * The tabs of the clusters that aren't shown, each with its lesson's or task's session. That is undefined for the learner's own cluster.
+   */
   #waiting = $state.raw<readonly { readonly session: object | undefined; readonly tabs: readonly TerminalTab[]; readonly shown: number }[]>(
     [],
   );
   #session: object | undefined;
   readonly aside = $derived(this.#waiting.flatMap(({ tabs }) => tabs));
-  /** The shell that each tab has in its cluster, by the tab's ID. */
+  /** Each tab's shell in its cluster, keyed by the tab's ID. */
   readonly #shells: Record<number, SavedTab> = {};
   #hasOpenedShell = false;
-  /** A cluster's first tab and its resumed ones count downwards, so that the numbers in titles have no gaps. */
+  /**
+   * The lowest tab ID so far. A cluster's first tab and its resumed tabs get decreasing IDs, so that the numbers in new tabs' titles have
+   * no gaps.
+   */
   #lowestId = 0;
   #ids = 1;
   #isHeightChosen = false;
@@ -116,13 +121,16 @@ export class Terminals {
     this.front = shell;
   }
 
-  /** Returns the function that stops listening. */
+  /** Sets the command listener, and returns a function that removes it. */
   listen(listener: CommandListener): () => void {
     this.listener = listener;
     return () => void (this.listener === listener && (this.listener = undefined));
   }
 
-  /** The cluster in front gets the shells that it had, or a fresh one. The shells of `parked` sessions and the learner's own keep running. */
+  /**
+   * Switches to a cluster's earlier tabs, or to a fresh one. The shells of the `parked` sessions and of the learner's own cluster keep
+   * running.
+   */
   followCluster(session: object | undefined, parked: readonly object[] = []): void {
     // If the page begins with a lesson, the keys that were typed early are meant for that lesson.
     if (!this.#hasOpenedShell && !this.#session) this.#session = session;
@@ -145,7 +153,9 @@ export class Terminals {
     };
   }
 
-  /** A cluster's first tab continues the shell that was used last. A tab that the reader has added gets a new one. */
+  /**
+   * Picks a tab's shell. A cluster's first tab resumes the shell that was used last, and a tab that the reader has added gets a new one.
+   */
   #pickShell({ id, title }: TerminalTab, saved: readonly SavedTab[]): SavedTab {
     this.#ids = Math.max(this.#ids, ...saved.map(({ number }) => number));
     if (id <= 1) return this.#withoutTab(saved).at(-1) ?? { number: 1, title };
@@ -212,7 +222,7 @@ export class Terminals {
     this.isScreenReaderMode = !this.isScreenReaderMode;
   }
 
-  /** A copy starts with the directory and variables of the shell that is shown. */
+  /** Adds a tab. With `isCopy`, its shell starts with the directory and variables of the one that is shown. */
   add({ isCopy = false } = {}): void {
     if (this.tabs.length >= TERMINALS_MAX) return;
     const id = ++this.#ids;
@@ -265,7 +275,10 @@ export class Terminals {
     return (this.tabs.find(({ id }) => id === this.#addedForLines) ?? this.tabs[0]!).id;
   }
 
-  /** Hands out the waiting lines once, and shows their tab. A busy shell leaves them to a new tab if there is room for one. */
+  /**
+   * Returns and clears the waiting lines, and shows their tab. With `isBusy`, it leaves them for a new tab instead, unless the tab limit is
+   * reached.
+   */
   takeLines(isBusy = false): readonly string[] {
     if (isBusy && this.tabs.length < TERMINALS_MAX) {
       this.add();

@@ -7,20 +7,23 @@ import { ignoreFailure } from '#stdlib';
 import type { Translatable } from '../../i18n/text-of.ts';
 
 export const STEPS_MAX = 50;
-/** Commands such as `kubectl get --watch` never end, so only this many actions wait for a change. */
+/** The most actions that can be waiting for a change. A limit is needed because commands such as `kubectl get --watch` never end. */
 const ACTIONS_MAX = 12;
-/** The lab reports a change about 100 ms late, and a busy device later. This is real time. */
+/**
+ * How long after an action ends a change is still attributed to it, in real time. The lab reports a change about 100 ms late, and later on
+ * a busy device.
+ */
 export const CHANGE_DELAY_MS = 1_500;
-/** An action waits no longer than this for its snapshot. This is real time. */
+/** The longest that an action waits for its snapshot, in real time. */
 export const SNAPSHOT_WAIT_MS = 3_000;
 
 /** The cluster as it was before something that the learner did. */
 export interface Step {
   readonly snapshot: SnapshotInfo;
   readonly label: Translatable;
-  /** Steps are in the order of their snapshots, which isn't always the order of their changes. */
+  /** The step's sort key. Steps are in the order of their snapshots, which isn't always the order of their changes. */
   readonly order: number;
-  /** The snapshot belongs to a lesson, so the history never removes it. */
+  /** Whether the snapshot belongs to a lesson, so that the history must never remove it. */
   readonly isBorrowed?: boolean;
 }
 
@@ -32,9 +35,9 @@ interface Undone {
 
 /** Something that the learner is doing. */
 export interface Action {
-  /** There is a snapshot from before it. */
+  /** Whether a snapshot was taken before it. */
   readonly isUndoable: boolean;
-  /** A command that is known to only read isn't blamed for another one's change. */
+  /** Set for a command that is known to only read, so that another command's change isn't attributed to it. */
   isReadOnly: boolean;
   end(): void;
   /** Cancels `end`, as when the shell runs a line that was typed ahead. */
@@ -49,7 +52,7 @@ interface OpenAction extends Action {
   readonly order: number;
   readonly before: SnapshotInfo | NoSnapshot;
   hasChanged: boolean;
-  /** It's set once the action has ended. */
+  /** The timer that waits for late changes. It's set once the action has ended. */
   timer?: ReturnType<typeof setTimeout> | undefined;
 }
 
@@ -57,7 +60,7 @@ export interface HistoryOptions {
   readonly snapshots: Pick<Lab['snapshots'], 'take' | 'restore' | 'remove'>;
   isBooting(): boolean;
   onStep(step: Step): void;
-  /** Something changed without a snapshot before it. */
+  /** Called when an action has changed something without a snapshot before it. */
   onIrreversible(label: Translatable, reason: NoSnapshot): void;
 }
 
@@ -65,26 +68,26 @@ export interface HistoryOptions {
 export class History {
   /** Oldest first. */
   steps = $state.raw<readonly Step[]>([]);
-  /** Redo returns to the last one. */
+  /** The states that Undo has left. Redo returns to the last one. */
   undone = $state.raw<readonly Undone[]>([]);
   readonly #options: HistoryOptions;
   #actions: OpenAction[] = [];
   #order = 0;
-  /** A borrowed step after which nothing has happened yet. */
+  /** A step from `add` that isn't listed yet, because nothing has changed since its snapshot. */
   #pending: Step | undefined;
-  /** An action that begins during a restore belongs to the restored cluster, so it waits for this. */
+  /** The restore in progress. An action that begins meanwhile waits for it, because that action belongs to the restored cluster. */
   #restoring: Promise<unknown> | undefined;
 
   constructor(options: HistoryOptions) {
     this.#options = options;
   }
 
-  /** It's set during an Undo or a Redo, and resolves when that is over. */
+  /** The Undo or Redo in progress, if any. It resolves when that is over. */
   get restoring(): Promise<unknown> | undefined {
     return this.#restoring;
   }
 
-  /** Resolves when the action may go ahead. It never rejects. */
+  /** Takes the snapshot for an action, and resolves when the action may start. It never rejects. */
   async begin(label: Translatable): Promise<Action> {
     await this.#restoring;
     const before = this.#options.isBooting() ? ({ why: 'booting' } as const) : await this.#take();
@@ -138,7 +141,7 @@ export class History {
     if (step) this.#addStep(step);
   }
 
-  /** Forgets whatever needs a snapshot that the lab no longer has. */
+  /** Removes the steps whose snapshots the lab no longer has. */
   keepOnly(snapshots: readonly SnapshotInfo[]): void {
     const exists = ({ snapshot }: Step | Undone): boolean => snapshots.some(({ id }) => id === snapshot.id);
     if (this.#pending && !exists(this.#pending)) this.#pending = undefined;
@@ -147,14 +150,14 @@ export class History {
   }
 
   /**
-   * Goes back to before a step, by default the last one. `onBegin` gets that step. Resolves to the reason why Redo can't return, if there
-   * is one. If it rejects, the cluster and the history are as they were.
+   * Undoes a step, by default the last one, and everything after it. `onBegin` is called with that step. It resolves to the reason why Redo
+   * isn't possible, if there is one. If it rejects, the cluster and the history are unchanged.
    */
   goBack(wanted: Step | undefined, onBegin: (step: Step) => void): Promise<NoSnapshot | undefined> {
     return this.#whileRestoring(async () => {
       const known = this.steps.at(-1);
       const present = await this.#take();
-      // That snapshot has brought in any change that was still on its way, and it may have displaced older snapshots.
+      // Look for the last step again: taking the snapshot may have added a step for a late change, or evicted older snapshots.
       const step = wanted ?? this.steps.at(-1) ?? known;
       try {
         if (!step) throw new Error('there is no step to undo');
@@ -209,7 +212,7 @@ export class History {
     // eslint-disable-next-line no-restricted-globals -- the reader's clock
     const taken = await Promise.race([taking, new Promise<void>((resolve) => setTimeout(resolve, SNAPSHOT_WAIT_MS))]);
     if (!taken) void taking.then((tooLate) => this.#remove(tooLate));
-    // The lab has now reported every change of the actions that have ended.
+    // Close the actions that have ended, because the snapshot has made the lab report all their changes.
     else if ('id' in taken) this.#close(({ timer }) => timer !== undefined);
     return taken ?? { why: 'slow' };
   }

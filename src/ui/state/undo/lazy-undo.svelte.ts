@@ -1,4 +1,4 @@
-/** Undo as the rest of the page uses it. Its code is fetched after the first paint, and only by a page that has a time bar. */
+/** The page's interface to Undo. Its code is fetched after the first paint, and only by a page that has a time bar. */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { Translatable } from '../../i18n/text-of.ts';
 import type { Action } from './history.svelte.ts';
@@ -6,7 +6,7 @@ import type { Undo, UndoView } from './undo.svelte.ts';
 
 type View = UndoView & { readonly notices: { addNotLoaded(error: unknown, retry: () => void): void } };
 
-/** Until it's started, actions run without a snapshot. */
+/** A lazily loaded `Undo`. Until it's started, actions run without a snapshot. */
 export class LazyUndo {
   loaded = $state.raw<Undo>();
   /** Resolves to undefined if the code can't be fetched. */
@@ -48,7 +48,7 @@ export class LazyUndo {
     void this.#loading?.then((undo) => undo?.history.add(snapshot, label, isPending));
   }
 
-  /** A lesson's cluster has come to the front, or the learner's own is back. */
+  /** Switches the history when the page changes to a lesson's cluster, or back to the learner's own. */
   changeCluster(isLesson: boolean): void {
     this.#isLesson = isLesson;
     void this.#loading?.then((undo) => undo?.changeCluster(isLesson));

@@ -21,7 +21,7 @@ export interface RecordedList<T> {
   readonly state: 'waiting' | 'watching' | 'broken';
 }
 
-/** The cluster just after `fact`. */
+/** The recorded state of the cluster just after the event `fact`. */
 export interface Moment {
   readonly fact: Fact;
   /** The `order` of the undo step that came right after this moment. */

@@ -1,6 +1,7 @@
 /**
- * Makes the commands of one terminal undoable. Enter at a prompt waits for a snapshot, and later keys wait behind it. Enter anywhere else,
- * as in vi or at a question, belongs to the command that is running. So does a line that was typed ahead while that command ran.
+ * Makes one terminal's commands undoable. Enter at a prompt is held back until a snapshot is taken, and later keys queue behind it. Enter
+ * anywhere else, such as in vi or at a yes/no question, belongs to the running command. So does a line that was typed ahead while that
+ * command ran.
  */
 import { undoTexts } from '../../i18n/en/undo.ts';
 import type { LazyUndo } from './lazy-undo.svelte.ts';
@@ -11,13 +12,13 @@ const LABEL_LENGTH_MAX = 120;
 /** A line break in a paste doesn't run anything. */
 // eslint-disable-next-line no-control-regex -- a terminal brackets a paste with escape sequences
 const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;
-/** A watch in one terminal must not be blamed for what a command in another one changes. */
+/** Matches read-only kubectl commands. A change from another terminal must not be attributed to a watch in this one. */
 const ONLY_READS = /^(?:watch )?kubectl (?:get|describe|logs|top|events) [^;&|>`$]*$/;
 
 /** `isTyped` says that the keys come from the learner and not from the page. */
 type Input = [keys: string, isTyped: boolean];
 
-/** The commands run after one snapshot. */
+/** The commands that share one snapshot, and so are undone together. */
 class Commands {
   text = $state('');
   startsJob = false;
@@ -28,13 +29,13 @@ class Commands {
 export class TypedCommands {
   readonly #undo: Pick<LazyUndo, 'begin' | 'restoring'>;
   readonly #send: (...input: Input) => void;
-  /** It's also true before a shell's first prompt, which will take whatever is typed. */
+  /** Whether the shell is waiting for a line. It's also true before the first prompt, which will read whatever is typed. */
   #isAtPrompt = true;
   #hasText = false;
   /** The first line of the latest command. */
   #firstLine = '';
   #commands: Commands | undefined;
-  /** It's set while a snapshot is being taken or restored. */
+  /** The keys that are held back while a snapshot is being taken or restored. */
   #waiting: Input[] | undefined;
 
   constructor(undo: Pick<LazyUndo, 'begin' | 'restoring'>, send: (...input: Input) => void) {
@@ -52,13 +53,13 @@ export class TypedCommands {
     else this.#send(keys, isTyped);
   }
 
-  /** A shell is waiting for a line. */
+  /** Call it when a shell shows its prompt. */
   onPrompt(): void {
     this.#isAtPrompt = true;
     if (!this.#commands?.startsJob) this.#commands?.action?.end();
   }
 
-  /** The shell has taken this line. */
+  /** Call it when the shell has read a line. */
   onLine(line: string, isContinuation: boolean): void {
     this.#isAtPrompt = false;
     if (!isContinuation) this.#firstLine = line;
@@ -71,14 +72,17 @@ export class TypedCommands {
     commands.action.resume();
   }
 
-  /** The shell has ended, or a restore has interrupted it. */
+  /** Call it when the shell has ended, or a restore has interrupted it. */
   interrupt(): void {
     this.#commands?.action?.end();
     this.#commands = undefined;
     this.#isAtPrompt = true;
   }
 
-  /** Undo takes a snapshot for Redo before it restores. Keys that were sent meanwhile would end with the old shell. */
+  /**
+   * Holds keys back until a restore is over. Undo first takes a snapshot for Redo, and keys sent meanwhile would be lost with the old
+   * shell.
+   */
   async #typeAfterRestore(...input: Input): Promise<void> {
     const waiting = (this.#waiting = [input]);
     await this.#undo.restoring;

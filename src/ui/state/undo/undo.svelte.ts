@@ -1,6 +1,6 @@
 /**
- * Connects the undo history to the lab and to the time bar. The learner's cluster and a lesson's cluster each have a history of their own.
- * For each snapshot it also remembers what the page showed, so that a restore brings back the marks and the activity of that past.
+ * Connects the undo history to the lab and to the time bar. The learner's cluster and a lesson's cluster each have their own history. For
+ * each snapshot, it also remembers what the page showed, so that a restore brings back the time bar's marks and the activity log.
  */
 import type { Lab, SnapshotInfo } from '#lab';
 import { undoTexts } from '../../i18n/en/undo.ts';
@@ -27,7 +27,7 @@ export interface ShownPage {
 
 interface ClusterUndo {
   readonly history: History;
-  /** By the snapshot's ID. */
+  /** What the page showed at each snapshot, keyed by the snapshot's ID. */
   readonly pages: Map<string, ShownPage>;
 }
 
@@ -39,11 +39,11 @@ interface Outcome {
 
 const reasonText = (reason: NoSnapshot): string => (reason.why === 'refused' ? reasonOf(reason.error) : undoTexts().noSnapshot[reason.why]);
 
-/** Names the first of some steps, and counts the others. */
+/** Describes a list of steps by the first one's label and the number of others. */
 export const stepsText = ([first, ...rest]: readonly Step[]): string => undoTexts().andMore(textOf(first?.label ?? '…'), rest.length);
 
 export class Undo {
-  /** The snapshots of the cluster in front. */
+  /** The current cluster's snapshots. */
   snapshots = $state.raw<readonly SnapshotInfo[]>([]);
   isBusy = $state(false);
   outcome = $state.raw<Outcome>();
@@ -66,7 +66,7 @@ export class Undo {
     void this.#list();
   }
 
-  /** The history of the cluster in front. */
+  /** The current cluster's history. */
   get history(): History {
     return this.#front.history;
   }
@@ -84,7 +84,7 @@ export class Undo {
     this.outcome = undefined;
   }
 
-  /** It's undefined for a snapshot from before a reload. */
+  /** Returns what the page showed at a snapshot, or undefined if the snapshot is from before a reload. */
   pageAt({ id }: SnapshotInfo): ShownPage | undefined {
     return this.#front.pages.get(id);
   }
@@ -94,7 +94,7 @@ export class Undo {
     return this.#describe?.() ?? (name === '' ? undoTexts().restoredAt(clockText(wallMs)) : undoTexts().restored(name));
   }
 
-  /** Returns the first step at or after a mark. Going back to before it keeps everything that the learner had done by that mark. */
+  /** Returns the first step at or after a mark. Undoing that step keeps everything that the learner had done by that mark. */
   stepAt(mark: Moment): Step | undefined {
     const { moments } = this.#view.recording;
     const later = moments.slice(moments.indexOf(mark)).map(({ stepOrder }) => stepOrder);
@@ -125,7 +125,7 @@ export class Undo {
     });
   }
 
-  /** Restoring a named snapshot is a step like any other. */
+  /** Restores a named snapshot, as a step that can itself be undone. */
   restoreNamed({ id, name }: SnapshotInfo): Promise<void> {
     return this.#restore(async () => {
       const action = await this.history.begin(() => undoTexts().named.restoreNamed(name));
@@ -169,7 +169,7 @@ export class Undo {
     history.keepOnly(snapshots);
   }
 
-  /** The step's mark goes before the marks of its consequences, which may be there already. */
+  /** Adds a step's mark to the time bar, before the marks of its consequences, which may be there already. */
   #mark({ snapshot, label, order }: Step): void {
     const page = this.pageAt(snapshot);
     if (!page) return;

@@ -8,7 +8,7 @@ import { UPDATE_INTERVAL_MS } from './update-scheduler.ts';
 export const CLOCK_PERIOD_MS = 4 * UPDATE_INTERVAL_MS;
 /** The thresholds for a "crowd": too many pods, and too many changes per sample, for the user to follow a single pod. */
 const CROWD = { pods: 60, changes: 10, everyMs: 2 * CLOCK_PERIOD_MS };
-/** Drawing this many pods takes long enough to slow their start, so it happens half as often. */
+/** From this many pods on, a crowd is redrawn half as often, because drawing takes long enough to slow their start. */
 const LARGE_CROWD_PODS = 200;
 /** Changes arrive in waves, so a burst ends only after this many quiet samples. */
 const QUIET_SAMPLES = 3;
@@ -36,12 +36,15 @@ export class Pace {
     return this.isBusy && this.#pods >= CROWD.pods;
   }
 
-  /** Drawing a crowd would delay the echo of a key, so updates wait until the typing or the burst ends. */
+  /** Whether to postpone updates because the user is typing while many pods change. Drawing them would delay the echo of each key. */
   get isYielding(): boolean {
     return this.isCrowded && (this.#hasTyped || this.#wasTyping);
   }
 
-  /** Any key that doesn't edit text ends the typing. After Enter, for example, the user wants to see the effect. */
+  /**
+   * Tracks whether the user is typing. Any key that doesn't edit text ends that: after Enter, for example, the user wants to see the
+   * effect.
+   */
   noteKey(key: string): void {
     this.#hasTyped = key.length === 1 || key === 'Backspace';
   }
