@@ -25,7 +25,7 @@
   const texts = $derived(mapTexts().scenes);
   const shown = $derived(router.scene.show);
   const listsAll = $derived(!learning.session && !parameters.embed);
-  /** The recently shown scenes. The last one stays in the scene switcher, so that one click returns to it from the Cluster scene. */
+  /** The last scene other than Cluster, as a list of at most one. It stays in the scene switcher, so that one click returns to it. */
   let recent = $state.raw<Scene['show'][]>([]);
   $effect.pre(() => {
     if (shown !== 'cluster') recent = [shown];
