@@ -12,17 +12,17 @@ const DOMAIN_TITLES: Record<Domain, string> = {
 
 const SUBJECTS: Record<string, string> = {
   rbac: 'Role-based access control',
-  infrastructure: 'Preparing machines for a cluster',
-  kubeadm: 'Creating and managing clusters with kubeadm',
-  lifecycle: 'The lifecycle of a cluster',
-  'high-availability': 'A highly available control plane',
-  'helm-kustomize': 'Installing components with Helm and Kustomize',
-  interfaces: 'Extension interfaces: CNI, CSI and CRI',
+  infrastructure: 'Preparing machines',
+  kubeadm: 'Clusters with kubeadm',
+  lifecycle: 'Cluster lifecycle',
+  'high-availability': 'High availability',
+  'helm-kustomize': 'Helm and Kustomize',
+  interfaces: 'CNI, CSI and CRI',
   'crds-operators': 'CRDs and operators',
-  rollouts: 'Deployments, rolling updates and rollbacks',
-  configuration: 'Configuring applications with ConfigMaps and Secrets',
+  rollouts: 'Rolling updates and rollbacks',
+  configuration: 'ConfigMaps and Secrets',
   autoscaling: 'Workload autoscaling',
-  'self-healing': 'Primitives for robust, self-healing applications',
+  'self-healing': 'Self-healing applications',
   scheduling: 'Pod admission and scheduling',
   'pod-connectivity': 'Connectivity between pods',
   'network-policies': 'NetworkPolicies',
@@ -33,11 +33,11 @@ const SUBJECTS: Record<string, string> = {
   'storage-classes': 'StorageClasses and dynamic provisioning',
   'volume-types': 'Volume types, access modes and reclaim policies',
   'persistent-volumes': 'PersistentVolumes and their claims',
-  'troubleshoot-nodes': 'Troubleshooting clusters and nodes',
-  'troubleshoot-components': 'Troubleshooting cluster components',
+  'troubleshoot-nodes': 'Clusters and nodes',
+  'troubleshoot-components': 'Cluster components',
   'resource-usage': 'Monitoring resource usage',
   'container-output': 'Container output streams',
-  'troubleshoot-networking': 'Troubleshooting Services and networking',
+  'troubleshoot-networking': 'Services and networking',
 };
 
 type Tagged = Pick<Lesson | TaskHead, 'id' | 'competencies'>;
@@ -57,9 +57,7 @@ export function competencySection(lessons: readonly Tagged[], tasks: readonly Ta
   });
   return `## CKA competencies
 
-These tables map the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam to the lab's lessons and its ${tasks.length} [tasks](GUIDE.md#practice).
-
-The domains, weights and competencies come from the [curriculum](https://github.com/cncf/curriculum) of the Cloud Native Computing Foundation, version 1.35, and are shortened here. The lessons and tasks are model-written, and none comes from an exam. [DIFFERENCES.md](../reference/DIFFERENCES.md) says what you can't practice in the lab.
+These are the ${COMPETENCIES.length} competencies of the Certified Kubernetes Administrator exam, shortened from the CNCF's [curriculum](https://github.com/cncf/curriculum), version 1.35. The lessons and the ${tasks.length} [tasks](GUIDE.md#practice) are model-written, and none comes from an exam.
 
 ${sections.join('\n')}`;
 }

@@ -11,7 +11,7 @@ export function curriculumPage(lessons: readonly Lesson[], tasks: readonly TaskH
 
 <!-- \`npm run chapter\` generates this file. -->
 
-Add \`?lesson=ID\` or \`?task=ID\` to the lab's URL to open a lesson or task, and \`&lang=de\` for German.
+Open a lesson with \`?lesson=ID&kubernetesVersion=1.35\`, and a task with \`task=ID\`. Leave the version out for those about upgrades, which choose their own.
 
 ${lessonSection(lessons)}
 ${competencySection(lessons, tasks)}

@@ -10,19 +10,24 @@ const PART_TITLES: Record<Lesson['part'], string> = {
 };
 
 const totalMinutes = (lessons: readonly Lesson[]): number => lessons.reduce((sum, { minutes }) => sum + minutes, 0);
-const tableRow = ({ id, title, minutes, core }: Lesson): string =>
-  `| ${title}${core === undefined ? ' (advanced)' : ''} | ${minutes} | \`${id}\` |`;
+const entry = ({ id, title }: Lesson): string => `${title} (\`${id}\`)`;
+
+/** Numbers the core lessons, and lists the advanced ones after them. */
+function partList(lessons: readonly Lesson[]): string {
+  const core = lessons.filter((lesson) => lesson.core !== undefined).map((lesson, at) => `${at + 1}. ${entry(lesson)}\n`);
+  const advanced = lessons.filter((lesson) => lesson.core === undefined).map((lesson) => `- ${entry(lesson)}\n`);
+  return core.join('') + (advanced.length > 0 ? `\nAdvanced:\n\n${advanced.join('')}` : '');
+}
 
 /** Returns the text of the section. `lessons` are in teaching order. */
 export function lessonSection(lessons: readonly Lesson[]): string {
   const core = lessons.filter((lesson) => lesson.core !== undefined && trackOf(lesson.part) === 'architecture');
-  const parts = Object.entries(PART_TITLES).map(([part, title]) => {
-    const rows = lessons.filter((lesson) => lesson.part === part).map(tableRow);
-    return `### ${title}\n\n| Lesson | Minutes | ID |\n| --- | --- | --- |\n${rows.join('\n')}\n`;
-  });
+  const parts = Object.entries(PART_TITLES).map(
+    ([part, title]) => `### ${title}\n\n${partList(lessons.filter((lesson) => lesson.part === part))}`,
+  );
   return `## Lessons
 
-The lab has ${lessons.length} lessons, which take about ${totalMinutes(lessons)} minutes. To learn how a cluster works, start with the ${core.length} core lessons of the Architecture track (${totalMinutes(core)} minutes), in this order. If you've never used Kubernetes, start with Kubernetes basics. The advanced lessons are optional. All times are estimates.
+The ${lessons.length} lessons take an estimated ${totalMinutes(lessons)} minutes. Start with the ${core.length} numbered Architecture lessons (${totalMinutes(core)} minutes), or with the basics if you've never used Kubernetes.
 
 ${parts.join('\n')}`;
 }
