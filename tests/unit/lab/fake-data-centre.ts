@@ -2,6 +2,7 @@
 import type { management } from '#contracts';
 import { createLab, memoryStore, type Lab, type LabStore, type LessonOptions } from '#lab';
 import { labFile } from '#lab/file';
+import { CURRENT } from '#releases';
 
 /** One power-on, under way until it is ended. */
 export interface AskedBoot {
@@ -137,7 +138,7 @@ export async function openFake({
   store = memoryStore(),
   realWallMs = () => 1_000_000,
   lessons,
-  spec,
+  spec = { kubernetesVersion: CURRENT },
   storage = 'memory',
   prepare = () => undefined,
 }: {

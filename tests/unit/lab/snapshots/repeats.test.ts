@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { gzipSync } from 'node:zlib';
 import { expect, it } from 'vitest';
-import { removeRepeats, restoreRepeats } from '../../../src/lab/snapshots/repeats.ts';
+import { removeRepeats, restoreRepeats } from '../../../../src/lab/snapshots/repeats.ts';
 
 const noise = (seed: string, outputLength: number) => createHash('shake128', { outputLength }).update(seed).digest();
 const FAR = Buffer.concat([noise('a', 50_000), noise('b', 7), noise('a', 50_000), noise('a', 100)]);

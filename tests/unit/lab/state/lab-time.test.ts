@@ -1,12 +1,10 @@
 /** The lab's wall clock over reloads: it never goes back, whenever the page ends, and does not run away either. */
 import { memoryStore } from '#lab';
 import { describe, expect, it } from 'vitest';
-import { openFake, type FakeDataCentre } from './fake-data-centre.ts';
+import { openFake, type FakeDataCentre } from '../fake-data-centre.ts';
+import { flushPromises } from '../flush-promises.ts';
 
 const SECOND = 1_000;
-
-/** Lets what was to be stored get there. */
-const calm = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 /** A lab and the real clock beside it. */
 async function opened() {
@@ -29,7 +27,7 @@ async function opened() {
         realMs += SECOND;
         if (rate === 1 && passed % (5 * SECOND) > 0) dataCentre.labMs += SECOND;
         else for (let told = 0; told < rate; told += 10) dataCentre.pass((SECOND * rate) / Math.ceil(rate / 10));
-        await calm();
+        await flushPromises();
       }
     },
     sleep: (ms: number) => void (realMs += ms),
@@ -62,7 +60,7 @@ describe('the wall clock', () => {
     await lab.time.setRate(0);
     dataCentre.time.step = (ms) => Promise.resolve(void (dataCentre.labMs += ms));
     void lab.time.step(600 * SECOND);
-    await calm();
+    await flushPromises();
     const shown = lab.time.now;
     expect(await reload()).toBeGreaterThanOrEqual(shown);
   });

@@ -1,8 +1,8 @@
 /** What the lab does with a machine that the watchdog reports. */
 import { expect, test } from 'vitest';
 import type { Lab } from '#lab';
-import { openFake } from './fake-data-centre.ts';
-import { eventually } from '../eventually.ts';
+import { openFake } from '../fake-data-centre.ts';
+import { eventually } from '../../eventually.ts';
 
 const stateOf = async (lab: Lab, name: string) => (await lab.machines.list()).find((machine) => machine.name === name)?.state;
 

@@ -2,7 +2,7 @@
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import type { workstation } from '#contracts';
-import { createTerminals } from '../../../src/lab/workstation/terminals.ts';
+import { createTerminals } from '../../../../src/lab/workstation/terminals.ts';
 
 test('the old shell can neither draw on the screen nor end the terminal after a restore', async () => {
   const openTerminal = vi.fn<workstation.WorkstationManagement['openTerminal']>(async () => undefined);

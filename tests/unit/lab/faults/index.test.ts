@@ -1,8 +1,8 @@
 /** Every fault of the list: put in by its name, told in words, and ended by its own way out. */
 import { faults } from '#lab/faults';
 import { describe, expect, it } from 'vitest';
-import { linkFaultLabel } from '../../../src/ui/model/fault-groups.ts';
-import { openFake } from './fake-data-centre.ts';
+import { linkFaultLabel } from '../../../../src/ui/model/fault-groups.ts';
+import { openFake } from '../fake-data-centre.ts';
 
 const WORKER = '10.0.0.41';
 

@@ -1,22 +1,8 @@
-/** When the lab orders machines to renew their certificates, and how it keeps the faults of certificates and clocks. */
-import { memoryStore, type LabStore } from '#lab';
 import { describe, expect, it } from 'vitest';
-import { clusterStatus } from '../../../src/ui/model/cluster-status.ts';
-import { faultText, groupFaults } from '../../../src/ui/model/fault-groups.ts';
-import { openFake, type FakeDataCentre } from './fake-data-centre.ts';
-
-const DAY_MS = 24 * 60 * 60 * 1_000;
-const CREATED_MS = Date.UTC(2026, 0, 5);
-
-const calm = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
-
-async function openOnDay(day: number, store: LabStore, prepare?: (dataCentre: FakeDataCentre) => void) {
-  const opened = await openFake({ store, realWallMs: () => CREATED_MS + day * DAY_MS, ...(prepare && { prepare }) });
-  await calm();
-  const orders = (): string[] =>
-    opened.dataCentre.boots.flatMap(({ message }) => (message.certificates ? [`${message.machine} ${message.certificates.action}`] : []));
-  return { ...opened, orders };
-}
+import { memoryStore } from '#lab';
+import { clusterStatus } from '../../../../src/ui/model/cluster-status.ts';
+import { flushPromises } from '../flush-promises.ts';
+import { CREATED_MS, DAY_MS, openOnDay } from './open-on-day.ts';
 
 describe('renewal', () => {
   it('costs an ordinary boot nothing, and reaches a machine that was off when it is powered on', async () => {
@@ -65,7 +51,7 @@ describe('the faults', () => {
     await expect(lab.ready).rejects.toMatchObject({ fact: { what: 'certificates-expired' } });
     expect(orders()).toEqual([]);
     dataCentre.cures.get('control-plane')!();
-    await calm();
+    await flushPromises();
     const sight = {
       phase: 'failed',
       machines: new Map(),
@@ -95,24 +81,5 @@ describe('the faults', () => {
     expect(lab.faults.list()).toHaveLength(2);
     await lab.reset();
     expect(lab.faults.list()).toEqual([]);
-  });
-
-  it.each([
-    [400 * DAY_MS, 'worker-1: clock 400 days ahead'],
-    [-600_000, 'worker-1: clock 10 min behind'],
-  ])('a skew of %i ms is listed until the machine loses its power', async (ms, text) => {
-    const { lab } = await openOnDay(0, memoryStore());
-    const counts: number[] = [];
-    lab.on('faults', (faults) => counts.push(faults.length));
-    await lab.machines.skew('worker-1', ms);
-    expect(groupFaults([], lab.faults.list()).map(faultText)).toEqual([text]);
-    await lab.machines.powerOff('worker-1');
-    expect(counts).toEqual([1, 0]);
-  });
-
-  it('refuses a skew without a machine or beyond the calendar', async () => {
-    const { lab } = await openOnDay(0, memoryStore());
-    await expect(lab.faults.begin('skew-clock')).rejects.toThrow('skew-clock needs a place');
-    await expect(lab.machines.skew('worker-1', 1e18)).rejects.toThrow('100,000 years at most');
   });
 });

@@ -1,6 +1,6 @@
 /** The arithmetic of topologies: machines needed, quorums, losses survived. */
 import { DEFAULT_SPEC, quorumOf } from '#lab';
-import { survives } from '../../../src/lab/spec/topology.ts';
+import { survives } from '../../../../src/lab/spec/topology.ts';
 import { describe, expect, it } from 'vitest';
 
 const facts = (topology: 'stacked' | 'external', controlPlanes: number, etcdMembers = 3, zones = 3) =>

@@ -1,11 +1,11 @@
 /** Power calls, crashes and resets in random order: a machine never has two workers, and its state always agrees with its worker. */
-import { seededRandom } from '../../../src/os/host/machine/random.ts';
+import { seededRandom } from '../../../../src/os/host/machine/random.ts';
 import { memoryStore } from '#lab';
 import { expect, test } from 'vitest';
-import { openFake } from './fake-data-centre.ts';
+import { openFake } from '../fake-data-centre.ts';
+import { flushPromises } from '../flush-promises.ts';
 
 const NAME = 'worker-1';
-const flush = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
 
 test.each(Array.from({ length: 40 }, (_, seed) => seed))('seed %i', async (seed) => {
   const random = seededRandom(`power/${seed}`);
@@ -42,14 +42,14 @@ test.each(Array.from({ length: 40 }, (_, seed) => seed))('seed %i', async (seed)
   const calls: Promise<unknown>[] = [];
   for (let step = 0; step < 60; step++) {
     calls.push(Promise.allSettled([moves[random.below(moves.length)]!()]));
-    if (random.below(4) === 0) await flush();
+    if (random.below(4) === 0) await flushPromises();
     else for (let ticks = random.below(8); ticks > 0; ticks--) await Promise.resolve();
   }
   dataCentre.held.clear();
-  await flush();
+  await flushPromises();
   lastBoot().succeed();
   await Promise.all(calls);
-  await flush();
+  await flushPromises();
 
   expect(violations).toEqual([]);
   const { power, state } = (await lab.machines.list()).find(({ name }) => name === NAME)!;

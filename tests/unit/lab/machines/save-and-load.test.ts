@@ -1,9 +1,11 @@
 /** Saving and loading over a data centre without machines: bad files, and storage that fails at each step of a load. */
 import { gzipSync } from 'node:zlib';
-import { expect, test } from 'vitest';
+import { expect, it, test } from 'vitest';
 import { memoryStore, type LabStore } from '#lab';
 import { labFile } from '#lab/file';
-import { openFake } from './fake-data-centre.ts';
+import { CURRENT } from '#releases';
+import { copyDisks } from '../../../../src/lab/machines/save-and-load.ts';
+import { openFake } from '../fake-data-centre.ts';
 
 const diskOf = (entry: string) => ({ batches: [{ log: 'wal', firstIndex: 1, entries: [entry], meta: '' }], records: [] });
 
@@ -57,7 +59,7 @@ test('a bad file is refused with a sentence', async () => {
     [new Blob([]), "isn't a saved cluster"],
     [null as unknown as Blob, "isn't a saved cluster"],
     [new Blob(['tabernetes cluster 4\n']), 'It uses format 4, and this lab reads format 3'],
-    [await edited('"1.33"', '"1.99"'), 'needs Kubernetes 1.99, and this lab has 1.33, 1.34'],
+    [await edited(`"${CURRENT}"`, '"1.99"'), 'needs Kubernetes 1.99, and this lab has 1.33, 1.34'],
     [file.slice(0, 100), 'incomplete'],
     [file.slice(0, -1), 'incomplete'],
     [new Blob([otherChecksum]), 'damaged'],
@@ -101,4 +103,22 @@ test('a load that broke off after it was decided is finished by the next tab', a
   await next.lab.ready;
   expect([next.lab.spec.workers, next.dataCentre.disks.size]).toEqual([1, 4]);
   expect(next.dataCentre.disks.get('worker-1')).toEqual(diskOf('saved ü \ud800'));
+});
+
+it('refuses a cluster that is too large to save before it has read every disk', async () => {
+  const value = 'y'.repeat(150 * 1024 ** 2);
+  const read: string[] = [];
+  const readDisk = async (_cluster: string, name: string) => {
+    read.push(name);
+    return { batches: [], records: [{ set: 'files', key: '/big', value }] };
+  };
+  const plan = ['a', 'b', 'c', 'd'].map((name) => ({ name }));
+  const copy = copyDisks(
+    { dataCentre: { readDisk }, cluster: 'default' } as never,
+    {} as never,
+    plan as never,
+    { running: new Map() } as never,
+  );
+  await expect(copy).rejects.toMatchObject({ fact: { what: 'file-too-large' } });
+  expect(read).toEqual(['a', 'b']);
 });

@@ -1,0 +1,2 @@
+/** Lets everything finish that waits only for promises. */
+export const flushPromises = (): Promise<void> => new Promise((resolve) => setImmediate(resolve));
