@@ -30,7 +30,7 @@ async function downloadText(url: string): Promise<string> {
 
 const load = moduleLoader({ manifest, base, importFile, downloadText, isSandboxed: entryUrl !== undefined });
 
-/** Also reports the error to the page, because the learner may never see the failing program's output. */
+/** Reports an error to the page and rethrows it. The learner may never see the failing program's own output. */
 function report(error: unknown): never {
   postMessage({ failure: errorMessage(error) });
   throw error;

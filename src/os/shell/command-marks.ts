@@ -6,7 +6,7 @@ import { encodeBase64 } from '#stdlib';
 
 /** The escape sequences that an interactive shell writes around prompts and commands. */
 export interface CommandMarks {
-  /** The shell is about to read a new command. */
+  /** The mark to write before the shell reads a new command. */
   readonly prompt: string;
   /** The line editor has redrawn its line. */
   edited(hasText: boolean): string;

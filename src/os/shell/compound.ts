@@ -10,7 +10,7 @@ import { setVariable, variableText } from './state.ts';
 import { testCommandStatus } from './test-expression.ts';
 import { trace } from './trace.ts';
 
-/** Only bash prints compound commands under `set -x`. */
+/** Whether `set -x` prints compound commands, which only bash does. */
 const isTraced = ({ state }: RunningShell): boolean => state.options.xtrace && state.dialect === 'bash';
 
 /** Runs a loop's body once, and returns whether the loop continues. */

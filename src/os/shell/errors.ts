@@ -9,7 +9,7 @@ const SPECIAL_BUILTINS: ReadonlySet<string> = new Set(
   ': . source break continue eval exec exit export local readonly return set shift times trap unset'.split(' '),
 );
 
-/** In dash and ash, an error of one of POSIX's special builtins ends the script. */
+/** Whether an error in this builtin ends the script. That's the case for POSIX's special builtins in dash and ash. */
 export const isSpecialBuiltin = (state: ShellState, name: string): boolean =>
   state.dialect !== 'bash' && !state.isLenient && SPECIAL_BUILTINS.has(name);
 

@@ -6,7 +6,7 @@ import { UsageError } from './options.ts';
 import { createPace, pacedReader } from './pace.ts';
 import { resolvePath } from './paths.ts';
 
-/** `-` is standard input. Throws FileError. */
+/** Opens a file operand for reading, or standard input for `-`. Throws FileError. */
 export const openOperand = (process: Process, name: string): ByteReader =>
   name === '-'
     ? process.stdin

@@ -111,7 +111,7 @@ export interface RunningShell extends Expander, Surroundings {
 /** A command that runs inside the shell, because it changes the shell or is too small for a process. */
 export interface Builtin {
   readonly name: string;
-  /** Its options as `getopts` would list them. A test checks that each one is compared with the real shells. */
+  /** The builtin's options, in the format of `getopts`. A test checks that each one is compared with the real shells. */
   readonly letters?: DialectMessage;
   /** Gets the arguments without the name and gives the exit status. */
   run(args: readonly string[], shell: RunningShell): Promise<number>;

@@ -306,7 +306,7 @@ export const upperCase = (text: string): string => text.replace(/[^ß]+/g, (part
 export const inDeclaredCase = (variable: Variable | undefined, text: string): string =>
   variable?.becomes === 'lower' ? text.toLowerCase() : variable?.becomes === 'upper' ? upperCase(text) : text;
 
-/** bash passes an exported function to its children in this variable. */
+/** Returns the name of the environment variable in which bash exports a function. */
 export const functionVariable = (name: string): string => `BASH_FUNC_${name}%%`;
 
 export function exportFunction(state: ShellState, name: string): void {

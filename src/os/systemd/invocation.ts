@@ -63,7 +63,7 @@ export interface InvocationState {
 export interface InvocationOwner {
   readonly definition: UnitDefinition;
   readonly log: UnitLog;
-  /** The service has started or reloaded. `from` is the phase that it has just completed. */
+  /** Called when the service has started or reloaded. `from` is the phase that it has just completed. */
   onRunning(from: Phase): void;
   onEnded(): void;
 }

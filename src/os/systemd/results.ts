@@ -23,7 +23,7 @@ export const EXIT_CODES = {
   EXCEPTION: 255,
 } as const;
 
-/** For example, `code=exited, status=203/EXEC`. */
+/** Formats an exit status as systemctl shows it, such as `code=exited, status=203/EXEC`. */
 export function exitText({ code, signal }: ExitStatus): string {
   if (signal) return `code=killed, status=${SIGNAL_NUMBERS[signal]}/${signal}`;
   return `code=exited, status=${code}/${Object.entries(EXIT_CODES).find(([, known]) => known === code)?.[0] ?? 'n/a'}`;

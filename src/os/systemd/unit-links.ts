@@ -37,7 +37,7 @@ export class UnitLinks {
     private readonly host: UnitHost,
   ) {}
 
-  /** The state is undefined if the unit has no file. */
+  /** Returns the unit file's state, such as `enabled` or `masked`, or undefined if the unit has no file. */
   state(name: string): UnitFileState | undefined {
     const unit = this.#read(name);
     if (unit.loadState === 'not-found') return undefined;

@@ -15,7 +15,10 @@ export type KeeperMessage =
 
 /** Machine → keeper. */
 export type MachineTimeMessage =
-  /** The machine has finished its granted work. It reports its next timer, and the frame counts of its current links. */
+  /**
+   * Sent when the machine has finished its work up to the granted time. It has the machine's next timer, and the frame counts of its
+   * current links.
+   */
   | {
       readonly kind: 'idle';
       readonly round: number;

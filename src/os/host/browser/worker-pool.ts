@@ -11,7 +11,7 @@ export type MachineEntry = 'control-plane-host' | 'worker-host' | 'load-balancer
 export type ServiceEntry = 'clock' | 'memory-disks';
 export type WorkerEntry = MachineEntry | ServiceEntry;
 
-/** A worker that doesn't answer its reset within this time may be stuck, and is replaced. */
+/** How long a worker may take to reset. A slower one may be stuck, and is replaced. */
 const RESET_WITHIN_MS = 1_500;
 /** How long an unused worker stays in the pool: `retired` after its machine has ended, and `warmed` after it was started in advance. */
 const LINGER_MS = { retired: 2_000, warmed: 20_000 } as const;
@@ -38,7 +38,7 @@ interface Service {
   users: number;
 }
 
-/** The pool is empty at first. `startWorker` may throw if the page runs too many workers. */
+/** A pool of reusable workers, empty at first. `startWorker` may throw if the page runs too many workers. */
 export class WorkerPool {
   /** The unused workers, each with the timer that will terminate it. */
   readonly #spares = new Map<PooledWorker, ReturnType<typeof setTimeout>>();

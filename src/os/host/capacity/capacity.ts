@@ -11,7 +11,7 @@ import type { CpuTimes, GroupSettings, GroupUsage, KernelUsage, MachineUsage, Oo
 
 /** The combined usage of the kernel, containerd and the kubelet. */
 const SYSTEM_USAGE: ResourceUsage = { cpuMillis: 30, memoryBytes: 384 * 1024 ** 2 };
-/** These shares give systemd's default weight of 100. */
+/** The CPU shares that correspond to systemd's default weight of 100. */
 const DEFAULT_SHARES = 2_600;
 const SYSTEM_SLICE: GroupSettings = { name: 'system.slice', cpuShares: DEFAULT_SHARES };
 const USER_SLICE: GroupSettings = { name: 'user.slice', cpuShares: DEFAULT_SHARES };

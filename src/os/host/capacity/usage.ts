@@ -16,7 +16,7 @@ export interface CpuWork extends Promise<void> {
 
 /** Describes a control group, which exists while it has processes. A limit of 0 means none. */
 export interface GroupSettings {
-  /** It's unique on the machine. */
+  /** The group's name, which is unique on the machine. */
   readonly name: string;
   readonly parent?: GroupSettings;
   /** One CPU is 1,024 shares. The default is the sum of the children's shares. */

@@ -25,7 +25,7 @@ export type ProcessChange =
 export interface ComponentProcess {
   readonly component: string;
   readonly pid: number;
-  /** This is set if the process is the main process of a container. */
+  /** The container's ID, if this is the main process of a container. */
   readonly containerId: string | undefined;
   readonly unit?: string | undefined;
 }

@@ -7,7 +7,7 @@ export const KERNEL_PARAMETERS = Object.freeze({
   ipForward: '/proc/sys/net/ipv4/ip_forward',
   /** Another name for ip_forward. */
   allForwarding: '/proc/sys/net/ipv4/conf/all/forwarding',
-  /** It exists only while br_netfilter is loaded. */
+  /** This file exists only while the br_netfilter module is loaded. */
   bridgeFilter: '/proc/sys/net/bridge/bridge-nf-call-iptables',
   nonlocalBind: '/proc/sys/net/ipv4/ip_nonlocal_bind',
   hostname: '/proc/sys/kernel/hostname',

@@ -110,7 +110,7 @@ export interface Forwarding {
 
 /** cni0, the bridge that the pods of this machine are attached to. */
 export interface Bridge {
-  /** Its address and prefix length, such as `10.244.1.1/24`. */
+  /** The bridge's address and prefix length, such as `10.244.1.1/24`. */
   readonly cidr: string;
   readonly isUp: boolean;
   /** Whether the bridge remains after its last pod is removed. */

@@ -11,7 +11,7 @@ import { BrokenPipeError, discardWriter, emptyReader, type ByteWriter } from './
 
 /** The process that looks at the files. */
 export interface Viewer {
-  /** Its ID in its own PID namespace. */
+  /** The process's PID in its own PID namespace. */
   readonly pid: number;
   readonly options: SpawnOptions;
   readonly pidNamespaces: PidNamespaces;
@@ -68,7 +68,9 @@ function statusText(info: ProcessInfo, options: SpawnOptions, isViewer: boolean)
     .join('');
 }
 
-/** A process has no address space here, so its map has only its executable, heap and stack, at nominal addresses. */
+/**
+ * Formats /proc/PID/maps. The lab's processes have no address space, so it lists only the executable, heap and stack, at made-up addresses.
+ */
 function mapsText(command: string, { env }: SpawnOptions, root: Files): string {
   const paths = command.includes('/') ? [] : (env?.['PATH'] ?? '').split(':').map((directory) => `${directory}/${command}`);
   return [

@@ -31,7 +31,7 @@ export interface ByteReader {
   read(signal?: AbortSignal): Promise<Uint8Array | undefined>;
   /** Closes the reading end. Later writes reject with BrokenPipeError. */
   cancel(): void;
-  /** It's set if the stream is a terminal, and not a pipe or a file. */
+  /** The terminal, if the stream is one and not a pipe or a file. */
   readonly terminal?: Terminal | undefined;
   /** The file's size, if the stream is a regular file. */
   readonly fileBytes?: number | undefined;

@@ -104,7 +104,7 @@ export interface VerifyCache {
 
 const VERIFIED_MAX = 256;
 
-/** Each machine has its own bounded cache. */
+/** Creates a bounded cache for certificate parsing and verification. Each machine has its own. */
 export function createVerifyCache(crypto: Crypto): VerifyCache {
   const parsed = createNewest<Certificate>();
   const verdicts = createNewest<boolean>();

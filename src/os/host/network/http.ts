@@ -154,7 +154,7 @@ export interface HttpTarget {
   readonly serverName?: string;
   readonly insecureSkipVerify?: boolean;
   readonly verifiesLikeCurl?: boolean;
-  /** As in `DialOptions`. */
+  /** The trace context for the connection. See `DialOptions.traceparent`. */
   readonly traceparent?: string | undefined;
 }
 

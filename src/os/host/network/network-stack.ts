@@ -52,7 +52,7 @@ export interface NetworkStack {
   /** Handles a packet from another machine. */
   receive(machine: Address, packet: Packet): void;
   onLinkChange(machine: Address, change: LinkChange): void;
-  /** The machine is about to freeze, or thaws. */
+  /** Call this just before the machine freezes, and when it thaws. */
   setFrozen(isFrozen: boolean): void;
   createNamespace(name: string, address: Address): void;
   removeNamespace(name: string): void;

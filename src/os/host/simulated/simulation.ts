@@ -26,7 +26,7 @@ export interface SimulationOptions {
 /** `incarnation` is used if it's higher than the simulation's own count, because the disk may come from another simulation. */
 export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation' | 'wallMs'> &
   Partial<Pick<MachineOptions, 'incarnation' | 'wallMs'>> & {
-    /** The disk has the machine's name by default. */
+    /** The disk's name. The default is the machine's name. */
     readonly disk?: string;
     readonly memory?: StartRequest['memory'];
   };
@@ -194,7 +194,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       else waiter.resolve();
     }
   };
-  /** All waiters share one loop, so that two of them never advance the clock concurrently. */
+  /** Runs the simulation until no caller is waiting. All callers share this one loop, so that two never advance the clock concurrently. */
   const pump = async (): Promise<void> => {
     if (isPumping) return;
     isPumping = true;

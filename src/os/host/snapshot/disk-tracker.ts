@@ -24,7 +24,7 @@ export class DiskTracker {
   #noted: DiskWrite[] | undefined;
   #length = 0;
 
-  /** `isKnown` says that the last snapshot has everything that the disk holds now. */
+  /** `isKnown` is whether the last snapshot already has everything that is on the disk. */
   constructor(
     private readonly inner: WriteBackDisk,
     private readonly readImage: () => Promise<DiskImage>,

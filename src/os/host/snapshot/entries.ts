@@ -3,7 +3,7 @@
 /** A key with its new text. Without a text, the key is gone. */
 export type EntryChange = readonly [key: string, text?: string];
 
-/** A value that is JSON already. */
+/** A value that is already serialized as JSON. */
 export class SavedText {
   constructor(readonly text: string) {}
 }

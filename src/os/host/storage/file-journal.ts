@@ -46,7 +46,9 @@ export class FileJournal {
     this.weighAt = Math.max(WEIGHT.slack, this.weighAt - 2 * bytes);
   }
 
-  /** `gone` lists deleted directories, even if they were recreated since. The write is atomic, and rejects with DiskError. */
+  /**
+   * Writes the changed paths atomically, or rejects with DiskError. `gone` lists deleted directories, even if they were recreated since.
+   */
   async write(dirty: readonly string[], gone: readonly string[]): Promise<void> {
     const { root } = this.tree;
     const updates = dirty.map((path) => [path, nodeIn(root, path)] as const);

@@ -8,9 +8,9 @@ import type { StoreContents } from './store-text.ts';
 
 export class FileStore {
   modifiedMs = 0;
-  /** It's false until the disk has been read. */
+  /** Whether the store has been read from the disk. */
   isLoaded = false;
-  /** It's true from the store's creation until its files are durable. */
+  /** Whether the store is new and its files aren't durable yet. */
   isUnsynced = false;
   #lastChange: Promise<void> = Promise.resolve();
   #batches: LogBatch[] = [];

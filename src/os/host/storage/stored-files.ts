@@ -42,7 +42,7 @@ export type Change = readonly [path: string, node?: StoredNode];
 /** Whether a text could exceed JavaScript's string limit (about 500 million characters) as JSON, where each control character takes six. */
 const growsTooLongAsJson = (text: string): boolean => text.length > 32 * 1024 ** 2 && /(?![\t\n\r])\p{Cc}/u.test(text);
 
-/** `before` is the file's previously stored text, so that an append can be stored as a delta. */
+/** Converts a node to its stored form. `before` is the file's previously stored text, so that an append can be stored as a delta. */
 export function storedOf(node: Node, before?: string): StoredNode {
   const stored: StoredNode = { m: node.mode, t: node.modifiedMs };
   if (node.uid) stored.u = node.uid;

@@ -19,7 +19,7 @@ export const isCapable = ({ uid, capabilities }: Credentials, name: string): boo
 const READ = 4;
 const WRITE = 2;
 const SEARCH = 1;
-/** In a directory with this bit only the owner of a file removes it. */
+/** The sticky bit. In a directory that has it, only a file's owner may remove the file. */
 const STICKY = 0o1000;
 
 /** Checks the permission bits. `wanted` is a mask of read (4), write (2) and execute (1). */

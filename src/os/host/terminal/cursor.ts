@@ -8,7 +8,7 @@ const TOKEN = /\x1b\[([\d;?!>]*) ?([@-~])|\x1b\][^\x07\x1b]*(?:\x07|\x1b\\)|\x1b
 const UNFINISHED = /^\x1b(?:\[[\d;?!>]*|\][^\x07]*|[()])?$/;
 
 export class Cursor {
-  /** It equals the terminal's width after a row was filled, until the next character wraps. */
+  /** The cursor's column. After a row is filled, it equals the terminal's width until the next character wraps. */
   column = 0;
   isOnAlternateScreen = false;
   #savedColumn = 0;

@@ -38,7 +38,7 @@ function withCarriageReturns(chunk: Uint8Array | string): Uint8Array | string {
   return result.slice(0, length);
 }
 
-/** The device is the state that both sides share. */
+/** The terminal state that the master side and the programs share. */
 class Device {
   size = DEFAULT_SIZE;
   isInputEnded = false;

@@ -160,7 +160,7 @@ class Parser extends ExpressionParser {
     return { type, args };
   }
 
-  /** In `print`, `>` is a redirection, and the arguments may be in parentheses. */
+  /** Parses the arguments of `print`, where `>` is a redirection and the whole list may be in parentheses. */
   private printArguments(): Expression[] {
     if (this.isAtEnd || this.is('>', '>>', '|')) return [];
     const mark = this.at;

@@ -9,7 +9,7 @@ export interface Decimal {
 /** A calculation failed. The message is bc's own. */
 export class CalculationError extends Error {}
 
-/** This limit keeps one operation from blocking the machine. */
+/** The most digits in a number, so that one operation can't block the machine. */
 export const DIGITS_MAX = 10_000;
 
 const tenTo = (exponent: number): bigint => 10n ** BigInt(exponent);
@@ -32,7 +32,7 @@ export function parseDecimal(text: string): Decimal {
   return { digits: BigInt(whole + fraction), scale: fraction.length };
 }
 
-/** bc prints no zero before the decimal point. */
+/** Formats a number as bc does, without a zero before the decimal point. */
 export function formatDecimal({ digits, scale }: Decimal): string {
   if (digits === 0n || scale === 0) return String(digits);
   const text = String(digits < 0n ? -digits : digits).padStart(scale, '0');

@@ -18,7 +18,7 @@ function findJob(shell: RunningShell, word: string | undefined): Job | undefined
   return jobs.find((job) => job.pid === Number(word));
 }
 
-/** For fg and bg, the percent sign is optional. */
+/** Adds the `%` to a job specification, because it's optional for fg and bg. */
 const asJobSpec = (word = ''): string => word.replace(/^%?/, '%');
 
 function forget(shell: RunningShell, job: Job): void {

@@ -27,7 +27,7 @@ interface RecordFormat {
   /** The most characters to read, or bytes with `countsBytes`. */
   readonly count?: number;
   readonly countsBytes?: boolean;
-  /** A backslash is an ordinary character. */
+  /** Whether a backslash is an ordinary character (`read -r`). */
   readonly isRaw: boolean;
   readonly keepsNul?: boolean;
 }

@@ -66,7 +66,7 @@ function describe({ text, names, matches }: Found): Fields[] {
 const gapsOf = ({ text, matches }: Found): string[] =>
   [...matches, undefined].map((match, at) => text.slice(matches[at - 1]?.end ?? 0, match?.start));
 
-/** sub and gsub: the replacement is a filter on the named captures. */
+/** Implements `sub` and `gsub`. The replacement is a filter whose input is the object of named captures. */
 const substitution = (always: string): Builtin =>
   function* ({ value }, [pattern, replacement, flags], scope) {
     for (const letters of flags ? results(flags, value, scope) : ['']) {

@@ -11,7 +11,7 @@ const NOT_FOUND = 16;
 const SPEC: OptionSpec = { flags: 'kfh', values: 'P', long: { apropos: 'k', whatis: 'f', help: 'h', pager: 'P' } };
 const EXAMPLE = "For example, try 'man man'.\n";
 
-/** `-k` searches the names and summaries, and `-f` looks up whole names. */
+/** Implements `man -k`, which searches names and summaries, and with `isExact` `man -f`, which looks up whole names. */
 async function search(process: Process, programs: Programs, words: readonly string[], isExact: boolean): Promise<number> {
   if (words.length === 0) return process.stdout.write(`${isExact ? 'whatis' : 'apropos'} what?\n`).then(() => 1);
   const summaries = [...summariesOf(programs)].sort(([a], [b]) => (a < b ? -1 : 1));

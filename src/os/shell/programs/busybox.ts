@@ -31,7 +31,7 @@ const busybox =
     return process.stderr.write(`${applet}: applet not found\n`).then(() => 127);
   };
 
-/** Name → applet; the shell and busybox itself are among them. */
+/** Returns BusyBox's applets by name, including the shell and `busybox` itself. */
 export function busyboxPrograms(registry?: Programs): Map<string, Program> {
   const programs = genericPrograms(registry);
   programs.set('httpd', busyboxOnly('httpd'));

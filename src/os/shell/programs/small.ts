@@ -61,7 +61,7 @@ export const tty = applet({ flags: 's' }, async (process, options) => {
   return process.stdin.terminal ? 0 : 1;
 });
 
-/** sleep: seconds, or numbers with s, m, h, d; `infinity`. */
+/** sleep takes durations in seconds or with a suffix (s, m, h, d), or `infinity`. */
 export const sleep = applet({}, async (process, options) => {
   if (options.operands.length === 0) throw new MisuseError(process.isBusybox ? '' : 'missing operand');
   let totalMs = 0;
@@ -104,7 +104,7 @@ export const dirname = applet({ flags: 'z', long: { zero: 'z' }, busybox: { allo
   return 0;
 });
 
-/** hostname: -f, -s, -i, and NAME, which lasts until the next boot. */
+/** hostname prints the host name (-f, -s) or address (-i). With an operand, it sets the name until the next boot. */
 export const hostname = applet(
   { flags: 'fsdiI', long: { fqdn: 'f', long: 'f', short: 's', domain: 'd', 'ip-address': 'i', 'all-ip-addresses': 'I' } },
   async (process, options) => {

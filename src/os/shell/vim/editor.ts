@@ -38,7 +38,7 @@ interface Modes {
   draw(editor: Editor): Promise<void>;
 }
 
-/** A command may start with a count and a register. */
+/** The count and the register that may precede a command. */
 export interface Prefix {
   readonly count?: number | undefined;
   readonly register?: string | undefined;
@@ -141,7 +141,7 @@ export class Editor {
     return this.buffer.line(this.cursor.row);
   }
 
-  /** In Normal mode, the cursor is on a tab's last cell. */
+  /** The cursor's screen column. On a tab in Normal mode, that's the tab's last cell. */
   get cursorCell(): number {
     const { cursor, visual } = this;
     const isAtEnd =

@@ -51,7 +51,7 @@ export function readFile(editor: Editor, name: string): Uint8Array {
   );
 }
 
-/** As in Vim, a file that is neither UTF-8 nor marked as UTF-16 is read as Latin-1, which keeps every byte. */
+/** Decodes a file. As in Vim, one that is neither UTF-8 nor marked as UTF-16 is read as Latin-1, which keeps every byte. */
 export function decode(bytes: Uint8Array): Content {
   checkSize(bytes.length);
   const marked = decodeMarked(bytes);

@@ -43,7 +43,7 @@ class Translator {
   isMultiline = false;
   #at = 0;
   #operators = BARE_OPERATORS.m;
-  /** Each item is an atom with its repeat, a `|`, or the opening of a group that isn't closed yet. */
+  /** The translated pattern so far. Each item is an atom with its quantifier, a `|`, or the opening of a group that isn't closed yet. */
   readonly #items: string[] = [];
   readonly #groupStarts: number[] = [];
   #hasMatchEnd = false;

@@ -45,10 +45,7 @@ export class Registers {
     this.#unnamed = target.toLowerCase();
   }
 
-  /**
-   * Stores deleted text. Whole lines go to register 1, shifting the older ones up to 9. So does part of a line, if a jump motion deleted
-   * it.
-   */
+  /** Stores deleted text. It goes to register 1, shifting older ones up to 9, unless it's within one line and no jump motion deleted it. */
   storeDeleted(name: string | undefined, register: Register, isJump = false): void {
     if (name === '_') return;
     if (name) this.storeYanked(name, register);

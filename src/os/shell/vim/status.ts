@@ -34,7 +34,7 @@ function ruler(editor: Editor): string {
   );
 }
 
-/** 'showcmd' shows the keys of an incomplete command, or the selection's size. */
+/** Returns the text for 'showcmd': the keys of an incomplete command, or the selection's size. */
 function pendingText(editor: Editor): string {
   if (!editor.options.showcmd) return '';
   let text = wrapText(textOfKeys(editor.keyboard.trail), Infinity)[0]!;

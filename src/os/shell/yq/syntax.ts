@@ -42,7 +42,7 @@ const TOKENS: readonly RegExp[] = [
   /^(@?[a-z]\w*)/,
 ];
 
-/** `to_entries`, `toEntries` and `toentries` are one name. */
+/** Normalizes a function name, so that `to_entries`, `toEntries` and `toentries` are the same. */
 export const normalName = (name: string): string => name.replaceAll('_', '').toLowerCase();
 
 function tokenize(source: string, functionNames: readonly string[]): string[] {

@@ -29,7 +29,7 @@ export interface PodLinkFilter extends PodLinks {
   restore(saved: SavedPodLinks): void;
 }
 
-/** Starts with links that pass everything. */
+/** Creates the pod link state. Initially, it lets all packets pass. */
 export function createPodLinks(namespaces: Namespaces, onChange: () => void): PodLinkFilter {
   let forwarding: Forwarding = { isOn: true, filtersBridge: true };
   let bridge: Bridge | undefined;

@@ -14,14 +14,16 @@ export interface ClientSession {
 export interface ServerSession {
   readonly certificate: Peer['certificate'];
   readonly problem: string | undefined;
-  /** The session can't be resumed once the listener trusts other CAs than these. */
+  /** The CAs that the listener trusted at the handshake. The session can't be resumed once they change. */
   readonly clientCas?: readonly Certificate[] | undefined;
 }
 
 /** Identifies a certificate by the last bytes of its signature. The serial number isn't unique, because users can choose it. */
 const idOf = (certificate: Certificate | undefined): string => certificate?.der.subarray(-12).join('.') ?? '';
 
-/** A session is resumed only with the same server, server name, client certificate and trusted CAs. */
+/**
+ * Returns the cache key for a TLS session, so that it's resumed only with the same server, server name, client certificate and trusted CAs.
+ */
 export function sessionKeyOf(address: string, port: number, options: DialOptions): string {
   const { serverName = '', identity, rootCas, insecureSkipVerify } = options;
   const trust = insecureSkipVerify ? 'insecure' : (rootCas ?? []).map(idOf).join();

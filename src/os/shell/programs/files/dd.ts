@@ -41,7 +41,7 @@ function numberOf(text: string | undefined, fallback: number): number {
   return Number(digits) * UNITS[unit];
 }
 
-/** Only `append`, `direct`, `dsync` and `sync` change anything in the lab, and only for the output. */
+/** The values that `iflag` and `oflag` accept. Only `append`, `direct`, `dsync` and `sync` have an effect, and only for the output. */
 const IO_FLAGS = 'append binary direct dsync noatime nocache noctty nonblock sync text';
 /** For each operand that takes keywords, its name in error messages and the supported keywords. */
 const KEYWORDS: Readonly<Record<string, readonly [noun: string, keywords: string]>> = {

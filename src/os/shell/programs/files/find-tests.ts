@@ -32,7 +32,7 @@ function typeTest({ isBusybox }: Tool, list: string): Test {
   );
 }
 
-/** GNU find rounds a size up to the unit, and BusyBox compares bytes. */
+/** Builds the test for `-size`. GNU find rounds a size up to the unit, and BusyBox compares bytes. */
 function sizeTest(process: Tool, text: string): Test {
   const unit = /\D?$/.exec(text)![0];
   const bytes = SIZE_UNITS[unit];

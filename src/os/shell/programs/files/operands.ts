@@ -9,7 +9,7 @@ export interface ErrorPrefix {
   gnu(operand: string): string;
   /** BusyBox: `can't remove 'x'`. The default is just the operand. */
   busybox?(operand: string): string;
-  /** Only the exit status reports a failure. */
+  /** Suppresses the message, so that only the exit status reports a failure. */
   readonly isQuiet?: boolean;
 }
 

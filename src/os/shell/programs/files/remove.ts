@@ -58,7 +58,7 @@ interface Removal {
   readonly confirm: Confirm | undefined;
 }
 
-/** If several of -f, -i, -I and --interactive are given, the last one wins. */
+/** Decides when rm asks for confirmation. If several of -f, -i, -I and --interactive are given, the last one wins. */
 function readPrompting({ sequence }: GivenOptions): { prompting: Prompting; ignoresMissing: boolean } {
   let prompting: Prompting = 'never';
   let ignoresMissing = false;

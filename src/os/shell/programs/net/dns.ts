@@ -150,7 +150,7 @@ function readQuestion(process: Process): Question {
   return { name, type: type ?? 'A', server, options };
 }
 
-/** dig: the answer as sections; +short, +search, +noall +answer, -x. */
+/** dig prints a DNS answer in sections. It supports +short, +search, +noall +answer and -x. */
 export const dig = async (process: Process): Promise<number> => {
   try {
     const { name, type, server, options } = readQuestion(process);

@@ -111,7 +111,7 @@ function tableOf(process: Tool, names: readonly string[], rows: readonly Process
   return [...title, ...rows.map((row) => line(columns.map((column) => column.show(row))))].map((text) => `${text}\n`).join('');
 }
 
-/** These keys of --sort have no column, or one whose text doesn't sort well. */
+/** Numeric sort keys for the `--sort` names that have no column, or whose column text doesn't sort correctly. */
 const SORT_KEYS: readonly (readonly [RegExp, (info: ProcessInfo) => number])[] = [
   [/^(l?start|start_time|stime)$/, ({ startedMs }) => startedMs],
   [/^etimes?$/, ({ startedMs }) => -startedMs],

@@ -26,7 +26,7 @@ function wrapped(words: readonly string[], columns: number): string {
   return lines.map((line) => `${line}\n`).join('');
 }
 
-/** Without `showsAll`, it lists only what differs from `stty sane`. */
+/** Formats the terminal's settings. Without `showsAll`, it lists only what differs from `stty sane`. */
 function describe({ mode, rows, columns }: Terminal, showsAll: boolean): string {
   const isShown = (name: string): boolean =>
     showsAll || (isSetting(name) ? mode[name] !== DEFAULT_TERMINAL_MODE[name] : ['-brkint', '-imaxbel'].includes(name));

@@ -37,7 +37,7 @@ async function countsOf({ isBusybox }: Tool, { reader }: Input, needsCharacters:
   return counts;
 }
 
-/** coreutils sizes the columns to fit the total size of all files, with at least 7 digits if a size is unknown. */
+/** Returns wc's column width. As in coreutils, it fits the total size of all files, and is at least 7 if a size is unknown. */
 function widthOf(process: Tool, operands: readonly string[], columns: number): number {
   if (columns === 1 && operands.length < 2) return 1;
   const sizes = orStdin(operands).map((name) => {
