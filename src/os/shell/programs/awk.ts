@@ -1,4 +1,6 @@
-/** awk's command line and error messages, as in Debian's mawk or in BusyBox. The language is in the folder `awk`. */
+/**
+ * awk's command line and error messages, as in Debian's mawk or in BusyBox. For the language, start with ../awk/parse.ts and ../awk/run.ts.
+ */
 import { FileError, type Program } from '#host';
 import { PatternError } from '#stdlib';
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../applet.ts';

@@ -1,4 +1,7 @@
-/** jq's command line, input and output. It prints colors only with -C. */
+/**
+ * jq queries and transforms JSON. This file has its command line, input and output, and prints colors only with -C. For the filter
+ * language, start with ../jq/syntax.ts and ../jq/evaluate.ts.
+ */
 import { BrokenPipeError, INPUT_LENGTH_MAX, type Process, type Program } from '#host';
 import { demandItems, ITEMS_MAX, lineBlocks, readBytes } from '../input.ts';
 import { builtins } from '../jq/builtins.ts';

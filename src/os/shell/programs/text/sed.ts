@@ -1,4 +1,4 @@
-/** sed's command line and its editing in place. The language is in the folder `sed`. */
+/** sed's command line and its editing in place. For the language, start with ../../sed/syntax.ts and ../../sed/run.ts. */
 import { INPUT_LENGTH_MAX, MemoryExhausted, type Program } from '#host';
 import { byteLength } from '#stdlib';
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
