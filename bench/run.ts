@@ -1,7 +1,4 @@
-/**
- * `npm run bench [-- filter …] [--runs N] [--against COMMIT] [--seconds N]`: figures of the simulator, of the cores and of the built lab in
- * a browser, medians of five runs, or of as many as asked for, with least and most. Prints, judges nothing.
- */
+/** `npm run bench` measures the simulator and the built lab, and prints medians and ranges. It never fails for being slow. */
 import { parseArgs } from 'node:util';
 import { addonsBenchmark } from './add-ons.ts';
 import { applicationsBenchmark } from './applications.ts';
@@ -12,6 +9,14 @@ import { listenBenchmark } from './listen.ts';
 import { simulationBenchmarks, type Figures } from './simulation.ts';
 import { targetBenchmarks } from './targets.ts';
 import { terminalBenchmarks } from './terminal.ts';
+
+const USAGE = `Usage: npm run bench -- [FILTER …] [options]
+  FILTER            run the benchmarks whose names contain this text
+  --runs N          how often to run each (default 5); one run is enough for applications and add-ons
+  --seconds N       how long to measure an idle, flooded or fast-forwarded cluster
+  --against COMMIT  alternate with that commit's build, and print the ratios (only for the targets)
+
+listen needs the real kubectl, etcd and kube-apiserver on the PATH. The comparison with webernetes needs npm ci --prefix bench.`;
 
 function median(values: readonly number[]): number {
   const sorted = values.toSorted((a, b) => a - b);
@@ -63,7 +68,7 @@ function otherBuild(commit: string): string {
 }
 
 const { values: options, positionals } = parseArgs({
-  options: { runs: { type: 'string', default: '5' }, against: { type: 'string' }, seconds: { type: 'string' } },
+  options: { runs: { type: 'string', default: '5' }, against: { type: 'string' }, seconds: { type: 'string' }, help: { type: 'boolean' } },
   allowPositionals: true,
 });
 const { against } = options;
@@ -79,6 +84,10 @@ const benchmarks = [
   addonsBenchmark(seconds),
   applicationsBenchmark(seconds),
 ].filter(({ runBuild }) => against === undefined || runBuild);
+if (options.help) {
+  console.log([USAGE, '', 'Benchmarks:', ...benchmarks.map(({ name }) => `  ${name}`)].join('\n'));
+  process.exit(0);
+}
 const filters = positionals.length > 0 ? positionals : [''];
 for (const filter of filters)
   if (!benchmarks.some(({ name }) => name.includes(filter)))

@@ -43,16 +43,36 @@ const USAGE = `Usage: npm run test:real -- [options]
   --version X.Y  the Kubernetes release of the lab and of the real programs (default ${UNVERSIONED})
   --seed TEXT    the seed of the generated requests and keys (default 1)
   --cases N      how many requests or shell lines to generate (default 4000), and how many edits (default 300)
-  --only REGEXP  the parts (requests, controllers, describe, kubectl, etcdctl, charts, packages, releases, flags,
-                 bootstrap, options, takeover,
-                 flow-control, costs, printers, bash, vim, yq, shell-errors,
-                 ${SHELL_COMPARISONS.map(({ name }) => name).join(', ')}), bases or scenarios to run
+  --only REGEXP  the parts, bases or scenarios to run
   --show N       how many groups of differences, and differences per scenario, to print (default 20)
   --port N       the first of three ports for the real servers (default: any free ones)
   --replay       compare with the recorded sample, which needs no binaries
   --update       like --replay, and rewrite the list of the sample's differences
   --record       record the sample again, and rewrite that list
-                 (with --only and any part but requests, costs, packages and flags: record that part instead)`;
+                 (with --only and any part but requests, costs, packages and flags: record that part instead)
+
+The parts allow no difference, unless they name a target:
+  requests       creates, updates, patches, subresources, tables and field selectors, made from bases.yaml (targets in the report)
+  controllers    scenarios on the real controller manager and scheduler, with fake kubelets (three minutes; Events are only reported)
+  bootstrap      the objects that a new API server creates
+  options        selectors, and list, watch and delete options (99%)
+  flow-control   classification, seats, borrowing and bursts (90 seconds; shares of rejections within 10 points)
+  takeover       the real scheduler and controller manager run the lab, and must log no error
+  costs          CPU time and memory of the API server and etcd (within a factor of 4; needs Linux and 1.33)
+  describe       kubectl describe, for every kind with its own describer
+  printers       output formats, pods' columns and ApplySets (99%)
+  kubectl        KYAML, kuberc files and generated manifests (needs kubectl 1.34)
+  flags          the commands and flags of kubectl and kubeadm
+  etcdctl        the transcripts marked "# recorded:"
+  charts         helm template of the lab's charts
+  packages       helm create, show, package, dependency, repo and search
+  releases       the real Helm over the bridge, alone and in turns with the lab's (five minutes)
+  yq             the command lines in yq-cases.yaml
+  bash           the screen and cursor after fixed dialogues, and after generated editing keys (98%)
+  vim            the saved file after generated edits (98%)
+  shell-errors   output and status after an error in bash, dash and ash, apart from the listed differences
+  ${SHELL_COMPARISONS.map(({ name }) => name).join(', ')}
+                 output, errors, status and files of generated command lines (99%)`;
 
 const SAMPLE = { seed: 'sample', count: 800 };
 const PORT_MAX = 65533;

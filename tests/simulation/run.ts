@@ -1,10 +1,4 @@
-/**
- * `npm run sim`: many seeds, faults on, promises checked. A seed that fails is made smaller and told with the line that replays it;
- * the exit code is then 1.
- * --seeds N (10)  --seed S (first seed, or the one to replay)  --topology stacked|external|etcd|snapshots|etcd-machines|raft (the first three by turns)
- * --events N (of etcd alone, under faults: 2000)  --faults-ms N (of whole clusters: 60000)  --keep 0,3 (only these faults of a seed)
- * --no-shrink  --stop-at-failure  --verbose (a line per seed, and what befalls it)
- */
+/** `npm run sim` checks invariants under random faults. It shrinks a failing seed, prints the options that replay it, and exits with 1. */
 import { parseArgs } from 'node:util';
 import { runCluster } from './cluster/cluster-run.ts';
 import { runEtcd } from './control-plane/etcd/etcd-run.ts';
@@ -31,6 +25,23 @@ const SEEDS_PER_LINE = 500;
 /** Runs that making a failure smaller may take: of a whole cluster each takes many seconds. */
 const SHRINK_RUNS = { etcd: 200, cluster: 12 } as const;
 
+const USAGE = `Usage: npm run sim -- [options]
+  --topology NAME    what to run (default: ${BY_TURNS.join(', ')} in turn)
+      raft               the consensus core alone: Raft's invariants after every event
+      etcd               members without machines: safety, durability, linearizability, watches, leases, hashes and recovery
+      etcd-machines      etcd processes on machines with a network: histories, watches, leaders and hashes
+      stacked, external  whole clusters: one leader per term, one active scheduler and controller manager,
+                         no duplicate container, no lost write, no exceeded quota, and recovery
+      snapshots          the same across snapshots and restores, which must leave no later write
+  --seeds N          how many seeds to run (default 10)
+  --seed N           the first seed, or the only one without --seeds
+  --events N         how many events a seed of raft or etcd has (default ${EVENTS_PER_SEED})
+  --faults-ms N      how long a whole cluster gets faults (default 60000)
+  --keep 0,3         inject only these of a seed's faults
+  --no-shrink        don't reduce a failing seed to the faults that matter
+  --stop-at-failure  stop at the first failing seed
+  --verbose          print each seed and its faults`;
+
 const { values } = parseArgs({
   options: {
     seeds: { type: 'string', default: '10' },
@@ -42,8 +53,13 @@ const { values } = parseArgs({
     'no-shrink': { type: 'boolean', default: false },
     'stop-at-failure': { type: 'boolean', default: false },
     verbose: { type: 'boolean', default: false },
+    help: { type: 'boolean', default: false },
   },
 });
+if (values.help) {
+  console.log(USAGE);
+  process.exit(0);
+}
 
 /** What the command line asks for; says what is wrong with it and ends otherwise. */
 function wanted() {

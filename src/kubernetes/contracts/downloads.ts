@@ -1,4 +1,12 @@
-/** The protocol by which a command asks the lab for an external file. Machines never fetch anything themselves. */
+/**
+ * The protocol by which a command asks the lab for an external file. Machines never fetch anything themselves. The workstation's shells get
+ * an uplink to the lab, their children inherit it, and ssh forwards it, so a pod never has one.
+ *
+ * Only the learner may cause a request to another host. The page marks the keys that the learner types, and a job counts as typed if its
+ * whole command line and all its input were marked. `.bashrc`, `PROMPT_COMMAND` and a host page's command, even one that is recalled from
+ * the history, never count. A typed line can still call someone else's alias or script, so only a URL that the line itself names can give or
+ * use a stored permission.
+ */
 
 /** A line as it was entered at a prompt, before any alias or variable is expanded. The ID tells two runs of it apart. */
 export interface CommandLine {

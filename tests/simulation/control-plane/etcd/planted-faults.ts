@@ -1,6 +1,8 @@
 /**
- * Faults planted one at a time, each of which the simulation must catch: a text of a source file is replaced by another one while the
- * simulation is bundled, nothing on disk is touched. Run by `planted.ts`, kept in docs/contribute/TESTING.md.
+ * Bugs that the simulation must catch. `planted.ts` applies one at a time while it bundles the sources, and changes no file.
+ *
+ * Four more are too rare for the simulation, so unit tests cover them: a commit beyond the appended entries, committing an earlier term's
+ * entry by counting replicas, a stale snapshot that replaces the log, and a member that ignores a leader it doesn't know.
  */
 
 /** A fault: what it comes to, and how it is planted. */

@@ -1,4 +1,8 @@
-/** The correctness bugs that etcd's own robustness tests list, each as the smallest thing that would show it here. What cannot happen here at all is told in docs/contribute/TESTING.md. */
+/**
+ * The smallest cases of the watch and compaction bugs that etcd's robustness tests list. The tests of authentication cover its bug, and the
+ * seeds cover lost writes on a single member. An inconsistent revision after a crash can't occur here, because a snapshot stores the data
+ * and its index in one record.
+ */
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import type { LogRequest } from '../../../../src/control-plane/etcd/requests.ts';
