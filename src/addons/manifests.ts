@@ -1,4 +1,4 @@
-/** The add-ons that come with the lab. Only the workstation carries their manifests. */
+/** The manifests of the add-ons that come with the lab. Only the workstation has them on disk. */
 import dashboardManifest from './dashboard/manifest.yaml?raw';
 import gatewayCrds from './gateway/crds.yaml?raw';
 import gatewayManifest from './gateway/manifest.yaml?raw';

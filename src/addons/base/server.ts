@@ -22,7 +22,7 @@ export const plain = (status: number, body: string): HttpAnswer => ({
 export const logError = (process: Process, error: unknown, prefix = ''): void =>
   klogTelemetry(process).log('error', prefix + errorMessage(error));
 
-/** A client with the pod's service account. Throws where the pod has none. */
+/** Creates an API client that uses the pod's service account. Throws if the pod has none. */
 export const clientOf = ({ network, clock, files, env, crypto, name }: Process): RestClient =>
   restClient({ network, clock, files, config: inClusterConfig(files, env, crypto), userAgent: name });
 

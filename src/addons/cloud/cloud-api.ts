@@ -1,9 +1,9 @@
 /** The types and the client for the lab's cloud API. A real cloud-controller-manager uses its provider's SDK instead. */
 import { createHttpClient, type Process } from '#host';
 
-/** Where the API listens, on the load balancer's machine. */
+/** The port of the cloud API, which runs on the load balancer's machine. */
 export const CLOUD_PORT = 8774;
-/** The addresses of the cloud's load balancers. */
+/** The IP range from which the cloud's load balancers get their addresses. */
 export const BALANCER_RANGE = '10.0.100.0/24';
 /** The file in which the lab lists the cloud's machines. */
 export const INSTANCES_FILE = '/var/lib/lab-cloud/instances.json';
@@ -47,7 +47,7 @@ interface Collections {
   'load-balancers': Balancer;
 }
 
-/** Each call rejects with the cloud's error message or a network error. */
+/** The cloud API client. Each call rejects with the cloud's error message or a network error. */
 export interface Cloud {
   list<C extends keyof Collections>(collection: C): Promise<Collections[C][]>;
   put<C extends keyof Collections>(collection: C, item: Collections[C]): Promise<Collections[C]>;

@@ -19,8 +19,8 @@ const FLAGS: FlagNames = Object.freeze({
 });
 
 /**
- * Flags: `--cloud-provider=lab`, `--cloud-address`, `--cluster-cidr`, `--configure-cloud-routes`, `--controllers`, `--secure-port` (10258),
- * `--leader-elect` …. Ends with 0 after SIGTERM, with 1 when it lost its Lease or could not start.
+ * Flags: `--cloud-provider=lab`, `--cloud-address`, `--cluster-cidr`, `--configure-cloud-routes`, `--controllers`, `--secure-port` (10258)
+ * and the leader election flags. Exits with 0 after SIGTERM, or with 1 if it loses its Lease or can't start.
  */
 export const cloudControllerManager: Program = withFlags(
   [COMPONENT_FLAGS, SERVING_FLAGS, LEADER_FLAGS, FLAGS],

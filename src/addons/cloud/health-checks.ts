@@ -5,7 +5,7 @@ const TIMEOUT_MS = 1_000;
 /** An instance gets no more connections after this many consecutive failed checks. */
 const FALL = 2;
 
-/** Targets are `address:port`. */
+/** Tracks the health of targets, each named `address:port`. */
 interface HealthChecks {
   isHealthy(target: string): boolean;
   /** Checks each target once, and drops the state of all other targets. */
@@ -25,7 +25,7 @@ async function answers({ network, clock }: Process, target: string): Promise<boo
   }
 }
 
-/** A target is unhealthy until its first successful check. */
+/** Creates the health checker. A target is unhealthy until its first successful check. */
 export function healthChecks(process: Process, onChange: () => void): HealthChecks {
   const failures = process.checkpoint.map<number>('failures');
   const isHealthy = (target: string): boolean => (failures.get(target) ?? FALL) < FALL;

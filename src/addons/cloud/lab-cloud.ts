@@ -102,7 +102,7 @@ async function answer(cloud: CloudNetwork, method: string, path: string, body: s
   return json(item ?? {});
 }
 
-/** Needs a privileged process. After it exits, the load balancers keep their last configuration. */
+/** The cloud provider's program, which needs a privileged process. After it exits, the load balancers keep their last configuration. */
 export const labCloud: Program = async (process) => {
   const cloud = new CloudNetwork(process);
   process.files.watch(INSTANCES_FILE, () => cloud.enforce());

@@ -7,7 +7,10 @@ import { hasTaint, instanceNameOf, providerIdOf, taintsWithout, reportRouteCondi
 
 const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 
-/** Marking a control plane node replaces its taints, so also check for the kubelet's annotation. */
+/**
+ * Whether the Node still needs initializing. The taint alone isn't enough, because marking a control plane node replaces its taints, so the
+ * kubelet's annotation counts too.
+ */
 const waitsForCloud = (node: Node): boolean =>
   hasTaint(node, UNINITIALIZED) || (!node.spec?.providerID && 'alpha.kubernetes.io/provided-node-ip' in (node.metadata.annotations ?? {}));
 

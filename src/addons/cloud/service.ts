@@ -12,13 +12,13 @@ import { hasTaint, instanceNameOf } from './cloud-nodes.ts';
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
 const KUBE_PROXY_HEALTH_PORT = 10_256;
 
-/** A Service with a loadBalancerClass belongs to another controller. */
+/** Whether this controller should provide a load balancer. A Service with a loadBalancerClass belongs to another controller. */
 const wantsBalancer = ({ spec, metadata }: Service): boolean =>
   spec?.type === 'LoadBalancer' && !spec.loadBalancerClass && !metadata.deletionTimestamp;
 const hasFinalizer = ({ metadata }: Service): boolean => metadata.finalizers?.includes(FINALIZER) ?? false;
 const balancerNameOf = ({ metadata }: Service): string => `a${metadata.uid!.replaceAll('-', '')}`.slice(0, 32);
 
-/** Node readiness is left to the load balancer's health checks (KEP-3458). */
+/** Whether the node is a load balancer backend. Readiness isn't checked here, because the balancer's health checks cover it (KEP-3458). */
 const isBalancedTo = (node: Node): boolean =>
   Boolean(node.spec?.providerID) &&
   !node.metadata.deletionTimestamp &&

@@ -12,7 +12,7 @@ const DEFAULT_CAPACITY = 9_984;
 const CAPACITY_MIN = 1_024;
 const CAPACITY_MAX = 20_000;
 
-/** TTLs are in seconds. */
+/** The capacity and TTL limits for one class of answers. TTLs are in seconds. */
 interface Rules {
   capacity: number;
   maxTtl: number;
@@ -58,7 +58,10 @@ interface Entry {
 
 export interface Cache {
   get(query: DnsQuery): DnsAnswer | undefined;
-  /** Returns the answer with the TTL that it's cached for. `denialTtl` stands for the SOA record, which the lab's answers lack. */
+  /**
+   * Caches an answer, and returns it with the TTL that it's cached for. `denialTtl` is the TTL for negative answers. It would normally come
+   * from the SOA record, which the lab's answers lack.
+   */
   put(query: DnsQuery, answer: DnsAnswer, denialTtl: number): DnsAnswer;
   clear(): void;
 }
@@ -71,7 +74,7 @@ const withTtl = (answer: DnsAnswer, id: number, ttl: number): DnsAnswer => ({
   answers: answer.answers.map((record) => ({ ...record, ttl })),
 });
 
-/** Returns undefined for a block without the plugin. */
+/** Creates a server block's cache. Returns undefined if the block has no cache plugin. */
 export function createCache(
   process: Pick<Process, 'checkpoint' | 'clock' | 'holdMemory'>,
   block: ServerBlock,

@@ -126,7 +126,7 @@ function followCorefile(
   });
 }
 
-/** These plugins warn about any other property. */
+/** The supported properties of the cache and forward plugins. Any other property of these two logs a warning. */
 const IMPLEMENTED_PROPERTIES: Readonly<Record<string, readonly string[]>> = {
   cache: ['success', 'denial', 'disable', 'servfail'],
   forward: ['max_concurrent'],
@@ -139,7 +139,7 @@ async function blocksOf(process: Process, text: string, path: string): Promise<r
   for (const name of new Set(blocks.flatMap(({ plugins }) => plugins.map((plugin) => plugin.name))))
     if (IGNORED_PLUGINS.includes(name)) await process.stdout.write(`[WARNING] plugin/${name}: this plugin has no effect in this lab\n`);
   for (const plugin of new Set(blocks.flatMap(({ plugins }) => plugins))) {
-    // Invalid settings have to fail before a reload replaces anything.
+    // Parse the settings now, so that invalid ones throw before a reload replaces the running configuration.
     if (plugin.name === 'cache') cacheSettingsOf(plugin);
     if (plugin.name === 'forward') maxConcurrentOf(plugin);
     for (const [property = ''] of plugin.properties)

@@ -16,10 +16,10 @@ export interface ServerBlock {
   readonly plugins: readonly CorefilePlugin[];
 }
 
-/** The plugins that the lab implements, and the others of kubeadm's Corefile. */
+/** The plugins that the lab implements, plus the remaining ones in kubeadm's default Corefile. */
 const USUAL = 'cache errors forward health hosts kubernetes loadbalance log loop prometheus ready reload rewrite'.split(' ');
 
-/** The other plugins of the official build. */
+/** The remaining plugins of the official CoreDNS build. They're accepted with a warning and have no effect. */
 export const IGNORED_PLUGINS: readonly string[] =
   `acl any auto autopath azure bind bufsize cancel chaos clouddns debug dns64 dnssec dnstap erratic
   etcd file geoip grpc header import k8s_external local metadata minimal multisocket nsid on pprof root route53 secondary sign template timeouts
@@ -32,13 +32,13 @@ export const bare = (name: string): string => name.toLowerCase().replace(/(.)\.$
 
 export const isInZone = (name: string, zone: string): boolean => zone === '.' || `.${name}`.endsWith(`.${bare(zone)}`);
 
-/** Reads a plugin's argument, or throws. */
+/** Parses a plugin's argument as a nonnegative integer, or throws. */
 export function wholeNumber(plugin: string, word: string): number {
   if (!/^\d+$/.test(word)) throw new Error(`plugin/${plugin}: "${word}" must be a whole number that isn't negative`);
   return Number(word);
 }
 
-/** Throws CoreDNS's real error messages. */
+/** Parses a Corefile into server blocks. Throws CoreDNS's real error messages. */
 export function parseCorefile(text: string, path: string): ServerBlock[] {
   const blocks: ServerBlock[] = [];
   let zones: string[] | undefined;

@@ -5,18 +5,18 @@ import type { DnsMetrics } from './metrics.ts';
 import { emptyAnswer, type PluginSurroundings } from './plugins.ts';
 
 const READ_TIMEOUT_MS = 2_000;
-/** Without the loop plugin, a query that goes round in a loop ends here. */
+/** The most upstream messages in flight. It stops a forwarding loop when the loop plugin isn't enabled. */
 const MESSAGES_MAX = 200;
-/** The queries of a batch would arrive one after another, so they only count as concurrent if the upstream takes this long. */
+/** A batch simulates queries that arrive one after another, so they count toward `max_concurrent` only if the upstream takes this long. */
 const BATCH_OVERLAP_MS = 100;
 
-/** Throws if the setting is invalid. */
+/** Reads the forward plugin's `max_concurrent` limit, which is Infinity by default. Throws if it's invalid. */
 export function maxConcurrentOf({ properties }: CorefilePlugin): number {
   const setting = properties.find(([name]) => name === 'max_concurrent');
   return (setting && wholeNumber('forward', setting[1] ?? '')) || Infinity;
 }
 
-/** A batch gets one line in the log, which ends with this. */
+/** Returns a log suffix such as ` (50 queries)`, because a batch of queries is logged as one line. */
 export const batchSuffix = ({ count = 1 }: DnsQuery): string => (count > 1 ? ` (${count} queries)` : '');
 
 export function createForwarder(process: Process, metrics: DnsMetrics): PluginSurroundings['forward'] {

@@ -4,7 +4,7 @@ import { ignoreFailure } from '#stdlib';
 import { hasPlugin, type ServerBlock } from './corefile.ts';
 import { upstreamsOf, type PluginSurroundings } from './plugins.ts';
 
-/** The probe itself arrives twice if no upstream responds. */
+/** More arrivals of the probe query than this prove a loop. Without a loop, it arrives twice if no upstream responds. */
 const ARRIVALS_MAX = 2;
 
 export interface LoopDetector {

@@ -14,7 +14,7 @@ interface Upstreams {
 export interface PluginSurroundings {
   readonly names: ClusterNames;
   readonly forward: (upstreams: Upstreams, query: DnsQuery) => Promise<DnsAnswer>;
-  /** Name servers of a resolver file that `forward` names. */
+  /** Returns the name servers in a resolv.conf file that a `forward` line refers to. */
   readonly serversOf: (path: string) => readonly string[];
   /** Returns a hosts file's lines, or an empty list if it's missing. */
   readonly linesOf: (path: string) => readonly string[];
@@ -88,7 +88,10 @@ function fromHosts(block: ServerBlock, query: DnsQuery, linesOf: PluginSurroundi
   return undefined;
 }
 
-/** The servers that a block forwards a name to; undefined if it doesn't forward that name. Every loopback address is the server's own. */
+/**
+ * Returns the servers that a block forwards a name to, or undefined if it doesn't forward it. Loopback addresses become 127.0.0.1, because
+ * they all reach this server.
+ */
 export function upstreamsOf(block: ServerBlock, name: string, { serversOf }: PluginSurroundings): Upstreams | undefined {
   const plugin = pluginsOf(block, 'forward').find(({ args }) => isInZone(name, args[0] ?? '.'));
   if (!plugin) return undefined;

@@ -27,7 +27,7 @@ export function createResponder(process: Process, { socket, surroundings, metric
   let caches = new Map<ServerBlock, Cache | undefined>();
   const resolve = async (block: ServerBlock, query: DnsQuery): Promise<DnsAnswer> => {
     const answer = await answerBy(block, query, surroundings);
-    // Until the first lists have arrived, every Service seems to be missing.
+    // Don't cache before the informers have synced, because until then every Service seems to be missing.
     if (hasPlugin(block, 'kubernetes') && !isSynced()) return answer;
     return caches.get(block)?.put(query, answer, surroundings.names.ttl) ?? answer;
   };

@@ -1,6 +1,6 @@
 /**
- * An application that looks up one name at a fixed rate, as one does that opens a connection for each request. Like the C library, it
- * follows the search list and asks for A and AAAA records together. Lookups travel in batches, so a high rate needs few messages.
+ * An application that looks up one name at a fixed rate, like a client that opens a new connection for each request. Like the C library, it
+ * follows the search list and asks for A and AAAA records together. Lookups are sent in batches, so a high rate needs few messages.
  */
 import {
   candidatesOf,
@@ -79,7 +79,7 @@ function startLookups(process: Process, name: string, rate: number, cacheMs: num
     try {
       if (++pending > PENDING_BATCHES_MAX) throw new Error('too many pending lookups');
       if (startMs >= cachedUntilMs) {
-        // With a cache, the lookups that miss it together share one result.
+        // With caching on, the whole batch shares a single lookup.
         await lookUpBatch(process, name, cacheMs > 0 ? 1 : count, tally);
         cachedUntilMs = clock.monotonicMs() + cacheMs;
       }

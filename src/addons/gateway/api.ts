@@ -1,4 +1,4 @@
-/** The Gateway API's objects, as far as the controller reads them. The API server has filled in the defaults of the CRDs. */
+/** Types for the Gateway API fields that the controller reads. They assume that the API server has applied the CRDs' defaults. */
 import type { Condition, KubeObject, LabelSelector } from '#apimachinery';
 import type { Resource } from '#client';
 
@@ -66,7 +66,7 @@ export interface Gateway extends KubeObject {
   readonly status?: GatewayStatus;
 }
 
-/** A header or a query parameter. Only a match has a `type`. */
+/** A header or query parameter. `type` is set only when it's part of a route match. */
 export interface NamedValue {
   readonly type?: string;
   readonly name: string;

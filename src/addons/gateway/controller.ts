@@ -14,7 +14,7 @@ import { createStore } from './store.ts';
 
 const NAME = 'gateway-controller';
 const HEALTH_PORT = 8081;
-/** Every change leads to the same pass, so the queue has only this key. */
+/** The work queue's only key. Every change triggers the same reconciliation of the whole cluster. */
 const KEY = 'gateways';
 const GATHER_MS = 200;
 
@@ -25,7 +25,7 @@ function controllerBody(context: ReconcileContext): ControllerBody {
     watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), GATHER_MS),
   ];
   return {
-    // The store knows which informers to wait for.
+    // Wait for the store's `synced()` instead of each informer's, because the store skips the optional GRPCRoute informer.
     watches: watches.map((watch) => ({ ...watch, informer: store })),
     reconcile: () => reconcile(context),
     backOff: { baseDelayMs: 500, maxDelayMs: 30_000 },
@@ -44,7 +44,7 @@ export const gatewayController: Program = exporter({ string: 'create-gateway-cla
   informers.start(signal);
   await store.synced();
   const openPorts = portOpener(process, store);
-  // After a restart, the existing Gateways must work before the pod is ready.
+  // Open the existing Gateways' ports first, so that after a restart they work before the pod reports ready.
   await openPorts(planServices(store.plan().gateways.values(), store.services.lister.inNamespace(namespace).filter(isOwnService)));
   const checkExposure = exposureCheck(clock, store.slices.lister);
   const context = { client, clock, store, openPorts, checkExposure, namespace, className: flags.get('create-gateway-class') };

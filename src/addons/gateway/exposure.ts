@@ -12,11 +12,11 @@ import type { Exposure } from './status.ts';
 
 export const KUBE_PROXY_DELAY_MS = 1_200;
 
-/** `isSettling` means that only the delay is left, so the caller has to ask again. */
+/** Checks whether a Gateway's Service carries traffic. `isSettling` means that only kube-proxy's delay is left, so check again later. */
 export type ExposureCheck = (plan: ServicePlan, service: Service | undefined) => Exposure & { readonly isSettling?: boolean };
 
 export function exposureCheck(clock: Clock, slices: Lister<EndpointSlice>): ExposureCheck {
-  /** Each version of a Service is a new object, so a change starts the delay again. */
+  /** When each Service first looked ready. An updated Service is a new object, so any change restarts the delay. */
   const readySinceMs = new WeakMap<Service, number>();
   return ({ gateway, name, ports, addresses: planned, problem }, service) => {
     const addresses = addressesIn(service).filter((address) => planned.includes(address));

@@ -14,7 +14,7 @@ export interface RequestUrl {
   readonly search: string;
 }
 
-/** `add` appends to an existing value with a comma. A `Set-Cookie` header can't be joined like that, so it's repeated. */
+/** Applies a header modifier. `add` appends to an existing value with a comma, except for `Set-Cookie`, which must be repeated instead. */
 export function modifyHeaders(headers: HeaderPairs, { set = [], add = [], remove = [] }: HeaderModifier = {}): HeaderPairs {
   const replaced = [...remove, ...set.map(({ name }) => name)].map((name) => name.toLowerCase());
   const result = [
@@ -36,7 +36,7 @@ export function rewritePath(path: string, prefix: string, { replaceFullPath, rep
   return result.startsWith('/') ? result : `/${result}`;
 }
 
-/** The `Location` header. A new scheme brings its default port; otherwise the listener's port stays. */
+/** Builds a redirect's `Location` header. Without an explicit port, it uses the new scheme's default port, or else the listener's. */
 export function redirectLocation(url: RequestUrl, prefix: string, redirect: Redirect): string {
   const scheme = redirect.scheme ?? url.scheme;
   const port = redirect.port ?? DEFAULT_PORTS[redirect.scheme ?? ''] ?? url.port;

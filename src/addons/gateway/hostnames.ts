@@ -1,6 +1,6 @@
 /** Hostnames of listeners and routes. A wildcard stands for one or more labels, and the empty name stands for every host. Pure. */
 
-/** Whether every host of `name` is also a host of `pattern`. */
+/** Whether `pattern` matches every host that `name` matches. For example, `*.example.com` covers `a.example.com`. */
 export const covers = (pattern: string, name: string): boolean =>
   pattern === '' || pattern === name || (pattern.startsWith('*.') && name.endsWith(pattern.slice(1)));
 

@@ -11,7 +11,7 @@ const HTTP_ROUTE: RouteKind = { group: GROUP, kind: 'HTTPRoute' };
 
 export interface ListenerPlan {
   readonly spec: Listener;
-  /** It's empty if the listener accepts every host. */
+  /** Empty if the listener accepts every host. */
   readonly hostname: string;
   readonly supportedKinds: readonly RouteKind[];
   readonly identities: readonly Identity[];

@@ -4,13 +4,13 @@ import { compilePattern } from '#stdlib/regexp';
 import type { NamedValue, RouteMatch } from './api.ts';
 import { bySpecificity } from './hostnames.ts';
 
-/** In order of precedence. The API lets each controller choose where regular expressions rank. */
+/** Path match types in order of precedence. The API lets each controller choose where regular expressions rank. */
 const PATH_TYPES = ['Exact', 'RegularExpression', 'PathPrefix'];
 const ANY_PATH = { type: 'PathPrefix', value: '/' };
 
 export interface MatchedRequest {
   readonly method: string;
-  /** It doesn't include the query. */
+  /** The request path, without the query. */
   readonly path: string;
   readonly query: URLSearchParams;
   readonly headers: HeaderPairs;
@@ -19,12 +19,12 @@ export interface MatchedRequest {
 /** One entry of a rule's `matches`, compiled. */
 export interface Matcher {
   readonly path: NonNullable<RouteMatch['path']>;
-  /** Of two matchers, the one with the higher number at the first difference wins. */
+  /** The sort key for precedence. Ranks are compared element by element, and the higher number wins. */
   readonly rank: readonly number[];
   accepts(request: MatchedRequest): boolean;
 }
 
-/** A prefix matches whole path segments, so its trailing slash doesn't count. */
+/** Strips a prefix's trailing slash, which is insignificant because prefixes match whole path segments. */
 export const bare = (prefix: string): string => prefix.replace(/\/$/, '');
 
 function valueTest({ type, value }: Omit<NamedValue, 'name'>): (text: string) => boolean {
@@ -34,7 +34,7 @@ function valueTest({ type, value }: Omit<NamedValue, 'name'>): (text: string) =>
   return (text) => pattern.test(text);
 }
 
-/** Throws PatternError for an invalid regular expression. */
+/** Compiles one entry of a rule's `matches`. Throws PatternError for an invalid regular expression. */
 export function compileMatch({ path = ANY_PATH, method, headers = [], queryParams = [] }: RouteMatch): Matcher {
   const acceptsPath = valueTest(path);
   // Header names ignore case, and only the first entry for a name counts.

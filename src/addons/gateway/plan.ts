@@ -12,7 +12,7 @@ const NO_PARAMETERS: Problem = { reason: 'InvalidParameters', message: "This con
 
 export interface GatewayPlan {
   readonly gateway: Gateway;
-  /** Why the Gateway isn't accepted, whatever its listeners are. */
+  /** Why the Gateway as a whole isn't accepted. Problems with single listeners are recorded on the listeners. */
   readonly refusal: Problem | undefined;
   readonly listeners: readonly ListenerPlan[];
 }
@@ -20,7 +20,7 @@ export interface GatewayPlan {
 export interface RoutePlan extends RulesPlan {
   readonly route: Route;
   readonly kind: 'HTTPRoute' | 'GRPCRoute';
-  /** It lists only the parents that belong to this controller. */
+  /** The route's parent Gateways, limited to those that belong to this controller. */
   readonly parents: readonly { readonly parentRef: ParentReference; readonly refusal: Problem | undefined }[];
 }
 
@@ -31,7 +31,7 @@ export interface Plan {
   readonly routes: readonly RoutePlan[];
 }
 
-/** The API breaks ties by age, and then by namespace and name. */
+/** Sorts by creation time, and then by namespace and name, which is how the Gateway API breaks ties. */
 function oldestFirst<T extends KubeObject>(objects: readonly T[]): T[] {
   const age = (object: T): string => `${object.metadata.creationTimestamp} ${objectKey(object)}`;
   return [...objects].sort((a, b) => (age(a) < age(b) ? -1 : 1));

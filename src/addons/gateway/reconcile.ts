@@ -23,10 +23,12 @@ export interface ReconcileContext {
   readonly className: string | undefined;
 }
 
-/** These errors mean that the cache is behind. The change that it missed starts the next pass. */
+/** Whether a write failed because the informer cache is behind. No retry is needed, because the missed change triggers the next pass. */
 const isStale = (error: unknown): boolean => isConflict(error) || isNotFound(error) || isAlreadyExists(error);
 
-/** The manifest can't hold the class, because kubectl can't create a CRD and one of its objects in the same run. */
+/**
+ * Creates the default GatewayClass. It isn't in the manifest, because kubectl can't create a CRD and one of its objects in the same run.
+ */
 async function createClass({ client, store, className: name }: ReconcileContext): Promise<void> {
   if (!name || store.plan().classes.length > 0 || store.classes.lister.get(name)) return;
   const spec = { controllerName: CONTROLLER_NAME, description: "The lab's gateway add-on" };

@@ -4,7 +4,7 @@ import type { KubeObject } from '#apimachinery';
 import type { Identity } from '#host';
 import { GROUP, type Gateway, type GatewayClass, type Reference, type ReferenceGrant, type Route } from './api.ts';
 
-/** A key is `namespace/name`. */
+/** The cluster objects that the planner reads. Lookups take a `namespace/name` key. */
 export interface ClusterView {
   readonly classes: readonly GatewayClass[];
   readonly gateways: readonly Gateway[];

@@ -15,20 +15,20 @@ export interface GatewayPort {
   /** Returns the accepted listeners that the port has now. */
   listeners(): readonly ListenerPlan[];
   endpoints(target: Target): readonly Endpoint[];
-  /** It counts the requests to each Service port, for round robin. */
+  /** The number of requests to each Service port, for round robin. */
   readonly turns: WeakMap<object, number>;
 }
 
 type Outgoing = Pick<Forwarding, 'path' | 'headers' | 'timeoutMs' | 'triesMax'>;
 
-/** Only the most specific listener for a host handles it, even if another one has a matching route. */
+/** Picks the most specific listener for a host. Only that listener handles the request, even if another one has a matching route. */
 function listenerFor(gatewayPort: GatewayPort, host: string): ListenerPlan | undefined {
   const matching = gatewayPort.listeners().filter(({ hostname }) => covers(hostname, host));
   const [listener] = matching.sort((a, b) => bySpecificity(a.hostname, b.hostname));
   return listener?.isValid ? listener : undefined;
 }
 
-/** The certificate for the name that a client asks for (SNI). Without one, the handshake fails. */
+/** Returns the certificate for the server name that a client sent (SNI). Undefined makes the handshake fail. */
 export function identityFor(gatewayPort: GatewayPort, serverName: string): Identity | undefined {
   const host = serverName.toLowerCase();
   const identities = listenerFor(gatewayPort, host)?.identities ?? [];
@@ -81,7 +81,7 @@ async function applyRule(
   const { scheme, host, path, request } = visit;
   const { port } = gatewayPort;
   const search = request.path.slice(path.length);
-  // A filter that's missing may be the one that checks passwords, so the API forbids skipping it.
+  // Fail on an unknown filter. The API forbids skipping it, because it might be the one that checks passwords.
   if (filters.some(({ extensionRef }) => extensionRef)) return refuse(visit, 500, `${rule.name} has an unknown filter`);
   const redirect = filters.find(({ requestRedirect }) => requestRedirect)?.requestRedirect;
   if (redirect)
@@ -100,7 +100,7 @@ async function applyRule(
   return send(visit, gatewayPort, target, { ...outgoing, ...(rule.timeoutMs && { timeoutMs: rule.timeoutMs, triesMax: 1 }) });
 }
 
-/** Responds with 404 if no rule matches. */
+/** Routes a request by the first matching rule, or responds with 404. */
 export async function respond(visit: Visit, gatewayPort: GatewayPort): Promise<HttpAnswer> {
   const { host, path, request } = visit;
   const matched = { method: request.method, headers: request.headers, path, query: new URLSearchParams(request.path.slice(path.length)) };

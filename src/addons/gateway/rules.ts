@@ -7,7 +7,7 @@ import { kindName, missingGrant, targetKey, unknownFields, type ClusterView, typ
 
 const RULE_FIELDS = ['name', 'matches', 'filters', 'backendRefs', 'timeouts'];
 const FILTER_TYPES = ['RequestHeaderModifier', 'ResponseHeaderModifier', 'RequestRedirect', 'URLRewrite', 'RequestMirror', 'ExtensionRef'];
-/** The proxy speaks only plain HTTP/1.1 to backends. */
+/** The backend protocols that aren't supported. The proxy speaks only plain HTTP/1.1 to backends. */
 const OTHER_PROTOCOLS = /^(kubernetes\.io\/.*|https|grpc)$/i;
 
 /** A port of a Service. */
@@ -22,14 +22,14 @@ export interface PlannedFilter extends Filter {
 }
 
 export interface Backend {
-  /** It's undefined if the reference is invalid. That backend's share of the requests gets a 500. */
+  /** Undefined if the reference is invalid. That backend's share of the requests then gets a 500. */
   readonly target: Target | undefined;
   readonly weight: number;
   readonly filters: readonly PlannedFilter[];
 }
 
 export interface Rule {
-  /** It names the route and the rule in the log. */
+  /** Identifies the route and the rule in the log. */
   readonly name: string;
   readonly matchers: readonly Matcher[];
   readonly filters: readonly PlannedFilter[];
@@ -46,7 +46,7 @@ export interface Candidate {
 
 export interface RulesPlan {
   readonly rules: Rule[];
-  /** It has a sentence for each rule that the proxy can't serve. */
+  /** One message for each rule that the proxy can't serve. */
   readonly dropped: string[];
   readonly unresolved: Problem[];
 }
@@ -68,13 +68,16 @@ function resolveBackend(view: ClusterView, route: Route, reference: Reference): 
   return { service, port };
 }
 
-/** The proxy tries once if a rule has timeouts, so the shorter one counts. Zero turns a timeout off. */
+/**
+ * Returns the shorter of the `request` and `backendRequest` timeouts. They're equivalent here, because a rule with timeouts is never
+ * retried. Zero turns a timeout off.
+ */
 function timeoutOf({ timeouts = {} }: RouteRule): number | undefined {
   const given = [timeouts.request, timeouts.backendRequest].flatMap((text) => (text ? [parseDuration(text) || Infinity] : []));
   return given.length > 0 ? Math.min(...given) : undefined;
 }
 
-/** Returns the reason if the proxy can't serve the rule. */
+/** Compiles a rule's matches, or returns the reason why the proxy can't serve the rule. */
 function matchersOf(rule: RouteRule): Matcher[] | string {
   const [field] = unknownFields(rule, RULE_FIELDS);
   if (field) return `this controller doesn't support ${field}`;

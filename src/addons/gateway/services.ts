@@ -1,6 +1,6 @@
 /**
- * Plans a LoadBalancer Service for each Gateway. One pod serves all Gateways, so each port of each Gateway gets its own target port.
- * The controller also assigns the IP addresses, as MetalLB would. The existing Services are its only record of both. Pure.
+ * Plans a LoadBalancer Service for each Gateway. One pod serves all Gateways, so each port of each Gateway gets its own target port. The
+ * controller also assigns the IP addresses, as MetalLB would. Assigned ports and addresses are recorded only in the Services. Pure.
  */
 import type { Service } from '#api';
 import { objectKey } from '#apimachinery';

@@ -26,7 +26,7 @@ const resolvedRefs = (problems: readonly Problem[]): StatusCondition =>
     'All references are resolved.',
   );
 
-/** Adds the generation and the transition times. Another controller's conditions, whose types have a prefix, stay. */
+/** Adds `observedGeneration` and `lastTransitionTime`. Keeps other controllers' conditions, which have a prefix in their type. */
 function stamped(
   owner: KubeObject,
   old: readonly StatusCondition[] | undefined,

@@ -1,4 +1,4 @@
-/** The admission webhook of ingress-nginx, and the warnings that replace it in a cluster that tolerates mistakes. */
+/** The admission webhook of ingress-nginx, and the warnings that replace it if the cluster's `toleratesMistakes` setting is on. */
 import type { Ingress } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
 import { resources, type RestClient } from '#client';
@@ -10,7 +10,10 @@ import type { Store } from './store.ts';
 
 type Settings = Readonly<Record<string, string>>;
 
-/** Returns why a controller refuses an Ingress on its own. `image` has its version, and `settings` come from its ConfigMap. */
+/**
+ * Validates one Ingress without regard to others, and returns the error. The rules depend on the controller version in `image` and on the
+ * `settings` from its ConfigMap.
+ */
 export function validationError({ metadata, spec }: Ingress, image: string, settings: Settings = {}): string | undefined {
   const minor = Number(/\bv1\.(\d+)/.exec(image)?.[1] ?? 0);
   const isOn = (key: string, byDefault: boolean): boolean => (settings[key] ?? String(byDefault)) === 'true';
@@ -35,7 +38,7 @@ export function upstreamWarnings(store: Store, ingress: Ingress): string[] {
   const version = annotations['tabernetes.dev/upstream-version'];
   if (!version) return [];
   const { metadata } = ingress;
-  // A class that the API server filled in has no field manager.
+  // Check whether the user set the class. If the API server defaulted it, `managedFields` doesn't list it.
   const namesClass =
     metadata.annotations?.['kubernetes.io/ingress.class'] ?? JSON.stringify(metadata.managedFields ?? []).includes('f:ingressClassName');
   const problem = validationError(ingress, version) ?? conflictOf(store.routes(), ingress);

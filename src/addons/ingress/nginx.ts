@@ -1,4 +1,4 @@
-/** The phases of a request in nginx' order: redirects, access by address, by password, then the backend. */
+/** Handles a request in nginx's order of phases: redirects, source IP checks, basic auth, and then the backend. */
 import { isValidCidr } from '#apimachinery';
 import { checkPassword, header, type HttpAnswer, type HttpHandler, type Process } from '#host';
 import { binaryString, cidrContains, decodeBase64 } from '#stdlib';

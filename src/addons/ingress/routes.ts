@@ -62,7 +62,7 @@ export interface Server {
   /** In the order in which they are tried. */
   locations: Location[];
   fallback?: Location;
-  /** `namespace/name` of its Secret, where it has TLS. */
+  /** The `namespace/name` of the TLS Secret, if the host has one. */
   secret?: string;
   appRoot?: string | undefined;
 }
@@ -70,11 +70,14 @@ export interface Server {
 /** The servers by host, and the paths that couldn't be added. */
 export interface Routes {
   readonly servers: Map<string, Server>;
-  /** Only a conflict between Ingresses is certain to be a mistake, because nginx accepts more patterns than the lab does. */
+  /**
+   * The rejected paths. `isConflict` marks a clash between Ingresses, which is certainly the user's mistake. Other problems may be patterns
+   * that nginx accepts but the lab doesn't.
+   */
   readonly problems: { readonly ingress: Ingress; readonly text: string; readonly isConflict?: true }[];
 }
 
-/** A wildcard stands for one label. */
+/** Replaces a host's first label with `*`, because a wildcard matches exactly one label. */
 const wildcardOf = (host: string): string => host.replace(/^[^.]+/, '*');
 /** Whether one of `names` is the host or its wildcard. */
 export const covers = (names: readonly string[], host: string): boolean => names.includes(host) || names.includes(wildcardOf(host));
@@ -110,7 +113,7 @@ function add({ servers, problems }: Routes, ingress: Ingress): void {
   }
 }
 
-/** If two Ingresses have the same host and path, the earlier one wins. */
+/** Builds the routing table. If two Ingresses have the same host and path, the earlier one wins. */
 export function planRoutes(ingresses: readonly Ingress[]): Routes {
   const routes: Routes = { servers: new Map(), problems: [] };
   for (const ingress of [...ingresses.filter((each) => !isCanary(each)), ...ingresses.filter(isCanary)]) add(routes, ingress);

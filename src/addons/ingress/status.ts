@@ -44,7 +44,7 @@ function classError({ metadata, spec }: Ingress): string {
     : 'ingress does not contain a valid IngressClass';
 }
 
-/** Runs until the process exits. */
+/** Starts updating the Ingresses' status, and continues until the process exits. */
 export function reportStatus(process: Process, flags: Flags, client: RestClient, informers: InformerFactory, store: Store): void {
   const { clock, env } = process;
   const telemetry = klogTelemetry(process);

@@ -32,7 +32,7 @@ export interface Store {
   /** Returns the ready endpoints, or a message that explains why there are none. */
   endpoints(destination: Destination): readonly Endpoint[] | string;
   secret(key: string): Secret | undefined;
-  /** Returns undefined to use the fake default certificate. */
+  /** Returns a host's TLS certificate, or undefined to use the fake default certificate. */
   identityFor(host: string): Identity | undefined;
 }
 

@@ -16,7 +16,7 @@ const cookieOf = ({ request }: Visit, name = ''): string | undefined =>
     .find((pair) => pair.startsWith(`${name}=`))
     ?.slice(name.length + 1);
 
-/** The header takes precedence, then the cookie, then the weight. */
+/** Whether to send a request to the canary. The header takes precedence, then the cookie, then the weight. */
 function goesToCanary(visit: Visit, { ingress }: Destination): boolean {
   const headerValue = header(visit.request.headers, annotation(ingress, 'canary-by-header')?.toLowerCase() ?? '');
   const wanted = annotation(ingress, 'canary-by-header-value');

@@ -1,6 +1,6 @@
 /** Detects a line's log level in these formats: klog, JSON, logfmt, `[error]`, `ERROR`, `error:` and Redis. */
 
-/** In rising order. */
+/** The log levels, from least to most severe. */
 export const LEVELS = ['debug', 'info', 'warning', 'error'] as const;
 
 /** A line that names no level is `info`. */

@@ -35,7 +35,7 @@ export interface Push {
 
 /** An idle agent sends an empty push this often. */
 export const HEARTBEAT_MS = 20_000;
-/** Only the newest gaps are remembered. */
+/** The most gaps to keep. Older ones are dropped. */
 export const GAPS_MAX = 50;
 
 const areTexts = (...values: unknown[]): boolean => values.every((value) => typeof value === 'string' && value.length < 1_024);

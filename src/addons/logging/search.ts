@@ -51,7 +51,7 @@ export function readSearch(query: string, nowMs: number): Search {
   const limit = Number(take('limit') || 200);
   const isFollowing = take('follow', 'true', 'false') === 'true';
   const isJson = take('format', 'text', 'json') === 'json';
-  // kubectl adds it for --request-timeout.
+  // Accept and ignore `timeout`, which kubectl adds for --request-timeout.
   take('timeout');
   if (given.size > 0) throw new Error(`unknown parameter: ${[...given.keys()].join(', ')}`);
   if (!Number.isInteger(limit) || limit < 1 || limit > LIMIT_MAX) throw new Error(`limit must be between 1 and ${LIMIT_MAX}`);

@@ -84,7 +84,9 @@ class Store {
     return [...this.archive.history.gaps, ...silent.map(([node, fromMs]) => ({ node, fromMs, toMs: Infinity, text }))];
   }
 
-  /** A following client has a cursor into the archive instead of a queue, so a slow one uses no extra memory. */
+  /**
+   * Streams search results. When following, it keeps a cursor into the archive instead of a queue, so a slow client uses no extra memory.
+   */
   async *#results(search: Search, signal: AbortSignal): AsyncGenerator<string> {
     const { archive } = this;
     let seenId = -1;

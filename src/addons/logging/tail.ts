@@ -6,7 +6,7 @@ import { maybeParseTime } from '#apimachinery';
 import type { Files } from '#host';
 import type { Chunk, Source } from './push.ts';
 
-/** A link for each container, named POD_NAMESPACE_CONTAINER-ID.log. */
+/** The directory with a symbolic link to each container's log, named POD_NAMESPACE_CONTAINER-ID.log. */
 export const LINKS = '/var/log/containers';
 const CHUNK_BYTES = 32 * 1024;
 const BATCH_BYTES = 512 * 1024;
@@ -32,7 +32,7 @@ interface Log {
 
 interface Listener {
   onChange(): void;
-  /** `fromMs` is the timestamp of the first lost line, if it's known. */
+  /** Reports lost lines. `fromMs` is the timestamp of the first one, if it's known. */
   onLoss(text: string, fromMs?: number): void;
 }
 

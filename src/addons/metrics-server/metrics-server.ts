@@ -21,7 +21,7 @@ const FLAGS = {
 
 const plain = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
 
-/** Rejects if the kubelet is unreachable or returns an error. */
+/** Scrapes one kubelet. Rejects if it's unreachable or returns an error. */
 async function scrapeNode(process: Process, client: RestClient, node: Node, isTrusting: boolean): Promise<NodeScrape> {
   const address = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
   const { rootCas = [], token } = client.config;
@@ -46,7 +46,10 @@ async function scrapeNode(process: Process, client: RestClient, node: Node, isTr
 
 type Scrapes = Map<string, { readonly before?: NodeScrape; readonly now: NodeScrape }>;
 
-/** Returns the scrapes from before a resume, and keeps the map for the next one. They keep their age, even if the wall clock has jumped. */
+/**
+ * Restores the scrapes from the process's checkpoint, and registers them for the next one. They're saved by age instead of by timestamp,
+ * because the wall clock may jump before a resume.
+ */
 function keptScrapes({ checkpoint, clock }: Process): Scrapes {
   const save = ({ atMs, figures }: NodeScrape) => ({ ageMs: clock.wallMs() - atMs, figures: [...figures] });
   const revive = ({ ageMs, figures }: ReturnType<typeof save>): NodeScrape => ({ atMs: clock.wallMs() - ageMs, figures: new Map(figures) });

@@ -40,7 +40,7 @@ export function parseScrape(page: string, atMs: number): NodeScrape {
   return { atMs, figures };
 }
 
-/** Returns undefined if either scrape lacks the key, or if a restart reset the CPU counter. */
+/** Computes the usage between two scrapes. Returns undefined if either one lacks the key, or if a restart reset the CPU counter. */
 export function usageOf(before: NodeScrape | undefined, now: NodeScrape, key: string): Usage | undefined {
   const [first, last] = [before?.figures.get(key), now.figures.get(key)];
   if (!before || !first || !last || last.cpuSeconds < first.cpuSeconds || now.atMs <= before.atMs) return undefined;

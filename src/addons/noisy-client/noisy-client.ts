@@ -8,7 +8,7 @@ import { errorMessage, type Flags } from '#stdlib';
 import { log, runDaemon } from '../base/daemon.ts';
 import { FLAGS, readSettings, type Settings } from './settings.ts';
 
-/** Requests that are due together share a timer and the messages between machines. */
+/** The shortest timer interval. Requests that are due within one tick are sent together, which saves timers and messages. */
 const TICK_MS_MIN = 100;
 const SUMMARY_MS = 5_000;
 const CREATE_RETRY_MS = 5_000;
@@ -43,7 +43,7 @@ function sender({ network, clock }: Process, { server, rootCas = [], token }: Re
   };
 }
 
-/** Creates the ConfigMaps that are missing. Its replicas may be doing the same. */
+/** Creates the missing ConfigMaps. Other replicas may be creating the same ones at the same time. */
 async function createObjects(process: Process, send: Send, { path, count, sizeBytes }: Settings['objects']): Promise<void> {
   let created: number = process.checkpoint.keep('created', () => created) ?? 0;
   while (created < count) {
@@ -67,7 +67,7 @@ function summaryOf({ ok, rejected, failed, okMs, lastError }: Tally, pending: nu
   return `ok=${ok} rejected=${rejected} failed=${failed} pending=${pending}${latency}${lastError && ` error: ${lastError}`}`;
 }
 
-/** Sends requests until the process ends. A request that is due while it's at its concurrency limit or backing off is skipped. */
+/** Sends requests until the process exits. It skips requests while it's at its concurrency limit or backing off. */
 function startRequests(process: Process, send: Send, { verb, path, qps, concurrency, honorsRetryAfter, objects }: Settings): void {
   const { clock, checkpoint, hostname } = process;
   const kept: { sent: number; pausedUntilMs: number; tally: Tally } = checkpoint.keep('requests', () => kept) ?? {

@@ -77,7 +77,7 @@ function rangeQuery(context: QueryContext): object {
   return matrix(execute(context, expression, stepsOf(startMs, endMs, stepMs)));
 }
 
-/** The series of `match[]`, or all. */
+/** Returns the labels of the series that the `match[]` parameters select, or of all series if there are none. */
 function matched({ storage, params }: QueryContext): Labels[] {
   const selectors = params.getAll('match[]').map((text) =>
     within('invalid parameter "match[]"', () => {

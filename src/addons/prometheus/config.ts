@@ -1,4 +1,4 @@
-/** prometheus.yml and the rule files that it names. */
+/** Loads prometheus.yml and the rule files that it names. */
 import type { Files } from '#host';
 import { compileGlob, errorMessage } from '#stdlib';
 import { fail, Unsupported, type Labels } from './model.ts';
@@ -117,7 +117,7 @@ function readJob(section: Section, globalIntervalMs: number, globalTimeoutMs: nu
   return name ? job : fail('job_name is empty');
 }
 
-/** Only the last part of a path may have a star. */
+/** Expands a glob to file paths. Only the last path segment may contain `*`. */
 function glob(files: Files, path: string): string[] {
   const cut = path.lastIndexOf('/');
   const directory = path.slice(0, cut);
@@ -129,7 +129,7 @@ function glob(files: Files, path: string): string[] {
     .filter((file) => files.stat(file)?.kind === 'file');
 }
 
-/** Throws Prometheus's real error messages. */
+/** Loads the configuration and its rule files. Throws Prometheus's real error messages. */
 export function loadConfig(files: Files, path: string): Config {
   const directory = path.slice(0, path.lastIndexOf('/'));
   const text = readFile(files, path);

@@ -74,7 +74,7 @@ const serviceTargets = (service: Service): Labels[] =>
     __address__: `${service.metadata.name}.${service.metadata.namespace}.svc:${port}`,
   }));
 
-/** An address with the labels of the Service and the pod behind it. */
+/** Builds a target's labels from an endpoint address and its Service and pod. */
 type EndpointLabeler = (of: KubeObject, service: string | undefined, pod: string | undefined, address: string) => Labels;
 
 const endpointsTargets = (endpoints: Endpoints, behind: EndpointLabeler): Labels[] =>

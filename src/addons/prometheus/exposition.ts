@@ -20,7 +20,7 @@ function labelsOf(head: string): Labels {
   return rest.trim() ? refuse('expected label name', head) : labels;
 }
 
-/** Sets `next` on each series in a page, and counts the samples. Discard the reader after a failed scrape. */
+/** Parses a scraped page, sets each series' `next` value, and returns the sample counts. Discard the reader after a failed scrape. */
 export type PageReader = (page: string) => { readonly scraped: number; readonly kept: number };
 
 /** `seriesOf` returns null for a dropped series. */

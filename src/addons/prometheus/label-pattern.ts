@@ -4,11 +4,11 @@ import { compilePattern } from '#stdlib/regexp';
 /** Returns the groups of a text that matches as a whole, by number and by name. */
 export type LabelPattern = (text: string) => Readonly<Record<string, string>> | undefined;
 
-/** Throws PatternError with Go's text. */
+/** Compiles a regular expression in Go's syntax. Throws PatternError with Go's error message. */
 export function labelPattern(source: string): LabelPattern {
-  // This is the default of every relabeling step.
+  // A fast path for the default pattern of every relabeling step.
   if (source === '(.*)') return (text) => ({ 0: text, 1: text });
-  // Errors quote the pattern as the user wrote it.
+  // Compile the unwrapped pattern first, so that an error quotes it as the user wrote it.
   compilePattern(source, { dialect: 'go' });
   const pattern = compilePattern(`(?s:${source})`, { dialect: 'go', anchor: 'whole' });
   return (text) => {

@@ -1,6 +1,6 @@
 /** Shared helpers for labels, durations and numbers, like Prometheus's `model` package. */
 
-/** The labels of a series; its metric is `__name__`. An empty label is an absent one. */
+/** The labels of a series. `__name__` holds the metric name, and an empty value is the same as a missing label. */
 export type Labels = Readonly<Record<string, string>>;
 
 /** Marks a missing sample. NaN can't be used, because it's a valid value. */
@@ -58,10 +58,10 @@ export function durationMs(text: string): number {
   return ms > 2 ** 63 / 1e6 ? fail('duration out of range') : ms;
 }
 
-/** Reads `+Inf` too. */
+/** Parses a number, including `+Inf` and `-Inf`. */
 export const readNumber = (text: string): number => Number(text.replace(/inf$/i, 'Infinity'));
 
-/** Writes `+Inf` too. */
+/** Formats a number, with `+Inf` and `-Inf` for the infinities. */
 export const showNumber = (value: number): string => (value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : String(value));
 
 /** Writes a line of the server's log. */

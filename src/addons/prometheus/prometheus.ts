@@ -11,7 +11,7 @@ import { runGroups } from './rules.ts';
 import { Storage } from './storage.ts';
 import { Targets } from './targets.ts';
 
-/** No flag raises this limit, because it protects the browser tab's memory. */
+/** The most memory for stored samples. No flag raises it, because it protects the browser tab. */
 const BYTES_MAX = 64 * 2 ** 20;
 const TRUNCATE_EVERY_MS = 30_000;
 const REPORT_EVERY_ROUNDS = 20;
@@ -141,7 +141,7 @@ export const prometheus: Program = async (process) => {
   log('INFO', 'Starting Prometheus Server');
   try {
     const specs = declareFlags(FLAGS);
-    // Version 1 wrote its flags with one dash.
+    // Use Go's flag syntax, which also accepts the single-dash flags of Prometheus 1.
     const flags = parseFlags(process.argv, specs, { dialect: 'go', isInterspersed: true, keepsUnknown: true });
     for (const name of flags.names)
       if (!specs.some((spec) => spec.name === name)) log('WARN', 'Ignored in this lab', { what: `--${name}` });

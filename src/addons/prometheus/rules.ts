@@ -103,7 +103,7 @@ function nextAlerts(rule: Rule, found: readonly Samples[], nowMs: number): Map<s
   return alerts;
 }
 
-/** Evaluates a group once, and stores what its rules give. */
+/** Evaluates a group's rules once, and stores the resulting samples. */
 export function evaluateGroup(storage: Storage, group: Group, nowMs: number, log: Log): void {
   for (const rule of group.rules) {
     const { run } = rule;
@@ -125,7 +125,7 @@ export function evaluateGroup(storage: Storage, group: Group, nowMs: number, log
   }
 }
 
-/** Evaluates groups from now on. Rules that were there `before` keep their alerts. */
+/** Starts evaluating the groups periodically. After a reload, rules that also exist in `before` keep their alerts. */
 export function runGroups(clock: Clock, storage: Storage, groups: readonly Group[], before: readonly Group[], log: Log): Stop {
   const keyed = (all: readonly Group[]): [string, Rule][] =>
     all.flatMap(({ file, name, rules }) =>

@@ -60,7 +60,7 @@ export class ScrapeLoop {
     this.client?.close();
   }
 
-  /** As /api/v1/targets shows it. */
+  /** Returns the target's entry for /api/v1/targets. */
   show(): object {
     const { last } = this;
     const { job, url, labels, discoveredLabels } = this.target;

@@ -25,7 +25,7 @@ export class Section {
     source.ignored.push(this.unread);
   }
 
-  /** The reported line number is that of the first field with this name. */
+  /** Throws a YAML unmarshal error. The reported line is that of the first field in the file with this name. */
   private refuse(name: string, why: string): never {
     const line = this.source.text.split('\n').findIndex((text) => text.split(/[\s{,]/).includes(`${name}:`));
     return fail(`yaml: unmarshal errors:\n  line ${line + 1 || 1}: ${why}`);

@@ -1,6 +1,6 @@
 /**
- * The time series database, in memory only. Most series of a cluster hardly ever change, so a target keeps the times of its scrapes once,
- * and each of its series only the samples that differ from the one before.
+ * The time series database, in memory only. Most series in a cluster rarely change, so each target stores its scrape times once, and each
+ * series stores only the samples that differ from the previous one.
  */
 import { entryOf, fail, own, pick, STALE, type Labels } from './model.ts';
 
@@ -19,7 +19,7 @@ export interface Series {
   readonly times: readonly number[];
   /** Alternating timestamps and values. Each value applies to every entry in `times` until the next change. */
   readonly changes: number[];
-  /** The value for the next commit, which resets it to STALE. */
+  /** The value that the next commit will store. Each commit resets it to STALE. */
   next: number;
 }
 
@@ -46,7 +46,7 @@ interface Writer {
   readonly series: Map<string, Series>;
 }
 
-/** Estimated heap sizes. */
+/** The estimated heap size of one series. */
 const SERIES_BYTES = 700;
 const NUMBER_BYTES = 10;
 /** Series may take this share of the memory; the rest is for their samples. */
@@ -99,7 +99,7 @@ export class Storage {
     return this.seriesCount * SERIES_BYTES + this.numbers * NUMBER_BYTES;
   }
 
-  /** Infinity while there is no sample. */
+  /** The timestamp of the oldest sample, or Infinity if there is none. */
   get oldestMs(): number {
     return Math.min(...[...this.writers].map(({ times }) => times[0] ?? Infinity));
   }
@@ -111,7 +111,7 @@ export class Storage {
       series: (labels, isReport) => {
         const key = JSON.stringify(pick(labels));
         return entryOf(series, key, () => {
-          // Report series such as `up` are exempt, so that a failed scrape stays visible.
+          // Exempt the series that report on the scrape itself, such as `up`, so that a failed scrape stays visible.
           if (this.seriesCount * SERIES_BYTES >= this.bytesMax * SERIES_SHARE && !isReport)
             fail(`series limit exceeded: there is memory for ${this.seriesCount} series`);
           // Parse the labels from the key, because a substring of a scraped page would keep the whole page in memory.

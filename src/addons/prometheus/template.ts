@@ -40,7 +40,7 @@ const printf = ([format = '', ...args]: string[]): string =>
         : arg;
   });
 
-/** As in Prometheus, an error becomes the resulting text. */
+/** Expands an alert's template. As in Prometheus, an error message becomes the resulting text. */
 export function expandTemplate(template: string, labels: Labels, value: number): string {
   const operand = (word: string): string => {
     const label = /^(?:\$labels|\.Labels)\.(\w+)$/.exec(word)?.[1];

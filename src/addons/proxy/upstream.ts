@@ -19,7 +19,7 @@ export interface Forwarding {
   /** The Service's `name.namespace` and port, for the trace. */
   readonly service: string;
   readonly servicePort: number | undefined;
-  /** It includes the query. */
+  /** The request path, including the query. */
   readonly path: string;
   readonly headers: HeaderPairs;
   readonly usesTls?: boolean;
@@ -102,7 +102,7 @@ export async function forward(
     const answer = await requestUpstream(visit, forwarding, endpoint);
     if (!(answer instanceof NetworkError)) return { answer, endpoint };
     if (request.signal.aborted) return { answer: { status: 499, headers: [], body: '' } };
-    // A request that may have arrived must not be repeated.
+    // Don't retry a POST or PATCH that may have reached the pod, because it isn't idempotent.
     if (['POST', 'PATCH'].includes(request.method) && !['ECONNREFUSED', 'EHOSTUNREACH'].includes(answer.code)) break;
   }
   return { answer: ownPage(visit.tries.at(-1)!.status) };

@@ -18,9 +18,9 @@ export interface Visit {
   readonly process: Process;
   readonly request: IncomingRequest;
   readonly scheme: 'http' | 'https';
-  /** Without port, in lower case. */
+  /** The lowercase host name, without the port. */
   readonly host: string;
-  /** Without query. */
+  /** The request path, without the query. */
   readonly path: string;
   readonly id: string;
   readonly startMs: number;
@@ -47,7 +47,7 @@ export function ownPage(status: number, ...headers: HeaderPairs): HttpAnswer {
 const lineOf = ({ method, path }: IncomingRequest): string => `${method} ${path} HTTP/1.1`;
 const seconds = (ms: number): string => (ms / 1_000).toFixed(3);
 
-/** A line of the error log. */
+/** Writes a line to nginx's error log. */
 export function logProblem({ process, request, host }: Visit, text: string): Promise<void> {
   const time = new Date(process.clock.wallMs()).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
   return process.stderr.write(
@@ -55,7 +55,7 @@ export function logProblem({ process, request, host }: Visit, text: string): Pro
   );
 }
 
-/** A line of the access log, in the format `upstreaminfo`. */
+/** Writes a line to the access log, in ingress-nginx's `upstreaminfo` format. */
 export function logAccess(visit: Visit, status: number, bytes: number): Promise<void> {
   const { process, request, tries, user = '-', upstream = 'upstream-default-backend', canary = '', body = '' } = visit;
   const [, day, month, year, time] = new Date(process.clock.wallMs()).toUTCString().split(' ');
@@ -76,7 +76,7 @@ export function logAccess(visit: Visit, status: number, bytes: number): Promise<
   return process.stdout.write(`${fields.join(' ')}\n`);
 }
 
-/** Reads the request's body into the visit. Returns the refusal if the body is too large. */
+/** Reads the request's body into `visit.body`. Returns an error response if the body is too large. */
 export async function readBody(visit: Visit): Promise<HttpAnswer | undefined> {
   try {
     visit.body = await visit.request.text(BODY_BYTES_MAX);
@@ -87,7 +87,10 @@ export async function readBody(visit: Visit): Promise<HttpAnswer | undefined> {
   }
 }
 
-/** Turns each request into a visit. It logs the proxy's own responses; a streamed response logs itself when it ends. */
+/**
+ * Creates an HTTP handler that passes each request's state to `respond`. It logs the proxy's own responses, and a streamed response logs
+ * itself when it ends.
+ */
 export const proxyHandler =
   (process: Process, scheme: Visit['scheme'], respond: (visit: Visit) => Promise<HttpAnswer>): HttpHandler =>
   async (request) => {

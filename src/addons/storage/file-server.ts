@@ -23,14 +23,14 @@ import {
 import { exporter } from '../base/server.ts';
 
 const EXPORTS = '/exports';
-/** Stored next to the data, so that one disk sync covers both. It's hidden from clients. */
+/** The server's state file. It's stored next to the data, so that one disk sync covers both, and it's hidden from clients. */
 const STATE = '/.nfs-state';
 const CLIENTS_MAX = 256;
 const HISTORY_MAX = 4_096;
 
 interface State {
   readonly quotas: Record<string, number>;
-  /** The number of each client's last batch, the latest client last. */
+  /** The sequence number of the last write batch from each client. The most recently active client is last. */
   batches: [string, number][];
 }
 
@@ -38,11 +38,11 @@ interface State {
 export interface ShareRequest {
   readonly share: string;
   readonly quotaBytes?: number;
-  /** A new share begins as a copy of this one. */
+  /** The share to copy a new share's contents from. */
   readonly from?: string | undefined;
 }
 
-/** A share may be named from the export's root, as in NFS 4, or by its path on the server. */
+/** Normalizes a share's name, which may be relative to the export's root, as in NFS 4, or start with `/exports`. */
 const pathOf = (share: string): string => cleanPath(cleanPath(share).replace(/^\/exports(?=\/|$)/, ''));
 
 class FileServer {

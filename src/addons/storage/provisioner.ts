@@ -80,7 +80,7 @@ async function provision(context: Context, claim: PersistentVolumeClaim, storage
   events.event(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
 }
 
-/** A key with a slash names a claim, and one without names a volume. */
+/** The provisioner's controller. A queue key with a slash names a claim, and one without names a PersistentVolume. */
 export const provisioner: Controller<Driver> = {
   name: 'external-provisioner',
   workers: 2,

@@ -1,4 +1,4 @@
-/** The driver's controller service: volumes are shares of a file server, which it makes, copies, grows and removes. */
+/** The CSI driver's controller service. It creates, clones, expands and deletes volumes, each of which is a share on a file server. */
 import { createRpcClient, lookUp, NFS_PORT, RpcError, type Process } from '#host';
 import type { ShareRequest } from './file-server.ts';
 

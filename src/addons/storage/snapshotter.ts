@@ -100,7 +100,7 @@ async function take(context: ControllerContext<Driver>, snapshot: Snapshot): Pro
   };
 }
 
-/** A key with a slash names a VolumeSnapshot, and one without names a VolumeSnapshotContent. */
+/** The snapshot controller. A queue key with a slash names a VolumeSnapshot, and one without names a VolumeSnapshotContent. */
 export const snapshotter: Controller<Driver> = {
   name: 'external-snapshotter',
   workers: 1,

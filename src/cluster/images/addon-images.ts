@@ -169,7 +169,7 @@ const ADDON_IMAGES: readonly AddonImage[] = [
     memoryBytes: 8 * MIB,
   },
   { repository: 'tabernetes.example/noisy-client', path: '/noisy-client', ...NOISY_CLIENT },
-  // This name doesn't give away the cause of an incident.
+  // The same program under a neutral name, which doesn't give away the cause of an incident.
   { repository: 'tabernetes.example/node-agent', path: '/node-agent', ...NOISY_CLIENT },
   {
     repository: 'tabernetes.example/log-store',

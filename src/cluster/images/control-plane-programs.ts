@@ -1,4 +1,4 @@
-/** The control plane's programs and their help, which images and executable files share. Naming them loads none of their code. */
+/** The control plane's programs and their help, shared by images and executable files. Importing this file doesn't load their code. */
 import { withManual, type ComponentManual } from '#client';
 import { lazyProgram, type Program } from '#host';
 import { releaseOf } from '#releases';

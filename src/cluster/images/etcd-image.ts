@@ -1,6 +1,6 @@
 /**
- * The etcd image runs the cluster's own etcd in a machine's own network. Anywhere else it's an ordinary
- * workload, which the map, the etcd view and the faults must not mistake for a member.
+ * The etcd image. With host networking, it runs the cluster's own etcd. In any other pod it's an ordinary workload, which the map, the etcd
+ * view and fault injection must not mistake for a member.
  */
 import type { Program, Telemetry } from '#host';
 import type { CatalogImage } from '#images';
@@ -18,7 +18,10 @@ function etcdTools(): Record<string, Program> {
   return { '/usr/local/bin/etcdctl': client, '/usr/local/bin/etcdutl': etcdutl };
 }
 
-/** Each tag tells etcd and its tools which release they belong to. An older patch runs as the next one that a release uses. */
+/**
+ * Builds the etcd image. The tag selects the version that etcd and its tools simulate. An older patch version behaves like the next one
+ * that a Kubernetes release uses.
+ */
 function etcdImage(program: Program): CatalogImage {
   const releases = MINORS.map((minor) => releaseNamed(minor));
   const image = componentImage({
@@ -43,7 +46,7 @@ function etcdImage(program: Program): CatalogImage {
 
 const discard = (): void => undefined;
 
-/** The server keeps its metrics and its container log, but reports nothing to the lab. */
+/** Telemetry for an etcd that's an ordinary workload. It keeps its metrics and container log, but reports nothing to the lab. */
 const unreported = ({ metrics }: Telemetry): Telemetry => ({
   metrics,
   log: discard,

@@ -14,8 +14,8 @@ const REPOSITORIES: readonly string[] = [
 ];
 
 /**
- * The tag chooses kubectl's release. A tag that is older than the table of releases behaves like its oldest one. `latest` has the
- * release that its node was installed with, so that a new release of the lab doesn't change what a script prints.
+ * The tag selects kubectl's version. A tag older than every supported release behaves like the oldest one. `latest` is the version that the
+ * node was installed with, so that a lab update doesn't change what a script prints.
  */
 export const kubectlImages = (): readonly CatalogImage[] => {
   const programs = userland({

@@ -1,4 +1,4 @@
-/** The images of HAProxy, keepalived and kube-vip. They are components of a machine only if they use its network. */
+/** The images of HAProxy, keepalived and kube-vip. They count as components of a machine only if they use host networking. */
 import type { Program } from '#host';
 import { entrypoint, imageConfig, knownVersions, ON_ALPINE, requireFacts, userland, type CatalogImage } from '#images';
 import type { Programs } from '#shell';

@@ -1,4 +1,4 @@
-/** Every node has the same catalog of images. It starts with the cluster's own, and loads the others on first use. */
+/** The image catalog that every node has. The cluster's own images are available at boot, and the others load on first use. */
 import type { Catalog } from '#containerd/oci';
 import { coreDns } from '#coredns';
 import type { Program } from '#host';
@@ -71,7 +71,9 @@ const nodeImages = (kubernetesVersion: string): readonly CatalogImage[] => [
   ),
 ];
 
-/** Control plane workers pass their already loaded programs as `controlPlane`. Other machines load them lazily. */
+/**
+ * Builds a node's image catalog. A control plane machine passes its already loaded programs as `controlPlane`, and others load them lazily.
+ */
 export const nodeCatalog = (kubernetesVersion: string, controlPlane = LAZY_CONTROL_PLANE, toleratesMistakes = false): Catalog =>
   createCatalog([...controlPlaneImages(kubernetesVersion, controlPlane), ...nodeImages(kubernetesVersion)], {
     toleratesMistakes,

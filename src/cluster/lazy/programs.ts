@@ -18,6 +18,6 @@ export const lazyGatewayController = (): Program => lazyProgram(gatewayPrograms,
 /** Picks a program from the lazily loaded administration tools. */
 export const lazyTool = (pick: (all: Awaited<ReturnType<typeof tools>>) => Program): Program => lazyProgram(tools, pick);
 
-/** HAProxy, keepalived or kube-vip. */
+/** Picks a program from the lazily loaded HAProxy, keepalived and kube-vip. */
 export const lazyBalancer = (pick: (all: Awaited<ReturnType<typeof loadBalancing>>) => Program): Program =>
   lazyProgram(loadBalancing, pick);

@@ -1,4 +1,4 @@
-/** A node loads this code last: the load balancers, and the stand-ins with their databases. */
+/** The last images that a node loads: the load balancers, the placeholders for unsimulated applications, and the databases. */
 import { standInImage, ownImage } from '#images';
 import { loadBalancingImages } from '../images/load-balancing-images.ts';
 

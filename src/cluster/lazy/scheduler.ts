@@ -1,2 +1,2 @@
-/** The scheduler loads apart from the control plane, because a worker node may run a second one. */
+/** The scheduler loads separately from the control plane, because a worker node may run a second scheduler. */
 export { kubeScheduler } from '#scheduler';

@@ -1,2 +1,2 @@
-/** curl and wget load this code for a host that publishes programs. */
+/** curl and wget load this code when they request a software download site. */
 export { softwarePage } from '#node-tools';

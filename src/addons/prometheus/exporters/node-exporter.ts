@@ -5,7 +5,7 @@
 import { diskSpace, familyText, type MetricSample, type Process, type Program } from '#host';
 import { exporter, listenAt, metricsHandler } from '../../base/server.ts';
 
-/** The first columns of /proc/stat. */
+/** The CPU modes, in the order of the columns in /proc/stat. */
 const MODES = ['user', 'nice', 'system', 'idle', 'iowait'] as const;
 const ROOT = { device: '/dev/vda1', fstype: 'ext4', mountpoint: '/' } as const;
 

@@ -4,7 +4,7 @@ import { STALE } from '../model.ts';
 type Numbers = readonly number[];
 type Table<T> = Readonly<Record<string, T>>;
 
-/** A comparison gives a boolean. */
+/** The binary operators. Comparisons return a boolean. */
 export const OPERATORS: Table<(a: number, b: number) => number | boolean> = {
   '+': (a, b) => a + b,
   '-': (a, b) => a - b,
@@ -29,7 +29,7 @@ function stdvar(values: Numbers): number {
 }
 const outOfRange = (share: number): number | undefined => (share >= 0 && share <= 1 ? undefined : share * Infinity);
 
-/** Each needs at least one value. They're used both across series and for NAME_over_time. */
+/** The aggregation functions, used both across series and for NAME_over_time. Each needs at least one value. */
 export const AGGREGATIONS: Table<(values: Numbers, parameter: number) => number> = {
   sum,
   avg,
@@ -88,7 +88,7 @@ function lifetimeSeconds(window: Window, leadMax: number): number {
 const changeOverRange = (window: Window, change: number, perSeconds = 1, leadMax = Infinity): number =>
   window.first === window.last ? STALE : change * (lifetimeSeconds(window, leadMax) / spanSeconds(window) / perSeconds);
 
-/** A counter starts at 0, and does so again whenever it drops. */
+/** Computes a counter's increase over a window. A drop in the value counts as a reset to 0. */
 function counterGrowth(window: Window, perSeconds = 1): number {
   const { values, first, last } = window;
   const initial = values[first]!;
@@ -134,7 +134,7 @@ export const OF_SAMPLE: Table<(value: number, ...parameters: number[]) => number
   clamp_max: Math.min,
 };
 
-/** The quantile of cumulative buckets in order, taking observations to be spread evenly in each. */
+/** Estimates a quantile from sorted cumulative histogram buckets, assuming that observations are spread evenly within each bucket. */
 export function bucketQuantile(share: number, bounds: Numbers, cumulative: Numbers): number {
   const beyond = outOfRange(share);
   if (beyond !== undefined) return beyond;

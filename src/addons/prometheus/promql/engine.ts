@@ -7,10 +7,10 @@ import type { Expression } from './syntax.ts';
 import { aggregate, distinct, grouped, isFilter, match, operate, presentAt, sortedAt, type Row } from './vectors.ts';
 
 const LOOKBACK_MS = 300_000;
-/** A query blocks its machine's only thread, so the limit is a tenth of Prometheus's. */
+/** The most samples that a query may process. It's a tenth of Prometheus's limit, because a query blocks its machine's only thread. */
 const SAMPLES_MAX = 5_000_000;
 const ANSWER_SAMPLES_MAX = 500_000;
-/** The costs toward SAMPLES_MAX of a series' labels, and of rereading a sample in an overlapping window. */
+/** The cost of one series' labels toward SAMPLES_MAX. REREAD_COST is the cost of rereading a sample in an overlapping window. */
 const SERIES_COST = 20;
 const REREAD_COST = 0.1;
 
@@ -159,7 +159,7 @@ function binary(query: Query, node: Node<'binary'>): Row[] {
   return isFilter(node) ? rows : dropNames(rows);
 }
 
-/** A scalar is one row without labels. */
+/** Evaluates an expression to one row per series. A scalar becomes a single row without labels. */
 function rowsOf(query: Query, node: Expression): Row[] {
   if ('rangeMs' in node) return slide(query, node, OVER_WINDOW['last_over_time']!);
   const rows =

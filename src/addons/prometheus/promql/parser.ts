@@ -29,7 +29,7 @@ const PRECEDENCE: Readonly<Record<string, number>> = {
   atan2: 5,
   '^': 6,
 };
-/** These bound the depth of recursion too. */
+/** Limits on the size of a query, which also bound the parser's recursion depth. */
 const TOKENS_MAX = 1_500;
 const LENGTH_MAX = 16_384;
 const SUBQUERY_STEP_MS = 60_000;
@@ -133,7 +133,7 @@ class Parser {
       );
   }
 
-  /** A number, or a duration as its seconds. */
+  /** Parses a number, or a duration converted to seconds. */
   private seconds(where?: string): number {
     const { at } = this;
     const text = this.need(NUMBER, where && `${where}, expected number or duration`);

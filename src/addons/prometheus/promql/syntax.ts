@@ -54,11 +54,14 @@ const SIGNATURES: Readonly<Record<string, string>> = {
 const LEFT_OUT =
   /^(a?(sin|cos|tan)h?|deg|rad|pi|days?_\w+|hour|minute|month|year|histogram_(avg|count|sum|fraction|std...)|holt_winters|double_exponential_smoothing|mad_over_time|sort_by_label\w*|info|label_join|count_values|limitk|limit_ratio|count_scalar)$/;
 
-/** Whether it takes `by` and `without`. */
+/** Whether `name` is an aggregation operator, which takes `by` and `without`. */
 export const isAggregation = (name: string): boolean =>
   !!own(AGGREGATIONS, name) || /^(topk|bottomk|count_values|limitk|limit_ratio)$/.test(name);
 
-/** The types of a function's arguments, if there is such a function. Throws Unsupported. */
+/**
+ * Returns a function's argument types as letters of TYPES, or undefined for an unknown name. Throws Unsupported for a function that only
+ * the real Prometheus has.
+ */
 export function signatureOf(name: string, given: number): string | undefined {
   if (LEFT_OUT.test(name)) throw new Unsupported(`function "${name}"`);
   if (name === 'round' && given > 1) return 'vs';

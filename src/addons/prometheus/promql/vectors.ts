@@ -14,7 +14,7 @@ const groupLabels = (labels: Labels, { keeps, names }: Grouping): Labels =>
 const groupKey = (labels: Labels, grouping: Grouping): string =>
   JSON.stringify(grouping.keeps ? grouping.names.map((name) => labels[name]) : groupLabels(labels, grouping));
 
-/** Rows by the labels that they share. */
+/** Groups rows by the labels that `grouping` selects. */
 export function grouped(rows: readonly Row[], grouping: Grouping): Map<string, { labels: Labels; members: Row[] }> {
   const groups = new Map<string, { labels: Labels; members: Row[] }>();
   for (const row of rows)
@@ -25,7 +25,7 @@ export function grouped(rows: readonly Row[], grouping: Grouping): Map<string, {
 /** The rows that have a value at a step. */
 export const presentAt = (rows: readonly Row[], step: number): Row[] => rows.filter(({ values }) => values[step] !== STALE);
 
-/** Joins rows of the same labels; throws if they overlap. */
+/** Merges rows with identical labels. Throws if two of them have a value at the same step. */
 export function distinct(rows: readonly Row[], complaint = 'vector cannot contain metrics with the same labelset'): Row[] {
   const found = new Map<string, Row>();
   for (const row of rows) {
@@ -66,7 +66,7 @@ export function aggregate(name: string, grouping: Grouping, rows: readonly Row[]
 /** Whether the operation is a comparison without `bool`, which filters samples and keeps their metric name. */
 export const isFilter = ({ operator, isBool }: Operation): boolean => !isBool && /[=<>]/.test(operator);
 
-/** Applies an operator to two values. A true filtering comparison returns `kept`. */
+/** Applies an operator to two values. A comparison without `bool` returns `kept` if it's true, and STALE otherwise. */
 export function operate({ operator, isBool }: Operation, a: number, b: number, kept = a): number {
   if (a === STALE || b === STALE) return STALE;
   const result = OPERATORS[operator]!(a, b);
