@@ -1,4 +1,4 @@
-/** Plays one page, lesson or task, and reports what it finds. */
+/** Runs the commands of one page, lesson or task on a simulated cluster, and reports the problems. */
 import type { Lab } from '#lab';
 import type { SimulatedLab } from '#lab/simulated';
 import { allSteps, commandsIn, LessonError, TaskSession, type Lesson, type Task } from '#lessons';
@@ -21,7 +21,10 @@ export interface CheckedFile {
   readonly report: FileReport;
 }
 
-/** The shell sessions whose commands are reported: setups and step buttons, solutions and tricks, and Run buttons. Probes aren't. */
+/**
+ * The shell sessions whose commands are reported: `lesson` runs setups and step buttons, `solution` runs solutions and deliberately wrong
+ * solutions, and `learner` runs the Run buttons. The commands that a lesson's checks run aren't reported.
+ */
 const PLAYED_SESSIONS = ['lesson', 'solution', 'learner'];
 
 /** Reports any error from `work` instead of throwing, so that the check can continue. Returns whether it succeeded. */

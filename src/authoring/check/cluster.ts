@@ -1,4 +1,4 @@
-/** Starts the simulated clusters of a check, and watches them from outside. All durations in this module are lab time. */
+/** Starts the simulated clusters for `tabernetes check`, waits on them and lists their objects. All durations here are simulated time. */
 import { withCourseVersion, type AuthorCourse } from '#course';
 import type { ClusterSpec, PreparedClusterCache } from '#lab';
 import { simulatedLab, type SimulatedLab } from '#lab/simulated';
@@ -29,7 +29,7 @@ export async function waitFor({ simulation }: SimulatedLab, limitMs: number, con
   return condition();
 }
 
-/** Returns no objects while the API server is down. */
+/** Lists the objects at an API path. Returns an empty list while the API server is down. */
 export async function listObjects<Item>({ lab, settle }: SimulatedLab, path: string): Promise<readonly Item[]> {
   const aborter = new AbortController();
   let items: readonly Item[] = [];

@@ -27,7 +27,7 @@ export class CourseCheck {
     await completes(this.report.forFile(path), () => (kind === 'page' ? this.#checkPage(path) : this.#checkContent(kind, path)));
   }
 
-  /** The next page gets a new cluster. */
+  /** Closes the cluster that pages share, so that the next page gets a new one. */
   closeCluster(): void {
     this.#workspace?.cluster.lab.close();
     this.#workspace = undefined;

@@ -26,8 +26,11 @@ export class Failure extends Error {
 const LINE_MARKUP = /^(?:- )?(?:\{ ?)?(?:run: )?["']?/;
 
 /**
- * Looks for each landmark below the previous one, and ignores those that it can't find. Parsed actions and checks carry no lines, because
- * stored attempts are matched by a hash of them.
+ * Returns the line number that the landmarks point to. Each landmark is searched for below the previous match, and skipped if it isn't
+ * found.
+ *
+ * The search is needed because parsed actions and checks have no line numbers: those would change the hash that identifies a learner's
+ * saved attempt.
  */
 export function lineOf(text: string, landmarks: Landmarks): number {
   const lines = text.split('\n').map((line) =>

@@ -10,7 +10,7 @@ const NO_INTERNET = /no way to the Internet|there's no Internet here/;
 const LIMITATION =
   /\b(?:the|this) lab(?:'s \w+)? (?:has no|doesn't|does not|can't|ignores|supports only)|no effect in (?:the|this) lab|is not simulated|the lab's (?:limit|version)|add-on of this lab/i;
 const URL_IN_TEXT = /\b(?:https?|oci):\/\/[^\s"'|;)]*[^\s"'|;).:,]/;
-/** Help and Event listings mention limitations that the command itself hasn't run into. */
+/** Matches commands that print help or Events. Their output may mention lab limitations that the command itself didn't run into. */
 const DESCRIBES = /^man | (?:--help|-h|help|describe|events?)(?: |$)/;
 
 function gapInLine(line: string, command: string): string | undefined {
@@ -23,7 +23,7 @@ function gapInLine(line: string, command: string): string | undefined {
   return `${/ --?[a-zA-Z]/.test(line) ? 'flag' : 'feature'}: ${line}`;
 }
 
-/** Each gap starts with its kind, as in `program: docker`. */
+/** Returns the unsupported features that a command's output reports. Each starts with its kind, as in `program: docker`. */
 export function gapsInOutput(command: string, output: string): string[] {
   const start = command.slice(0, LINE_LENGTH_MAX);
   const gaps = [...new Set(output.split('\n'))].map((line) => gapInLine(line.slice(0, LINE_LENGTH_MAX).trim(), start));
@@ -45,7 +45,7 @@ function gapInEvent({ reason, message }: ClusterEvent): { message: string; image
   return message.startsWith('Failed to pull image') ? { image, message: `image: ${image} can't be pulled` } : undefined;
 }
 
-/** Reads the Events whose UIDs aren't in `seen`, and adds them to it. */
+/** Returns the unsupported features that the cluster's Events report. Skips the Events whose UIDs are in `seen`, and adds the new UIDs. */
 export async function gapsInCluster(cluster: SimulatedLab, seen = new Set<string>()): Promise<{ message: string; image?: string }[]> {
   const events: ClusterEvent[] = [];
   for (const reason of ['SimulatedImage', 'LabLimitation', 'Failed'])

@@ -1,5 +1,5 @@
 /**
- * `tabernetes check` plays a course on simulated clusters, without a browser or a network. This file parses the arguments. Read
+ * `tabernetes check` runs a course's commands on simulated clusters, without a browser or a network. This file parses the arguments. Read
  * course-check.ts next.
  */
 import { parseArgs } from 'node:util';

@@ -42,12 +42,12 @@ export class Report {
     return `Checked ${files.join(', ') || 'the course'} with ${counted(this.#commands, 'command')}: ${found.join(', ')}.`;
   }
 
-  /** A finding that recurs, as in another variant, is printed once. */
+  /** Returns the report for one file. A repeated finding, for example from another variant of a lesson, is printed only once. */
   forFile(path: string, text = '', variant?: string): FileReport {
     const file = join(this.folder, path);
     const lineAt = (at: Finding['at']): number => (typeof at === 'number' ? at : lineOf(text, at));
     const print = (at: Finding['at'], message: string): void => {
-      // A command's output must not control the author's terminal.
+      // Strip escape sequences and control characters, so that a command's output can't control the author's terminal.
       const plain = stripVTControlCharacters(message).replace(/[^\P{Cc}\n\t]/gu, '');
       this.print(problemLine({ file, line: lineAt(at), message: plain.trimEnd().replaceAll('\n', '\n    ') }));
     };

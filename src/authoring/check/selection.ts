@@ -10,11 +10,13 @@ export interface Selected {
   readonly path: string;
 }
 
-/** A folder's own page comes before the others in it. */
+/** Returns a path's sort key. A folder's README.md or index.md sorts before the other pages in that folder. */
 const orderOf = (path: string): string =>
   naturalKey(path.toLowerCase().replace(/(?<=^|\/)(?:readme|_?index)\.md$|\.md$/, '')).replaceAll('/', '\0');
 
-/** A name is a file or a folder, relative to the course's folder or to the working directory. */
+/**
+ * Returns the course files that `names` select. Each name is a file or folder, relative to the course's folder or the working directory.
+ */
 export function selectFiles(
   { folder, pages, content }: Pick<FolderCourse, 'folder' | 'pages' | 'content'>,
   names: readonly string[],

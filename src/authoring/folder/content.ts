@@ -9,7 +9,10 @@ import { readAllowed, whyMissing, type Scan } from './scan.ts';
 export const frontMatterOf = (text: string): string =>
   /^\s*--- *\n[^]*?\n--- *$/m.exec(text.trimStart().startsWith('---') ? text : '')?.[0] ?? '';
 
-/** Site generators also use `id`, `title` and `kind`, so those alone don't make a lesson. */
+/**
+ * Tells from a Markdown file's text whether it's a lesson, a task or neither. The front matter fields `id`, `title` and `kind` aren't
+ * enough to identify a lesson, because site generators use them too.
+ */
 export function kindOf(text: string): 'lesson' | 'task' | undefined {
   const head = frontMatterOf(text);
   if (/^["']?kind["']? *: *["']?task["']? *(#|$)/m.test(head)) return 'task';
@@ -17,17 +20,17 @@ export function kindOf(text: string): 'lesson' | 'task' | undefined {
   return hasAnswers || (/^["']?id["']? *:/m.test(head) && /^["']?minutes["']? *:/m.test(head)) ? 'lesson' : undefined;
 }
 
-/** `intro.de.md` translates `intro.md`. */
+/** Returns the path of the file that a translation belongs to: `intro.de.md` gives `intro.md`. */
 export const originalOf = (path: string): string => path.replace(/\.[a-z]{2,3}(-[A-Za-z0-9]{2,8})*(?=\.md$)/, '');
 
-/** Puts `2-pods.md` before `10-jobs.md`. */
+/** Returns a sort key with zero-padded numbers, so that `2-pods.md` sorts before `10-jobs.md`. */
 export const naturalKey = (path: string): string => path.replace(/\d+/g, (digits) => digits.padStart(12, '0'));
 
 export interface Content {
   readonly content: CourseSettings['content'];
   readonly files: Map<string, Uint8Array>;
   readonly pages: string[];
-  /** The real paths of all lessons, tasks and translations, including those that the list omits. */
+  /** The real paths of all lessons, tasks and translations, including those that course.yaml doesn't list. */
   readonly sources: ReadonlySet<string>;
   readonly warnings: readonly Problem[];
 }
@@ -45,7 +48,7 @@ function addImages(scan: Scan, files: Map<string, Uint8Array>): Problem[] {
   return warnings;
 }
 
-/** Without a list, the order is by `number` and then by path. */
+/** Finds the lessons and tasks. If the author has `listed` them, that list decides. Otherwise they're sorted by `number`, then by path. */
 export function findContent(root: string, scan: Scan, listed: readonly string[] | undefined): Content {
   const markdown = [...scan.files].flatMap(([path, { source }]) => {
     const bytes = isMarkdown(path) && readAllowed(scan, path);

@@ -1,7 +1,7 @@
 /** Reports everything that keeps a course from being read or built. */
 import type { Problem } from '#lessons';
 
-/** Editors and CI systems turn this form into a link. */
+/** Formats a problem as `file:line: message`, which editors and CI systems turn into a link. */
 export const problemLine = ({ file, line, message }: Problem): string => `${file}:${line}: ${message}`;
 
 export class CourseError extends Error {

@@ -1,9 +1,12 @@
-/** Recognizes what programs have put into a course's folder. Leaving it out lets a second build give the same result as the first. */
+/**
+ * Recognizes generated files in a course's folder, such as a site generator's output or an earlier build. They're left out, so that a
+ * second build gives the same result as the first.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { isMarkdown, optionalText } from './paths.ts';
 
-/** A build lists its files here. The name has no dot in front, so generators copy it along. */
+/** The file in which a build lists its output files. It isn't a dotfile, because site generators wouldn't copy it then. */
 export const BUILD_RECORD = 'tabernetes-build.json';
 export const OWN_OUTPUT = 'output of tabernetes build';
 export const GENERATED_SITE = 'output of a site generator';
@@ -29,7 +32,7 @@ export function generatorOutputs(file: string): string[] {
 const has = (folder: string, name: string): boolean => existsSync(join(folder, name));
 const isBuiltLab = (folder: string): boolean => has(folder, BUILD_RECORD) || (has(folder, 'tabernetes-lab.js') && has(folder, 'workers'));
 
-/** Any other generator's output has HTML pages instead of Markdown, and a copy of the lab. */
+/** Recognizes the output folder of an unknown site generator: it has HTML pages, no Markdown, and a copy of the lab. */
 function isSiteWithLab(folder: string, out: string | undefined): boolean {
   if (!['index.html', '404.html', 'sitemap.xml'].some((name) => has(folder, name))) return false;
   const paths = readdirSync(folder).map((name) => join(folder, name));
@@ -42,9 +45,13 @@ export function whyFolderGenerated(folder: string, out: string | undefined): str
   return isSiteWithLab(folder, out) ? GENERATED_SITE : undefined;
 }
 
-/** Finds a zip, a SCORM package or a single file that was moved or renamed, and this program's own tarball. */
+/**
+ * Returns why a file counts as generated, if it does. Recognizes a built zip, SCORM package or single-file lab even after it was moved or
+ * renamed, and the tabernetes package's tarball.
+ */
 export function whyFileGenerated(path: string, bytes: Buffer): string | undefined {
-  // npm records where the tarball was on the author's disk.
+  // Leave out a package.json or lock file that installs tabernetes from a file or from Git, because it can reveal a path on the author's
+  // disk.
   const installsUs = /^package(-lock)?\.json$/.test(basename(path)) && /"tabernetes": *"(file:|git\+)/.test(String(bytes));
   if (installsUs || /^tabernetes(-\d.*)?\.tgz$/.test(basename(path))) return 'the tabernetes package';
   const isZip = /\.zip$/i.test(path) && bytes.includes('tabernetes-lab.js');

@@ -34,7 +34,7 @@ export function repositoryUrl(remote: string): string | undefined {
   if (!/^(https?|ssh|git|git\+ssh|git\+https):\/\//i.test(full) || !URL.canParse(full)) return undefined;
   const { protocol, origin, hostname, pathname } = new URL(full);
   const path = pathname.replace(/(\.git)?\/?$/, '');
-  // An @ in the path is the rest of a password with an unescaped slash.
+  // Reject a path with an @, which is the remainder of a password that contains an unescaped slash.
   if (path === '' || path.includes('@')) return undefined;
   return (protocol.startsWith('http') ? origin : `https://${hostname.toLowerCase()}`) + path;
 }
@@ -54,7 +54,7 @@ export function isIgnored(rules: IgnoreRules, path: string, isFolder: boolean): 
   return false;
 }
 
-/** Returns the rules inside `folder`. If the folder itself is ignored, its files are still judged by their own names. */
+/** Returns the ignore rules that apply inside `folder`. If `folder` itself is ignored, that doesn't carry over to the files in it. */
 export function enterFolder(rules: IgnoreRules, folder: string): IgnoreRules {
   const outer = rules.map(({ base, patterns }) => {
     const path = pathInside(base, folder);

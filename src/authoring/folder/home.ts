@@ -15,7 +15,7 @@ const ADVICE = 'Name a smaller folder with --files, or use "files.exclude" in co
 export const sizeText = (bytes: number): string =>
   bytes < 1024 ** 2 ? `${Math.ceil(bytes / 1024)} KiB` : `${(bytes / 1024 ** 2).toFixed(1)} MiB`;
 
-/** The patterns are those of .gitignore. Without the anchor, a plain name matches at any depth. */
+/** Returns a test for paths from .gitignore-style patterns. With an empty `anchor`, a plain name matches at any depth. */
 export function matcherOf(patterns: readonly string[], anchor: '/' | '' = '/'): (path: string) => boolean {
   const globs = ignore({ allowRelativePaths: true, ignorecase: false }).add(patterns.map((each) => (each === '.' ? '*' : anchor + each)));
   return (path) => patterns.includes(path) || globs.ignores(path);
@@ -40,7 +40,10 @@ function requireFewEnough(paths: Iterable<string>): void {
     );
 }
 
-/** `settings` are the real paths of course.yaml and its texts. Every file that isn't returned gets a reason in the scan. */
+/**
+ * Reads the files for the learner's home directory, and records in `scan.leftOut` why each other file is omitted. `settings` has the real
+ * paths of course.yaml and the interface texts file.
+ */
 export function readHome(scan: Scan, include: readonly string[], content: Content, settings: readonly string[]): Map<string, Uint8Array> {
   const isIncluded = matcherOf(include);
   for (const [path, { source, isListed }] of scan.files) {

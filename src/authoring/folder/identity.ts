@@ -13,13 +13,13 @@ export const hashOf = (data: string | Uint8Array): string => createHash('sha256'
 export const hashOfFiles = (files: CourseFiles): string =>
   hashOf(JSON.stringify(Object.entries(files).map(([path, bytes]) => [path, hashOf(bytes)])));
 
-/** The ID comes from the repository and the folder's path in it. Without a repository, only the folder's name is left. */
+/** Derives a course's ID from its repository and the folder's path in it. Without a repository, it uses the folder's name. */
 export function defaultId(folder: string, { repository }: CourseFile): { readonly id: string; readonly isFromFolderName: boolean } {
   const checkout = findCheckout(folder);
   const root = checkout?.root ?? folder;
   const origin = checkout && originOf(checkout);
   const url = repositoryUrl(origin ?? '') ?? (repository ? repository.url : undefined);
-  // A clone of a local repository has the ID of its source.
+  // If the origin is a local path, use that path, so that a clone gets the same ID as its source.
   const local = origin?.replace(/[\\/]?\.git$|[\\/]\.$/, '') ?? root;
   const name = (url?.replace(/^\w+:/, '') ?? basename(local)).normalize().toLowerCase();
   const path = pathInside(root, folder);
@@ -35,7 +35,7 @@ export function repositoryOf(folder: string, filesFolder: string, { repository }
   const origin = checkout && repositoryUrl(originOf(checkout) ?? '');
   const url = repository?.url ?? origin;
   if (!url) return undefined;
-  // A fork has another owner, but the same name and layout.
+  // Compare only the repository names, so that a fork, which has another owner but the same layout, also counts as this repository.
   const root = checkout && basename(origin ?? url).toLowerCase() === basename(url).toLowerCase() ? checkout.root : folder;
   return { url, folder: repository?.folder ?? pathInside(root, filesFolder) ?? '' };
 }

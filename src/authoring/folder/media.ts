@@ -8,7 +8,7 @@ export const isMedia = (path: string): boolean => isImage(path) || /\.(mp[34]|m4
 
 /** Matches the target of a Markdown link, image or definition, or of an HTML `src`. */
 const LINK = /(?:\]\(|\]:|\bsrc=) ?(?:<([^>\n]{1,500})>|"([^"\n]{1,500})"|'([^'\n]{1,500})'|((?:[^\s()>]|\([^\s()]{0,50}\)){1,500}))/g;
-/** A smaller file that nothing names is kept, because a command may use its whole folder. */
+/** A media file up to this size is kept even if no other file mentions it, because a command may use its whole folder. */
 const UNNAMED_BYTES_MAX = 256 * 1024;
 
 /** Returns the paths that a page links to, without links to other sites. */
@@ -22,7 +22,10 @@ export function linksIn(text: string): { readonly target: string; readonly line:
 
 const wordsOf = (text: string): string[] => text.split(/[\s/\\"'`=@:;,()<>[\]?#|]+/);
 
-/** Returns a test for media that no command, manifest or source file among `files` names. */
+/**
+ * Returns a test for media files that the learner's commands don't need. Such a file isn't mentioned in any command, manifest or source
+ * file in `files`, and is either linked from a page or large.
+ */
 export function unusedMediaTest(files: Iterable<readonly [string, Uint8Array]>): (path: string, sizeBytes: number) => boolean {
   const [linked, named] = [new Set<string>(), new Set<string>()];
   for (const [path, bytes] of files) {

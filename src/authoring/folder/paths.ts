@@ -8,18 +8,18 @@ export function pathInside(folder: string, path: string): string | undefined {
   return parts[0] === '..' || isAbsolute(parts.join(sep)) ? undefined : parts.join('/');
 }
 
-/** Resolves the links in an absolute path whose end may not exist yet. */
+/** Resolves the symbolic links in an absolute path, even if its last components don't exist yet. */
 export const realPath = (path: string): string =>
   existsSync(path) || dirname(path) === path ? realpathSync.native(path) : join(realPath(dirname(path)), basename(path));
 
-/** Windows PowerShell redirects into UTF-16. */
+/** Whether a file starts with the UTF-16LE byte order mark. Windows PowerShell's `>` writes such files. */
 export const isUtf16 = (bytes: Uint8Array): boolean => bytes[0] === 0xff && bytes[1] === 0xfe;
 
-/** Drops a byte order mark, and accepts Windows line ends. */
+/** Decodes a text file, removing any byte order mark and converting Windows line endings. */
 export const textOf = (bytes: Uint8Array): string =>
   new TextDecoder(isUtf16(bytes) ? 'utf-16le' : 'utf-8').decode(bytes).replaceAll('\r\n', '\n');
 
-/** Returns '' for anything but a regular file, so it never follows a link. */
+/** Reads a text file. Returns '' if it's missing or isn't a regular file, so a symbolic link is never followed. */
 export const optionalText = (path: string): string => (existsSync(path) && lstatSync(path).isFile() ? textOf(readFileSync(path)) : '');
 
 export const isFolder = (path: string): boolean => existsSync(path) && statSync(path).isDirectory();

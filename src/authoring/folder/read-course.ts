@@ -23,7 +23,7 @@ export interface FolderCourse extends AuthorCourse {
   readonly filesFolder: string;
   /** The other Markdown files, relative to `folder` and sorted. */
   readonly pages: string[];
-  /** Why each other path in `filesFolder` isn't in the home directory. */
+  /** The paths in `filesFolder` that aren't copied to the home directory, each with the reason. */
   readonly leftOut: ReadonlyMap<string, string>;
   readonly warnings: readonly Problem[];
   readonly isIdFromFolderName: boolean;
@@ -69,14 +69,17 @@ function dropExcluded(scan: Scan, root: string, filesFolder: string, { files }: 
   }
 }
 
-/** Without a folder, the course is in the working directory, unless `--files` points elsewhere and no course.yaml is here. */
+/**
+ * Returns the course's folder and the options to read it with. The default is the working directory. But if that has no course.yaml and
+ * `--files` points outside it, the `--files` folder is the course.
+ */
 export function locateCourse(folder: string | undefined, options: ReadOptions): [folder: string, options: ReadOptions] {
   const { files = '.' } = options;
   const isElsewhere = folder === undefined && pathInside('.', files) === undefined && !existsSync(COURSE_FILE);
   return isElsewhere ? [files, { ...options, files: '.' }] : [folder ?? '.', options];
 }
 
-/** Rejects with a CourseError that has all mistakes of course.yaml. */
+/** Reads the course in the folder `given`. Rejects with a CourseError that lists every mistake in course.yaml. */
 export async function readCourse(given: string, options: ReadOptions = {}): Promise<FolderCourse> {
   if (!isFolder(given)) throw new CourseError(`"${given}" isn't a folder.`);
   if (options.id !== undefined) requireId(options.id);
@@ -110,7 +113,7 @@ export async function readCourse(given: string, options: ReadOptions = {}): Prom
   const settingsFiles = [COURSE_FILE, file.texts ?? COURSE_FILE].map((path) => join(folder, path));
   const files = sorted(readHome(homeScan, file.files.include, content, settingsFiles));
   const parts = { files, content: sorted(content.files), texts: texts?.files ?? {} };
-  // Windows has no executable bit, so a script's first line counts too.
+  // Also treat a file that starts with `#!` as executable, because Windows has no executable bit.
   const executables = Object.keys(files).filter(
     (path) => homeScan.files.get(path)!.isExecutable || textOf(files[path]!.subarray(0, 2)) === '#!',
   );

@@ -25,7 +25,7 @@ export interface Scan {
 }
 
 export interface ScanOptions {
-  /** The course's folder, whose ignore rules also apply to a folder below it. */
+  /** The course's root folder. Its ignore rules also apply when a subfolder is scanned. */
   readonly top: string;
   /** The exact paths that the author listed. Listing a folder allows that folder, but nothing hidden, ignored or secret in it. */
   readonly listed: ReadonlySet<string>;
@@ -34,7 +34,10 @@ export interface ScanOptions {
   readonly onFolder?: (folder: string) => void;
 }
 
-/** A link only gives a second name to files that the scan has allowed. So it can't reveal anything, and it can't loop. */
+/**
+ * Adds symbolic links to the scan, but only as second names for files that the scan already allows. So a link can't expose an excluded file
+ * or cause a loop.
+ */
 function addLinks(root: string, links: readonly string[], { files, leftOut }: Scan, listed: ReadonlySet<string>): void {
   const regular = [...files];
   for (const link of links) {
@@ -68,7 +71,7 @@ export function scanFolder(root: string, { top, listed, out, onFolder }: ScanOpt
     return sites.has(source) ? GENERATED_SITE : whyFolderGenerated(source, out);
   }
 
-  /** A folder that is left out for `outerReason` is entered only to find the listed paths in it. */
+  /** Scans a folder recursively. If `outerReason` is set, the folder is excluded, and is searched only for paths that the author listed. */
   function visit(folder: string, rules: IgnoreRules, outerReason?: string): void {
     onFolder?.(join(root, folder));
     const paths = readdirSync(join(root, folder))
@@ -99,7 +102,7 @@ export function scanFolder(root: string, { top, listed, out, onFolder }: ScanOpt
   return scan;
 }
 
-/** Returns a file's bytes, unless it's missing or left out. If its content is the reason, this adds it to `leftOut`. */
+/** Returns a file's bytes, or undefined if it's missing or excluded. A file that is rejected for its content is added to `leftOut`. */
 export function readAllowed({ files, leftOut }: Scan, path: string): Buffer | undefined {
   const file = files.get(path);
   if (!file) return undefined;

@@ -3,13 +3,19 @@ import { isMarkdown, isUtf16 } from './paths.ts';
 
 const KEY_HEADER = /----[- ]BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY|PuTTY-User-Key-File-\d|AGE-SECRET-KEY-1/g;
 const BASE64_RUN = /[A-Za-z0-9+/]{40,65536}/g;
-/** The hex of PKCS #1, #8 and #12, and SEC 1: a DER sequence that starts with a version. The second form is a Java key store. */
+/**
+ * Matches the first bytes, in hex, of a binary private key: a DER sequence that starts with a version (PKCS #1, #8, #12 or SEC 1), or a
+ * Java key store (`feedfeed`).
+ */
 const BINARY_KEY = /^(30([0-7].|81..|82....|80)02010[013](30|02|04)|feedfeed)/;
 const KEY_BODY_WITHIN = 300;
 
 const hasAll = (text: string, ...patterns: RegExp[]): boolean => patterns.every((pattern) => pattern.test(text));
 
-/** A page may explain both formats, so there they count only with something that looks like a real key or token. */
+/**
+ * Returns the kind of secret in a text: a private key or a kubeconfig. A Markdown page may just be explaining the format, so in a page the
+ * match must include something that looks like a real key or token.
+ */
 function secretInText(text: string, isPage: boolean): string | undefined {
   for (const { index } of text.matchAll(KEY_HEADER))
     if (!isPage || text.slice(index, index + KEY_BODY_WITHIN).search(BASE64_RUN) >= 0) return 'private key';

@@ -3,10 +3,13 @@ import type { CourseSettings } from '#course';
 import { escapeHtml } from './render-markdown.ts';
 import type { PreviewState } from './watch-course.ts';
 
-/** The underscore avoids a clash with the course's own paths, which may include /lab/. */
+/** The URL path under which the preview serves the lab. The underscore avoids a clash with a course that has its own /lab/. */
 export const LAB_PATH = '/_lab/';
 
-/** It polls, because a browser allows only six open connections to one server. A frame reloads with its page. */
+/**
+ * The script that reloads a preview page when the course changes. It polls instead of holding a connection open, because a browser allows
+ * only six connections to one server. Only the top window polls, since frames reload with it.
+ */
 export const RELOAD_SCRIPT = `{
   const { version } = document.currentScript.dataset;
   const pollLater = () => setTimeout(poll, 400);

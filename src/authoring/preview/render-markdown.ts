@@ -20,7 +20,9 @@ function safeHtml(html: string): string {
   });
 }
 
-/** An entity could hide the colon of a `javascript:` URL. */
+/**
+ * Whether a link is HTTP, mailto or relative. An `&` at the start is refused, because an HTML entity could hide the colon in `javascript:`.
+ */
 const isSafeLink = (href: string): boolean => /^(https?:|mailto:|[^:&/?#]*([/?#]|$))/i.test(href);
 
 export function renderMarkdown(text: string): string {

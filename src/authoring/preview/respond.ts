@@ -1,4 +1,7 @@
-/** Answers the preview's requests. A URL is only ever looked up among the scanned files, and never joined to a folder. */
+/**
+ * Answers the preview server's requests. To prevent path traversal, a URL is only looked up among the scanned files, and never appended to
+ * a folder's path.
+ */
 import { posix } from 'node:path';
 import { decodePercent } from '#stdlib';
 import { isImage } from '../folder/media.ts';
@@ -38,7 +41,7 @@ function labReply(state: PreviewState, name: string, query: URLSearchParams): Re
   if (name === 'version') return reply(TEXT, state.version);
   if (name === 'reload.js') return reply(SCRIPT, RELOAD_SCRIPT);
   if (name === '' || name === 'index.html') {
-    // A mistake in one lesson blocks neither the dock nor the other lessons.
+    // Block only the lesson that has a mistake. The other lessons and the dock (the lab embedded in a course page) still open.
     const file = query.get('lesson') ?? query.get('task');
     const isBlocked = !query.has('dock') && state.errors.some((error) => file === null || error.startsWith(file.replace(/md$/, '')));
     if (!state.course || isBlocked) return page(overviewOf(state));
@@ -47,13 +50,13 @@ function labReply(state: PreviewState, name: string, query: URLSearchParams): Re
   return Object.hasOwn(state.labFiles, name) ? reply(name.endsWith('.js') ? SCRIPT : 'application/zip', state.labFiles[name]!) : undefined;
 }
 
-/** Besides pages and their images, only the files of the home directory are served. */
+/** Answers a request for a file of the course. Only pages, images and the files of the learner's home directory are served. */
 function courseReply(state: PreviewState, course: FolderCourse, path: string): Reply {
   const item = course.content.find((each) => each.path === path);
   if (item) return redirect(labUrlOf(item));
   const source = course.scan.files.get(path)?.source;
   const isServed = source && (course.pages.includes(path) || isImage(path) || course.homeSources.has(source));
-  // The file may have become a link since the scan.
+  // Check the real path again, because the file may have been replaced by a symbolic link since the scan.
   const bytes = isServed && realPath(source) === source && readAllowed(course.scan, path);
   if (bytes && isMarkdown(path)) return page(pageOf(state, path, LIVE_TAG + renderMarkdown(textOf(bytes))));
   const format = posix.extname(path).slice(1).toLowerCase().replace('svg', 'svg+xml').replace('jpg', 'jpeg');
@@ -65,7 +68,7 @@ function courseReply(state: PreviewState, course: FolderCourse, path: string): R
   return page(pageOf(state, 'Not found', `<h1>Not found</h1><p>${escapeHtml(reason)}</p>`), 404);
 }
 
-/** Returns undefined for the lab's unchanged files. */
+/** Answers a request. Returns undefined for a static file of the lab, which the caller serves unchanged. */
 export function respond(state: PreviewState, url: string): Reply | undefined {
   const { pathname, searchParams, search } = new URL(url, 'http://preview.invalid');
   const path = decodePercent(pathname);

@@ -14,7 +14,7 @@ const SETTLE_MS = 100;
 const RETRY_MS = 2_000;
 
 export interface PreviewState {
-  /** Pages reload when it changes. */
+  /** Identifies this state of the course. Preview pages reload when the version changes. */
   readonly version: string;
   /** Undefined while the course can't be read, because its exclusions are then unknown. */
   readonly course?: FolderCourse;

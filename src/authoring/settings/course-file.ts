@@ -22,7 +22,7 @@ export interface CourseFile extends PlainFields {
   readonly cluster: Partial<ClusterSpec>;
   readonly files: { readonly folder: string; readonly include: readonly string[]; readonly exclude: readonly string[] };
   readonly problems: readonly Problem[];
-  /** Places a message at the line that names this path. */
+  /** Creates a Problem that points to the line of course.yaml that mentions `path`. */
   problemAt(path: string, message: string): Problem;
 }
 
@@ -39,7 +39,7 @@ export function requireId(id: string): void {
   if (violation) throw new CourseError(`--id ${violation}.`);
 }
 
-/** Without quotes, YAML reads a version or a flag's value as a number. */
+/** Normalizes the cluster settings. Converts the version and flag values to strings, because YAML reads unquoted ones as numbers. */
 function clusterOf({ kubernetesVersion, extraArgs, etcd, ...others }: Partial<ClusterSpec> = {}): Partial<ClusterSpec> {
   const { controlPlanes, workers } = schema.properties.cluster.properties;
   const asTexts = (flags: object) => Object.fromEntries(Object.entries(flags).map(([name, value]) => [name, String(value)]));

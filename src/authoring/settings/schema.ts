@@ -10,7 +10,7 @@ export interface Schema {
   readonly minimum?: number;
   readonly maximum?: number;
   readonly pattern?: string;
-  /** Editors show this text too. */
+  /** The message for a value that doesn't match `pattern`. Editors that read the schema show it too. */
   readonly patternErrorMessage?: string;
   readonly items?: Schema;
   readonly uniqueItems?: boolean;
@@ -29,7 +29,7 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
   object: 'a set of fields',
 };
 
-/** Checks a value without its members. */
+/** Returns how a value violates the schema, if it does. It doesn't check the items of a list or the properties of an object. */
 export function violationOf(value: unknown, schema: Schema): string | undefined {
   const { minimum = -Infinity, maximum = Infinity } = schema;
   const types = [schema.type ?? []].flat();

@@ -17,7 +17,10 @@ export function readTexts(text: string, file: string): { files: CourseFiles; pro
   return { files, problems: [...problems, ...located(errors)], warnings: located(warnings) };
 }
 
-/** live.js and the SCORM launch page run outside the lab, so each gets its own texts. */
+/**
+ * Returns the course's interface texts whose keys start with `prefix`. live.js and the SCORM launch page run outside the lab, so each needs
+ * its own copy of its texts.
+ */
 export async function textsWithPrefix(course: AuthorCourse, prefix: string): Promise<Record<string, string>> {
   const bytes = (await course.read('texts'))[TEXTS_FILE];
   const texts = bytes ? (JSON.parse(textOf(bytes)) as Record<string, string>) : {};

@@ -16,7 +16,7 @@ function zipOf(files: CourseFiles): Buffer {
     chunks.push(chunk);
   });
   for (const [path, content] of Object.entries(files)) {
-    // A zip stores local time, so this gives the same bytes in every time zone.
+    // Use a fixed date in local time, which is what a zip stores, so that the bytes are the same in every time zone.
     const entry = Object.assign(new ZipDeflate(path), { mtime: new Date(2000, 0, 1) });
     zip.add(entry);
     entry.push(content, true);
@@ -25,17 +25,17 @@ function zipOf(files: CourseFiles): Buffer {
   return Buffer.concat(chunks);
 }
 
-/** The result can't end a script element, and doesn't depend on the page's encoding. */
+/** Returns JSON that is safe inside a script element: `<` and all non-ASCII characters are escaped. */
 const scriptJson = (value: unknown): string =>
   JSON.stringify(value).replace(/<|[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
-/** `publish` stores an archive and returns its URL. */
+/** Returns the lab's HTML page with the course's manifest added. `publish` stores an archive and returns its URL. */
 async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffer, path: string) => string): Promise<string> {
   const archives: CourseManifest['archives'] = {};
   for (const part of PARTS) {
     const files = await course.read(part);
     const hash = part === 'files' ? course.filesHash : hashOfFiles(files);
-    // Servers and the service worker cache a name of this form forever.
+    // Put the content hash in the name, because servers and the service worker cache these files forever.
     if (Object.keys(files).length > 0)
       archives[part] = { url: publish(zipOf(files), `assets/course-${part}-${hash.slice(0, 8)}.zip`), hash };
   }
@@ -49,7 +49,10 @@ async function pageWith(page: string, course: AuthorCourse, publish: (zip: Buffe
 export const singleFileWithCourse = (page: string, course: AuthorCourse): Promise<string> =>
   pageWith(page, course, (zip) => `data:application/zip;base64,${zip.toString('base64')}`);
 
-/** The script's last line has its translations. Its size limit leaves room for one, so a third language replaces German. */
+/**
+ * Adds the author's texts to live.js, whose last line holds its translations. The script's size limit leaves room for only one language
+ * besides English, so any other language replaces German.
+ */
 export function liveWithTexts(script: string, language: string | undefined, given: Readonly<Record<string, string>>): string {
   const start = script.lastIndexOf('\n') + 1;
   const { texts } = JSON.parse(script.slice(start, -');'.length)) as { texts: Record<string, object> };

@@ -12,7 +12,7 @@ export interface ContentReport {
   readonly steps: Record<string, number>;
 }
 
-/** The lab would skip an unknown add-on, and tell only the learner. */
+/** Reports unknown add-on names. At run time the lab would only skip them and tell the learner, so the author wouldn't notice. */
 function addonProblems(addons: readonly string[], text: string, file: string): Problem[] {
   const line = text.split('\n').findIndex((each) => each.includes('addons:')) + 1 || 1;
   return addons.flatMap((name) => {

@@ -3,7 +3,7 @@ import { sizeText } from '../folder/home.ts';
 import type { FolderCourse } from '../folder/read-course.ts';
 import type { SiteFiles } from './add-course.ts';
 
-/** A file's name could hold a terminal's escape sequence. */
+/** Formats a section of the report. Control characters become `?`, because a file name could contain a terminal escape sequence. */
 const section = (heading: string, lines: readonly string[]): string[] =>
   lines.length === 0 ? [] : [`${heading}:`, ...lines.map((line) => `  ${line.replace(/\p{Cc}/gu, '?')}`), ''];
 

@@ -1,6 +1,7 @@
 /**
- * Writes a build into a folder that may hold other files. A record there has the hash of each file that a build made, and only such files
- * are replaced or removed. During a build it lists both the old and the new hashes, so the next build can finish an interrupted one.
+ * Writes a build into a folder that may hold other files. A record file in that folder lists the hash of each built file, and only those
+ * files are replaced or removed. While a build is being written, the record lists both the old and the new hashes, so that the next build
+ * can finish an interrupted one.
  */
 import { existsSync, lstatSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -13,13 +14,13 @@ import type { SiteFiles } from './add-course.ts';
 
 const EMBED_FILE = 'embed.json';
 const PARTIAL_FILE = '.tabernetes-partial';
-/** These files refer to the others, so they're written last. */
+/** The files that reference all the rest of a build. They're written last, so that they never point to a missing file. */
 const ENTRY_FILES: readonly string[] = ['index.html', 'service-worker.js'];
 const CONFLICTS_SHOWN = 10;
 
 type Entry = readonly [format: string, path: string, hash: string];
 
-/** Git may change the line ends of a committed build. */
+/** Hashes a file with normalized line endings, because Git may change them in a committed build. */
 const fingerprintOf = (content: Buffer | string): string => hashOf(Buffer.from(content).toString('latin1').replaceAll('\r\n', '\n'));
 
 const isEntry = (entry: unknown): entry is Entry =>
@@ -61,7 +62,10 @@ function writeWhole(out: string, path: string, content: Buffer | string): void {
   renameSync(partial, target);
 }
 
-/** `outputs` has the files of each format. Those of other formats stay. If anything is in the way, it throws before it writes. */
+/**
+ * Writes the files of each format in `outputs`, and keeps what earlier builds wrote for other formats. If a foreign or modified file is in
+ * the way, it throws before writing anything.
+ */
 export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFiles>>): void {
   if (existsSync(out) && !isFolder(out)) throw new CourseError(`--out: "${out}" isn't a folder.`);
   const hasEmbedFile = lstatSync(join(out, EMBED_FILE), { throwIfNoEntry: false }) !== undefined;
@@ -95,7 +99,9 @@ export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFi
   writeWhole(out, BUILD_RECORD, recordText([...before.filter(([format]) => !(format in outputs)), ...made]));
 }
 
-/** Returns embed.json and downloads/ from `out`, a real path, for the formats that pack the site. */
+/**
+ * Reads the teacher's own embed.json and downloads/ from the output folder, so that packaged formats include them. `out` is a real path.
+ */
 export function readTeacherFiles(out: string): SiteFiles {
   if (!isFolder(out)) return {};
   const scan = scanFolder(out, { top: out, listed: new Set([EMBED_FILE, 'downloads']) });

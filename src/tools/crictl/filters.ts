@@ -1,4 +1,4 @@
-/** The flags that choose containers and pods, which the lists and the inspect commands share. */
+/** The flags that filter containers and pods, shared by the list and inspect commands. */
 import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { loadRegexps, PatternError, type Flags } from '#stdlib';
@@ -45,7 +45,7 @@ export const imageOf = (images: readonly cri.Image[], { image, imageRef }: cri.C
     .map((name) => images.find(({ id, repoTags, repoDigests }) => [id, ...repoTags, ...repoDigests].includes(name)))
     .find(Boolean);
 
-/** The containers that the flags choose, newest first. Without `--all`, a state or a count, these are only the running ones. */
+/** Returns the containers that match the filter flags, newest first. Without `--all`, a state or a count, only running containers match. */
 export async function chooseContainers(process: Process, runtime: Runtime, flags: Flags): Promise<cri.Container[]> {
   const wantedState = stateOf(flags, ['created', 'running', 'exited', 'unknown']);
   const state = wantedState ?? (flags.on('all') || countOf(flags) < Infinity ? undefined : 'running');
@@ -66,7 +66,7 @@ export async function chooseContainers(process: Process, runtime: Runtime, flags
   return newest(chosen, flags);
 }
 
-/** The pods that the flags choose, newest first. */
+/** Returns the pod sandboxes that match the filter flags, newest first. */
 export async function chooseSandboxes(process: Process, runtime: Runtime, flags: Flags): Promise<cri.PodSandbox[]> {
   const wantedState = stateOf(flags, ['ready', 'notready']);
   const hasLabels = labelFilter(flags);

@@ -69,7 +69,7 @@ async function run(process: Process): Promise<void> {
   if (!command) throw new CrictlError(`command "${name}" not found.`);
   const unsupported = declareFlags(command.unsupported ?? {});
   const specs = [...declareFlags(command.flags ?? {}), ...declareFlags({ bool: 'help,h' })];
-  // The real crictl treats a flag after an argument as another ID. Here it's parsed, so a mistyped flag stops the whole command.
+  // Reject an unknown flag even after an argument, so that a typo stops the whole command. The real crictl would treat it as another ID.
   const options = { dialect: 'go', groupsShorthands: true, isInterspersed: !command.endsFlagsAtArgument } as const;
   const flags = parseFlags(argv, [...specs, ...unsupported], options);
   if (flags.on('help') || flags.args[0] === 'help') return process.stdout.write(commandHelp(name, specs));

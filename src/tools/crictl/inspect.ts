@@ -21,7 +21,7 @@ function print(process: Process, flags: Flags, value: object, fields: Parameters
   return format === 'table' ? process.stdout.write(details(fields)) : printValue(process, format, value);
 }
 
-/** The arguments or, without any, the IDs that the filters choose. */
+/** Returns the IDs given as arguments. If there are none, returns the IDs that match the filter flags. */
 const idsOrChosen = async (flags: Flags, choose: () => Promise<readonly { readonly id: string }[]>): Promise<readonly string[]> =>
   flags.args.length > 0 ? idsOf(flags) : (await choose()).map(({ id }) => id);
 
@@ -81,7 +81,10 @@ const info: CrictlAction = async (process, runtime, flags) => {
   await printValue(process, format, { status: { conditions } });
 };
 
-/** --template counts only with `--output go-template`, which formatOf refuses. --quiet drops `info`, which only containers have here. */
+/**
+ * The output flags. --template has no effect, because it needs `--output go-template`, which the lab refuses. --quiet omits the `info`
+ * field, which in the lab only containers have.
+ */
 const OUTPUT = 'output,o template';
 
 export const inspectCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({

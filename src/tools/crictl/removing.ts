@@ -36,7 +36,7 @@ async function removeEach(process: Process, what: string, ids: readonly string[]
 
 const idOf = ({ id }: { readonly id: string }): string => id;
 
-/** `--all` ignores arguments, but an empty one is still a mistake. */
+/** Rejects an empty argument, even with `--all`, which otherwise ignores arguments. */
 function checkNoneEmpty(args: readonly string[], what = 'ID'): void {
   if (args.includes('')) throw new CrictlError(`${what} cannot be empty`);
 }

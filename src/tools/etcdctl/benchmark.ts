@@ -52,7 +52,7 @@ const positive = (flags: Flags, name: string): number => {
   return value;
 };
 
-/** Sizes and counts are allocated before the first request, so the lab bounds them. */
+/** The lab's upper limits for these flags. They're needed because the clients, keys and values are allocated before the first request. */
 const FLAG_LIMITS = { clients: 10_000, conns: 1_000, 'key-size': 2 * 1024 ** 2, 'val-size': 2 * 1024 ** 2 } as const;
 
 function checkLimits(load: Load, flags: Flags): void {

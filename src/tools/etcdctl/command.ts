@@ -50,7 +50,7 @@ export interface Context {
 }
 
 export interface Command extends Availability {
-  /** As typed: `get`, `member add`. */
+  /** The command's name as it's typed, such as `get` or `member add`. */
   readonly name: string;
   /** The text after the name in the usage line. */
   readonly usage: string;

@@ -36,7 +36,7 @@ function commandArgs(argv: readonly string[]): { args: string[]; at: number[] } 
   return { args, at };
 }
 
-/** Like Cobra, accepts a unique prefix: `compact` means `compaction`. */
+/** Finds the command name that equals `arg` or, as in Cobra, is the only one that starts with it: `compact` means `compaction`. */
 function match(names: readonly string[], arg: string): string | undefined {
   if (names.includes(arg)) return arg;
   const found = names.filter((name) => arg !== '' && name.startsWith(arg));
@@ -55,7 +55,7 @@ function findCommand(release: Release, argv: readonly string[]): Found {
   const without = (count: number): string[] => argv.filter((_, index) => !at.slice(0, count).includes(index));
   if (args[0] === undefined) return { argv };
   const first = match([...new Set(available.map(({ name }) => name.split(' ')[0]!))], args[0]);
-  // Cobra prints the error, and etcdctl prints it again.
+  // Print the message twice, as the real etcdctl does: once from its Cobra library and once from its own code.
   const unknown = `unknown command "${args[0]}" for "etcdctl"`;
   if (first === undefined) throw new CommandError(`${unknown}\nRun 'etcdctl --help' for usage.\nError: ${unknown}`);
   const single = available.find(({ name }) => name === first);
@@ -122,7 +122,9 @@ function warningsOf(release: Release, command: Command, flags: Flags): string[] 
   ];
 }
 
-/** Keys and values keep the bytes that aren't UTF-8 as lone surrogates, which are printed as those bytes. */
+/**
+ * Wraps stdout so that binary keys and values print as raw bytes. In strings, the lab stores bytes that aren't UTF-8 as lone surrogates.
+ */
 function withBinaryOutput(process: Process): Process {
   const { stdout } = process;
   return {

@@ -3,7 +3,7 @@ import { availableIn, etcdVersionOf, isRemovedIn, type Availability, type Releas
 import type { Command } from './command.ts';
 import { GLOBAL_FLAGS, type FlagSpec } from './flags.ts';
 
-/** The help doesn't advertise what a release has removed, even where it still works. */
+/** Returns the entries that the help lists. It omits those that this release has removed, even if they still work. */
 const listed = <Entry extends Availability>(release: Release, entries: readonly Entry[]): Entry[] =>
   availableIn(release, entries).filter((entry) => !isRemovedIn(release, entry));
 

@@ -4,9 +4,9 @@ import type { EtcdClient } from '#etcd/client';
 import type { Attributes, Telemetry } from '#host';
 import { errorMessage } from '#stdlib';
 
-/** The number of calls to trace per client. `check perf` makes thousands. */
+/** The maximum number of calls to trace per client, because `check perf` makes thousands. */
 const TRACED_MAX = 20;
-/** Enough of a value to see whether it is encrypted, and by which key. */
+/** How much of a value a trace records: enough to see whether it's encrypted, and with which key. */
 const VALUE_START_LENGTH = 32;
 
 const requestAttributes = ({

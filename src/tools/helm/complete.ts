@@ -18,7 +18,7 @@ async function listMetadata({ session }: Invocation, path: string, labelSelector
   return (await session.json<{ items: KubeObject[] }>(request)).items.map(({ metadata }) => metadata);
 }
 
-/** Returns undefined to let the shell complete file names. */
+/** Returns the completions for an argument, or undefined to let the shell complete file names. */
 async function argumentCandidates(invocation: Invocation, kind: Completes, word: string): Promise<readonly string[] | undefined> {
   if (kind === 'repositories') return readRepositories(invocation).map(({ name }) => name);
   if (kind === 'releases') {

@@ -5,7 +5,7 @@ import { Failure } from '../finding.ts';
 import { blockLandmarks, located, stepLandmarks } from './landmarks.ts';
 
 const SETUP_LIMIT_MS = 10 * 60_000;
-/** Evicting the pods of an unreachable node alone takes six minutes. */
+/** The time limit for one step. It's long because evicting the pods of an unreachable node alone takes six minutes. */
 const STEP_LIMIT_MS = 30 * 60_000;
 
 export interface Learner {
@@ -15,7 +15,7 @@ export interface Learner {
   settle(promise: Promise<unknown>, what: string): Promise<void>;
 }
 
-/** Runs the setup and opens the first step. The learner owns the cluster from here on. */
+/** Runs a lesson's setup and opens its first step. The returned Learner owns `cluster` from then on. */
 export async function openLesson(lesson: Lesson, cluster: SimulatedLab, lab = cluster.lab): Promise<Learner> {
   const seed = lesson.variant?.ids.indexOf(lesson.variant.id);
   const session = new LessonSession({ lab, lesson, seed, schedule: queueMicrotask, onChange: () => undefined });
@@ -29,10 +29,10 @@ export async function openLesson(lesson: Lesson, cluster: SimulatedLab, lab = cl
   }
 }
 
-/** "Your turn" is the step after the last. */
+/** Whether the learner has passed step number `step`. The final "Your turn" exercise counts as one more step after the last. */
 export const hasPassed = ({ session: { state } }: Learner, step: number): boolean => state.step > step || state.yourTurn === 'passed';
 
-/** Passes the open step. A step without that solution uses its first. */
+/** Completes the current step with its solution number `solution`, or with its first solution if it has no such number. */
 export async function solveStep(learner: Learner, solution = 0): Promise<void> {
   const { session, settle } = learner;
   const at = session.state.step;
@@ -45,7 +45,7 @@ export async function solveStep(learner: Learner, solution = 0): Promise<void> {
   if (!hasPassed(learner, at)) throw new Failure(block, `"${title}" hasn't passed after its solution`);
 }
 
-/** Passes the steps before `step`, and opens that one. */
+/** Solves every step before `step`, and then opens `step`. */
 export async function solveUntil(learner: Learner, step: number): Promise<void> {
   const { session, settle } = learner;
   const { steps, yourTurn } = session.lesson;

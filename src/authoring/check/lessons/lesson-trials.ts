@@ -4,7 +4,7 @@ import type { OnFinding } from '../finding.ts';
 import { blockLandmarks, checkLandmarks, located, stepLandmarks } from './landmarks.ts';
 import { hasPassed, leave, solveStep, solveUntil, type Learner } from './learner.ts';
 
-/** How long to wait for a check that passes without any action. */
+/** How long to wait to see whether a check passes without any action by the learner. */
 const LOOK_MS = 5_000;
 const AFTER_TRICK_MS = 15_000;
 
@@ -25,14 +25,14 @@ async function staysOpen(learner: Learner, at: number, onFinding: OnFinding): Pr
   return isOpen;
 }
 
-/** Opens a step and passes it. */
+/** Advances to step `at`, verifies that it doesn't pass by itself, and then solves it. */
 export async function playStep(learner: Learner, at: number, onFinding: OnFinding, solution = 0): Promise<void> {
   const { session, settle } = learner;
   const place = stepLandmarks(session.lesson, at);
   await solveUntil(learner, at);
   if (await staysOpen(learner, at, onFinding)) await solveStep(learner, solution);
   else {
-    // Later steps still need what this one's solution does.
+    // The step passed by itself. Run its solution anyway, because later steps depend on the changes that it makes.
     const { solutions, act } = stepAt(session.lesson, at)!;
     const plays = solutions[0]!.flatMap((play) => (play.do === 'act' ? (act?.plays ?? []) : play.do === 'guess' ? [] : play));
     await located([...place, ...blockLandmarks('solution')], plays, settle(session.play(plays), 'the solution'));
@@ -75,7 +75,10 @@ export class LessonTrials {
     this.#learner = undefined;
   }
 
-  /** The tricks go from the last step to the first, so that each can start from a snapshot that `playThrough` has left. */
+  /**
+   * The trials for the tricks (deliberately wrong solutions) and the alternative solutions. Tricks run from the last step to the first, so
+   * that each can start from a snapshot that `playThrough` took.
+   */
   get tricksAndOtherSolutions(): LessonTrial[] {
     const steps = allSteps(this.lesson);
     const trials: LessonTrial[] = [];

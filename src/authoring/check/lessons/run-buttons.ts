@@ -8,13 +8,15 @@ import { located, stepLandmarks } from './landmarks.ts';
 import { hasPassed, solveStep, type Learner } from './learner.ts';
 import { playStep, reportDisturbed } from './lesson-trials.ts';
 
-/** In order: a command's time limit, how long a watch stays open, and how long the checks get after the last command. */
+/** The time limit for one command. */
 const LIMIT_MS = 10 * 60_000;
+/** How long a watch command stays open. */
 const WATCH_MS = 3_000;
+/** How long the checks have to pass after the last command. */
 const PASS_MS = 60_000;
 /** A learner needs at least this long to reach the next button. */
 const CLICK_MS = 200;
-/** The values in a mark may reach the lesson a moment after the output. */
+/** How long to wait after a command's output for the lesson values that its marks (patterns that highlight the output) refer to. */
 const MARK_VALUES_MS = 1_500;
 
 export interface Ran {
@@ -62,7 +64,7 @@ async function start(
         `${errorMessage(error)}\nA command that doesn't end needs "runs-until-stopped" in an "output" block.`,
       );
     });
-    // The page stays on a passed step, so its remaining commands don't count as the next step's.
+    // Keep the lesson on the step that just passed, as the page does, so that its remaining commands don't count toward the next step.
     if (session.state.step > at) session.coach.hold(at);
     session.noteCommand({ line, exitCode, output });
     const marks = marksOf(expected);
@@ -91,7 +93,7 @@ async function finish(learner: Learner, step: Step, at: number, onFinding: OnFin
   if (await passesAfter(solution.filter((play) => play.do !== 'act' && play.do !== 'run' && play.do !== 'request'))) return;
   const open = (): string => session.state.checks.flatMap(({ id, passed, value }) => (passed ? [] : `${id} (${value})`)).join(', ');
   onFinding({ level: 'note', at: place, message: `the Run buttons leave these checks to the student: ${open()}` });
-  // The buttons may have done a part of the solution already.
+  // Let the solution's commands fail, because the Run buttons may already have done part of the work.
   if (!(await passesAfter(solution.map((play) => (play.do === 'run' ? { ...play, mayFail: true } : play)))))
     throw new Failure(place, `after the Run buttons, even the solution leaves checks open: ${open()}`);
 }
@@ -101,7 +103,7 @@ export async function followStep(learner: Learner, at: number, options: Options)
   const step = stepAt(session.lesson, at)!;
   const before = [...(at === 0 ? session.lesson.introduction : []), ...step.text.slice(0, step.before.act)];
   const parts = [...commandsIn(before), step.act && 'act', ...commandsIn(step.text.slice(step.before.act))] as const;
-  // The solution's dashboard requests stand for the clicks that the text describes before its commands.
+  // The text may ask for clicks in the dashboard before its commands. Simulate those clicks with the solution's dashboard requests.
   const clicks = step.solutions[0]?.filter((play) => play.do === 'request' && play.agent === 'dashboard') ?? [];
   if (clicks.length > 0) await settle(session.play(clicks), `the dashboard in "${step.title}"`);
   let endWatch: (() => Promise<void>) | undefined;
@@ -120,7 +122,10 @@ export async function followStep(learner: Learner, at: number, options: Options)
   await cluster.simulation.run(CLICK_MS);
 }
 
-/** Each command must do what the lesson says, the coach must have no objection, and "Your turn" must be solvable afterward. */
+/**
+ * Follows the lesson's text from start to end. Verifies that each command does what the text says, that the coach (which comments on the
+ * learner's commands) doesn't object, and that the final "Your turn" exercise can still be solved.
+ */
 export async function followText(learner: Learner, options: Options): Promise<void> {
   const { session } = learner;
   const { lesson } = session;

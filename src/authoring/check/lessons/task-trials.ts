@@ -1,4 +1,4 @@
-/** Tests a task's grades: no points for the untouched cluster, all for each solution, and fewer for each trick. */
+/** Tests a task's grading: an untouched cluster gets no points, each solution gets all, and each trick (a wrong solution) gets fewer. */
 import type { SimulatedLab } from '#lab/simulated';
 import { COLLATERAL, type Grade, type Play, type Task, type TaskSession } from '#lessons';
 import type { OnFinding } from '../finding.ts';
@@ -73,7 +73,7 @@ async function gradeTrick(attempt: Attempt, index: number, onFinding: OnFinding)
   if (points >= of) onFinding({ level: 'error', at, message: 'this trick earns full points' });
 }
 
-/** Each trial needs a fresh attempt, and works with any variant of the task. */
+/** One test of a task's grading. It needs a fresh attempt, and works with any variant of the task. */
 export interface TaskTrial {
   readonly name: string;
   run(attempt: Attempt, onFinding: OnFinding): Promise<void>;

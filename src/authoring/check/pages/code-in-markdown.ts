@@ -1,6 +1,6 @@
 /**
- * Finds the code of a Markdown page, with its lines. A CommonMark parser would take the content of MkDocs's admonitions and tabs for
- * indented code, and a fence right after `<summary>` for HTML, so this reads line by line.
+ * Finds the code blocks and inline code of a Markdown page, with their line numbers. It reads line by line, because a CommonMark parser
+ * would mistake MkDocs admonitions and tabs for indented code, and a fence right after `<summary>` for HTML.
  */
 import { indentOf, markerIn } from '#code-blocks';
 
@@ -8,7 +8,7 @@ type Marker = ReturnType<typeof markerIn>;
 
 export interface Code {
   readonly text: string;
-  /** Where the text starts, from 1. */
+  /** The 1-based line number at which the text starts. */
   readonly line: number;
   readonly isInline?: boolean;
   /** The text after the opening fence, such as `yaml title="pod.yaml"`. */
@@ -23,7 +23,7 @@ const FENCE = /^(`{3,}(?=[^`]*$)|~{3,})(.*)/;
 const HIGHLIGHT = /^\{(?:\{<|%) *highlight +(.*)/;
 const HIGHLIGHT_END = /^\{(?:\{<|%) *(?:\/ ?|end)highlight/;
 const ATTRIBUTE = /\btabernetes(?:-|=["']?)(run|skip|fails)\b/;
-/** It matches an escape, a comment, a code span with its attributes, a `code` element, and the tag of a container. */
+/** Matches a backslash escape, an HTML comment, a code span with its attributes, a `code` element, or the tag of a container element. */
 const INLINE =
   /\\.|<!--(?<comment>[^]*?)(?:-->|$)|(?<!`)(?<ticks>`{1,3})(?!`)(?<span>[^]{1,2000}?)(?<!`)\k<ticks>(?!`)(?<attributes>\{[^{}]*\})?|<code\b(?<tag>[^<>]*)>(?<html>[^<]*)<\/code>|<(?<container>\/?(?:div|details|summary|section|span)\b[^<>]*)>/g;
 const ENTITIES: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>', '&quot;': '"', '&#39;': "'", '&amp;': '&' };
@@ -37,7 +37,7 @@ class PageScanner {
   /** The columns at which the content of the open list items, admonitions and tabs starts. */
   readonly #columns: number[] = [];
   readonly #containers: Marker[] = [];
-  /** A comment marks the next piece of code. */
+  /** The marker from the latest HTML comment. It applies to the next code block or inline code. */
   #comment: Marker;
   #paragraph: string[] = [];
   #index = 0;
@@ -53,7 +53,7 @@ class PageScanner {
     this.#comment = undefined;
   }
 
-  /** Returns the lines from `start` up to the one that ends the block, and moves to that one. */
+  /** Returns the lines from `start` until the first line that matches `isEnd`, and moves the read position to that line. */
   #take(start: number, isEnd: (line: string) => boolean): string[] {
     for (this.#index = start; this.#index < this.lines.length && !isEnd(this.lines[this.#index]!);) this.#index++;
     return this.lines.slice(start, this.#index);
@@ -84,7 +84,9 @@ class PageScanner {
     else if (!/^#{1,6} /.test(content)) this.#paragraph.push(content);
   }
 
-  /** Returns a function that removes the quote signs of the current line from later ones. A further `>` belongs to the code. */
+  /**
+   * Returns a function that strips as many blockquote `>` signs from a line as the current line has. Any further `>` is part of the code.
+   */
   #unquoter(): (line: string) => string {
     const signs = QUOTES.exec(this.lines[this.#index]!)?.[0].match(/>/g) ?? [];
     return (line) => [...signs].reduce((rest) => rest.replace(/^ *> ?/, ''), line);

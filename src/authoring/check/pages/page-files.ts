@@ -18,13 +18,13 @@ export class PageFiles {
   /** The directories that the text has named so far, the latest first. */
   #named: string[] = [];
   #mentionsRead = 0;
-  /** The directory that `.` refers to, if the text has named one since the last `cd`. */
+  /** The directory that `.` in a command means, if the page's text has named a directory since the last `cd`. */
   #meant: string | undefined;
   /** The shell's directory before this class changed it. `leave` returns there. */
   #origin: string | undefined;
   readonly #saved = new Map<string, Manifest>();
 
-  /** `folder` is the page's own, relative to the home directory. */
+  /** `folder` is the folder that contains the page, relative to the home directory. */
   constructor(
     private readonly cluster: SimulatedLab,
     private readonly terminal: Terminal,
@@ -90,7 +90,7 @@ export class PageFiles {
     await this.#saveManifests(directory, paths, line);
   }
 
-  /** The next page must not find this one's files by accident. */
+  /** Undoes this class's directory changes, so that the next page doesn't find this page's files by accident. */
   async leave(): Promise<void> {
     if (this.#origin) await this.terminal.run(`cd ${quoteForShell(this.#origin)}`, CD_LIMIT_MS);
   }

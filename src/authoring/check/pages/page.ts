@@ -1,4 +1,7 @@
-/** Extracts a page's runnable commands and manifests as live.js would, and the paths that its text mentions. */
+/**
+ * Extracts a page's runnable commands and manifests, and the paths that its text mentions. It follows the rules of live.js, the script that
+ * adds Run buttons to a course's pages.
+ */
 import { fileNameNear, readBlock } from '#code-blocks';
 import { codeInMarkdown, type Code } from './code-in-markdown.ts';
 
@@ -17,9 +20,9 @@ interface CommandBlock {
 export interface Manifest {
   readonly text: string;
   readonly line: number;
-  /** The name under which live.js opens it. */
+  /** The file name under which live.js opens the manifest. */
   readonly name: string;
-  /** Whether that name comes from the page, instead of from the object. */
+  /** Whether the page gives the file name. Otherwise it's derived from the manifest's object. */
   readonly isNamed: boolean;
 }
 

@@ -16,13 +16,16 @@ const isAtRest = ({ metadata, status: { phase, conditions = [] } }: Pod): boolea
 
 const stateOf = ({ metadata, status }: Pod): string => `${metadata.uid} ${status.phase} ${metadata.deletionTimestamp}`;
 
-/** Returns the names of the pods that outlast the pause. They're added to `stuck`, and ignored until their phase changes. */
+/**
+ * Waits for pods to finish starting or terminating, and returns the names of those that don't finish in time. It adds them to `stuck`, so
+ * that later pauses ignore them until their phase changes.
+ */
 export async function pauseUntilSettled(cluster: SimulatedLab, stuck: Set<string>): Promise<string[]> {
   const { simulation } = cluster;
   const endMs = simulation.nowMs + PAUSE_MAX_MS;
   let busy: Pod[] = [];
   while (simulation.nowMs < endMs) {
-    // After the last pod, one more round lets endpoints and kube-proxy follow.
+    // Once all pods have settled, wait one more round so that endpoints and kube-proxy can catch up.
     const wasSettled = busy.length === 0;
     await simulation.run(LOOK_EVERY_MS);
     const pods = await listObjects<Pod>(cluster, '/api/v1/pods');

@@ -13,7 +13,7 @@ import { Terminal, type Outcome } from './terminal.ts';
 const COMMAND_LIMIT_MS = 6 * 60_000;
 const WATCH_MS = 15_000;
 const SERVER_START_MS = 3_000;
-/** Metrics and a CronJob's first run can take a minute. */
+/** The delays before each retry of a failed command. Metrics and a CronJob's first run can take a minute to appear. */
 const RETRY_AFTER_MS = [5_000, 60_000];
 const SHOWN_LINES = 4;
 const SHOWN_LENGTH = 300;
@@ -42,7 +42,7 @@ type Result = 'passed' | 'failed' | 'skipped';
 export class Reader {
   readonly #files: PageFiles;
   readonly #passedLines = new Set<number>();
-  /** Each forward or proxy runs in a terminal of its own. The value is its output, which names its port. */
+  /** The terminals that run a port-forward or a proxy, each with its output so far, which shows the port. */
   readonly #servers = new Map<Terminal, string>();
   /** The line range from a command that failed to open a shell to its matching `exit`. */
   #missingShell = { from: 0, to: 0 };
@@ -56,7 +56,7 @@ export class Reader {
     this.#files = new PageFiles(workspace.cluster, workspace.terminal, page, folder, report.add);
   }
 
-  /** With `fails`, at least one command of its block has to fail. */
+  /** Runs one command of a page. `fails` says that the author expects at least one command in its block to fail. */
   async run(command: PageCommand, fails: boolean): Promise<void> {
     const result = await this.#play(command, fails).catch((error: unknown) => {
       throw new Failure(command.line, errorMessage(error));

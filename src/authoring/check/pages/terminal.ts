@@ -7,21 +7,27 @@ import { waitFor } from '../cluster.ts';
 
 const SIZE = { columns: 200, rows: 50 };
 const KEY_LIMIT_MS = 5_000;
-/** A program that has shown a prompt for this long waits for input. */
+/** A program that has shown a prompt for this long is assumed to be waiting for input. */
 const PROMPT_MS = 35_000;
 const OUTPUT_LENGTH_MAX = 2 * 1024 ** 2;
 const TAIL_LENGTH = 1_000;
 
-/** The modes that a program turns on: bracketed paste at a shell's prompt, and the Meta key at that of a client such as psql. */
+/**
+ * Maps the terminal mode that a program turns on to the kind of program: a shell turns on bracketed paste (2004), a client such as psql the
+ * Meta key (1034), and a full-screen program the alternate screen (1049).
+ */
 const MODES: Readonly<Record<string, 'shell' | 'client' | 'full-screen'>> = { 2004: 'shell', 1034: 'client', 1049: 'full-screen' };
-/** `C` and `D` mark the start and end of a command on the workstation, and `d` the end of one in another shell. */
+/**
+ * Matches a terminal mode change or an OSC 133 mark. The marks `C` and `D` are the start and end of a command on the workstation, and `d`
+ * is the end of a command in a nested shell.
+ */
 const SIGNALS = /\x1b\[\?(2004|1034|1049)([hl])|\x1b\]133;([CDd]);(\d*)/g;
 const PROMPT_END = /\x1b\[\?(?:2004|1034)l/;
 /** A Run button sends this key before its command. */
 const HOST_COMMAND = '\x1b[202~';
 const [CTRL_C, CTRL_D] = ['\x03', '\x04'];
 const NESTING_MAX = 5;
-/** These end a command, its input, less, vim and nano. */
+/** The keys to try, in order, to stop a program: interrupt, end of input, and the quit keys of less, vim and nano. */
 const STOP_KEYS = [CTRL_C, CTRL_D, 'q', '\x1b:q!\r', '\x18n'];
 
 export interface Outcome {
@@ -60,7 +66,7 @@ export class Terminal {
     this.#tail = (this.#tail + data).slice(-TAIL_LENGTH);
     this.#receivedAtMs = this.cluster.simulation.nowMs;
     for (const [, number = '', change, mark, exitCode] of data.matchAll(SIGNALS)) {
-      // Full-screen programs use bracketed paste too.
+      // Don't take bracketed paste for a shell prompt while a full-screen program runs, because those programs turn it on too.
       if (this.#mode !== 'full-screen' || MODES[number] !== 'shell') this.#mode = change === 'h' ? MODES[number] : undefined;
       if (mark === 'C' || mark === 'D') this.#isCommandOpen = mark === 'C';
       if (exitCode) this.#exitCode = Number(exitCode);
@@ -113,7 +119,9 @@ export class Terminal {
     return { state: isWaiting() ? 'waiting' : 'running', output: this.#output };
   }
 
-  /** Returns the one line that a command of our own prints. It keeps `$?`, and ignores what background jobs print meanwhile. */
+  /**
+   * Runs a helper command such as `pwd` and returns the one line that it prints. Preserves `$?`, and ignores the output of background jobs.
+   */
   async query(command: string): Promise<string> {
     const { output } = await this.run(`(status=$?; echo "<<<$(${command})>>>"; exit $status) && :`, KEY_LIMIT_MS);
     await this.stop();

@@ -2,7 +2,10 @@
 import { CommandError, EXIT, id16, idOf, type Command, type Context } from '../command.ts';
 import { failureOf } from '../failure.ts';
 
-/** Turns a failed call into a CommandError that names `action`. Without an action, or if the login failed, it's a bad connection. */
+/**
+ * Awaits a call, and turns a failure into a CommandError that names `action`. The exit code is the one for a bad connection if there's no
+ * `action` or the login failed.
+ */
 async function attempt<Response>({ process, endpoints }: Context, call: Promise<Response>, action?: string): Promise<Response> {
   try {
     return await call;

@@ -44,7 +44,7 @@ export function parseCompare(line: string): etcd.Compare {
     /^\s*("(?:\\.|[^"\\])*")(?:\s*\)\s*(\S+)(?:\s+("(?:\\.|[^"\\])*"))?)?/.exec(rest) ?? [];
   const key = unquote(keyText);
   const value = unquote(valueText);
-  // The message shows the parts that were parsed, as it does after a partial Sscanf in Go.
+  // Show the parts that were parsed before the error, as the real etcdctl does.
   if (key === undefined || value === undefined) throw fail(`; got ${target}(${JSON.stringify(key ?? '')}) ${operator} ""`);
   const result = RESULTS[operator];
   if (!result) throw fail(` (unknown op ${operator})`);

@@ -1,4 +1,4 @@
-/** The formats `simple` and `table` show the same columns. etcdctl 3.6 added several of them. */
+/** The columns that the `simple` and `table` output formats share. etcdctl 3.6 added several of them. */
 import type { etcd } from '#contracts';
 import type { Release } from '#releases';
 import { humanBytes, type DatabaseHash, type DatabaseStatus, type EndpointHash, type EndpointStatus, type Printer } from './printer.ts';

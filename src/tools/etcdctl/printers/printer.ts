@@ -31,7 +31,7 @@ export type DatabaseHash = Omit<etcd.HashKvResponse, 'header'>;
 /** A field in a response from etcd's Auth service. */
 export type AuthField = boolean | number | readonly string[] | readonly etcd.Permission[];
 
-/** A method throws CommandError if the format doesn't support that response. */
+/** An output format, with one method per response type. A method throws CommandError if the format doesn't support that response. */
 export interface Printer {
   readonly format: 'simple' | 'json' | 'fields' | 'table';
   get(answer: etcd.RangeResponse, isValueOnly?: boolean): string;

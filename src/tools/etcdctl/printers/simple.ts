@@ -54,7 +54,7 @@ export function simplePrinter(isHex: boolean, release: Release): Printer {
     memberUpdate: inCluster('updated in'),
     memberPromote: inCluster('promoted in'),
     ...columnPrinter(release, (_, rows) => lines(rows)),
-    // The command itself prints unhealthy endpoints, to standard error.
+    // List only the healthy endpoints. The command prints the unhealthy ones to standard error.
     endpointHealth: (list) =>
       list
         .filter(({ isHealthy }) => isHealthy)

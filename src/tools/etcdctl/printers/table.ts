@@ -1,4 +1,4 @@
-/** `-w table`: drawn tables for members, endpoints and snapshots; everything else has no table, as in etcdctl. */
+/** `-w table` draws tables for members, endpoints and snapshots. As in etcdctl, other responses don't support this format. */
 import type { Release } from '#releases';
 import { CommandError, EXIT } from '../command.ts';
 import { columnPrinter } from './columns.ts';

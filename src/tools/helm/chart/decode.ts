@@ -17,7 +17,7 @@ export type GoType =
 export const STRING_LIST: GoType = { name: '[]string', items: 'string' };
 export const STRING_MAP: GoType = { name: 'map[string]string', entries: 'string' };
 
-/** The innermost struct and the fields that lead to a value. */
+/** Where a value is, for error messages: its innermost Go struct and its field path. */
 interface Place {
   readonly struct: string;
   readonly path: readonly string[];
@@ -71,7 +71,10 @@ export function decodeYaml(content: string | Uint8Array, type: GoType): Values |
   return decode(value, type, { struct: '', path: [] }) as Values | null;
 }
 
-/** Go's YAML reader recognizes UTF-16 by its byte order mark. PowerShell's `>` writes such files. Invalid UTF-8 is kept for the reader to refuse. */
+/**
+ * Decodes a file as Go's YAML reader does. A byte order mark selects UTF-16, which PowerShell's `>` writes. Invalid UTF-8 is preserved, so
+ * that the YAML parser can reject it.
+ */
 export function decodeText(bytes: Uint8Array): string {
   const mark = ((bytes[0] ?? 0) << 8) | (bytes[1] ?? 0);
   if (mark === 0xfffe || mark === 0xfeff) return new TextDecoder(mark === 0xfffe ? 'utf-16le' : 'utf-16be').decode(bytes);

@@ -6,16 +6,16 @@ import { formatValue, getKey, isTable, tableAt } from '../values/tables.ts';
 import type { Chart, Dependency, Values } from './chart.ts';
 import type { Warn } from './warnings.ts';
 
-/** Conditions and tags are read from `values`, where the chart's own section is at `keys`. */
+/** The values from which dependency conditions and tags are read. `keys` is the path to the current chart's section in `values`. */
 interface Scope {
   readonly values: Values;
   readonly keys: readonly string[];
 }
 
-/** Helm prints the warnings about imports after all others. */
+/** Separate warning outputs for conditions and tags (`switches`) and for `import-values`, because Helm prints the import warnings last. */
 type Warnings = Readonly<Record<'switches' | 'imports', Warn>>;
 
-/** Returns the subcharts under the names that they're installed with. Those that no entry declares come first. */
+/** Returns a chart's subcharts, renamed to their aliases. Subcharts that aren't listed in `dependencies` come first. */
 function instancesOf({ metadata: { dependencies: entries = [] }, dependencies: subcharts }: Chart): Chart[] {
   const matches = entries.map(({ name, version }) =>
     subcharts.filter(({ metadata }) => metadata.name === name && version !== undefined && satisfies(metadata.version, version)),
@@ -26,7 +26,7 @@ function instancesOf({ metadata: { dependencies: entries = [] }, dependencies: s
   return [...subcharts.filter((chart) => !matches.some((found) => found.includes(chart))), ...declared];
 }
 
-/** Returns the booleans that apply to an entry: that of its first valid condition, or else those of its tags. */
+/** Returns the booleans that enable or disable a dependency: the value of its first valid condition, or else the values of its tags. */
 function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scope, invalid: Record<'tags' | 'paths', string[]>): boolean[] {
   const read = (keys: readonly string[]): unknown =>
     keys.reduce<unknown>((at, key) => (isTable(at) ? getKey(at, key) : undefined), scope.values);
@@ -44,7 +44,7 @@ function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scop
   return found;
 }
 
-/** A string in `import-values` is short for one of the subchart's exports. */
+/** Expands an `import-values` item to its child and parent paths. The string `x` is short for importing `exports.x` at the top level. */
 function longForm(item: unknown): { child: string; parent: string }[] {
   if (typeof item === 'string') return [{ child: `exports.${item}`, parent: '.' }];
   return isTable(item) ? [{ child: formatValue(item['child']), parent: formatValue(item['parent']) }] : [];
@@ -71,7 +71,10 @@ function defaultsWithImports(chart: Chart, entries: readonly Dependency[], warn:
   );
 }
 
-/** There is no scope below a chart without `dependencies`, where Helm ignores aliases, conditions and tags. */
+/**
+ * Resolves a chart's dependencies recursively. `outer` is undefined anywhere below a chart that declares no `dependencies`, because Helm
+ * ignores aliases, conditions and tags there.
+ */
 function build(chart: Chart, outer: Scope | undefined, warnings: Warnings): Chart {
   const { dependencies: declared, ...metadata } = chart.metadata;
   if (!declared) return { ...chart, dependencies: chart.dependencies.map((subchart) => build(subchart, undefined, warnings)) };

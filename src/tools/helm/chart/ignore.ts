@@ -8,7 +8,7 @@ export type IgnoreRules = (path: string, isDirectory: boolean) => boolean;
 
 /** Returns a test for paths. A wildcard never matches a slash. */
 export function compilePathPattern(pattern: string): (path: string) => boolean {
-  // Go negates a bracket expression only with `^`, like Redis.
+  // Use the Redis glob dialect, because like Go it negates a bracket expression only with `^`.
   const globs = pattern.split('/').map((part) => compileGlob(part, 'redis'));
   return (path) => {
     const parts = path.split('/');

@@ -72,7 +72,7 @@ const HEAD: GoType = {
 
 const isHookEvent = (name: string): name is HookEvent => /^(?:(?:pre|post)-(?:install|delete|upgrade|rollback)|test)$/.test(name);
 
-/** Returns undefined for a hook with an unknown event, which Helm skips. */
+/** Builds a Hook from a manifest's annotations. Returns undefined if it names an unknown event, because Helm skips such a hook. */
 function toHook({ path, kind, manifest }: Manifest, { name = '', annotations = {} }: NonNullable<Head['metadata']>): Hook | undefined {
   const listOf = (key: string): string[] | undefined => annotations[key]?.split(',').map((item) => item.trim().toLowerCase());
   const events = listOf('helm.sh/hook')!.map((event) => (event === 'test-success' ? 'test' : event));

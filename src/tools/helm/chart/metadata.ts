@@ -109,7 +109,7 @@ export function checkMetadata(unchecked: UncheckedMetadata): ChartMetadata {
   const { apiVersion, name, version, type } = metadata;
   if (!apiVersion) throw invalid('chart.metadata.apiVersion is required');
   if (!name) throw invalid('chart.metadata.name is required');
-  // Helm 3.19 still accepts `.` and `..`, with which a command that unpacks the chart would write outside its directory.
+  // Also reject `.` and `..`, unlike Helm 3.19. Unpacking a chart with such a name would write outside its directory.
   if (name.includes('/') || name === '.' || name === '..') throw invalid(`chart.metadata.name ${quoteGo(name)} is invalid`);
   if (!version) throw invalid('chart.metadata.version is required');
   if (!parseVersion(version)) throw invalid(`chart.metadata.version ${quoteGo(version)} is invalid`);

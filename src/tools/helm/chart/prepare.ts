@@ -32,7 +32,7 @@ export interface PreparedRelease {
   readonly crds: ChartFile[];
 }
 
-/** The values are fine, but the templates failed. `output` is what they rendered, which `--debug` shows. */
+/** A failure to render the templates, as opposed to invalid values. `output` is what was rendered, which `--debug` shows. */
 export class RenderFailure extends HelmError {
   constructor(
     message: string,
@@ -53,7 +53,7 @@ function collectCrds({ metadata, files, dependencies }: Chart, prefix = ''): Cha
 
 /** Returns the CRD files of a chart and its enabled subcharts. `install` creates them before it renders the templates. */
 export const chartCrds = (chart: Chart, config: Values): ChartFile[] =>
-  // `prepareRelease` resolves the dependencies again and prints the warnings.
+  // Discard the warnings, because `prepareRelease` resolves the dependencies again and prints them.
   collectCrds(resolveDependencies(chart, config, () => undefined));
 
 async function render(process: Process, chart: Chart, input: RenderInput): Promise<Map<string, string>> {

@@ -12,7 +12,7 @@ import type { Warn } from './warnings.ts';
 /** Helm's limits for one file and for a whole chart. */
 const FILE_BYTES_MAX = 5 * 1024 * 1024;
 const CHART_BYTES_MAX = 100 * 1024 * 1024;
-/** Symbolic links can make a small directory look endless. */
+/** The most directory entries to read. Symbolic links can make even a small directory look endless. */
 const ENTRIES_MAX = 50_000;
 const TAR_BLOCK_BYTES = 512;
 

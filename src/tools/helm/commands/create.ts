@@ -14,7 +14,7 @@ const NAME_LENGTH_MAX = 250;
 
 const named = (text: string, name: string): Uint8Array => new TextEncoder().encode(text.replaceAll('<CHARTNAME>', name));
 
-// The source of .helmignore has no dot, because the bundler leaves out hidden files.
+// The chart's files. .helmignore is stored as `helmignore`, because the bundler leaves out hidden files.
 const defaultFiles = (name: string): ChartFile[] =>
   Object.entries(SOURCES).map(([path, text]) => ({
     name: path.split('/starter/')[1]!.replace('helmignore', '.helmignore'),

@@ -8,7 +8,7 @@ import { kindOf, namesIn, readText, writeFile } from '../repo/disk.ts';
 import { indexEntry, indexOf, parseIndex, type IndexEntry } from '../repo/index-file.ts';
 import { inContext } from '../repo/repositories.ts';
 
-/** Like Helm, this looks in the directory and one level below it. */
+/** Returns an index entry for each chart archive in the directory or, as in Helm, one level below it. */
 async function entriesIn({ process, flags, err }: Invocation, directory: string): Promise<IndexEntry[]> {
   const names = namesIn(process, directory);
   const nested = names.flatMap((name) => namesIn(process, joinPath(directory, name)).map((child) => `${name}/${child}`));

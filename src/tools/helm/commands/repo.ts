@@ -55,7 +55,7 @@ const add: HelmCommand = {
     await refreshIndex(invocation, added).catch((error: unknown) => {
       throw inContext(notARepository(url), error);
     });
-    // Another terminal may have changed the file during the download.
+    // Read the file again, because another terminal may have changed it during the download.
     const repositories = readRepositories(invocation);
     const at = repositories.findIndex((one) => one.name === name);
     writeRepositories(invocation, at < 0 ? [...repositories, added] : repositories.with(at, added));

@@ -92,7 +92,7 @@ async function run(invocation: Invocation): Promise<void> {
   const prepared = await render(invocation, name, reference).catch(async (error: unknown) => {
     if (!(error instanceof RenderFailure)) throw error;
     if (!settings.HELM_DEBUG) throw new HelmError(`${error.message}\n\nUse --debug flag to render out invalid YAML`);
-    // If the templates rendered nothing, --show-only would hide the real error behind its own.
+    // Don't print empty output: --show-only would then fail with "could not find template" and hide the real error.
     if (error.output !== '') await print(invocation, error.output, []);
     throw error;
   });
@@ -109,7 +109,7 @@ async function run(invocation: Invocation): Promise<void> {
   await invocation.out('\n');
 }
 
-/** Helm accepts the flags of `install` here, so that one command line serves for both. These have nothing to act on. */
+/** The flags of `helm install` that `helm template` accepts but that have no effect, so that one command line works for both. */
 const INSTALL_ONLY = new Set(
   'atomic create-namespace description force hide-notes labels render-subchart-notes replace skip-crds timeout wait wait-for-jobs'.split(
     ' ',

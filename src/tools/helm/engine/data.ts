@@ -9,7 +9,7 @@ export function checkListLength(length: number): void {
   if (length > LIST_LENGTH_MAX) fail(`the list exceeds the lab's limit of ${LIST_LENGTH_MAX} items`);
 }
 
-/** An int64, which wraps around as in Go. One beyond 2^53 keeps its digits, but its type reads `int`. */
+/** Converts to Go's int64, wrapping around on overflow. A value beyond 2^53 stays a bigint, and templates report its type as `int`. */
 export function int64(value: bigint): number | bigint {
   const wrapped = BigInt.asIntN(64, value);
   return Number.isSafeInteger(Number(wrapped)) ? Number(wrapped) : wrapped;
@@ -17,11 +17,11 @@ export function int64(value: bigint): number | bigint {
 
 export const stringList = (items: readonly string[]): string[] => typed([...items], { name: '[]string' });
 
-/** Without entries, the map is nil. */
+/** Creates a Go `map[string]string`, which is nil if `entries` is undefined. */
 export const stringMap = (entries: Iterable<readonly [string, string]> | undefined): GoMap =>
   typed(newMap(entries), { name: 'map[string]string', zero: '', isNil: entries === undefined });
 
-/** A nil slice is empty, but JSON and YAML write it as `null`. */
+/** Creates a nil Go slice. It's empty, but JSON and YAML write it as `null`. */
 export const nilList = (name = '[]interface {}'): unknown[] => typed([], { name, isNil: true });
 
 /**

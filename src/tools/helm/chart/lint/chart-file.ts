@@ -12,7 +12,7 @@ const PATH = 'Chart.yaml';
 
 const isEmail = (text: string): boolean => /^[^\s@<>(),;:]+@[^\s@<>(),;:.]+(?:\.[^\s@<>(),;:.]+)+\.?$/.test(text);
 const isAbsoluteUrl = (text: string): boolean => /^[a-z][a-z\d+.-]*:(?!\/\/[^/]*\s)/i.test(text);
-/** A maintainer's URL may leave out its scheme. */
+/** Whether a text is valid as a maintainer's URL. The scheme is optional. */
 const isAddress = (text: string): boolean => /^(?:[a-z]+:\/\/|[^\s./:]+\.)[^\s./]\S*$/i.test(text);
 
 function typeProblem(fields: Values, key: string): string | false {

@@ -1,6 +1,6 @@
 /** The stable and beta APIs that Kubernetes has deprecated, for the warnings of `helm lint`. */
 
-/** The minor versions are those that deprecated and removed the API. */
+/** A deprecated API. `since` and `removed` are the Kubernetes minor versions that deprecated and removed it. */
 type Deprecation = readonly [apiVersion: string, kinds: string, since: number, removed?: number | undefined, replacement?: string];
 
 const FLOW_CONTROL = 'flowcontrol.apiserver.k8s.io';

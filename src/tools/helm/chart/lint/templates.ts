@@ -61,7 +61,7 @@ function hasPolicyInList(document: string): boolean {
   return list.Items?.some((item) => item?.Metadata?.Annotations?.['helm.sh/resource-policy'] !== undefined) ?? false;
 }
 
-/** Throws HelmError if the document can't be read. Like Helm, it looks for a selector in the whole file. */
+/** Lints one rendered YAML document. Like Helm, it searches the whole file for a workload's selector. Throws HelmError on invalid YAML. */
 function lintDocument(name: string, document: string, wholeFile: string, kubeVersion: string): Finding[] {
   const object: LintedObject | null = decodeYaml(document, OBJECT);
   if (!object) return [];
@@ -116,7 +116,7 @@ export async function lintTemplates(chart: Chart, options: LintOptions): Promise
     const { name } = template;
     const text = name.endsWith('.yaml') ? (rendered.get(`${chart.metadata.name}/${name}`) ?? '') : '';
     findings.push(...lintSource(template), ...finding('WARNING', name, indentProblem(text)));
-    // A separator on the first line stays with its document, and counts in the line numbers.
+    // Split only at a `---` after a newline. One on the first line stays in the document, so that error line numbers include it.
     for (const document of text.split(/(?<=\n)---[ \t]*(?:#.*)?\r?(?:\n|$)/)) {
       await options.process.yield();
       const found = await attempt(() => lintDocument(name, document, text, options.capabilities.kubeVersion));

@@ -7,7 +7,9 @@ const STATE_WORDS = SUBKEYS + 4 * 256;
 /** Extra bits that absorb the rounding errors of the series. */
 const GUARD_BITS = 64n;
 
-/** Blowfish starts with the fraction of π. Machin's formula computes it, which is smaller than a table of 4 KiB. */
+/**
+ * Returns Blowfish's initial state, the fractional digits of π. Computing them with Machin's formula takes less code than a 4 KiB table.
+ */
 function initialState(): Int32Array {
   const one = 1n << (BigInt(32 * STATE_WORDS) + GUARD_BITS);
   const arctangent = (inverse: bigint): bigint => {

@@ -33,7 +33,7 @@ function decoded(text: string, what: string): string {
 }
 
 export function certificateFunctions(crypto: Crypto, nowMs: number): GoFunctions {
-  /** Sprig writes an RSA key as PKCS #1. */
+  /** Encodes a private key as PEM. Like Sprig, it writes an RSA key as PKCS #1. */
   const keyToPem = (key: PrivateKey): string =>
     key.secret.length === ECDSA_SECRET_BYTES
       ? crypto.keyToPem(key)

@@ -8,7 +8,7 @@ import { DAY_MS, dayOfYear, formatTime, localDate, parseTime, type Time } from '
 const TIME = 'time.Time';
 const RFC_3339 = '2006-01-02T15:04:05.999999999Z07:00';
 const DAY_LAYOUT = '2006-01-02';
-/** January 1 of the year 1. */
+/** Go's zero time, January 1 of the year 1. */
 const ZERO_TIME: Time = { ms: -62_135_596_800_000, offsetMinutes: 0 };
 const UNITS = [
   ['y', 365 * DAY_MS],
@@ -21,7 +21,7 @@ const UNITS = [
 
 const utc = (ms: number): Time => ({ ms, offsetMinutes: 0 });
 
-/** Reads a `time.Time` back from its JSON form, which a copy keeps too. */
+/** Parses a template's `time.Time` value from its JSON form, which survives when the value is copied. */
 function timeOf(value: unknown): Time {
   const time = parseTime(RFC_3339, typeOf(value)!.json as string);
   return typeof time === 'string' ? fail(time) : time;
@@ -73,7 +73,7 @@ const parsing = (otherwise: (message: string) => Time): GoFunction =>
   });
 
 export function dateFunctions(nowMs: number): GoFunctions {
-  /** Sprig takes anything but a time or a whole number as the current time. */
+  /** Converts a time or Unix seconds to milliseconds. As in Sprig, any other value means the current time. */
   const msOf = (value: unknown): number => (typeName(value) === TIME ? timeOf(value).ms : isWhole(value) ? Number(value) * 1_000 : nowMs);
   const format = (layout: string, value: unknown, zone = 'UTC'): string =>
     /^(?:|Local|(?:Etc\/)?(?:UTC|GMT))$/.test(zone)

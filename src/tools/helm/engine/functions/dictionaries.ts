@@ -74,7 +74,7 @@ export const DICTIONARY_FUNCTIONS: GoFunctions = {
   }),
   hasKey: goFunction(['map', 'string'], (map, key) => Object.hasOwn(map, key)),
   pluck: goFunction(['string', '...map'], (key, ...maps) => maps.filter((map) => Object.hasOwn(map, key)).map((map) => map[key])),
-  // Go returns keys and values in a random order, so any fixed order is right.
+  // Sort the keys to be deterministic. Go returns them in random order, so charts can't depend on any order.
   keys: goFunction(['...map'], (...maps) => stringList(maps.flatMap((map) => Object.keys(map).sort()))),
   values: goFunction(['map'], (map) => sortedEntries(map).map(([, value]) => value)),
   pick: goFunction(['map', '...string'], (map, ...keys) => newMap(Object.entries(map).filter(([key]) => keys.includes(key)))),
