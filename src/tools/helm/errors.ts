@@ -1,4 +1,4 @@
-/** How Helm puts errors together: a context in front of a cause, and a list of several. */
+/** Builds errors in Helm's formats: `context: cause`, and lists of several errors. */
 import { errorMessage } from '#stdlib';
 import { HelmError, isExpected } from './command.ts';
 
@@ -11,7 +11,7 @@ export function messageOf(error: unknown): string {
 /** The error `context: cause`. */
 export const wrapError = (context: string, cause: unknown): HelmError => new HelmError(`${context}: ${messageOf(cause)}`, { cause });
 
-/** Runs a task, and puts `context` in front of its error. */
+/** Runs a task, and prefixes any error message with `context`. */
 export async function withContext<T>(context: string, task: () => Promise<T>): Promise<T> {
   try {
     return await task();
@@ -20,7 +20,7 @@ export async function withContext<T>(context: string, task: () => Promise<T>): P
   }
 }
 
-/** Runs synchronous work, and puts `context` in front of its error. */
+/** Runs synchronous work, and prefixes any error message with `context`. */
 export function wrapErrors<Result>(context: string, work: () => Result): Result {
   try {
     return work();

@@ -3,7 +3,7 @@ import type { FlagSpec, HelmCommand } from './command.ts';
 import { defineFlag } from './command.ts';
 import { GLOBAL_FLAGS } from './settings.ts';
 
-/** A command, its full name, and the words that are left for it. */
+/** A command, its full name, and the remaining arguments. */
 export interface Found {
   readonly command: HelmCommand;
   readonly path: string;

@@ -11,7 +11,7 @@ import { asHelm3Flags } from './helm4.ts';
 import { helpText, usageLine } from './help.ts';
 import { withInvocation } from './invocation.ts';
 
-/** The simulated startup time, so that Helm doesn't see the cluster at the instant that the previous command changed it. */
+/** The simulated startup time. It gives the cluster a moment to react to the previous command. */
 const START_MS = 25;
 
 function checkArgCount({ command, path }: Found, count: number): void {

@@ -6,7 +6,10 @@ export const NO_SERVER_SIDE = "the lab's Helm computes its patches on the client
 
 const NEW_NAMES: Readonly<Record<string, string>> = { atomic: 'rollback-on-failure', force: 'force-replace' };
 
-/** These flags take words as well as booleans. Both strategies of `--wait` use Helm 3's readiness checks. */
+/**
+ * The Helm 4 flags that take a keyword, with the Helm 3 boolean that each keyword maps to. Both `--wait` strategies use Helm 3's readiness
+ * checks.
+ */
 const WORDS: Readonly<Record<string, Readonly<Record<string, boolean>>>> = {
   wait: { watcher: true, legacy: true, hookOnly: false },
   'dry-run': { client: true, server: true, none: false },
@@ -24,10 +27,10 @@ function booleanOf(flags: Flags, name: string): boolean {
   }
 }
 
-/** Returns the flags so that a command can ask for Helm 3's booleans, however they were written. Throws HelmError. */
+/** Wraps the flags so that a Helm 4 value such as `--wait=watcher` reads as Helm 3's boolean. Throws HelmError. */
 export function asHelm3Flags(flags: Flags): Flags {
   if (booleanOf(flags, 'server-side')) throw new HelmError(`the lab doesn't support --server-side: ${NO_SERVER_SIDE}`);
-  // A wrong strategy has to stop the command before it changes anything.
+  // Validate --wait now, so that an invalid value stops the command before it changes anything.
   booleanOf(flags, 'wait');
   return {
     ...flags,

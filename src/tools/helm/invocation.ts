@@ -28,7 +28,8 @@ export async function withInvocation(
       try {
         return settings.HELM_NAMESPACE || invocation.session.namespace;
       } catch (error) {
-        // Commands such as `helm template` work with a broken kubeconfig. The others report it with their first request.
+        // Ignore a broken kubeconfig here, because commands such as `helm template` don't need it. Other commands report it on their first
+        // request.
         if (isPrintableError(error)) return 'default';
         throw error;
       }

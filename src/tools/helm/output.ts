@@ -16,7 +16,7 @@ export function outputFormat({ flags }: Invocation): 'table' | 'json' | 'yaml' {
   throw new HelmError(`invalid argument "${format}" for "-o, --output" flag: invalid format type`);
 }
 
-/** As in uitable, tabs and line breaks take no room. */
+/** Returns a cell's width. As in uitable, tabs and line breaks don't count. */
 const widthOf = (text: string): number => text.replace(/[\t\n]/g, '').length;
 
 /** Shortens a cell as a whole, even if it has several lines, and returns its lines. */

@@ -1,4 +1,4 @@
-/** Constructors of the few kinds of objects kubeadm creates. */
+/** Builds the API objects that kubeadm creates. */
 import type { KubeObject } from '#apimachinery';
 
 /** An API object with whatever fields its kind has. */

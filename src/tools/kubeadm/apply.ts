@@ -2,7 +2,7 @@
 import type { Files } from '#host';
 import type { GeneratedFile } from './configuration.ts';
 
-/** Also creates the parent directories. */
+/** Writes files and symbolic links, and creates their parent directories. */
 export function writeFiles(files: Files, generated: readonly GeneratedFile[]): void {
   for (const { path, content, mode, linkTo } of generated) {
     files.makeDirectory(path.slice(0, path.lastIndexOf('/')), { recursive: true });

@@ -119,7 +119,7 @@ const TOKEN_TTL_MS = 24 * 60 * 60 * 1000;
 
 export interface TokenOptions {
   readonly description?: string;
-  /** 0 means that it never expires. */
+  /** The token's lifetime. 0 means that it never expires. */
   readonly ttlMs?: number;
   /** An absolute expiration time, which overrides `ttlMs`. */
   readonly expires?: string;

@@ -24,7 +24,7 @@ const TTL_MS = 2 * 60 * 60 * 1000;
 
 const SHARED: readonly string[] = ['ca.crt', 'ca.key', 'front-proxy-ca.crt', 'front-proxy-ca.key', 'sa.key', 'sa.pub'];
 
-/** A key as `--certificate-key` takes it. */
+/** Generates a random key in the hexadecimal format of `--certificate-key`. */
 export const newCertificateKey = (process: Process): string =>
   Array.from(process.random.bytes(KEY_BYTES), (byte) => byte.toString(16).padStart(2, '0')).join('');
 

@@ -2,7 +2,7 @@
 import { quoteGo, tryParseDuration } from '#stdlib';
 import { CommandError } from './command-error.ts';
 
-/** `arguments` is a list of names and values in v1beta4, and a map in v1beta3. The content of an `opaque` value is not checked. */
+/** The expected type of a field. `arguments` is a list of names and values in v1beta4, and a map in v1beta3. `opaque` isn't checked. */
 type Shape = 'bool' | 'int32' | 'string' | 'duration' | 'arguments' | 'opaque' | readonly [Shape] | { readonly [field: string]: Shape };
 type Fields = Readonly<Record<string, Shape>>;
 
@@ -107,7 +107,7 @@ const jsonTypeOf = (value: unknown): string => (Array.isArray(value) ? 'array' :
 
 const isEmpty = (value: unknown): boolean => !value || (typeof value === 'object' && Object.keys(value).length === 0);
 
-/** The lab's only elliptic curve is P-256. */
+/** Whether the lab ignores a field's value. That includes `ECDSA-P384`, because the lab's only elliptic curve is P-256. */
 const hasNoEffect = (path: string, value: unknown): boolean =>
   path === 'encryptionAlgorithm' ? value === 'ECDSA-P384' : IGNORED.includes(path) && !isEmpty(value);
 

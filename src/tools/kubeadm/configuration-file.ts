@@ -75,7 +75,7 @@ export function readDocuments({ files, cwd }: Process, path: string | undefined,
   });
 }
 
-/** A null means the same as a missing field. */
+/** Removes nulls recursively, because a null means the same as a missing field. */
 function withoutNulls(value: unknown): unknown {
   if (Array.isArray(value)) return value.filter((item) => item !== null).map(withoutNulls);
   if (typeof value !== 'object' || value === null) return value;
@@ -100,7 +100,7 @@ export const deprecationOf = (document: ConfigDocument): string[] =>
     ? [`your configuration file uses a deprecated API spec: "${document.apiVersion}" (kind: "${document.kind!}"). Please use ${MIGRATE}`]
     : [];
 
-/** A list in v1beta4, and a map in v1beta3. */
+/** A component's extra arguments: a list in v1beta4, and a map in v1beta3. */
 export type ArgumentList = { readonly name?: string; readonly value?: string }[] | ExtraArgs;
 
 export function extraArgsOf(given: ArgumentList = []): ExtraArgs {

@@ -17,7 +17,7 @@ export const argumentList = (args: ExtraArgs = {}): { name: string; value: strin
 
 export const flagsOf = (args: ExtraArgs): string[] => argumentList(args).map(({ name, value }) => `--${name}=${value}`);
 
-/** etcd and CoreDNS can come from another place than the cluster's other images. */
+/** Overrides the image repository or tag for etcd or CoreDNS. */
 export interface ImageOverride {
   readonly imageRepository?: string;
   readonly imageTag?: string;
@@ -81,7 +81,7 @@ export interface ClusterConfiguration {
   /** Extra DNS names and IP addresses for the API server certificates. */
   readonly certSANs: readonly string[];
   readonly etcd: LocalEtcd | ExternalEtcd;
-  /** The keys are the names of the static pods. */
+  /** Extra settings for each component, keyed by the name of its static pod. */
   readonly extras?: Readonly<Record<string, ComponentExtras>>;
   readonly extraArgs?: {
     readonly apiServer?: ExtraArgs;
@@ -109,11 +109,11 @@ export const clusterRelease = ({ kubernetesVersion }: ClusterConfiguration): Rel
 export interface NodeConfiguration {
   readonly name: string;
   readonly address: string;
-  /** The kubelet keeps this address if the API server advertises another one, such as a virtual IP. */
+  /** The machine's own address, which the kubelet uses when the API server advertises a different one, such as a virtual IP. */
   readonly machineAddress?: string;
   readonly bindPort?: number;
   readonly kubeletArgs?: ExtraArgs;
-  /** Without this list, a control plane node gets its usual taint. */
+  /** The node's taints. If undefined, a control plane node gets the default control plane taint. */
   readonly taints?: NonNullable<Node['spec']>['taints'];
   readonly imagePullPolicy?: string;
   readonly imagePullSerial?: boolean;
@@ -145,7 +145,7 @@ export interface EtcdMember {
 export interface GeneratedFile {
   readonly path: string;
   readonly content: string;
-  /** Does the slow part of creating the content without blocking the machine. */
+  /** Precomputes the slow part of `content`, such as an RSA key, without blocking the simulated machine. */
   readonly prepare?: ((process: Process) => Promise<void>) | undefined;
   readonly mode: number;
   /** A symbolic link to this path instead of a file with content. */

@@ -7,7 +7,10 @@ import { manifestFlags, probeHost } from './static-pods.ts';
 
 type HealthCheck = readonly [component: string, address: string, port: number, path: string];
 
-/** Returns where each component reports its health. Extra arguments and patches may have moved that, so the manifests decide. */
+/**
+ * Returns each component's health endpoint. The address and port are read from its manifest, because extra arguments or patches may have
+ * changed them.
+ */
 function healthChecks({ files }: Process, node: NodeConfiguration): HealthCheck[] {
   const check = (component: string, port: number, path: string, address?: string): HealthCheck => {
     const flags = manifestFlags(files, component);

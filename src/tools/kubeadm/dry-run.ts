@@ -10,7 +10,7 @@ import { createOrUpdate } from './create-objects.ts';
 
 const isSecret = ({ path }: GeneratedFile): boolean => /\.(key|crt|pub|pem)$|\.conf$/.test(path);
 
-/** Prints only the paths of certificates, keys and kubeconfigs, and the content of other files too. */
+/** Returns the dry-run output for writing files. It shows each file's content, except for certificates, keys and kubeconfigs. */
 function wouldWrite(files: readonly GeneratedFile[]): string {
   const hidden = files.filter(isSecret).map(({ path }) => `[dryrun] Would write file "${path}"\n`);
   const shown = files.filter((file) => !isSecret(file));
@@ -24,7 +24,7 @@ export function wouldCreate(object: ApiObject): string {
   return `[dryrun] Would perform action CREATE on resource "${resource}" in API group "${group}/${version}"\n[dryrun] Attached object:\n${writeYaml(object)}`;
 }
 
-/** Everything that a phase changes goes through this, so that a dry run changes nothing. */
+/** The interface through which phases make all their changes, so that a dry run can print them instead. */
 export interface Changes {
   readonly isDryRun: boolean;
   /** Writes files to disk. */

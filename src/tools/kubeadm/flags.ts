@@ -9,7 +9,7 @@ export interface KubeadmFlag extends FlagSpec, Availability {
 
 const flag = (name: string, type: FlagType, help: string, more: Partial<KubeadmFlag> = {}): KubeadmFlag => ({ name, type, help, ...more });
 
-/** In the order of the help. */
+/** All flags, in the order in which the help lists them. */
 export const FLAGS: readonly KubeadmFlag[] = [
   flag('add-dir-header', 'bool', 'Add the directory of the source file to the header of log messages.', { until: 'kubeadmFewerLogFlags' }),
   flag('allow-experimental-api', 'bool', 'Accept experimental versions of the configuration API.'),
@@ -131,7 +131,7 @@ export function limitOf(name: string, variable: readonly string[] = [], ineffect
   return only === undefined ? " The lab doesn't support it." : ` The lab supports only ${only}.`;
 }
 
-/** Throws CommandError for a flag that the command would have to ignore. It acts on any value of the flags in `variable`. */
+/** Throws CommandError if a flag has a value that the lab can't simulate. The flags in `variable` are exempt. */
 export function requireSupported(flags: Flags, variable: readonly FixedSetting[] = []): void {
   for (const name of Object.keys(FIXED) as FixedSetting[]) if (!variable.includes(name)) requireFixed(name, flags.get(name));
 }

@@ -39,7 +39,7 @@ function checkArguments({ name, usage }: KubeadmCommand, args: readonly string[]
   if (args.length > 1 && !usage?.endsWith('...')) throw new CommandError(`accepts at most 1 arg(s), received ${args.length}`);
 }
 
-/** Warns about the flags and the fields of --config that the command won't act on, and about what its release has removed. */
+/** Warns about flags and --config fields that have no effect in the lab, and about features that this kubeadm release has removed. */
 async function warnAboutUnused(
   process: Process,
   flags: Flags,
@@ -73,7 +73,7 @@ async function run(process: Process, units: UnitControl | undefined, packages: M
   const args = flags.args.slice(depth);
   checkArguments(command, args);
   requireSupported(flags, command.variable);
-  // `config validate` reports unknown fields as errors, and each command reports a missing file itself.
+  // Don't read the file here for `config validate`, which reports unknown fields as errors, or if it's missing, which each command reports.
   const path = command.name === 'config validate' ? '' : flags.text('config');
   const documents = path !== '' && process.files.stat(resolvePath(process.cwd, path)) ? readDocuments(process, path, 'config') : [];
   await warnAboutUnused(process, flags, command, documents);

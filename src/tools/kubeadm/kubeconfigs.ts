@@ -100,7 +100,9 @@ export const kubeletIdentity = (crypto: Crypto, nowMs: number, pki: ClusterPki, 
 
 const ownServer = (node: NodeConfiguration): string => `https://${localEndpoint(node)}`;
 
-/** A control plane node's components use its own API server, and the administrators use the cluster's endpoint. */
+/**
+ * Lists a control plane node's kubeconfigs. Its components connect to the local API server, and administrators to the cluster's endpoint.
+ */
 export function controlPlaneAccounts(cluster: ClusterConfiguration, node: NodeConfiguration): Account[] {
   const [own, shared] = [ownServer(node), clusterServer(cluster, node)];
   return [

@@ -59,13 +59,16 @@ export function kubeletConfiguration(cluster: ClusterConfiguration): Record<stri
   return applyMergePatch(defaults, cluster.kubelet ?? {}) as Record<string, unknown>;
 }
 
-/** Pods can't reach systemd-resolved's stub, so on a machine that has one, the kubelet gets the servers behind it. */
+/**
+ * Points the kubelet's `resolvConf` to the upstream DNS servers if the machine runs systemd-resolved, because pods can't reach its local
+ * stub resolver. Returns other files unchanged.
+ */
 export const withNodeResolver = <File extends GeneratedFile>(files: Files, file: File): File =>
   file.path === KUBELET_CONFIG && files.stat(RESOLVED_FILES.upstream)
     ? { ...file, content: writeYaml({ resolvConf: RESOLVED_FILES.upstream, ...(readYaml(file.content) as object) }) }
     : file;
 
-/** This file holds one node's settings, which override the cluster's KubeletConfiguration. */
+/** Returns instance-config.yaml, whose settings override the cluster's KubeletConfiguration on one node. */
 export const instanceConfigFile = (endpoint = RUNTIME_ENDPOINT): GeneratedFile => ({
   path: INSTANCE_CONFIG,
   content: `containerRuntimeEndpoint: "${endpoint}"\n`,

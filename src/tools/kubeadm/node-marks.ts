@@ -3,7 +3,7 @@ import { resources, type RestClient } from '#client';
 import type { Release } from '#releases';
 import type { NodeConfiguration } from './configuration.ts';
 
-/** kubeadm notes a node's runtime in this annotation, unless it writes instance-config.yaml. */
+/** The annotation in which kubeadm records a node's CRI socket. Releases that write instance-config.yaml don't set it. */
 export const SOCKET_ANNOTATION = 'kubeadm.alpha.kubernetes.io/cri-socket';
 const runtimeSocketAnnotation = Object.freeze({ [SOCKET_ANNOTATION]: 'unix:///var/run/containerd/containerd.sock' });
 

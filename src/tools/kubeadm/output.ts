@@ -22,7 +22,10 @@ const printEach =
   (kind, objects) =>
     objects.map((object) => print({ kind, apiVersion: API_VERSION, ...object })).join(separator);
 
-/** Returns undefined for plain text, which each command writes itself. Throws CommandError for a format that the lab can't print. */
+/**
+ * Returns the printer for `--output`, or undefined for plain text, which each command formats itself. Throws CommandError for an
+ * unsupported format.
+ */
 export function printerOf(flags: Flags): ObjectPrinter | undefined {
   const given = flags.text('output') || 'text';
   const [format = ''] = given.split('=');

@@ -82,7 +82,8 @@ function applyPatch(object: unknown, patch: Patch): unknown {
   try {
     if (type === 'json') return applyJsonPatch(object, decodeJsonPatch(body));
     if (typeof body !== 'object' || body === null || Array.isArray(body)) throw new Error('invalid JSON document');
-    // A KubeletConfiguration has no lists that merge by key.
+    // Use a plain merge patch for a KubeletConfiguration. It has no lists that merge by key, so a strategic merge would give the same
+    // result.
     if (type === 'merge' || target === 'kubeletconfiguration') return applyMergePatch(object, body);
     const kind = target === 'corednsdeployment' ? kindOf('apps/v1', 'Deployment') : kindOf('v1', 'Pod');
     return applyStrategicMergePatch(object as JsonObject, body as JsonObject, fieldSchemaOf(kind!));
@@ -94,7 +95,7 @@ function applyPatch(object: unknown, patch: Patch): unknown {
 const targetOf = ({ path }: GeneratedFile): Target | undefined =>
   path === KUBELET_CONFIG ? 'kubeletconfiguration' : TARGETS.find((name) => path === `${MANIFESTS_DIRECTORY}/${name}.yaml`);
 
-/** Reads the directory at once, so that a malformed file stops the command before it changes anything. Throws CommandError. */
+/** Loads the patches immediately, so that a malformed file stops the command before it changes anything. Throws CommandError. */
 export function patchesOf(process: Process, flags: Flags, settings: CommonSettings): Patches {
   const directory = flags.get('patches') || settings.patches?.directory;
   const { patches, messages } = directory ? readDirectory(process, directory) : { patches: [], messages: [] as string[] };

@@ -40,7 +40,7 @@ export interface KnownCa {
 type OneKeyCrypto = Crypto & { readonly prepare: Prepare };
 type Prepare = NonNullable<GeneratedFile['prepare']>;
 
-/** The key has the cluster's `encryptionAlgorithm`. */
+/** Creates a OneKeyCrypto whose key uses the cluster's `encryptionAlgorithm`. */
 export function oneKeyCrypto(crypto: Crypto, { encryptionAlgorithm = '' }: ClusterConfiguration): OneKeyCrypto {
   const bits = Number(/^RSA-(\d+)$/.exec(encryptionAlgorithm)?.[1] ?? 0);
   let key: PrivateKey | undefined;
@@ -62,7 +62,9 @@ export async function prepareKey(process: Process, cluster: ClusterConfiguration
 
 const once = <T>(make: () => T): (() => T) => memoize<void, T>(make);
 
-/** A phase writes only some of a node's files, and an RSA key takes long, so the content is created when it's first read. */
+/**
+ * Returns a file whose content is created when it's first read. RSA keys are slow to generate, and a phase writes only some of the files.
+ */
 export function lazyFile(path: string, mode: number, make: () => string, prepare?: Prepare): GeneratedFile {
   const content = once(make);
   return {
@@ -240,7 +242,7 @@ export const controlPlaneCertificates = signing(apiServerRequests);
 /** The certificates of an etcd member's host. */
 export const etcdCertificates = signing(etcdRequests);
 
-/** A CA is external if its key is kept elsewhere, as etcd's is on a control plane node with external etcd. */
+/** Whether a CA is external: this machine has its certificate but not its key. */
 export const isExternalCa = (files: Files, name: string): boolean =>
   files.stat(`${PKI_DIRECTORY}/${name}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${name}.key`);
 

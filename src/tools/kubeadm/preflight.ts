@@ -33,7 +33,7 @@ const pathCheck = (kind: string, path: string, text: string): FailedCheck => ({
   text: `${path} ${text}`,
 });
 
-/** The checks that fail because one of these files exists. */
+/** Returns a failed check for each of `paths` that already exists. */
 export const filesInTheWay = ({ files }: Process, paths: readonly string[]): FailedCheck[] =>
   paths.filter((path) => files.stat(path)).map((path) => pathCheck('FileAvailable', path, 'already exists'));
 
@@ -75,7 +75,7 @@ function checkKubelet({ files, cwd, env }: Process, units: UnitControl): FailedC
 export async function checkNode(process: Process, units: UnitControl | undefined, { name }: NodeConfiguration): Promise<FailedCheck[]> {
   const { files } = process;
   const failed = await checkRuntime(process);
-  // The first line of the file is its header.
+  // Swap is on if the file has more than its header line.
   if (files.stat(SWAPS) && files.readText(SWAPS).trim().includes('\n')) failed.push({ check: 'Swap', text: SWAP_WARNING, isWarning: true });
   if (!files.stat(IP_FORWARD)) failed.push(pathCheck('FileContent', IP_FORWARD, 'does not exist'));
   else if (!files.readText(IP_FORWARD).startsWith('1')) failed.push(pathCheck('FileContent', IP_FORWARD, 'contents are not set to 1'));
@@ -97,7 +97,7 @@ export function checkControlPlane(process: Process, cluster: ClusterConfiguratio
   return [...failed, ...portsInUse(process, ETCD_PORTS), ...(hasData ? [pathCheck('DirAvailable', data, 'is not empty')] : [])];
 }
 
-/** An external etcd has to respond at each endpoint, with the files that the API server will use. */
+/** Checks that an external etcd responds at each endpoint, using the certificate files that the API server will use. */
 export async function checkExternalEtcd(process: Process, cluster: ClusterConfiguration): Promise<FailedCheck[]> {
   if (cluster.etcd.kind === 'local') return [];
   const { files, crypto, network, clock } = process;
@@ -150,7 +150,7 @@ export function ignoredChecksOf(flags: Flags, configured: readonly string[] | un
   return names;
 }
 
-/** Prints the warnings and the failed checks that `ignored` names, and rejects with CommandError for the others. */
+/** Prints warnings and ignored failures. Rejects with CommandError if any other check has failed. */
 export async function reportChecks({ stderr }: Process, failed: readonly FailedCheck[], ignored: readonly string[]): Promise<void> {
   const isFatal = ({ check, isWarning }: FailedCheck): boolean =>
     !isWarning && !ignored.includes('all') && !ignored.includes(check.toLowerCase());

@@ -52,7 +52,7 @@ export function provisionWorker(input: ProvisioningInput, firstControlPlane: Nod
   ];
 }
 
-/** Files of a dedicated etcd host: its certificates, its manifest, a kubelet without API server. */
+/** Returns the files of a dedicated etcd host: its certificates, its manifest, and the configuration for a standalone kubelet. */
 export function provisionEtcdHost(input: ProvisioningInput, members: readonly EtcdMember[], isJoining = false): GeneratedFile[] {
   const { crypto, nowMs, pki, cluster, node } = input;
   const etcdCa = sharedPkiFiles(crypto, pki, true).filter((file) => file.path.startsWith(`${PKI_DIRECTORY}/etcd/`));

@@ -57,8 +57,8 @@ export function configDocuments(process: Process, flags: Flags): ConfigDocument[
 }
 
 /**
- * The document of one kind in --config; an empty one without the flag. Throws CommandError, also for an unknown field at the level of
- * `dryRun`, so that a misspelled dry run doesn't become a real one.
+ * Returns the document of one kind from --config, or an empty one without the flag. Throws CommandError if it's invalid. An unknown field
+ * next to `dryRun` is an error too, so that a misspelled `dryRun` can't cause a real run.
  */
 export function configDocument<Settings>(process: Process, flags: Flags, kind: string): Settings {
   const documents = configDocuments(process, flags);
@@ -91,7 +91,10 @@ export function nodeOf(
   return node;
 }
 
-/** A version with its `v`. The lab has no Internet, so a label such as `stable-1` means kubeadm's own version, unless it names another release. Throws CommandError. */
+/**
+ * Resolves a version or a label to a version with a leading `v`. The lab has no Internet, so a label such as `stable-1` means kubeadm's own
+ * version, unless it names another minor version. Throws CommandError.
+ */
 export function kubernetesVersionOf(process: Process, text: string): string {
   const minor = MINORS.find((each) => text === `stable-${each}` && each !== releaseOf(process).minor);
   if (minor) return newestVersion(releaseNamed(minor));

@@ -26,7 +26,7 @@ const STATIC_POD_PRIORITY = 2_000_001_000;
 interface HostVolume {
   readonly name: string;
   readonly path: string;
-  /** The default is the path on the host. */
+  /** The path in the container. It defaults to the path on the host. */
   readonly mountPath?: string;
   readonly type: HostPathType;
   readonly readOnly: boolean;
@@ -47,7 +47,9 @@ function command(name: string, flags: ExtraArgs, extra: ExtraArgs | undefined): 
 
 type ProbeTarget = { readonly host: string; readonly port: number; readonly scheme: 'HTTP' | 'HTTPS' };
 
-/** The scheduler and the controller manager are probed on the loopback address, unless they're bound to another one. */
+/**
+ * Returns the address at which to probe the scheduler or the controller manager: its --bind-address if that's specific, or else loopback.
+ */
 export function probeHost(extra: ExtraArgs | undefined): string {
   const address = extra?.['bind-address'];
   return typeof address === 'string' && !['', '0.0.0.0', '::'].includes(address) ? address : '127.0.0.1';
@@ -58,7 +60,7 @@ function etcdProbeTarget(extra: ExtraArgs | undefined): ProbeTarget {
   return { host: probeHost({ 'bind-address': host }), port: Number(port), scheme: scheme === 'https' ? 'HTTPS' : 'HTTP' };
 }
 
-/** Returns volumes for those files of an external etcd that the API server's other volumes don't hold. */
+/** Returns extra API server volumes for an external etcd's certificate files, if the standard volumes don't already contain them. */
 function etcdVolumes(paths: readonly string[]): HostVolume[] {
   const outside = paths.filter((file) => file && !certificateVolumes.some(({ path }) => file.startsWith(`${path}/`)));
   const directories = new Set(outside.map((file) => file.slice(0, file.lastIndexOf('/')) || '/').sort());
@@ -193,7 +195,7 @@ export function apiServerPod(cluster: ClusterConfiguration, node: NodeConfigurat
 export function controllerManagerPod(cluster: ClusterConfiguration): Pod {
   const kubeconfig = '/etc/kubernetes/controller-manager.conf';
   const flags = {
-    // Without a pod network, nodes get no ranges, and the network plugin has to bring its own.
+    // Without a pod subnet, don't allocate pod CIDRs to nodes. The network plugin then has to assign addresses itself.
     ...(cluster.podSubnet ? { 'allocate-node-cidrs': 'true', 'cluster-cidr': cluster.podSubnet } : {}),
     'authentication-kubeconfig': kubeconfig,
     'authorization-kubeconfig': kubeconfig,
@@ -250,7 +252,7 @@ export function schedulerPod(cluster: ClusterConfiguration): Pod {
   });
 }
 
-/** `members` is the whole initial cluster. `isJoining` means that the cluster is already running. */
+/** Builds etcd's static pod. `members` is the whole initial cluster, and `isJoining` means that the cluster is already running. */
 export function etcdPod(cluster: ClusterConfiguration, node: NodeConfiguration, members: readonly EtcdMember[], isJoining: boolean): Pod {
   const pki = `${PKI_DIRECTORY}/etcd`;
   const client = `https://${node.address}:2379`;

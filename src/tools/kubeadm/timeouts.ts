@@ -11,7 +11,7 @@ type TimeoutName =
   | 'tlsBootstrap'
   | 'upgradeManifests';
 
-/** In milliseconds. The function that waits supplies the default for an unset timeout. */
+/** The configured timeouts in milliseconds. Each function that waits has its own default. */
 export type Timeouts = Readonly<Partial<Record<TimeoutName, number>>>;
 
 interface TimeoutFields {
@@ -29,7 +29,9 @@ const COMMAND_OF_KIND: Readonly<Record<string, string>> = {
   UpgradeConfiguration: 'upgrade',
 };
 
-/** Returns a command's timeouts from the documents of its kind. A command without its own kind uses init's. */
+/**
+ * Returns the timeouts that the configuration documents set for a command. A command without its own document kind uses those of `init`.
+ */
 export function timeoutsOf(documents: readonly ConfigDocument[], commandName: string): Timeouts {
   const command = Object.values(COMMAND_OF_KIND).find((name) => commandName.startsWith(name)) ?? 'init';
   const entries = documents

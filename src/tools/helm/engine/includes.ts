@@ -14,13 +14,13 @@ import {
   type Template,
 } from '#stdlib/template';
 
-/** Helm allows 1,000 levels, but that would overflow a web worker's stack. */
+/** The maximum nesting depth of templates. Helm allows 1,000 levels, but that would overflow a web worker's stack. */
 const INCLUDE_DEPTH_MAX = 200;
-/** All files of a chart and its subcharts share this budget. */
+/** The maximum number of execution steps for all templates of a chart and its subcharts together. */
 const STEPS_MAX = 10_000_000;
 /** Parsing costs about one step for this many characters. */
 const CHARACTERS_PER_STEP = 2;
-/** The name that Helm gives the text of `tpl`. */
+/** The template name that Helm gives to the string passed to `tpl`. */
 const TPL_NAME = 'gotpl';
 
 type Definitions = ReadonlyMap<string, Definition>;
@@ -30,7 +30,10 @@ export class TemplateRunner {
   readonly functions: GoFunctions;
   readonly #missingKey: 'zero' | 'error';
   readonly #budget: Budget = { steps: 0, stepsMax: STEPS_MAX };
-  /** The chart's definitions, then those of each running `tpl`. Helm copies the whole set for each `tpl`, to the same effect. */
+  /**
+   * A stack of template definitions: the chart's first, then one set for each running `tpl` call. This has the same effect as Helm's
+   * copying all definitions for each call.
+   */
   readonly #scopes: Definitions[] = [];
   readonly #parsed = new Map<string, Template>();
   #depth = 0;
@@ -59,7 +62,7 @@ export class TemplateRunner {
   readonly #find = (name: string): Definition | undefined => this.#scopes.findLast((scope) => scope.has(name))?.get(name);
 
   #execute(definition: Definition, data: unknown): string {
-    // A RangeError ends the run with one message, instead of one from each level.
+    // Throw a RangeError, so that the run ends with one message instead of one wrapped by every nesting level.
     if (this.#depth >= INCLUDE_DEPTH_MAX)
       throw new RangeError(`rendering template has a nested reference name: ${definition.name}: unable to execute template`);
     this.#depth++;

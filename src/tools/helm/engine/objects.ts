@@ -92,8 +92,8 @@ export function capabilitiesValue(kubeVersion: string, apiVersions: readonly str
 }
 
 /**
- * Gives a map the methods of `chartutil.Values`. It keeps the plain type name, because it's the same object that `.Values.AsMap` and a
- * parent chart's `.Values.subchart` return, and functions such as `dig` accept only that name.
+ * Adds the methods of Helm's `chartutil.Values` type to a map. Its Go type name stays that of a plain map, because `.Values.AsMap` and a
+ * parent chart's `.Values.subchart` return this same object, and functions such as `dig` accept only plain maps.
  */
 export function withValuesMethods(values: GoMap): GoMap {
   const table = (keys: readonly string[]): GoMap =>

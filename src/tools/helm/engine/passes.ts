@@ -12,7 +12,7 @@ export type Lookup = (apiVersion: string, kind: string, namespace: string, name:
 
 const REPLAY_STEPS = 10;
 const LOOKUPS_MAX = 1_000;
-/** Each call of a function that generates a key or hashes a password takes up to a few seconds. */
+/** The maximum number of calls that generate a key or hash a password. Each can take a few seconds. */
 const SLOW_CALLS_MAX = 100;
 
 /** Caches lookups and random results across the passes of one rendering. */
@@ -63,7 +63,7 @@ export class Passes {
   async settle(): Promise<boolean> {
     let isSettled = true;
     for (const [key, question] of this.#questions) {
-      // An error counts only if the next pass still makes this lookup.
+      // Store an error instead of throwing it. It fails the rendering only if the next pass makes this lookup again.
       const answer = await this.#lookup!(...question).catch(errorMessage);
       this.#answers.set(key, answer);
       isSettled &&= typeof answer !== 'string' && Object.keys(answer).length === 0;

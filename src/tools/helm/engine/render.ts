@@ -41,7 +41,7 @@ import { Passes, type Lookup } from './passes.ts';
 
 export interface RenderInput {
   readonly process: Pick<Process, 'clock' | 'crypto' | 'random' | 'load' | 'stderr'>;
-  /** The coalesced values. Templates work on a copy. */
+  /** The user's values merged with the chart's defaults. Templates work on a copy. */
   readonly values: Values;
   readonly release: {
     readonly name: string;
@@ -51,11 +51,14 @@ export interface RenderInput {
     readonly isUpgrade: boolean;
   };
   readonly capabilities: { readonly kubeVersion: string; readonly apiVersions: readonly string[] };
-  /** Returns an object, a list if the name is empty, or `{}` if there is none. Without it, `lookup` finds nothing. */
+  /**
+   * Implements the template function `lookup`: returns an object, a list if the name is empty, or `{}` if nothing is found. If it's
+   * undefined, every lookup finds nothing.
+   */
   readonly lookup?: Lookup | undefined;
-  /** A key that a map doesn't have is an error. */
+  /** Whether reading a missing map key is an error. */
   readonly isStrict?: boolean | undefined;
-  /** `required` and `fail` only write a line to stderr. */
+  /** Whether this is a run of `helm lint`, in which `required` and `fail` only write a line to stderr. */
   readonly isLint?: boolean | undefined;
 }
 
@@ -67,7 +70,7 @@ interface Source {
   readonly dot: GoMap;
 }
 
-/** These mark the message of `required` or `fail` inside the chain of errors around it. */
+/** Markers around the message of `required` or `fail`, so that it can be extracted from the errors that wrap it. */
 const MESSAGE_START = 'HELM_ERR_START';
 const MESSAGE_END = 'HELM_ERR_END';
 /** Limits the length of a chain of lookups in which each depends on the previous result. */

@@ -97,7 +97,7 @@ function holds(actual: Version, { operator, version, wildcard }: Comparison): bo
   }
 }
 
-/** Returns the library's message if the text isn't a constraint, and otherwise undefined. */
+/** Returns the error message for an invalid constraint, or undefined for a valid one. */
 export function constraintProblem(constraint: string): string | undefined {
   if (constraint.length > CONSTRAINT_LENGTH_MAX) return `improper constraint: longer than ${CONSTRAINT_LENGTH_MAX} characters`;
   const improper = constraint.split('||').find((part) => !parseComparisons(part));

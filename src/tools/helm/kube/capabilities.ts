@@ -21,7 +21,7 @@ export async function clusterCapabilities({ session }: Invocation): Promise<{ ku
   return { kubeVersion, apiVersions: [...new Set([...(await session.discovery.groupVersions()), ...kinds])] };
 }
 
-/** Go reads the whole numbers of an API object as int64, and templates can tell those from floats. */
+/** Converts the whole numbers in an API object to bigints, because Go reads them as int64 and templates can tell those from floats. */
 function withIntegers(value: unknown): unknown {
   if (Number.isInteger(value)) return BigInt(value as number);
   if (Array.isArray(value)) return value.map(withIntegers);

@@ -16,7 +16,7 @@ import { HelmError } from '../command.ts';
 import { messageOf, performAll, withContext } from '../errors.ts';
 import { getLive, objectPath, RESOURCE_POLICY, resourceKey, type Resource } from './resources.ts';
 
-/** A quota's admission check can conflict with another write, and then succeeds on a later try. */
+/** How often to try creating an object. A create can fail with a conflict when quota admission races with another write. */
 const CREATE_ATTEMPTS_MAX = 5;
 
 /** How `updateResources` changes an object that exists. */
@@ -113,7 +113,10 @@ async function pruneResource(session: Session, resource: Resource): Promise<void
   for (const message of messages) await session.err(`WARNING: failed to delete "${resource.object.metadata.name}": ${message}\n`);
 }
 
-/** Moves the cluster from one manifest to another. A rejected edit doesn't stop the others, but then nothing is deleted. Throws HelmError. */
+/**
+ * Applies the difference between two manifests to the cluster. If an update is rejected, the remaining objects are still updated, but none
+ * is deleted. Throws HelmError.
+ */
 export async function updateResources(
   session: Session,
   originals: readonly Resource[],

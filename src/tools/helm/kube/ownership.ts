@@ -19,7 +19,7 @@ const annotationsOf = ({ name, namespace }: Owner): Pairs => ({
   'meta.helm.sh/release-namespace': namespace,
 });
 
-/** A key without a value in the YAML is null, which Go reads as an empty string. */
+/** Merges labels or annotations. A key without a value in the YAML becomes an empty string, as in Go. */
 const merge = (own: Pairs | undefined, added: Pairs): Pairs => ({
   ...Object.fromEntries(Object.entries(own ?? {}).map(([key, value]) => [key, value ?? ''])),
   ...added,

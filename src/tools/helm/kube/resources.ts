@@ -6,7 +6,7 @@ import type { Values } from '../chart/chart.ts';
 import { HelmError } from '../command.ts';
 import { aggregate } from '../errors.ts';
 
-/** An object of a manifest. A namespaced object always has its namespace set, and any other object never has. */
+/** An object from a manifest. Its namespace is set if and only if its kind is namespaced. */
 export interface Resource {
   readonly api: ApiResource;
   readonly object: KubeObject;
@@ -41,7 +41,7 @@ function metadataComplaint(metadata: unknown): string | undefined {
 async function findApi({ discovery }: Session, apiVersion: string, kind: string): Promise<ApiResource | undefined> {
   const known = await discovery.resourceOfKind(apiVersion, kind);
   if (known) return known;
-  // A hook may have created the definition a moment ago.
+  // Refresh discovery and try again, because a hook may have just created the CustomResourceDefinition.
   discovery.invalidate();
   return discovery.resourceOfKind(apiVersion, kind);
 }

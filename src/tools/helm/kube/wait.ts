@@ -10,7 +10,7 @@ import { findCondition, isReady, type WithConditions } from './ready.ts';
 import { getLive, type Resource } from './resources.ts';
 
 const POLL_MS = 2_000;
-/** How many checks in a row can fail before the wait does. This lets it outlast an API server's restart. */
+/** How many readiness checks in a row may end in an error before the wait fails. This lets the wait survive an API server restart. */
 const RETRIES_MAX = 30;
 
 async function poll(session: Session, timeoutMs: number, isDone: (session: Session) => Promise<boolean>): Promise<void> {

@@ -76,8 +76,8 @@ export async function renderRevision(
 export class CanceledError extends AbortError {}
 
 /**
- * Catches Ctrl-C from now on, so that the command can mark its revision as failed instead of leaving it pending. Returns a function that
- * runs a task until then, and rejects with CanceledError.
+ * Starts catching Ctrl-C, so that the command can mark its revision as failed instead of leaving it pending. The returned function runs a
+ * task, and rejects with CanceledError when Ctrl-C is pressed.
  */
 export function catchInterrupt(invocation: Invocation): (task: (session: Session) => Promise<void>) => Promise<void> {
   const { process, session, args } = invocation;

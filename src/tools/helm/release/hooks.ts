@@ -76,7 +76,7 @@ class HookRun {
   }
 
   async deleteOn(policy: Policy): Promise<void> {
-    // Deleting a CustomResourceDefinition would also delete the user's custom resources.
+    // Never delete a CustomResourceDefinition, because that would also delete the user's custom resources.
     if (!this.hook.delete_policies?.includes(policy) || this.hook.kind === 'CustomResourceDefinition') return;
     const resources = await this.build('deleting');
     const messages = await deleteResources(this.session, resources);
@@ -89,7 +89,7 @@ class HookRun {
     return withContext(`unable to build kubernetes object for ${purpose} hook ${path}`, () => buildResources(this.session, manifest));
   }
 
-  /** Copies the hook and its list, because another revision may share them. */
+  /** Updates the hook's entry in the release. It copies the hook and the list first, because another revision may share them. */
   private record(fields: Partial<Hook>): void {
     const at = this.release.hooks.indexOf(this.hook);
     this.hook = { ...this.hook, ...fields };

@@ -20,7 +20,7 @@ import { uninstallRelease } from './uninstall.ts';
 
 const CRD_TIMEOUT_MS = 60_000;
 
-/** Creates the objects of a manifest, and leaves those alone that exist. */
+/** Creates the objects of a manifest, skipping any that already exist. */
 async function createMissing(session: Session, manifest: string): Promise<Resource[]> {
   const resources = await buildResources(session, manifest);
   await createResources(session, resources).catch((error: unknown) => {
@@ -29,7 +29,7 @@ async function createMissing(session: Session, manifest: string): Promise<Resour
   return resources;
 }
 
-/** Helm never changes or deletes the definitions in `crds/`, and they aren't part of the release. */
+/** Creates the missing CRDs from `crds/`. Helm never updates or deletes them, and they aren't part of the release. */
 async function installCrds(session: Session, files: readonly ChartFile[]): Promise<void> {
   const definitions: Resource[] = [];
   for (const { name, data } of files)
@@ -44,7 +44,7 @@ async function findReplaced(session: Session, name: string, replaces: boolean): 
   throw new HelmError('cannot re-use a name that is still in use');
 }
 
-/** Returns the error to report. */
+/** Marks the release as failed and, with --atomic, uninstalls it. Returns the error to report. */
 async function handleFailure(invocation: Invocation, release: Release, error: unknown): Promise<unknown> {
   const { session, flags } = invocation;
   setStatus(release, 'failed', `Release "${release.name}" failed: ${messageOf(error)}`);

@@ -14,7 +14,7 @@ export function releaseNameProblem(name: string): string | undefined {
   return `invalid release name, must match regex ${NAME.source} and the length must not be longer than ${NAME_LENGTH_MAX}`;
 }
 
-/** Throws HelmError for an invalid name. Most of Helm's actions put their own name in front of the message. */
+/** Throws HelmError for an invalid release name. `action` is the prefix that most of Helm's commands add to the message. */
 export function checkReleaseName(name: string, action?: string): void {
   if (releaseNameProblem(name)) throw new HelmError(`${action ? `${action}: Release` : 'release'} name is invalid: ${name}`);
 }
@@ -30,7 +30,7 @@ export const NAME_FLAGS: readonly FlagSpec[] = [
   defineFlag('name-template', 'string', 'a template for the name, such as "web-{{ randAlpha 5 | lower }}"'),
 ];
 
-/** Renders the template as the only one of an empty chart. */
+/** Renders the --name-template text, by wrapping it in an otherwise empty chart. */
 async function renderName({ process, namespace }: Invocation, template: string): Promise<string> {
   const metadata = { apiVersion: 'v2', name: '.', version: '0.0.0' };
   const templates = [{ name: 'name-template', data: new TextEncoder().encode(template) }];
@@ -46,7 +46,7 @@ async function renderName({ process, namespace }: Invocation, template: string):
   return [...rendered.values()].join('');
 }
 
-/** Reads the arguments `[NAME] CHART`. Without a name, a flag has to make one, unless there is a `fallback`. Throws HelmError. */
+/** Reads the arguments `[NAME] CHART`. A missing name comes from --generate-name, --name-template or `fallback`. Throws HelmError. */
 export async function nameAndChart(invocation: Invocation, fallback = ''): Promise<{ name: string; reference: string }> {
   const { flags, process } = invocation;
   const [first = '', second, ...rest] = invocation.args;

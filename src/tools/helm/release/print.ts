@@ -18,7 +18,7 @@ export interface StatusOptions {
   readonly resources?: string;
 }
 
-/** The user's values as Helm prints them. A stored record without any has null. */
+/** Returns the user's values for printing, or null if there are none, as Helm prints it. */
 export const suppliedValues = ({ config }: Release): Values | null => (Object.keys(config).length > 0 ? config : null);
 
 /** The hooks' manifests, each under the name of its template. */

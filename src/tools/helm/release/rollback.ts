@@ -43,7 +43,7 @@ export async function planRollback(session: Session, name: string, version: numb
   return { history, release: { ...earlier, info, version: current.version + 1 } };
 }
 
-/** As in Helm, a hook that fails or Ctrl-C leaves the new revision in the state `pending-rollback`. Another rollback repairs that. */
+/** Rolls a release back. As in Helm, a failed hook or Ctrl-C leaves the new revision as `pending-rollback`, until another rollback. */
 export async function rollBack(session: Session, name: string, version: number, options: ApplyOptions): Promise<void> {
   const { history, release } = await planRollback(session, name, version);
   const current = history.at(-1)!;

@@ -54,7 +54,7 @@ async function decode({ process }: Session, { metadata, data }: ReleaseSecret): 
   }
 }
 
-/** Like Helm, this skips a damaged record, so that it doesn't hide the others. */
+/** Reads the revisions whose Secrets match a label selector. Like Helm, it skips a damaged record instead of failing the whole list. */
 async function query(session: Session, namespace: string | undefined, labelSelector: string): Promise<Release[]> {
   const driver = session.process.env.HELM_DRIVER ?? '';
   if (!['', 'secret', 'secrets'].includes(driver))
@@ -93,7 +93,7 @@ async function readRevision(session: Session, name: string, version: number): Pr
   return release;
 }
 
-/** Saves a new revision. The Secret's name makes one of two operations that start at the same time fail here. */
+/** Saves a new revision. If two operations start at once, the second fails here, because a Secret with that name already exists. */
 export async function createRevision(session: Session, release: Release): Promise<void> {
   const body = await secretOf(session, release, 'createdAt');
   try {

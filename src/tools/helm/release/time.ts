@@ -1,4 +1,6 @@
-/** The times in a release record. They keep the zone of the computer that wrote them, and an empty text is Go's zero time. */
+/**
+ * Formats the timestamps of a release record. Each keeps the time zone in which it was written, and an empty string means Go's zero time.
+ */
 import { formatTime, type Time } from '../engine/functions/time-layout.ts';
 
 /** A time as a record stores it: RFC 3339 without trailing zeros in the fraction. */

@@ -32,10 +32,16 @@ const inUninstallOrder = (resources: readonly Resource[]): Resource[] =>
     UNINSTALL_ORDER,
   );
 
-/** As in Helm, any resource policy protects an object from being uninstalled, and the policy in the manifest counts, not the live one. */
+/**
+ * Whether uninstalling keeps an object. As in Helm, any value of the resource policy annotation counts, and it's read from the manifest
+ * instead of the live object.
+ */
 const isKept = ({ object }: Resource): boolean => object.metadata.annotations?.[RESOURCE_POLICY] !== undefined;
 
-/** Returns all of the release's objects. Helm prints why one can't be deleted only with --debug, while the lab always does. */
+/**
+ * Deletes a release's objects, except those with a resource policy, and returns them all. The lab always prints why a deletion failed,
+ * while Helm does so only with --debug.
+ */
 async function deleteObjects(session: Session, release: Release, propagationPolicy: string | undefined): Promise<Resource[]> {
   let resources: Resource[] = [];
   let messages: string[];

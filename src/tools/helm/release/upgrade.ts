@@ -26,7 +26,10 @@ function findCurrent(name: string, history: readonly Release[]): Release {
   throw new HelmError(`"${name}" has no deployed releases`);
 }
 
-/** By default, an upgrade keeps the earlier values only if it's given none at all. */
+/**
+ * Applies --reset-values, --reuse-values and --reset-then-reuse-values. Without them, the previous values are reused only if none are
+ * given.
+ */
 function reuseValues({ flags }: Invocation, request: Request, current: Release, warn: Warn): Request {
   if (flags.on('reset-values')) return request;
   if (!flags.on('reuse-values') && !flags.on('reset-then-reuse-values'))
@@ -35,7 +38,7 @@ function reuseValues({ flags }: Invocation, request: Request, current: Release, 
   return { ...request, chart, config: coalesceTables(request.config, current.config, warn) };
 }
 
-/** Returns the error to report. */
+/** Marks the revision as failed, and applies --cleanup-on-fail and --atomic. Returns the error to report. */
 async function handleFailure(invocation: Invocation, release: Release, created: readonly Resource[], error: unknown): Promise<unknown> {
   const { session, flags } = invocation;
   const options = applyOptions(invocation);

@@ -24,7 +24,7 @@ import {
   type Repository,
 } from './repositories.ts';
 
-/** A dependency at the version that was chosen for it. One without `fetch` is kept in `charts/` by hand. */
+/** A dependency with its chosen version. `fetch` is missing for a chart that the user put into `charts/` by hand. */
 interface Resolved {
   readonly locked: Dependency & { readonly version: string };
   readonly fetch?: () => Promise<Uint8Array>;
@@ -138,7 +138,7 @@ async function resolveAll(invocation: Invocation, path: string, wanted: readonly
   );
 }
 
-/** Changes `charts/` only after every download has succeeded. */
+/** Downloads the dependencies into `charts/`. It changes the directory only after every download has succeeded. */
 async function saveAll({ process, out }: Invocation, path: string, resolved: readonly Resolved[]): Promise<void> {
   await out(`Saving ${resolved.length} charts\n`);
   const archives = new Map<string, Uint8Array>();

@@ -31,7 +31,7 @@ export interface Access {
   readonly pass_credentials_all?: boolean;
 }
 
-/** An address that only the Internet could serve. Its message says what to do instead, so callers don't add to it. */
+/** The error for an address on the Internet, which the lab can't reach. Its message already says what to do, so callers don't wrap it. */
 export class NoInternetError extends HelmError {
   constructor(address: string) {
     super(
@@ -108,7 +108,7 @@ const builtInPage: Outside = (process, url) =>
   url.host === new URL(CHART_REPOSITORY_URL).host ? labRepositoryPage(process, url.pathname) : examplePage(process, url);
 
 async function request(process: Process, url: URL, access: Access): Promise<Uint8Array | URL> {
-  // An index changes with each release, but a chart's archive has its version in its name.
+  // Download index.yaml again even if there's a saved copy, because it changes. A chart archive has its version in its name, so it doesn't.
   const page = await resolveOutside(process, url, builtInPage, url.pathname.endsWith('/index.yaml') ? 'update' : 'ask');
   if (page !== undefined) return readResponse(url, pageResponse(page));
   if (isBeyondLab(url.hostname)) throw new NoInternetError(url.href);

@@ -1,4 +1,6 @@
-/** The bundler replaces this call with the text of each matching file, by path. Core code is checked without the bundler's own types. */
+/**
+ * Declares Vite's `import.meta.glob`, which returns the text of each matching file by path. Core code is type-checked without Vite's types.
+ */
 interface ImportMeta {
   glob<Text extends string>(
     pattern: string,

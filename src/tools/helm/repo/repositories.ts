@@ -15,13 +15,13 @@ export interface Repository extends Access {
   readonly name: string;
 }
 
-/** Puts `context` in front of an error that the user can fix. Other errors are returned as they are. */
+/** Prefixes `context` to an error that the user can fix. Returns other errors unchanged. */
 export function inContext(context: string, error: unknown): unknown {
   const isPlain = error instanceof YamlError || (error instanceof HelmError && !(error instanceof NoInternetError));
   return isPlain ? new HelmError(`${context}: ${errorMessage(error)}`) : error;
 }
 
-/** Helm's error for a missing repository, with a line that leads to the lab's own. */
+/** Helm's error for a missing repository, plus a hint on adding the lab's repository. */
 export const missingRepository = (message: string): HelmError =>
   new HelmError(`${message}\nThe lab has a chart repository of its own. To add it, run: ${ADD_LAB_REPOSITORY}`);
 
@@ -62,7 +62,7 @@ export async function downloadIndex(process: Process, access: Access): Promise<{
   return { text, entries: parseIndex(text) };
 }
 
-/** The context of an error from `downloadIndex`. */
+/** The prefix for an error from `downloadIndex`. */
 export const notARepository = (url: string): string => `looks like "${url}" is not a valid chart repository or cannot be reached`;
 
 /** Downloads a repository's index into the cache. */

@@ -1,7 +1,9 @@
 /**
- * Combines a user's values with the defaults of a chart and its subcharts, with Helm's results and warnings.
- * Coalescing deletes a default that the user sets to null. Merging keeps the null for a later step.
- * What happens to a key depends only on the shapes of its two values, so the rules are written as grids.
+ * Combines a user's values with the defaults of a chart and its subcharts, with Helm's results and warnings. "Coalescing" deletes a default
+ * that the user sets to null, while "merging" keeps the null for a later step.
+ *
+ * The result for a key depends only on whether each of its two values is missing, null, a map or anything else, so the rules are lookup
+ * tables (see `Grid`).
  */
 import { quoteGo } from '#stdlib';
 import type { Chart, Values } from '../chart/chart.ts';
@@ -12,9 +14,9 @@ import { copyValues, formatValue, getKey, goTypeName, isTable, setKey } from './
 interface Scope {
   readonly warn: Warn;
   readonly keepsNull: boolean;
-  /** The path that warnings name. */
+  /** The dotted path of the current key, for warnings. */
   readonly path: string;
-  /** Under these keys, a null has to survive until it meets the subchart's own defaults. */
+  /** The keys that hold subcharts' values. Nulls under them are kept, so that they can later delete the subchart's own defaults. */
   readonly subcharts?: readonly string[];
 }
 
@@ -27,8 +29,8 @@ interface Offer extends Scope {
 
 type Outcome = (offer: Offer) => void;
 /**
- * The row is the shape of the existing value, and the column is that of the incoming one. Lists count as plain, and so does a null that's
- * kept.
+ * What to do with a key: the row is the kind of its existing value, and the column is the kind of the incoming value. `plain` means a
+ * scalar or a list, or an existing null that is being kept.
  */
 type Grid = Readonly<Record<'nothing' | 'plain' | 'table', Readonly<Record<'null' | 'plain' | 'table', Outcome>>>>;
 
@@ -48,7 +50,9 @@ const keep: Outcome = () => undefined;
 const take: Outcome = ({ table, key, value }) => setKey(table, key, value);
 const remove: Outcome = ({ table, key }) => delete table[key];
 const putUnder: Outcome = (offer) => combine(NESTED_DEFAULTS, offer.table[offer.key] as Values, offer.value as Values, offer);
-/** Helm copies only one level, so deeper maps stay shared between a parent and its subcharts. */
+/**
+ * Merges the incoming map over the existing one. Like Helm, it copies only the top level, so a parent and its subcharts share deeper maps.
+ */
 const putOver: Outcome = ({ table, key, value, ...scope }) =>
   setKey(table, key, combine(NESTED_DEFAULTS, { ...(value as Values) }, (getKey(table, key) ?? {}) as Values, scope));
 
@@ -73,14 +77,14 @@ const NESTED_DEFAULTS: Grid = {
   table: { null: keep, plain: warnIgnored, table: putUnder },
 };
 
-/** Unlike defaults, a parent's globals win over what a subchart has. */
+/** The rules for merging a parent chart's globals into a subchart's. Unlike defaults, they override existing values. */
 const PARENT_GLOBALS: Grid = {
   nothing: { null: take, plain: take, table: putOver },
   plain: { null: take, plain: take, table: warnConflict },
   table: { null: warnIsTable, plain: warnIsTable, table: putOver },
 };
 
-/** Helm prints the value with `%t`, which suits only booleans. */
+/** Formats a value as Go's `%t` does. Helm uses that verb in one error message, so anything but a boolean prints as `%!t(type=value)`. */
 function formatAsBool(value: unknown): string {
   if (typeof value === 'boolean') return String(value);
   if (Array.isArray(value)) return `[${value.map(formatAsBool).join(' ')}]`;

@@ -38,7 +38,7 @@ function mergeInto(base: Values, overrides: Values): void {
   }
 }
 
-/** The parser can't wait for a file, so a first pass only collects the paths. */
+/** Applies --set-file. The parser is synchronous, so it runs twice: once to collect the paths, and again after the files have been read. */
 async function applyFileAssignments(process: Process, values: Values, text: string): Promise<void> {
   const contents = new Map<string, string>();
   applyAssignments({}, text, (path) => void contents.set(path, ''));

@@ -12,7 +12,9 @@ import { getKey, goTypeName, isTable, setKey, withFloats } from './tables.ts';
 const INDEX_MAX = 65_536;
 const LEVELS_MAX = 30;
 
-/** How to read what follows `=`: as JSON, as the whole rest of the text, or up to a comma and through a function. */
+/**
+ * How to read the text after `=`: `json` parses it, `literal` takes all of it as is, and a function converts the text up to the next comma.
+ */
 export type ValueSyntax = 'json' | 'literal' | ((text: string) => unknown);
 
 /** Converts the text of a `--set` value. Only booleans, null and whole numbers without a leading zero aren't strings. */
@@ -29,7 +31,7 @@ const unescape = (text: string): string => text.replace(/\\([^]?)/g, '$1');
 
 // In these patterns, `\\.?` is an escaped character. They also match malformed text, so that it gets Helm's message.
 const SEGMENT = /\.((?:\\.?|[^\\.[=,])*)|\[((?:\\.?|[^\\\]])*)(\]?)((?:\\.?|[^\\.[=])*)/gsy;
-/** `--set-literal` has no escapes and no separator. */
+/** A path segment for `--set-literal`, in which backslashes and commas aren't special. */
 const LITERAL_SEGMENT = /\.([^.[=]*)|\[([^\]]*)(\]?)([^.[=]*)/gy;
 /** A list in braces, or a single value. */
 const VALUE = /^(?:\{((?:\\.?|[^\\}]+)*)(\}?)|((?:\\.?|[^\\,]+)*)),?/s;
@@ -39,7 +41,7 @@ const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/gy;
 
 /** `.name` or `[digits]`. `stray` is any text between the bracket and the next segment. */
 type Segment = { readonly name: string } | { readonly digits: string; readonly isClosed: boolean; readonly stray: string };
-/** The place that a segment refers to. A table or list that didn't exist yet isn't attached to its parent. */
+/** The map key or list index that a path segment refers to. A newly created map or list isn't attached to its parent until `attach`. */
 type Place = { readonly table: Values; readonly name: string } | { readonly list: unknown[]; readonly index: number };
 
 function refuse(message: string): never {
@@ -79,7 +81,10 @@ function splitValue(text: string, syntax: ValueSyntax): [value: unknown, rest: s
   return [brace ? [...`${items},`.matchAll(LIST_ITEM)].map(([, item]) => convert(item)) : convert(single), text.slice(whole.length)];
 }
 
-/** Returns the table or list at a place, or `empty` if there's none. In a list, null is a gap, and a table may replace any item. */
+/**
+ * Returns the map or list stored at `place`, or `empty` if nothing is stored there. In a list, null counts as nothing, and so does any
+ * other non-map item when a map is wanted. Throws for any other type mismatch.
+ */
 function containerAt<T extends Values | unknown[]>(place: Place, empty: T): T {
   const found = 'table' in place ? getKey(place.table, place.name) : (place.list[place.index] ?? undefined);
   const [actual, wanted] = [found === null ? 'nil' : goTypeName(found), goTypeName(empty)];

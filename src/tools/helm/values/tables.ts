@@ -18,7 +18,7 @@ function mapLeaves(value: unknown, change: (leaf: unknown) => unknown): unknown 
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapLeaves(item, change)]));
 }
 
-/** Returns a deep copy in which no two places share a map. */
+/** Returns a deep copy. A map that appears twice in the original becomes two separate maps. */
 export const copyValues = (values: Values): Values => mapLeaves(values, (leaf) => leaf) as Values;
 
 /** Returns a deep copy in which every number is a float64, as it is after Go has decoded JSON. */

@@ -16,7 +16,7 @@ import { writeFiles } from '../apply.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
 interface Renewable {
-  /** `apiserver`, `etcd-server`, `admin.conf`. */
+  /** The name that `kubeadm certs` uses, such as `apiserver`, `etcd-server` or `admin.conf`. */
   readonly name: string;
   /** The description that kubeadm prints after a renewal. */
   readonly about: string;
@@ -24,7 +24,7 @@ interface Renewable {
   readonly authority: 'ca' | 'etcd/ca' | 'front-proxy-ca';
 }
 
-/** In the order kubeadm renews and lists them. */
+/** The renewable certificates, in the order in which kubeadm renews and lists them. */
 const RENEWABLE: readonly Renewable[] = [
   { name: 'admin.conf', about: 'certificate embedded in the kubeconfig file for the admin to use and for kubeadm itself', authority: 'ca' },
   { name: 'apiserver', about: 'certificate for serving the Kubernetes API', authority: 'ca' },
@@ -75,7 +75,10 @@ const authorityName = (authority: Renewable['authority']): string => authority.r
 
 const CONFIGURATION_TIMEOUT_MS = 2_000;
 
-/** The configuration from --config, or else from the cluster. Certificates have to be renewable while the cluster is down. */
+/**
+ * Reads the configuration from --config, or else from the cluster. If the cluster is down, it falls back to the defaults, so that
+ * certificates can still be renewed.
+ */
 async function configurationOf(
   { process, flags }: Invocation,
   log: (text: string) => Promise<void> | undefined,
@@ -104,7 +107,7 @@ async function configurationOf(
 interface Expiration {
   readonly name: string;
   readonly expirationDate: string | null;
-  /** In seconds. */
+  /** The time until the certificate expires, in seconds. */
   readonly residualTime: number;
   readonly externallyManaged: boolean;
   readonly caName?: string;

@@ -27,7 +27,7 @@ export interface Invocation {
   readonly timeouts: Timeouts;
 }
 
-/** `run` returns the final output to print, or rejects with CommandError. */
+/** A kubeadm command. `run` returns the final output to print, or rejects with CommandError. */
 export interface KubeadmCommand extends Availability {
   /** The full name, such as `certs check-expiration`. */
   readonly name: string;
@@ -41,7 +41,7 @@ export interface KubeadmCommand extends Availability {
   readonly flags?: string;
   /** The flags that this group and every command below it take. */
   readonly sharedFlags?: string;
-  /** Flags that accept any value in this command, although other commands in the lab accept only the default. */
+  /** Flags whose value the lab normally fixes (see `FIXED` in flags.ts), but for which this command supports any value. */
   readonly variable?: readonly FixedSetting[];
   /** Flags that this command accepts without acting on them. It warns about them. */
   readonly ineffective?: readonly string[];

@@ -40,7 +40,7 @@ __start_kubeadm()
 complete -o default -F __start_kubeadm kubeadm
 `;
 
-/** `commands` is called only when the command runs, because the list includes this one. */
+/** Creates the `completion` command. `commands` is a function because the list of commands includes this one. */
 export const completionOf = (root: KubeadmCommand, commands: () => readonly KubeadmCommand[]): KubeadmCommand => ({
   name: 'completion',
   about: 'Print a completion script for bash',

@@ -67,7 +67,7 @@ const clusterConfiguration = ({ minor }: Release) => ({
   etcd: { local: { dataDir: '/var/lib/etcd' } },
   imageRepository: 'registry.k8s.io',
   kind: 'ClusterConfiguration',
-  // The minor release's first version, whatever the patch of this kubeadm.
+  // Print patch version 0, whichever patch version this kubeadm has.
   kubernetesVersion: `${minor}.0`,
   networking: { dnsDomain: 'cluster.local', serviceSubnet: '10.96.0.0/12' },
   proxy: {},
@@ -158,7 +158,7 @@ function validate(invocation: Invocation): string {
   return 'ok\n';
 }
 
-/** Returns the cluster whose images the flags or the file ask for. */
+/** Returns the cluster configuration, from --config or the flags, that determines which images are needed. */
 function imageSource({ flags, process }: Invocation): ClusterConfiguration {
   const cluster = configDocuments(process, flags)?.find(({ kind }) => kind === 'ClusterConfiguration') as ConfigurationText | undefined;
   const version = kubernetesVersionOf(process, String(cluster?.kubernetesVersion ?? flags.text('kubernetes-version')));

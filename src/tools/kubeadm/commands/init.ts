@@ -1,4 +1,4 @@
-/** `kubeadm init`: its phases one after the other, or one alone with `kubeadm init phase`. */
+/** `kubeadm init` runs all its phases in order, and `kubeadm init phase` runs a single one. */
 import { ADMIN_CONF } from '../api-access.ts';
 import { localEndpoint } from '../configuration.ts';
 import { addon, bootstrapToken, caOf, markNode, uploadCerts, uploadConfig } from '../init/cluster-phases.ts';

@@ -50,7 +50,7 @@ const preflight: JoinPhase = {
       [
         ...checkVersions(releaseOf(process), cluster.kubernetesVersion),
         ...checkControlPlane(process, cluster, run.node),
-        // With a key, etcd's certificates arrive only in the next phase.
+        // Skip this check with --certificate-key, because etcd's certificates are only downloaded in the next phase.
         ...(run.certificateKey === undefined ? await checkExternalEtcd(process, cluster) : []),
       ],
       run.ignoredChecks,
@@ -59,7 +59,10 @@ const preflight: JoinPhase = {
   },
 };
 
-/** A control plane has the CA's key and signs its kubelet's certificate itself. A worker's kubelet asks the cluster for one. */
+/**
+ * Returns the kubelet's credential files. A control plane node has the CA's key and signs the certificate itself, while a worker's kubelet
+ * requests one from the cluster.
+ */
 async function kubeletCredentialsOf(run: JoinRun): Promise<GeneratedFile[]> {
   const { process, node } = run;
   if (run.isControlPlane)
@@ -82,7 +85,7 @@ const kubeletStart: JoinPhase = {
   flags: `${NODE_FLAGS} patches`,
   async run(run) {
     const { process, units, changes, node, timeouts } = run;
-    // A control plane node gets its taints when it's marked.
+    // Set no taints for a control plane node here, because the mark-control-plane phase adds them.
     const taints = run.isControlPlane ? [] : node.taints;
     await changes.write([
       ...(await kubeletCredentialsOf(run)),
@@ -90,7 +93,7 @@ const kubeletStart: JoinPhase = {
     ]);
     await changes.perform('start the kubelet', async () => {
       await startKubelet(process, units, timeouts.kubeletHealthCheck);
-      // A control plane's kubelet can register only after its etcd member has joined.
+      // Don't wait on a control plane node: its kubelet can register only after its etcd member has joined, in a later phase.
       if (!run.isControlPlane && !releaseOf(process).has('kubeadmWaitBootstrapPhase')) await awaitRegistration(run);
     });
   },
@@ -103,7 +106,8 @@ const waitBootstrap: JoinPhase = {
   since: 'kubeadmWaitBootstrapPhase',
   splitFrom: 'kubelet-start',
   async run(run) {
-    // An older script may add the etcd member later, and the node can't register before that. mark-control-plane waits for it anyway.
+    // Skip the wait in compatibility mode (`keepsRemoved`). A script written for an older kubeadm may add the etcd member later, and the
+    // node can't register until then. The mark-control-plane phase waits for the node anyway.
     if (run.isWhole && run.isControlPlane && releaseOf(run.process).keepsRemoved) return;
     await run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run));
   },

@@ -35,7 +35,10 @@ interface ResetSettings extends CommonSettings {
 interface ResetRun extends WorkflowRun, Pick<Invocation, 'process' | 'flags' | 'units' | 'timeouts'> {
   readonly changes: Changes;
   readonly isForced: boolean;
-  /** The directories that cleanup-node empties. remove-etcd-member adds etcd's, which etcd may write to until it is stopped. */
+  /**
+   * The directories that the cleanup-node phase empties. The remove-etcd-member phase only adds etcd's data directory to this list, because
+   * etcd may still write to it until it's stopped.
+   */
   readonly directories: string[];
 }
 
@@ -72,7 +75,7 @@ async function leaveEtcd({ process, flags, timeouts }: ResetRun): Promise<void> 
     const manifest = manifestFlags(process.files, 'etcd');
     const ownUrls = (flag: string, port: number): string[] =>
       manifest[flag]?.split(',') ?? [`https://${process.network.addresses[0]!}:${port}`];
-    // A cluster that has just started has no mirror pods yet, but this node's own member knows the others.
+    // Also try this node's own etcd member, because a cluster that has just started has no mirror pods to get the endpoints from.
     const endpoints = [...(await etcdEndpoints(client)), ...ownUrls('advertise-client-urls', 2379)];
     const list = await etcdMembers(process, endpoints).list();
     const own = list.find(({ peerUrls }) => ownUrls('initial-advertise-peer-urls', 2380).some((url) => peerUrls.includes(url)));
@@ -81,7 +84,7 @@ async function leaveEtcd({ process, flags, timeouts }: ResetRun): Promise<void> 
     if (!own || voters.length === 0) return;
     await etcdMembers(process, [...voters.flatMap(({ clientUrls }) => clientUrls), ...own.clientUrls], timeouts.etcdAPICall).remove(own.id);
   } catch (error) {
-    // A cluster that does not answer must not keep a machine from being reset.
+    // Only warn, so that a machine can be reset even when the cluster is unreachable.
     await process.stderr.write(
       `W [reset] Failed to remove etcd member: ${errorMessage(error)}, please manually remove this etcd member using etcdctl\n`,
     );
@@ -129,19 +132,22 @@ const preflight: Phase<ResetRun> = {
   },
 };
 
-/** `--data-dir` is a path in the container, so only the volume says where the data is on the machine. */
+/** Returns the host path of etcd's data volume from its manifest. `--data-dir` can't be used, because it's a path inside the container. */
 function dataVolumePath({ files }: Process): string | undefined {
   try {
     const volumes = (readYaml(files.readText(ETCD_MANIFEST)) as Partial<Pod> | undefined)?.spec?.volumes;
     return volumes?.find?.((volume) => volume?.name === 'etcd-data')?.hostPath?.path;
   } catch (error) {
-    // A broken manifest must not keep a machine from being reset.
+    // Ignore a broken manifest, so that the machine can still be reset.
     if (error instanceof YamlError) return undefined;
     throw error;
   }
 }
 
-/** Returns the data directory of this node's stacked member. An external etcd on the same machine isn't kubeadm's to delete. */
+/**
+ * Returns the data directory of this node's stacked etcd member. It ignores an external etcd on this machine, which kubeadm must not
+ * delete.
+ */
 async function etcdDataDirectory({ process, flags }: ResetRun): Promise<string | undefined> {
   const hasManifest = process.files.stat(ETCD_MANIFEST) !== undefined;
   if (!hasManifest && contentsOf(process, ETCD_DATA).length === 0) return undefined;

@@ -13,7 +13,7 @@ const FLAGS = 'config etcd-upgrade ignore-preflight-errors kubeconfig';
 const VERSION_FLAGS = 'allow-experimental-upgrades allow-release-candidate-upgrades print-config';
 const CHANGE_FLAGS = 'certificate-renewal dry-run patches';
 
-/** A single phase needs no version: without one it works with the cluster's. */
+/** Plans `upgrade apply`. The version argument is required only for the whole command: a single phase defaults to the cluster's version. */
 function planApply(invocation: Invocation, isWhole: boolean): UpgradeRun {
   const run = planUpgrade(invocation, 'apply');
   if (isWhole && run.version === undefined) throw new CommandError('missing one or more required arguments. Required arguments: [version]');

@@ -1,4 +1,7 @@
-/** The phases of `kubeadm init` that change the cluster through its API: configuration, certificates, marks, tokens and add-ons. */
+/**
+ * The phases of `kubeadm init` that change the cluster through its API: they upload the configuration and certificates, label and taint the
+ * node, and create tokens and add-ons.
+ */
 import type { RestClient } from '#client';
 import type { Certificate } from '#host';
 import { releaseOf } from '#releases';

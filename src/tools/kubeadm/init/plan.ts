@@ -42,7 +42,7 @@ export interface InitRun extends WorkflowRun {
   readonly node: NodeConfiguration;
   readonly token: string;
   readonly tokenOptions: TokenOptions;
-  /** A configuration file may ask for more tokens than the one in the join command. */
+  /** The configuration file's other bootstrap tokens, besides the one that the printed join command uses. */
   readonly otherTokens: readonly (TokenOptions & { readonly token: string })[];
   readonly certificateKey: string;
   readonly ignoredChecks: readonly string[];
@@ -161,7 +161,7 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
       if (generated) return generated;
       const nowMs = clock.wallMs();
       const pki = readOrCreateClusterPki(files, crypto, nowMs, cluster);
-      // The kubelet's certificate is signed right away.
+      // Generate the CA's key now, because the kubelet's certificate is signed immediately instead of on first use.
       await pki.prepare?.(process, 'ca');
       const etcd = cluster.etcd.kind === 'local' ? { members: [node], isJoining: false } : undefined;
       return (generated = provisionControlPlane({ crypto, nowMs, pki, cluster: withSignerOf(files, cluster), node }, etcd));

@@ -33,7 +33,7 @@ export async function controlPlaneFiles(run: JoinRun): Promise<GeneratedFile[]> 
   const input = { crypto, nowMs, pki: readOrCreateClusterPki(files, crypto, nowMs, cluster), cluster, node };
   await input.pki.prepare?.(process, 'ca');
   if (isStacked) return provisionControlPlane(input, { members: [], isJoining: true });
-  // The files for an external etcd come from its own CA.
+  // Leave out the etcd files, because an external etcd's certificates are issued by its own CA.
   return provisionControlPlane(input, undefined).filter(({ path }) => !path.includes('etcd'));
 }
 
@@ -119,7 +119,7 @@ export const controlPlanePrepare: JoinPhase = {
   ],
 };
 
-/** The addresses come from etcd's mirror pods, which a cluster that has just started may not have yet. */
+/** Waits for etcd's endpoints. They're read from etcd's mirror pods, which a cluster that has just started may not have yet. */
 async function awaitEtcdEndpoints({ process, timeouts }: JoinRun): Promise<string[]> {
   const client = clientAt(process, ADMIN_CONF);
   try {
@@ -147,7 +147,7 @@ export const checkEtcd: JoinPhase = {
     return changes.perform('check that the etcd cluster is healthy', async () => {
       await process.stdout.write('[check-etcd] Checking that the etcd cluster is healthy\n');
       const endpoints = await awaitEtcdEndpoints(run);
-      // After an interrupted join, this node's own member may run only once the next phase has started the kubelet.
+      // When resuming an interrupted join, don't check this node's own etcd member. It may not run until the next phase starts the kubelet.
       const isResumed = process.files.stat(`${MANIFESTS_DIRECTORY}/etcd.yaml`) !== undefined;
       await etcdMembers(process, endpoints, run.timeouts.etcdAPICall).checkHealth(isResumed ? node.name : undefined);
     });
@@ -182,7 +182,7 @@ export const controlPlaneJoin: JoinPhase = {
       name: 'etcd',
       since: undefined,
       until: 'kubeadmWaitBootstrapPhase',
-      // In a release with the phase etcd-join, a whole join has added the member by now.
+      // Skip this in a full join if the release has the etcd-join phase, which has already added the member.
       run: (run) => (run.isWhole && releaseOf(run.process).has('kubeadmEtcdJoinPhase') ? undefined : etcdJoin.run!(run)),
     },
     {

@@ -13,7 +13,7 @@ const unsatisfied = (cause: string): CommandError =>
     `\nOne or more conditions for hosting a new control plane instance is not satisfied.\n\n${cause}\n\nPlease ensure that:\n* The cluster has a stable controlPlaneEndpoint address.\n* The certificates that must be shared among control plane instances are provided.\n\n`,
   );
 
-/** Throws CommandError if clients reach the cluster only at the address of its first control plane node. */
+/** Throws CommandError if the cluster has no controlPlaneEndpoint, because it then can't take more control plane nodes. */
 export function checkStableEndpoint({ controlPlaneEndpoint }: ClusterConfiguration): void {
   if (controlPlaneEndpoint === '')
     throw unsatisfied("unable to add a new control plane instance to a cluster that doesn't have a stable controlPlaneEndpoint address");

@@ -18,18 +18,18 @@ export interface JoinTarget {
   readonly endpoint: string;
   /** The token that verifies cluster-info. */
   readonly token: string;
-  /** The machine authenticates with this afterward. It's usually the same token. */
+  /** The credentials that the machine uses after discovery, usually the same token. */
   readonly credentials: Identity | { readonly token: string };
-  /** A discovery file names the CA, so cluster-info needn't be verified. */
+  /** The CA certificate from a discovery file. If it's set, cluster-info doesn't have to be verified. */
   readonly caPem?: string;
-  /** `sha256:…`; empty with --discovery-token-unsafe-skip-ca-verification. */
+  /** The expected CA hashes, as `sha256:…`. Empty with --discovery-token-unsafe-skip-ca-verification. */
   readonly caHashes: readonly string[];
 }
 
 export interface Discovered {
   readonly cluster: ClusterConfiguration;
   readonly caPem: string;
-  /** The cluster publishes this URL, which may differ from the endpoint at which it was found. */
+  /** The API server URL that the cluster publishes. It may differ from the endpoint that was used for discovery. */
   readonly server: string;
 }
 
@@ -78,7 +78,7 @@ async function verifiedClusterInfo(process: Process, { endpoint, token, caHashes
   const info = await readConfigMap(anonymous, 'kube-public', 'cluster-info');
   const text = info.data?.['kubeconfig'] ?? '';
   const signature = info.data?.[`jws-kubeconfig-${tokenId}`];
-  // A new token's signature appears shortly. This is a plain Error, not a CommandError, so that the caller retries.
+  // Throw a plain Error instead of a CommandError so that the caller retries, because a new token's signature takes a moment to appear.
   if (signature === undefined)
     throw new Error(
       `couldn't validate the identity of the API Server: could not find a JWS signature in the cluster-info ConfigMap for token ID "${tokenId}"`,
@@ -100,7 +100,10 @@ async function verifiedClusterInfo(process: Process, { endpoint, token, caHashes
   return { caPem, server: config.clusters?.[0]?.cluster.server ?? server };
 }
 
-/** Rejects with CommandError if verification fails, or with the client's error if no API server responds. */
+/**
+ * Verifies the cluster and reads its configuration. Rejects with CommandError if verification fails, or with the client's error if no API
+ * server responds.
+ */
 export async function discover(process: Process, target: JoinTarget): Promise<Discovered> {
   const info = target.caPem ? { caPem: target.caPem, server: `https://${target.endpoint}` } : await verifiedClusterInfo(process, target);
   const trusted = bootstrapClient(process, info, target);

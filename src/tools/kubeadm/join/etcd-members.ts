@@ -19,7 +19,7 @@ export async function etcdEndpoints(client: RestClient): Promise<string[]> {
   return (items as Pod[]).flatMap(({ metadata }) => metadata.annotations?.[ENDPOINT_ANNOTATION]?.split(',') ?? []);
 }
 
-/** Each call tries the endpoints in order until one responds. */
+/** A client for etcd's membership API. Each call tries the endpoints in order until one responds. */
 export interface EtcdMembers {
   list(): Promise<readonly etcd.Member[]>;
   /** Waits until every voting member answers, except the one named `exempt`. Rejects with CommandError after two minutes. */
@@ -104,7 +104,7 @@ export function etcdMembers(process: Process, endpoints: readonly string[], time
     list,
     async checkHealth(exempt) {
       await withRetries('etcd cluster is not healthy', async () => {
-        // A member that has never started has no name and no client address yet.
+        // Skip members without a name: they have never started, so they have no client address yet.
         for (const member of await list())
           if (!member.isLearner && member.name !== '' && member.name !== exempt) await requireAnswer(member);
       });

@@ -41,7 +41,9 @@ function bootstrapConf({ crypto }: Process, { cluster, caPem, server }: Discover
 export const credentialFiles = (process: Process, found: Discovered, target: JoinTarget, node: NodeConfiguration): GeneratedFile[] =>
   presignedKubeconfig(process, found, node) ?? [bootstrapConf(process, found, target)];
 
-/** Rejects with CommandError while a Node of this name is Ready: another machine has it, or this one was reset a moment ago. */
+/**
+ * Rejects with CommandError if a Node with this name is Ready. Either another machine uses the name, or this machine was only just reset.
+ */
 export async function checkNodeName(
   process: Process,
   found: Discovered,

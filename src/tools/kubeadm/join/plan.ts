@@ -34,7 +34,7 @@ export interface JoinRun extends WorkflowRun {
   readonly isControlPlane: boolean;
   readonly certificateKey: string | undefined;
   readonly ignoredChecks: readonly string[];
-  /** Throws CommandError if the endpoint or the token is missing. */
+  /** Returns the discovery settings. Throws CommandError if the endpoint or the token is missing. */
   target(): JoinTarget;
   discovered(): Promise<Discovered>;
   /** Gets the configuration through discovery or, for a phase without an endpoint, with this machine's admin.conf. */
@@ -43,7 +43,7 @@ export interface JoinRun extends WorkflowRun {
 
 export type JoinPhase = Phase<JoinRun>;
 
-/** The flags and the argument that find the cluster. */
+/** The flags and the argument that tell `kubeadm join` how to discover the cluster. */
 export const DISCOVERY_FLAGS =
   'discovery-file discovery-token discovery-token-ca-cert-hash discovery-token-unsafe-skip-ca-verification tls-bootstrap-token token';
 export const ENDPOINT_USAGE = '[api-server-endpoint]';
@@ -83,7 +83,7 @@ function targetOf(flags: Flags, endpoint: string | undefined, { discovery }: Joi
   return { endpoint, token, credentials: { token: bootstrapToken }, caHashes };
 }
 
-/** A discovery file is a kubeconfig with the cluster's address and CA. It may hold credentials too. */
+/** Reads the discovery settings from a discovery file: a kubeconfig with the cluster's address and CA, and optionally credentials. */
 function fileTargetOf({ files, crypto, cwd }: Process, flags: Flags, given: string, { discovery }: JoinSettings): JoinTarget {
   if (discovery?.bootstrapToken || flags.text('discovery-token'))
     throw new CommandError('discovery: Invalid value: "": bootstrapToken and file cannot both be set');

@@ -1,4 +1,7 @@
-/** An upgrade replaces the node's stacked etcd member before its API server. Unlike the real kubeadm, it doesn't copy the data directory. */
+/**
+ * Upgrades the node's stacked etcd member, which happens before its API server is upgraded. Unlike the real kubeadm, it doesn't back up the
+ * data directory.
+ */
 import { compareVersions } from '#releases';
 import { CommandError } from '../command-error.ts';
 import { imageOf, type ClusterConfiguration } from '../configuration.ts';
@@ -16,7 +19,7 @@ export async function upgradeEtcd(
 ): Promise<void> {
   const { process, node } = replacement;
   const { files, stdout } = process;
-  // A member that has data ignores --initial-cluster, so kubeadm doesn't list the others there.
+  // List only this node in --initial-cluster, as kubeadm does, because a member that has data ignores the flag.
   const manifest = { name: 'etcd', ...manifestFile(etcdPod(cluster, node, [node], false)) };
   const image = files.stat(manifest.path) && /\bimage: *["']?([^\s"']+)/.exec(files.readText(manifest.path))?.[1];
   if (!image) throw new CommandError(`failed to retrieve the current etcd version from ${manifest.path}`);
@@ -30,7 +33,7 @@ export async function upgradeEtcd(
       `[upgrade/etcd] Non fatal issue encountered during upgrade: the desired etcd version "${target}" is older than the currently installed "${current}". Skipping etcd upgrade\n`,
     );
   const members = etcdMembers(process, [`https://${node.address}:2379`], callTimeoutMs);
-  // With another member down, restarting this one could cost the quorum.
+  // Require all members to be healthy first. If another member is down, restarting this one could lose the quorum.
   await members.checkHealth(undefined);
   await replaceManifests(replacement, await patches.applyToFiles([manifest]));
   await stdout.write('[upgrade/etcd] Waiting for etcd to become available\n');

@@ -25,7 +25,9 @@ async function backUp({ process, changes }: UpgradeRun, kind: 'config' | 'env', 
   });
 }
 
-/** Returns the text of instance-config.yaml. On a node that has none yet, the runtime's socket moves there. */
+/**
+ * Returns the text of instance-config.yaml. If the node doesn't have that file yet, it's built from the node's existing CRI socket setting.
+ */
 async function instanceConfig(run: UpgradeRun): Promise<string> {
   const { process, changes, node } = run;
   if (process.files.stat(INSTANCE_CONFIG)) return process.files.readText(INSTANCE_CONFIG);
@@ -38,7 +40,7 @@ async function instanceConfig(run: UpgradeRun): Promise<string> {
   return file.content;
 }
 
-/** Returns the cluster's KubeletConfiguration, with the edits of its administrators. */
+/** Returns the KubeletConfiguration from the kubelet-config ConfigMap, including any edits that administrators have made. */
 export async function sharedKubeletConfig({ client }: UpgradeRun): Promise<string> {
   const text = (await client().get(resources.configmaps, 'kubelet-config', 'kube-system')).data?.['kubelet'];
   if (!text) throw new CommandError('unexpected error when reading kubelet-config ConfigMap: kubelet key value pair missing');

@@ -145,7 +145,10 @@ const bootstrapToken: UpgradePhase = {
   },
 };
 
-/** Patches apply to a new Deployment with the current number of replicas, so that a second upgrade doesn't apply them twice. */
+/**
+ * Replaces the CoreDNS Deployment, keeping its replica count. Patches are applied to a freshly generated Deployment, so that a second
+ * upgrade doesn't apply them twice.
+ */
 async function replaceCoreDns(run: UpgradeRun): Promise<void> {
   const { spec } = await run.client().get(resources.deployments, 'coredns', 'kube-system');
   const fresh = coreDnsObjects(await run.cluster(), releaseOf(run.process)).find(({ kind }) => kind === 'Deployment')!;
@@ -153,7 +156,7 @@ async function replaceCoreDns(run: UpgradeRun): Promise<void> {
   await run.changes.apply(run.client, [await run.patches.applyTo('corednsdeployment', scaled)]);
 }
 
-/** An add-on gets its new image once every control plane has the version. One that was removed stays removed. */
+/** Updates an add-on's image once every control plane node has been upgraded. An add-on that was deleted isn't recreated. */
 async function upgradeAddon(run: UpgradeRun, resource: Resource, name: string, shown: string): Promise<void> {
   const { stdout, stderr } = run.process;
   if (!run.isControlPlane) return stdout.write(`[upgrade/addon] Skipping the addon/${name} phase. Not a control plane node.\n`);

@@ -33,7 +33,7 @@ interface Versions {
 
 const seriesOf = (version: string): string => `version in the v1.${minorNumber(version)} series`;
 
-/** Describes the upgrade to one version. The text is empty if the cluster already has it. */
+/** Describes the upgrade to `target`. Returns an empty string if the cluster is already at that version. */
 function offer({ process, flags, settings }: UpgradeRun, { cluster, components, kubelets, coreDns }: Versions, target: string): string {
   const kubeadm = releaseOf(process);
   const current = cluster.kubernetesVersion;

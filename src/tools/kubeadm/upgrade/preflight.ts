@@ -1,4 +1,6 @@
-/** These checks run before an upgrade changes anything. The real kubeadm also runs a Job to see that pods can start. */
+/**
+ * The checks that run before an upgrade changes anything. Unlike the real kubeadm, the lab doesn't run a Job to test that pods can start.
+ */
 import type { Node } from '#api';
 import { resources } from '#client';
 import { releaseOf } from '#releases';

@@ -23,7 +23,7 @@ function encodeBase32(text: string): string {
   return digits.join('').padEnd(Math.ceil(digits.length / 8) * 8, '=');
 }
 
-/** Like Sprig's, the decoders return their error as the result. */
+/** Decodes base32. As in Sprig, invalid input gives the error message as the result instead of failing. */
 function decodeBase32(encoded: string): string {
   const text = encoded.replace(/[\r\n]/g, '');
   const digits = /^[A-Z2-7]*/.exec(text)![0];

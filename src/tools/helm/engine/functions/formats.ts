@@ -8,7 +8,10 @@ import { checkStringLength, ofString } from './strings.ts';
 
 const unicodeEscape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
-/** Writes as `encoding/json` does. A JavaScript object can't hold keys such as `10` and `9` in Go's order, so JSON.stringify won't do. */
+/**
+ * Writes JSON as Go's `encoding/json` does. JSON.stringify can't be used, because it puts the key `9` before `10`, while Go sorts them as
+ * text.
+ */
 function writeJson(root: unknown, indent: string, escapesHtml: boolean): string {
   const guard = treeGuard();
   const write = (value: unknown, depth: number): string => {
@@ -30,7 +33,10 @@ function writeJson(root: unknown, indent: string, escapesHtml: boolean): string 
 
 export const toYaml = (value: unknown): string => writeYaml(toData(value)).slice(0, -1);
 
-/** Go stops reading where the root node ends: after `{}` or `[]`, or before a line that is indented less than the first. */
+/**
+ * Cuts a YAML text off where its root node ends, because Go stops reading there: after `{}` or `[]`, or before a line that is indented less
+ * than the first.
+ */
 function firstNode(text: string): string {
   const lines = text.split('\n');
   const indentOf = (line: string): number => (/^ *[^\s#]/.exec(line)?.[0].length ?? 0) - 1;
@@ -39,7 +45,7 @@ function firstNode(text: string): string {
   if (!/^ +[\w-]/.test(first)) return text;
   const end = lines.findIndex((line) => indentOf(line) >= 0 && indentOf(line) < indentOf(first));
   const head = `${lines.slice(0, end).join('\n')}\n`;
-  // Quoted text and flow collections may continue at any indent.
+  // Keep the whole text if the cut made it invalid, because quoted strings and flow collections may continue at any indent.
   return end < 0 || !isYaml(head) ? text : head;
 }
 
@@ -53,7 +59,7 @@ function isYaml(text: string): boolean {
   }
 }
 
-/** Returns the value of a text, or Go's error. */
+/** Parses JSON or YAML into a map or a list. On failure, the result holds Go's error message. */
 function decode(text: string, format: 'json' | 'yaml', wanted: 'map' | 'list'): unknown {
   const failure = (message: string): unknown => (wanted === 'map' ? newMap([['Error', message]]) : [message]);
   let data: unknown;

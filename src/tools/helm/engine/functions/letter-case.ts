@@ -2,13 +2,15 @@
 import { byteCount, goFunction, sliceBytes, type GoFunctions } from '#stdlib/template';
 import { checkStringLength, ofString } from './strings.ts';
 
-/** Go maps one character to one, so `ß` stays as it is. */
+/** Changes the case of each character, unless that would change the length. As in Go, `ß` stays `ß` instead of becoming `SS`. */
 const mapCharacters = (text: string, map: (char: string) => string): string =>
   text.replace(/[\0-\x7f]+|[^]/gu, (part) => (map(part).length === part.length ? map(part) : part));
 const upper = (text: string): string => mapCharacters(text, (part) => part.toUpperCase());
 const lower = (text: string): string => mapCharacters(text, (part) => part.toLowerCase());
 
-/** Digits belong to the word before them, unless lowercase letters follow: `Web7Zone` has two words, and so has `GPU8gb`. */
+/**
+ * Matches one word of an identifier. Digits join the word before them (`Web7` + `Zone`), unless lowercase letters follow (`GPU` + `8gb`).
+ */
 const WORD = /(?:\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll}))(?:\d+(?![\p{Ll}\d]))?|\d[\p{Ll}\d]*|\p{S}+/gu;
 
 const connected = (text: string, connector: string): string =>

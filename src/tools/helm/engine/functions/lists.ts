@@ -5,7 +5,7 @@ import { toInteger } from './numbers.ts';
 import { isDeepEqual } from './reflection.ts';
 import { toText, toTexts } from './strings.ts';
 
-/** `complaint` is the error message for a value that isn't a list. `%s` stands for its kind. */
+/** Returns a list's items. For any other value it fails with `complaint`, in which `%s` is replaced by the value's kind. */
 function items(list: unknown, complaint: string): readonly unknown[] {
   if (isNil(list)) fail('runtime error: invalid memory address or nil pointer dereference');
   return itemsOf(list) ?? fail(complaint.replace('%s', kindOf(list)));
@@ -54,7 +54,9 @@ const part = (list: readonly unknown[], from: number, to?: number): unknown[] =>
 const append = goFunction(['any', 'any'], (list, item) => [...items(list, 'Cannot push on type %s'), item]);
 const list = goFunction(['...any'], (...values) => values);
 
-/** Adds the twin of each function, such as `mustFirst` for `first`. A template fails in the same way with either. */
+/**
+ * Adds the `must` variant of each function, such as `mustFirst` for `first`. It's an alias, because both fail a template in the same way.
+ */
 export const withMustTwins = (functions: GoFunctions): GoFunctions => ({
   ...functions,
   ...Object.fromEntries(Object.entries(functions).map(([name, one]) => [`must${name[0]!.toUpperCase()}${name.slice(1)}`, one])),

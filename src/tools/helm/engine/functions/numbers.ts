@@ -10,7 +10,7 @@ const DIVISION_PLACES = 16;
 
 const fits = (value: bigint): boolean => value === BigInt.asIntN(64, value);
 
-/** Text is read as a Go literal, so `010` is 8. */
+/** Converts any value to an integer. A string is read as a Go literal, so `010` is octal and gives 8. */
 export function toInteger(value: unknown): bigint {
   if (isWhole(value) || typeof value === 'boolean') return BigInt(value);
   const float = floatOf(value);
@@ -32,7 +32,7 @@ export function parseDecimal(text: string): bigint {
   return fits(value) ? value : value < 0n ? INT64_MIN : -INT64_MIN - 1n;
 }
 
-/** Sprig calculates with decimal fractions, so `addf 0.1 0.2` is 0.3. The value is `digits` times ten to the `exponent`. */
+/** A decimal number, `digits` × 10^`exponent`. Sprig calculates in decimal, so that `addf 0.1 0.2` is exactly 0.3. */
 type Decimal = readonly [digits: bigint, exponent: number];
 
 function toDecimal(value: unknown): Decimal {

@@ -44,7 +44,7 @@ const CLASSES: Readonly<Record<string, string>> = {
 const bigEndian = (value: number): Uint8Array => Uint8Array.of(value >>> 24, value >>> 16, value >>> 8, value);
 const scoped = (text: string): Uint8Array => concatBytes([bytesOf(SCOPE), bigEndian(bytesOf(text).length), bytesOf(text)]);
 
-/** Sprig pads or cuts the password to make the key. */
+/** Makes an AES key from a password as Sprig does, by padding it with zeros or truncating it. */
 const aesKey = (password: string): Uint8Array => concatBytes([bytesOf(password), new Uint8Array(AES_KEY_BYTES)]).slice(0, AES_KEY_BYTES);
 
 export function passwordFunctions({ crypto, random }: Pick<Process, 'crypto' | 'random'>): GoFunctions {

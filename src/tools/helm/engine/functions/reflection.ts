@@ -17,7 +17,7 @@ import {
   type GoMap,
 } from '#stdlib/template';
 
-/** Go's `reflect.DeepEqual`. Types count, so the 1 of a template isn't the 1 of a values file. */
+/** Go's `reflect.DeepEqual`. Types must match, so the literal 1 in a template (an int) differs from a 1 in a values file (a float64). */
 export function isDeepEqual(a: unknown, b: unknown, guard = treeGuard(), depth = 0): boolean {
   guard(depth);
   if (a === b) return true;

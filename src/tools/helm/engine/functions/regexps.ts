@@ -4,7 +4,7 @@ import { fail, goFunction, type GoFunctions } from '#stdlib/template';
 import { checkListLength, nilList, stringList } from '../data.ts';
 import { checkStringLength, ofString } from './strings.ts';
 
-/** Fills in `$1`, `${1}`, `$name` and `$$`. A name is as long as possible, so `$1a` isn't group 1. */
+/** Expands `$1`, `${1}`, `$name` and `$$` in a replacement. As in Go, the longest name wins, so `$1a` means the group `1a`, not group 1. */
 const expand = (replacement: string, { names }: Pattern, { groups }: Match): string =>
   replacement.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (_, braced?: string, bare?: string) => {
     const name = braced ?? bare;
@@ -40,7 +40,7 @@ function split(pattern: Pattern, text: string, count: number): string[] {
   return lastStart === text.length ? parts : [...parts, text.slice(from)];
 }
 
-/** The functions that take a pattern, named without `regex` or `mustRegex`. */
+/** Returns the functions that take a pattern. The caller prefixes each name with `regex` or `mustRegex`. */
 const usingPatterns = (compile: (source: string) => Pattern): GoFunctions => ({
   Match: goFunction(['string', 'string'], (source, text) => compile(source).test(text)),
   Find: goFunction(['string', 'string'], (source, text) => compile(source).find(text)?.groups[0] ?? ''),
@@ -78,7 +78,7 @@ export function regexpFunctions(regexps: Regexps): GoFunctions {
   return {
     ...named('regex', usingPatterns(compileOrPanic)),
     ...named('mustRegex', usingPatterns(compile)),
-    // In Sprig, an invalid pattern matches nothing here.
+    // As in Sprig, `regexMatch` returns false for an invalid pattern instead of failing.
     regexMatch: goFunction(['string', 'string'], (source, text) => compileOr(source, () => undefined)?.test(text) ?? false),
     regexQuoteMeta: ofString((text) => text.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')),
   };

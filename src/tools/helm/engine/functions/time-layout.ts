@@ -1,4 +1,6 @@
-/** Formats and parses times with Go's layouts, in which the reference time `Mon Jan 2 15:04:05 MST 2006` shows the form. */
+/**
+ * Formats and parses times with Go's layouts. A layout is the reference time, `Mon Jan 2 15:04:05 MST 2006`, written in the desired format.
+ */
 import { quoteGo } from '#stdlib';
 
 /** A point in time, and the offset from UTC in which it's shown. */
@@ -15,7 +17,7 @@ const ELEMENT =
 
 const pad = (value: number, width = 2, filler = '0'): string => String(value).padStart(width, filler);
 
-/** Returns a Date whose UTC fields are the time's local ones. */
+/** Returns a Date shifted by the time's offset, so that its `getUTC…` methods give the local time. */
 export const localDate = ({ ms, offsetMinutes }: Time): Date => new Date(ms + offsetMinutes * 60_000);
 
 export const dayOfYear = (date: Date): number => Math.round((date.getTime() - new Date(date).setUTCMonth(0, 1)) / DAY_MS) + 1;
@@ -59,7 +61,7 @@ export function formatTime(layout: string, time: Time): string {
 }
 
 type Field = 'year' | 'month' | 'day' | 'hour' | 'minute' | 'second' | 'offset' | 'afternoon' | 'other';
-/** How an element is read: its pattern, the field that it sets, and the field's value if that isn't the number itself. */
+/** How to parse one element of a layout: the pattern to match, the field to set, and a converter if the text isn't just a number. */
 type Reader = readonly [pattern: RegExp, field: Field, value?: (text: string) => number];
 
 const monthNumber = (text: string): number => MONTHS.findIndex((month) => month.toLowerCase().startsWith(text.toLowerCase())) + 1;

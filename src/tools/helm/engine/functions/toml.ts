@@ -1,4 +1,4 @@
-/** Helm's `toToml` and `fromToml`. The writer follows BurntSushi/toml. Both return an error as their result. */
+/** Helm's `toToml` and `fromToml`. The output follows the Go library BurntSushi/toml. Both functions return an error instead of failing. */
 import { errorMessage, readToml, type TomlValue } from '#stdlib';
 import { goFunction, isMap, newMap, sortedEntries, type GoFunctions, type GoMap } from '#stdlib/template';
 import { toData } from '../data.ts';
@@ -10,7 +10,7 @@ const quoted = (text: string): string => JSON.stringify(text).replaceAll('\x7f',
 const keyText = (key: string): string => (/^[\w-]+$/.test(key) ? key : quoted(key));
 const isTable = (value: unknown): boolean => isMap(value) || (Array.isArray(value) && value.length > 0 && value.every(isMap));
 
-/** Returns a table's entries without nils. Its own values come first, because the header of a nested table ends them. */
+/** Returns a table's non-nil entries with the nested tables last, because in TOML all keys after a table header belong to that table. */
 function entriesOf(table: GoMap): [string, unknown][] {
   const entries = sortedEntries(table).filter(([, value]) => value !== null);
   return [...entries.filter(([, value]) => !isTable(value)), ...entries.filter(([, value]) => isTable(value))];

@@ -33,6 +33,6 @@ function joinUrl(parts: GoMap): string {
 export const URL_FUNCTIONS: GoFunctions = {
   urlParse: goFunction(['string'], parseUrl),
   urlJoin: goFunction(['map'], joinUrl),
-  // Helm looks names up only with --enable-dns, which the lab doesn't have.
+  // Always return an empty string. Helm resolves host names only with --enable-dns, which the lab doesn't support.
   getHostByName: goFunction(['string'], () => ''),
 };

@@ -33,7 +33,7 @@ export function basicProblem(schema: Values, value: unknown, draft: number): str
   return reason && `${quote(value)} is not valid ${format}: ${reason}`;
 }
 
-/** The library separates thousands with commas. */
+/** Formats a number with commas between thousands, as Helm's JSON Schema library does. */
 const formatNumber = (number: number): string => String(number).replace(/^-?\d+/, (whole) => whole.replace(/\B(?=(?:\d{3})+$)/g, ','));
 
 function limitProblem(keyword: string, limit: unknown, got: number, isBroken: (limit: number) => boolean): string[] {
@@ -55,7 +55,7 @@ function numberProblems(schema: Values, value: number): string[] {
     ...limitProblem('maximum', atMost, value, (limit) => value > limit),
     ...limitProblem('exclusiveMinimum', above, value, (limit) => value <= limit),
     ...limitProblem('exclusiveMaximum', under, value, (limit) => value >= limit),
-    // Rounding makes 0.3 a multiple of 0.1.
+    // Round the quotient to 15 digits, so that floating-point error doesn't keep 0.3 from being a multiple of 0.1.
     ...limitProblem('multipleOf', multipleOf, value, (limit) => !Number.isInteger(Number((value / limit).toPrecision(15)))),
   ];
 }

@@ -68,7 +68,7 @@ export class SchemaDocument {
     this.#named.set(SCHEMA_URL, root);
     if (!isTable(root)) return;
     this.#index(root, SCHEMA_URL);
-    // A definition that nothing uses may be broken, so only the schemas that the root leads to are linked.
+    // Resolve references only in the schemas that are reachable from the root, because an unused definition is allowed to be broken.
     const reachable = new Set([root]);
     for (const schema of reachable) for (const next of this.#link(schema)) reachable.add(next);
   }
@@ -83,7 +83,7 @@ export class SchemaDocument {
     return this.#compile(pattern).test(text);
   }
 
-  /** Before 2019, the keywords next to a `$ref` don't count. */
+  /** Whether only a schema's `$ref` applies. Before draft 2019, the keywords next to a `$ref` are ignored. */
   isOnlyReference(schema: Values): boolean {
     return this.draft < 2019 && typeof schema['$ref'] === 'string';
   }
@@ -111,7 +111,7 @@ export class SchemaDocument {
 
   #resolve(base: string, reference: string): unknown {
     const [url, fragment] = resolveUrl(base, reference);
-    // A value that has to be a schema itself is accepted as it is.
+    // Treat a reference to a standard metaschema as `true`, the schema that accepts every value.
     if (draftAt(url) !== undefined && !this.#named.has(url)) return true;
     if (!this.#named.has(url)) throw loadFailure(url);
     const full = quoteGo(`${url}#${fragment}`);

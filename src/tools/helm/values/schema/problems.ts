@@ -28,7 +28,7 @@ export const pointerTo = (pointer: string, key: string | number): string =>
 export const grouped = (at: string, problems: readonly Problem[]): readonly Problem[] =>
   problems.length > 1 ? [{ at, message: 'validation failed', causes: problems, isGroup: true }] : problems;
 
-/** Returns the causes of a lone group, and any other list as it is. */
+/** If `problems` is a single group, returns the problems in it. Otherwise returns `problems` unchanged. */
 export const ungrouped = (problems: readonly Problem[]): readonly Problem[] =>
   problems.length === 1 && problems[0]!.isGroup ? problems[0]!.causes! : problems;
 

@@ -6,7 +6,7 @@ import { assertionProblems, basicProblem } from './assertions.ts';
 import type { SchemaDocument } from './document.ts';
 import { grouped, pointerTo, quote, quoteAll, ungrouped, type Problem } from './problems.ts';
 
-/** A few references inside `anyOf` can describe exponential work. */
+/** The limit on validation steps, because a few references inside `anyOf` can cause exponential work. */
 const STEPS_MAX = 1_000_000;
 const DEPTH_MAX = 600;
 
@@ -16,9 +16,9 @@ interface Visit {
   readonly value: unknown;
   readonly at: string;
   readonly problems: Problem[];
-  /** The keys or indexes that a keyword has looked at. `unevaluatedProperties` and `unevaluatedItems` apply to the others. */
+  /** The keys or indexes that some keyword has evaluated. `unevaluatedProperties` and `unevaluatedItems` apply to the rest. */
   readonly evaluated: Set<string | number>;
-  /** The visit that applied this schema to the same value. */
+  /** The enclosing step, if this schema was reached from another schema for the same value, as through `$ref` or `allOf`. */
   readonly outer: Visit | undefined;
 }
 
@@ -139,6 +139,6 @@ class Validator {
   }
 }
 
-/** Returns the problems of a value whose numbers are all `number`s. Throws HelmError if the schema takes too many steps. */
+/** Validates a value, which must not contain bigints, and returns its problems. Throws HelmError if that takes too many steps. */
 export const validate = (document: SchemaDocument, value: unknown): readonly Problem[] =>
   ungrouped(new Validator(document).check(document.root, value, ''));
