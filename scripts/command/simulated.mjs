@@ -4,6 +4,7 @@ import { randomUUID } from 'node:crypto';
 import { chmodSync, lstatSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
+import { SPEC_PARAMETERS } from '../../src/spec/url-parameters.ts';
 import { explainPortError, readPort } from '../lab-command.mjs';
 import { UsageError } from './arguments.mjs';
 
@@ -18,22 +19,12 @@ const flag = (text) => (/^(|1|true|yes)$/.test(text) ? true : /^(0|false|no)$/.t
 /** @type {Readonly<Record<string, Reader>>} The URL parameters that mean something without a page. */
 const PARAMETERS = {
   kubernetesVersion: String,
-  topology: String,
-  controlPlanes: number,
-  workers: number,
-  etcdMembers: number,
-  hosts: list,
-  addons: list,
-  proxyMode: String,
-  cloudProvider: String,
-  runtime: String,
-  zones: number,
-  seed: number,
+  ...Object.fromEntries(Object.entries(SPEC_PARAMETERS).map(([name, { type }]) => [name, { number, list, choice: String }[type]])),
   speed: number,
   paused: flag,
 };
 
-/** @type {(query: string) => Partial<import('#lab').ClusterSpec> & { speed?: number, paused?: boolean }} */
+/** @type {(query: string) => Partial<import('#spec').ClusterSpec> & { speed?: number, paused?: boolean }} */
 export function readQuery(query) {
   const values = new Map();
   for (const [name, text] of new URLSearchParams(query)) {

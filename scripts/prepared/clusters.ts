@@ -1,6 +1,7 @@
 /** Prepares a cluster that the build ships. It runs in Node, in the simulator. */
 import { gunzipSync, gzipSync } from 'node:zlib';
-import { encodeSnapshot, type ClusterSpec, type Lab } from '#lab';
+import { encodeSnapshot, type Lab } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { prepareCluster } from '../../src/lab/simulated/prepared-clusters.ts';
 import { removeRepeats, restoreRepeats } from '../../src/lab/snapshots/repeats.ts';
 import { encodePicture } from '../../src/ui/model/map-picture.ts';

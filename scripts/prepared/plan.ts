@@ -1,12 +1,11 @@
 /** Lists the clusters that the build ships: the page's first one, those of the lessons, and the common ones of embeds without a version. It doesn't load the simulator. */
 import { createHash } from 'node:crypto';
-import { completeSpec, shapeKey, type ClusterSpec } from '#lab';
+import { shapeKey } from '#lab';
+import { completeSpec, FIRST_CLUSTER, withCurrentVersion, type ClusterSpec } from '#spec';
 import { CURRENT, UNVERSIONED } from '#releases';
 import { english } from '../../src/lessons/content/english.ts';
 import { PATH } from '../../src/lessons/content/path.ts';
-import { builtInCluster } from '../../src/lessons/engine/file/cluster.ts';
 import { readLessonCluster } from '../../src/lessons/engine/file/read-lesson.ts';
-import { FIRST_CLUSTER } from '../../src/ui/model/first-cluster.ts';
 
 const commonShapes = (kubernetesVersion: string): ClusterSpec[] =>
   [FIRST_CLUSTER, { controlPlanes: 1, workers: 1 }, { controlPlanes: 1, workers: 2 }].map((shape) =>
@@ -15,7 +14,7 @@ const commonShapes = (kubernetesVersion: string): ClusterSpec[] =>
 
 /** Returns each shape once, by its key. A lesson that names a seed, or has only blank machines, boots. */
 function shapes(): Map<string, ClusterSpec> {
-  const ofLessons = PATH.map((id) => builtInCluster(readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`)));
+  const ofLessons = PATH.map((id) => withCurrentVersion(readLessonCluster(english.get(id)!, `lessons/${id}/lesson.md`)));
   const specs = [
     ...commonShapes(CURRENT),
     ...ofLessons.filter(({ seed, controlPlanes }) => seed === undefined && controlPlanes !== 0),

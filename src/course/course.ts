@@ -1,5 +1,5 @@
 /** An author's course, as `tabernetes build` hands it to the lab. */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 
 /** File contents by relative path, with forward slashes. */
 export type CourseFiles = Readonly<Record<string, Uint8Array>>;

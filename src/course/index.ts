@@ -1,3 +1,2 @@
 /** An author's course, as the build, the page and the checker share it. */
-export { withCourseVersion } from './cluster.ts';
 export type { AuthorCourse, CourseFiles, CourseManifest, CoursePart, CourseSettings } from './course.ts';

@@ -2,7 +2,7 @@
  * The file of a saved cluster: a line that names the format, then gzip of JSON values, one a line. gzip's CRC-32 and length are its
  * checksum. It is a separate module because it needs the platform's Blob and streams.
  */
-import { LabError } from './spec/facts.ts';
+import { LabError } from './facts/facts.ts';
 import { demandSize, type FileFormat } from './storage/saved-cluster.ts';
 
 /** Increase this for any change that older builds can't read, including changes to disk contents. Format 1 had no Kubernetes version. */

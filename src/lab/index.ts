@@ -3,23 +3,15 @@
  * Start with api/lab.ts for the public API, then create-lab.ts for how the parts fit together.
  */
 export type { decisions, etcdInside, load, management, nodeInside, page as pageRequests } from '#contracts';
-export { catchUpClock, createLab, internalsOf } from './create-lab.ts';
+export { createLab } from './create-lab.ts';
+export { catchUpClock, internalsOf } from './api/internals.ts';
 export { homeFilesIn, type HomeFile } from './storage/home-files.ts';
-export {
-  DEFAULT_SPEC,
-  MAX_MACHINES,
-  NO_CLUSTER,
-  planMachines,
-  whySpecInvalid,
-  type ClusterSpec,
-  type MachineRole,
-} from './spec/cluster-spec.ts';
 export type { Classroom, LessonOptions } from './api/classroom.ts';
 export type { Downloads, MissingFile, RequestFile } from './api/downloads.ts';
 export type { NewClusterSpec } from './api/names.ts';
 export type { Lessons } from './api/lessons.ts';
 export type { TaskGrade, Tasks, TimelineEntry } from './api/tasks.ts';
-export type { LabFact } from './spec/facts.ts';
+export type { LabFact } from './facts/facts.ts';
 export { UPLOAD_LIMITS, type FileData, type FileEntry, type FilesError, type LabFiles, type UploadEntry } from './api/files.ts';
 export { memoryStore, type LabStore, type StoredLab } from './storage/lab-store.ts';
 export { requireKnownFormat, STORED_FORMAT } from './storage/stored-format.ts';
@@ -35,8 +27,8 @@ export type {
   TerminalSession,
   TerminalTab,
 } from './api/lab.ts';
-export { quorumOf } from './spec/topology.ts';
-export { completeSpec, type LabOptions, type PreparedClusterCache, type PreparedClusters } from './api/lab-options.ts';
+export { quorumOf } from './facts/topology.ts';
+export type { LabOptions, PreparedClusterCache, PreparedClusters } from './api/lab-options.ts';
 export type { ClusterSnapshot, SnapshotInfo } from './storage/cluster-snapshot.ts';
 export { decodeSnapshot, encodeSnapshot } from './snapshots/encoding.ts';
 export { shapeKey } from './snapshots/shape-key.ts';

@@ -1,5 +1,6 @@
 /** Builds the lab on the page's workers, and gives it to the page and to `window.lab`. */
-import type { Classroom, ClusterSpec, Lab, LabFact, LabOptions } from '#lab';
+import type { Classroom, Lab, LabFact, LabOptions } from '#lab';
+import type { ClusterSpec } from '#spec';
 import {
   labParts,
   makeLab,

@@ -4,7 +4,8 @@
  * i18n/ the texts.
  */
 import { mount, unmount } from 'svelte';
-import type { ClusterSpec, HomeFile, Lab, LabOptions } from '#lab';
+import type { HomeFile, Lab, LabOptions } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
 import type { OpenAside, Views } from './state/context.ts';

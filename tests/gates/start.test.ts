@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { finishBuild } from '../../scripts/finish-build.mjs';
 import { needsBuild } from '../../scripts/freshness.mjs';
 import type { ClusterFiles } from '../../scripts/prepared/clusters.ts';

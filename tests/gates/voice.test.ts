@@ -12,7 +12,7 @@ describe('the wording', () => {
   const isHandbook = (path: string): boolean => /handbook|glossary|quiz/.test(path);
 
   test.each([
-    ['the page', [...catalogs.filter((path) => !isHandbook(path)), ...textFiles('src/lab/faults', 'src/lab/spec/facts.ts')]],
+    ['the page', [...catalogs.filter((path) => !isHandbook(path)), ...textFiles('src/lab/faults', 'src/lab/facts/facts.ts')]],
     ['the lessons', textFiles('src/lessons/content')],
     ['the handbook and the quizzes', catalogs.filter(isHandbook)],
   ])('of %s has no banned phrase', (_, paths) => {

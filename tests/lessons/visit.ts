@@ -1,6 +1,7 @@
 /** A learner's visit with the whole course, as `lab.lessons` gives it. */
 import { setImmediate } from 'node:timers/promises';
-import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type LessonOptions } from '#lab';
+import { catchUpClock, type ClusterSnapshot, type LessonOptions } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { Course, type Device } from '#lessons';
 import { simulatedLab, type SimulatedLab } from '../simulation/simulated-lab.ts';
 import { openFake } from '../unit/lab/fake-data-centre.ts';

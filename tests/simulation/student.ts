@@ -1,5 +1,6 @@
 /** A student at the workstation of a simulated cluster: runs lines, reads objects through the API, waits in lab time for what should become true. */
-import type { ClusterSpec, LabStore, RunOutput } from '#lab';
+import type { LabStore, RunOutput } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { createPreparedClusters } from '#lab/simulated';
 import { simulatedLab, type SimulatedLab } from './simulated-lab.ts';
 import { sharedThrough } from './shared-clusters.ts';

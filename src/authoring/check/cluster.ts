@@ -1,6 +1,7 @@
 /** Starts the simulated clusters for `tabernetes check`, waits on them and lists their objects. All durations here are simulated time. */
-import { withCourseVersion, type AuthorCourse } from '#course';
-import type { ClusterSpec, PreparedClusterCache } from '#lab';
+import type { AuthorCourse } from '#course';
+import { withCourseVersion, type ClusterSpec } from '#spec';
+import type { PreparedClusterCache } from '#lab';
 import { simulatedLab, type SimulatedLab } from '#lab/simulated';
 import { ignoreFailure } from '#stdlib';
 

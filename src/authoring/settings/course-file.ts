@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { CourseSettings } from '#course';
-import { DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#lab';
+import { DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#spec';
 import type { Problem } from '#lessons';
 import { CourseError } from '../folder/course-error.ts';
 import { repositoryUrl } from '../folder/git.ts';

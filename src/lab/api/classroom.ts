@@ -4,6 +4,7 @@
  */
 import { ASYNC_DISPOSE } from './dispose.ts';
 import { createEvents } from './events.ts';
+import { INTERNALS, internalsOf } from './internals.ts';
 import type { Lab, LabEvents } from './lab.ts';
 import type { LessonEvent, Lessons } from './lessons.ts';
 import type { Tasks } from './tasks.ts';
@@ -80,21 +81,8 @@ function forwardingTo<T extends object>(present: () => T): T {
   return Object.defineProperties({}, Object.fromEntries(members)) as T;
 }
 
-const FRONT = Symbol.for('tabernetes.front');
-
-/** Returns the cluster that a lab with lessons is acting on, or any other lab itself. */
-export const frontOf = (lab: Lab & { readonly [FRONT]?: Lab }): Lab => lab[FRONT] ?? lab;
-
-/** The internal operations for switching between clusters. */
-interface LabCluster {
-  takeClientsOf(previous: LabCluster): void;
-  start(): void;
-  suspend(): Promise<void>;
-  wake(onBegun: () => void): Promise<void>;
-}
-
 /** Adds lessons to `own`, which must not have booted yet. Resolves when the cluster in front starts to boot. */
-export async function withLessons(own: Lab, clusterOf: (lab: Lab) => LabCluster, { load, first }: LessonOptions): Promise<Lab> {
+export async function withLessons(own: Lab, { load, first }: LessonOptions): Promise<Lab> {
   const events = createEvents();
   /** The unsubscribe function for each event type that is forwarded from the cluster in front. */
   const subscriptions = new Map<keyof LabEvents, () => void>();
@@ -103,7 +91,7 @@ export async function withLessons(own: Lab, clusterOf: (lab: Lab) => LabCluster,
   let isBooted = false;
   let isClosed = false;
   const bootOwn = (): void => {
-    if (!isBooted) clusterOf(own).start();
+    if (!isBooted) internalsOf(own).start();
     isBooted = true;
   };
   const subscribe = (type: keyof LabEvents): void => {
@@ -114,7 +102,7 @@ export async function withLessons(own: Lab, clusterOf: (lab: Lab) => LabCluster,
     );
   };
   const bringToFront = (lab: Lab): void => {
-    clusterOf(lab).takeClientsOf(clusterOf(front));
+    internalsOf(lab).takeClientsOf(internalsOf(front));
     front = lab;
     for (const type of [...subscriptions.keys()]) subscribe(type);
     if (lab === own) bootOwn();
@@ -133,7 +121,7 @@ export async function withLessons(own: Lab, clusterOf: (lab: Lab) => LabCluster,
     while (reopenOwn) await reopenOwn();
     if (isClosed) return own.close();
     if (wanted) return own.time.setRate(0);
-    await Promise.all([own.time.setRate(ownRate), clusterOf(own).wake(() => wanted || bringToFront(own))]);
+    await Promise.all([own.time.setRate(ownRate), internalsOf(own).wake(() => wanted || bringToFront(own))]);
   }
 
   async function show(lab: Lab | undefined, keepsPrevious = false): Promise<void> {
@@ -147,7 +135,7 @@ export async function withLessons(own: Lab, clusterOf: (lab: Lab) => LabCluster,
     if (leavesOwn) ownRate = own.time.rate;
     const paused = leavesOwn && own.time.setRate(0);
     bringToFront(lab);
-    if (leavesOwn && isBooted) suspended = clusterOf(own).suspend();
+    if (leavesOwn && isBooted) suspended = internalsOf(own).suspend();
     // A lesson that replaces another one at once waits for the same workers.
     await Promise.race([Promise.all([suspended, paused]), new Promise<void>((resolve) => (onGivenUp = resolve))]);
   }
@@ -230,6 +218,6 @@ export async function withLessons(own: Lab, clusterOf: (lab: Lab) => LabCluster,
   if (front === own) bootOwn();
   return Object.defineProperties(
     forwardingTo(() => front),
-    { ...Object.getOwnPropertyDescriptors(overrides), [FRONT]: { get: () => front } },
+    { ...Object.getOwnPropertyDescriptors(overrides), [INTERNALS]: { get: () => internalsOf(front) } },
   );
 }

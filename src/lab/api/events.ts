@@ -33,6 +33,18 @@ export function createEvents(): Events {
   return events;
 }
 
+/** Returns the same methods, each of which emits `change` when it has succeeded. */
+export function emittingChange<Methods extends Record<string, (...args: never[]) => Promise<void>>>(
+  events: Events,
+  methods: Methods,
+): Methods {
+  const wrap =
+    (method: Methods[string]) =>
+    (...args: never[]): Promise<void> =>
+      method(...args).then(() => events.emit('change', {}));
+  return Object.fromEntries(Object.entries(methods).map(([name, method]) => [name, wrap(method as Methods[string])])) as Methods;
+}
+
 /** Emits the spans, logs and traffic in a machine's telemetry batch. `wallBaseMs` is the lab's wall clock at lab time 0. */
 export function emitTelemetry(
   events: Events,

@@ -1,8 +1,7 @@
-/** The options of `createLab`, and the defaults for a partial cluster spec. */
+/** The options of `createLab`. */
 import type { management, workstation } from '#contracts';
+import type { ClusterSpec } from '#spec';
 import type { LessonOptions } from './classroom.ts';
-import { DEFAULT_SPEC, NO_CLUSTER } from '../spec/cluster-spec.ts';
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { DownloadOptions } from './downloads.ts';
 import type { Lab } from './lab.ts';
 import type { LabStore } from '../storage/lab-store.ts';
@@ -72,28 +71,5 @@ export interface LabOptions extends DownloadOptions {
   readonly rate?: number;
 }
 
-/**
- * Fills in missing fields from `base`. A spec with an explicit version doesn't inherit `keepsRemoved`, and one without a control plane
- * doesn't inherit cluster settings.
- */
-export function completeSpec(spec: Partial<ClusterSpec>, base: ClusterSpec = DEFAULT_SPEC): ClusterSpec {
-  const { keepsRemoved: _, ...strict } = base;
-  return {
-    ...(spec.kubernetesVersion === undefined ? base : strict),
-    ...(spec.controlPlanes === 0 && NO_CLUSTER),
-    ...spec,
-    kubernetesVersion: spec.kubernetesVersion ?? base.kubernetesVersion,
-    etcd: { ...(spec.controlPlanes === 0 ? NO_CLUSTER : base).etcd, ...spec.etcd },
-  };
-}
-
 /** Returns the wall clock time at which a new cluster starts. */
 export const freshWallMs = ({ realWallMs, headStartMs = 0 }: LabOptions): number => Math.max(0, realWallMs() - headStartMs);
-
-/** Thrown for an invalid spec, with one reason per problem. */
-export class InvalidSpecError extends Error {
-  constructor(readonly reasons: readonly string[]) {
-    super(reasons.join('; '));
-    this.name = 'InvalidSpecError';
-  }
-}

@@ -1,13 +1,13 @@
 /** The types of the lab's public API, for course pages, scripts and tests. */
 /// <reference lib="esnext.disposable" preserve="true" />
 import type { management, page, workstation } from '#contracts';
-import type { ClusterSpec, MachineRole } from '../spec/cluster-spec.ts';
-import type { LabFact } from '../spec/facts.ts';
+import type { ClusterSpec, MachineRole } from '#spec';
+import type { LabFact } from '../facts/facts.ts';
 import type { LabFiles } from './files.ts';
 import type { LessonEvent, Lessons } from './lessons.ts';
 import type { FaultName, Known, NewClusterSpec } from './names.ts';
 import type { Tasks } from './tasks.ts';
-import type { TopologyFacts } from '../spec/topology.ts';
+import type { TopologyFacts } from '../facts/topology.ts';
 import type { DiskFault, SnapshotInfo } from '../storage/lab-store.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 

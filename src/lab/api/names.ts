@@ -1,6 +1,6 @@
 /** Types that let the compiler catch a misspelled version, add-on or fault. A test keeps their lists complete. */
 import type { Minor } from '#releases';
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { ClusterSpec } from '#spec';
 
 /** Refuses a literal that isn't one of `Names`. A computed string passes, and the lab checks it when it runs. */
 export type Known<Given extends string, Names extends string> =

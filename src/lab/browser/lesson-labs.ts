@@ -1,7 +1,7 @@
 /** The browser services for lessons: creating clusters, real timers, and preparing the next lesson if memory allows. */
-import { withCourseVersion } from '#course';
+import { withCourseVersion, type ClusterSpec } from '#spec';
 import { collectAfterResume } from '#host/browser';
-import { catchUpClock, type ClusterSnapshot, type ClusterSpec, type Lab } from '#lab';
+import { catchUpClock, type ClusterSnapshot, type Lab } from '#lab';
 import { download } from '#loader';
 import { hasLittleMemory, hasSpareMemory } from './device-memory.ts';
 import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';

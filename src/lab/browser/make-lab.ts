@@ -1,6 +1,7 @@
 /** Puts a lab together from this browser's workers, storage and clock. */
 import type { SharedClock, WorkerPool } from '#host/browser';
-import type { ClusterSpec, Lab, LabStore, LessonOptions, LabOptions } from '#lab';
+import type { Lab, LabStore, LessonOptions, LabOptions } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { startWorker } from './start-worker.ts';
 import type { PreparedAddresses } from './prepared-clusters.ts';
 

@@ -1,6 +1,6 @@
 /** Stores a lab's state, such as its machine list, in IndexedDB. */
-import { UNVERSIONED } from '#releases';
 import type { LabStore, StoredLab } from '#lab';
+import { withStoredVersion } from '#spec';
 
 async function peekState(cluster: string): Promise<StoredLab | undefined> {
   const { DATA_CENTRE, peekRecord } = await import('#host/browser');
@@ -53,6 +53,5 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
  */
 export async function storedSpec(cluster: string): Promise<StoredLab['spec'] | undefined> {
   const spec = (await peekState(cluster))?.spec;
-  // Importing `withVersion` would load the whole lab before the first paint.
-  return spec && { ...spec, kubernetesVersion: spec.kubernetesVersion ?? UNVERSIONED };
+  return spec && withStoredVersion(spec);
 }

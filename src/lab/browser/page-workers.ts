@@ -1,6 +1,7 @@
 /** Starts a page's workers from the site's URLs, or from blobs where the browser doesn't allow that. */
 import type { WorkerPool } from '#host/browser';
 import { scriptBlob } from '#loader';
+import { MAX_MACHINES } from '#spec';
 import { countedWorkers } from './counted-workers.ts';
 import { hasSpareMemory } from './device-memory.ts';
 import { withEarlyWorkers } from './early-workers.ts';
@@ -40,11 +41,8 @@ export function pageWorkers(): PageWorkers {
   const site = withEarlyWorkers(workerSource(idle));
   let chosen: Promise<WorkerPool> | undefined;
   const pool = (): Promise<WorkerPool> =>
-    (chosen ??= Promise.all([
-      import('#lab').then(({ MAX_MACHINES }) => MAX_MACHINES),
-      import('#host/browser').then(({ WorkerPool }) => WorkerPool),
-    ]).then(
-      ([most, Pool]) => new Pool(countedWorkers(site.start, most), hasSpareMemory()),
+    (chosen ??= import('#host/browser').then(
+      ({ WorkerPool }) => new WorkerPool(countedWorkers(site.start, MAX_MACHINES), hasSpareMemory()),
       (error: unknown) => {
         chosen = undefined;
         throw error;

@@ -1,13 +1,6 @@
 /** Downloads the clusters that the build has prepared. Each file is JSON in snapshot format 1, without its long repetitions and gzipped. */
-import {
-  completeSpec,
-  decodeSnapshot,
-  restoreRepeats,
-  shapeKey,
-  type ClusterSnapshot,
-  type ClusterSpec,
-  type PreparedClusters,
-} from '#lab';
+import { decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type PreparedClusters } from '#lab';
+import { completeSpec, type ClusterSpec } from '#spec';
 import { download } from '#loader';
 
 /** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */

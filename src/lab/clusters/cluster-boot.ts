@@ -1,13 +1,14 @@
 /** Starts a cluster's machines and waits until it's ready. The machines boot, resume from a snapshot, or resume from their own disks. */
-import type { management } from '#contracts';
 import { errorMessage, ignoreFailure } from '#stdlib';
+import type { PlannedMachine } from '#spec';
+import { START_FIRST, type BootStatus } from '../machines/boot-status.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
-import { factEvent, LabError, remarksOn, remarksOnAddons } from '../spec/facts.ts';
+import { factEvent, LabError, remarksOn, remarksOnAddons } from '../facts/facts.ts';
+import type { Capture } from '../snapshots/capture.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import { countVoters, runsApiServer, type VoterCount } from './boot-quorum.ts';
 import { continuationOf, continuationOnDisks, mayResume, type Continuation } from './continuation.ts';
-import { quorumOf } from '../spec/topology.ts';
+import { quorumOf } from '../facts/topology.ts';
 
 /** A resumed cluster that hasn't answered after this much lab time was broken when its snapshot was taken. */
 const ANSWER_WITHIN_MS = 3_000;
@@ -15,12 +16,6 @@ const ANSWER_WITHIN_MS = 3_000;
 const RECOVER_WITHIN_MS = 45_000;
 /** etcd gets this many seconds to start and report its members. */
 const REPORT_WITHIN_SECONDS = 10;
-
-/**
- * The components that kubectl needs start first, so they don't compete for CPU with the rest. The time keeper grants lab time in slices,
- * each once every machine is idle. The head start spans two slices, during which etcd elects its leader.
- */
-const START_FIRST = { components: ['etcd', 'kube-apiserver', 'load-balancer'], aheadMs: 120 } as const;
 
 /** The source of the snapshot to resume from. */
 export interface Origin {
@@ -35,39 +30,23 @@ export class ClusterBoot {
   ready: Promise<void> = Promise.reject(new Error('the lab has not booted'));
   /** Resolves when the machines are running, or have failed to. */
   started: Promise<unknown> = Promise.resolve();
-  /** When the boot that is in progress began. */
-  sinceWallMs: number | undefined;
-  /** Whether the machines are resuming from a snapshot, and the cluster hasn't answered yet. */
-  isResuming = false;
-  #generation = 0;
-  #memories = new Map<string, management.MachineMemory | 'stored' | undefined>();
+  readonly #status: BootStatus;
 
   constructor(
     private readonly parts: ClusterParts,
-    private readonly onResume: (snapshot: ClusterSnapshot) => void,
+    private readonly capture: Capture,
   ) {
+    this.#status = parts.bootStatus;
     // The first boot replaces this promise before any caller can see it.
     this.ready.catch(() => undefined);
-  }
-
-  /** A restore or a lesson gets warm workers, and is ready sooner if everything starts together. */
-  get #startFirst(): typeof START_FIRST | undefined {
-    const { from, mayStart } = this.parts.options;
-    return this.#generation === 1 && !from && !mayStart ? START_FIRST : undefined;
-  }
-
-  /** Returns what a machine resumes from. It applies to one power-on only. */
-  takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'> {
-    const { resume } = this.parts.options;
-    const memory = this.#memories.get(name);
-    this.#memories.delete(name);
-    if (memory === 'stored') return { startFirst: this.#startFirst, memory: 'resume' };
-    return { startFirst: this.#startFirst, resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
+    parts.power.onBooted.add(() => this.#keepSaving());
+    // Clearing a disk fault may let that machine save its memory again.
+    parts.links.onChange.add(() => void this.#keepSaving());
   }
 
   /** Makes the running machines of a stored cluster save their memory to disk. It's skipped during a boot, which it would slow down. */
-  async keepSaving(): Promise<void> {
-    if (this.sinceWallMs === undefined) await this.#startSaving();
+  async #keepSaving(): Promise<void> {
+    if (this.#status.sinceWallMs === undefined) await this.#startSaving();
   }
 
   async #startSaving(): Promise<void> {
@@ -89,16 +68,16 @@ export class ClusterBoot {
   }
 
   cancel(): void {
-    this.#generation++;
+    this.#status.generation++;
   }
 
   /** Switches on every machine that is stored as on. With `stored`, each one resumes from its own disk if it can. */
   begin(origin?: Origin | 'stored'): void {
-    const generation = ++this.#generation;
-    const isCurrent = (): boolean => generation === this.#generation;
+    const generation = ++this.#status.generation;
+    const isCurrent = (): boolean => generation === this.#status.generation;
     const { events } = this.parts;
-    this.#memories = new Map();
-    this.isResuming = false;
+    this.#status.memories = new Map();
+    this.#status.isResuming = false;
     this.ready = this.#bootAll(isCurrent, origin);
     this.ready.catch((error: unknown) => {
       if (isCurrent()) events.emit('error', error instanceof LabError ? factEvent(error.fact) : { message: errorMessage(error) });
@@ -106,44 +85,44 @@ export class ClusterBoot {
   }
 
   /** Emits notices about a new cluster's topology. */
-  remark(): void {
+  emitRemarks(): void {
     const { events, state } = this.parts;
     for (const fact of remarksOn(state.stored.spec)) events.emit('notice', factEvent(fact));
   }
 
   async #bootAll(isCurrent: () => boolean, origin?: Origin | 'stored'): Promise<void> {
-    const { plan, state, power, time } = this.parts;
-    const on = plan().filter(({ name }) => (state.stored.machines[name]?.power ?? 'on') === 'on');
-    const demandCurrent = (): void => {
+    const { state, power, time } = this.parts;
+    const on = state.plan.filter(({ name }) => (state.stored.machines[name]?.power ?? 'on') === 'on');
+    const assertCurrent = (): void => {
       if (!isCurrent()) throw new Error('another cluster was started');
     };
     const { lastRestart } = power;
     const hasCluster = state.stored.spec.controlPlanes > 0;
     let hasResumed = false;
-    this.sinceWallMs = time.nowMs;
+    this.#status.sinceWallMs = time.nowMs;
     try {
-      const starting = origin ? this.#resume(on, origin, isCurrent, demandCurrent) : this.#switchOn(on, isCurrent, demandCurrent);
+      const starting = origin ? this.#resume(on, origin, isCurrent, assertCurrent) : this.#switchOn(on, isCurrent, assertCurrent);
       this.started = ignoreFailure(starting, 'the next line throws the error');
       const resumed = await starting;
-      demandCurrent();
+      assertCurrent();
       hasResumed = origin === 'stored' && resumed!.booted.length < on.length;
       const isBooting = !resumed || resumed.booted.length > 0 || resumed.bootWallMs !== undefined;
-      if (hasCluster && on.length < plan().length) await this.#awaitMembers(on, isBooting ? REPORT_WITHIN_SECONDS : 0, demandCurrent);
+      if (hasCluster && on.length < state.plan.length) await this.#awaitMembers(on, isBooting ? REPORT_WITHIN_SECONDS : 0, assertCurrent);
       if (!hasCluster) await this.#awaitHosts();
-      else if (hasResumed) await this.#awaitStored(on, resumed!.booted, demandCurrent);
+      else if (hasResumed) await this.#awaitStored(on, resumed!.booted, assertCurrent);
       else if (resumed && resumed.bootWallMs === undefined) await this.#awaitAnswer(on);
-      else await this.#awaitReady(on, on, demandCurrent);
+      else await this.#awaitReady(on, on, assertCurrent);
     } catch (error) {
       if (power.lastRestart === lastRestart || !isCurrent()) throw error;
-      // A restart has ended a call that the boot was waiting for.
+      // The call failed only because the user restarted a machine, so wait for that restart and then continue.
       await power.lastRestart;
       // Resumed machines never report a new start, so only wait for the API server to respond.
-      if (hasCluster) await (hasResumed ? this.#awaitStored(on, [], demandCurrent) : this.#bootAll(isCurrent));
+      if (hasCluster) await (hasResumed ? this.#awaitStored(on, [], assertCurrent) : this.#bootAll(isCurrent));
     } finally {
       // If a newer boot has begun, it owns these fields.
       if (isCurrent()) {
-        this.sinceWallMs = undefined;
-        this.isResuming = false;
+        this.#status.sinceWallMs = undefined;
+        this.#status.isResuming = false;
         await Promise.all([time.fastForward(false), this.#startSaving(), this.#setResumable(true)]);
       }
     }
@@ -160,17 +139,17 @@ export class ClusterBoot {
       );
   }
 
-  async #switchOn(on: readonly PlannedMachine[], isCurrent: () => boolean, demandCurrent: () => void): Promise<undefined> {
+  async #switchOn(on: readonly PlannedMachine[], isCurrent: () => boolean, assertCurrent: () => void): Promise<undefined> {
     const { power, time } = this.parts;
     void this.#setResumable(false);
-    const fastForwarding = time.fastForward(time.open.rate > 0);
+    const fastForwarding = time.fastForward(time.api.rate > 0);
     const names = on.map(({ name }) => name);
     const booted = power.switchOnCluster(names, Promise.all([fastForwarding, this.#warmUp(on, isCurrent, false)]));
     // Its failure is thrown below, unless this boot has been superseded by then.
     booted.catch(() => undefined);
     await fastForwarding;
-    demandCurrent();
-    this.sinceWallMs = time.nowMs;
+    assertCurrent();
+    this.#status.sinceWallMs = time.nowMs;
     await booted.finally(() => time.begin());
   }
 
@@ -179,7 +158,7 @@ export class ClusterBoot {
     on: readonly PlannedMachine[],
     origin: Origin | 'stored',
     isCurrent: () => boolean,
-    demandCurrent: () => void,
+    assertCurrent: () => void,
   ): Promise<Continuation | undefined> {
     const { power, time, skews, terminals } = this.parts;
     let start: (mayStart: Promise<unknown>) => void = () => undefined;
@@ -188,24 +167,24 @@ export class ClusterBoot {
     booted.catch(() => undefined);
     const warmedUp = this.#warmUp(on, isCurrent, origin !== 'stored');
     const found =
-      origin === 'stored' ? Promise.resolve(this.#useDisks(names)) : this.#useSnapshot(names, origin.find(isCurrent), demandCurrent);
+      origin === 'stored' ? Promise.resolve(this.#useDisks(names)) : this.#useSnapshot(names, origin.find(isCurrent), assertCurrent);
     found.catch(() => undefined);
     return time.hold(async () => {
       start(Promise.all([found, warmedUp]));
       const [snapshot] = await Promise.all([found, ignoreFailure(booted, 'each machine reports its own failed boot')]);
-      demandCurrent();
-      this.#memories.clear();
+      assertCurrent();
+      this.#status.memories.clear();
       const resumed = origin === 'stored' ? await continuationOnDisks(this.parts) : snapshot && continuationOf(snapshot);
-      demandCurrent();
-      this.sinceWallMs = resumed ? resumed.bootWallMs : time.nowMs;
-      this.isResuming = this.sinceWallMs === undefined;
+      assertCurrent();
+      this.#status.sinceWallMs = resumed ? resumed.bootWallMs : time.nowMs;
+      this.#status.isResuming = this.#status.sinceWallMs === undefined;
       const { running } = power;
       // A machine that has lost its power meanwhile has no fault to apply.
       await Promise.allSettled([
         ...(resumed?.frozen ?? []).map((name) => power.signal(name, undefined, 'STOP')),
         ...(resumed?.skews ?? []).map(([name, skewMs]) => skews.set(name, skewMs)),
         // Even a paused lab resumes far enough to answer.
-        time.fastForward(time.open.rate > 0 || this.isResuming),
+        time.fastForward(time.api.rate > 0 || this.#status.isResuming),
         time.begin(),
       ]);
       await Promise.allSettled([...running.values()].map((machine) => machine.release()));
@@ -215,22 +194,22 @@ export class ClusterBoot {
     });
   }
 
-  async #useSnapshot(names: readonly string[], found: ReturnType<Origin['find']>, demandCurrent: () => void): ReturnType<Origin['find']> {
+  async #useSnapshot(names: readonly string[], found: ReturnType<Origin['find']>, assertCurrent: () => void): ReturnType<Origin['find']> {
     const snapshot = await found;
-    demandCurrent();
+    assertCurrent();
     if (!snapshot) return undefined;
-    this.#memories = new Map(names.map((name) => [name, snapshot.machines[name]?.memory]));
-    this.isResuming = snapshot.bootWallMs === undefined;
-    void this.#setResumable(this.isResuming);
-    this.onResume(snapshot);
+    this.#status.memories = new Map(names.map((name) => [name, snapshot.machines[name]?.memory]));
+    this.#status.isResuming = snapshot.bootWallMs === undefined;
+    void this.#setResumable(this.#status.isResuming);
+    this.capture.continueFrom(snapshot);
     return snapshot;
   }
 
   #useDisks(names: readonly string[]): undefined {
     const { options, state, time } = this.parts;
     if (!state.stored.isResumable) return;
-    this.#memories = new Map(names.filter((name) => mayResume(state.stored, name)).map((name) => [name, 'stored']));
-    this.isResuming = true;
+    this.#status.memories = new Map(names.filter((name) => mayResume(state.stored, name)).map((name) => [name, 'stored']));
+    this.#status.isResuming = true;
     // A resume takes no lab time, so its clock needs no head start.
     time.setWallClock(Math.max(time.nowMs, options.realWallMs()));
   }
@@ -243,22 +222,24 @@ export class ClusterBoot {
     const workstation = roster.machines.get('workstation');
     if (workstation?.state !== 'running') return;
     const hasKubeconfig = workstation.info.components.some(({ facts }) => facts?.server);
-    const answer = power.workstation().awaitAnswer(this.isResuming && hasKubeconfig ? ANSWER_WITHIN_MS : 0, START_FIRST.aheadMs + 1);
+    const answer = power
+      .workstation()
+      .awaitAnswer(this.#status.isResuming && hasKubeconfig ? ANSWER_WITHIN_MS : 0, START_FIRST.aheadMs + 1);
     await ignoreFailure(answer, 'the workstation may have been switched off');
     await refreshAll();
   }
 
   /** As after a boot, a stored cluster isn't ready until it works. */
-  async #awaitStored(on: readonly PlannedMachine[], booted: readonly string[], demandCurrent: () => void): Promise<void> {
+  async #awaitStored(on: readonly PlannedMachine[], booted: readonly string[], assertCurrent: () => void): Promise<void> {
     const hasAnswered = booted.length === 0 && (await this.#awaitAnswer(on));
-    demandCurrent();
-    this.isResuming = false;
+    assertCurrent();
+    this.#status.isResuming = false;
     void this.#startSaving();
     this.#requireWorking(on);
     if (!hasAnswered && !(await this.#awaitAnswer(on, RECOVER_WITHIN_MS))) throw new LabError({ what: 'no-answer' });
-    if (booted.length === 0) return this.#awaitAddons(expectedOf([], 0), demandCurrent);
+    if (booted.length === 0) return this.#awaitAddons(expectedOf([], 0), assertCurrent);
     const awaited = on.filter(({ name }) => booted.includes(name));
-    await this.#awaitReady(on, awaited, demandCurrent);
+    await this.#awaitReady(on, awaited, assertCurrent);
   }
 
   async #awaitAnswer(on: readonly PlannedMachine[], withinMs = ANSWER_WITHIN_MS): Promise<boolean> {
@@ -266,7 +247,7 @@ export class ClusterBoot {
     if (roster.machines.get('workstation')?.state !== 'running') return false;
     const answer = power
       .workstation()
-      .awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, this.#startFirst ? this.#startFirst.aheadMs + 1 : 0);
+      .awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, this.#status.startFirst ? this.#status.startFirst.aheadMs + 1 : 0);
     const [hasAnswered] = await Promise.allSettled([answer]);
     // The workstation may have been switched off. The cluster has resumed all the same.
     if (hasAnswered.status === 'rejected') return false;
@@ -276,22 +257,22 @@ export class ClusterBoot {
     return hasAnswered.value;
   }
 
-  async #awaitReady(on: readonly PlannedMachine[], booted: readonly PlannedMachine[], demandCurrent: () => void): Promise<void> {
+  async #awaitReady(on: readonly PlannedMachine[], booted: readonly PlannedMachine[], assertCurrent: () => void): Promise<void> {
     const { power, certificates } = this.parts;
     const renewal = certificates.renewObjects();
     this.#requireWorking(on);
-    const cluster = expectedOf(booted, this.sinceWallMs ?? 0);
+    const cluster = expectedOf(booted, this.#status.sinceWallMs ?? 0);
     const [, restartedWallMs] = await Promise.all([power.workstation().awaitReady(cluster), renewal]);
     if (restartedWallMs !== undefined) await power.workstation().awaitReady(expectedOf(on, restartedWallMs));
-    await this.#awaitAddons(cluster, demandCurrent);
+    await this.#awaitAddons(cluster, assertCurrent);
   }
 
-  async #awaitAddons(cluster: ReturnType<typeof expectedOf>, demandCurrent: () => void): Promise<void> {
+  async #awaitAddons(cluster: ReturnType<typeof expectedOf>, assertCurrent: () => void): Promise<void> {
     const { power, state, events } = this.parts;
     // Scripts can pass a single value instead of a list, and the spec is stored unchanged.
     const addons = [state.stored.spec.addons ?? []].flat();
     if (addons.length === 0) return;
-    demandCurrent();
+    assertCurrent();
     const report = await power.workstation().startAddons(addons, cluster);
     for (const fact of remarksOnAddons(addons, report)) events.emit('notice', factEvent(fact));
   }
@@ -307,12 +288,12 @@ export class ClusterBoot {
   }
 
   /** Only etcd knows whether the machines that are off are still its members. */
-  async #awaitMembers(on: readonly PlannedMachine[], seconds: number, demandCurrent: () => void): Promise<void> {
+  async #awaitMembers(on: readonly PlannedMachine[], seconds: number, assertCurrent: () => void): Promise<void> {
     const { power, roster, time } = this.parts;
     for (let waited = 0; ; waited++) {
       await Promise.allSettled([...roster.machines.values()].map((machine) => machine.refresh()));
-      demandCurrent();
-      const canWait = waited < seconds && time.open.rate > 0 && roster.machines.get('workstation')?.state === 'running';
+      assertCurrent();
+      const canWait = waited < seconds && time.api.rate > 0 && roster.machines.get('workstation')?.state === 'running';
       const { isReported, present } = this.#countVoters(on);
       if (!canWait || isReported || present === 0) return;
       await ignoreFailure(power.workstation().awaitAnswer(1_000, 0), 'the workstation may have been switched off');

@@ -1,15 +1,15 @@
 /** Operations on a whole cluster: start, save, load, reset, snapshot and restore. They run one at a time. */
 import { errorMessage, ignoreFailure, isSameData } from '#stdlib';
-import { freshCertificates } from '../machines/certificates.ts';
-import type { ClusterBoot } from './cluster-boot.ts';
+import { planMachines, type ClusterSpec } from '#spec';
+import { freshCertificates } from '../machines/certificate-checks.ts';
+import { ClusterBoot } from './cluster-boot.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
-import { planMachines, type ClusterSpec } from '../spec/cluster-spec.ts';
-import { factEvent, LabError } from '../spec/facts.ts';
+import { factEvent, LabError } from '../facts/facts.ts';
 import { freshWallMs, type LabOptions } from '../api/lab-options.ts';
 import { diskName, type StoredLab } from '../storage/lab-store.ts';
 import { beginLoad, copyDisks, finishLoad, savedStateOf, stateAfter } from '../machines/save-and-load.ts';
 import { checkSaved, type SavedCluster } from '../storage/saved-cluster.ts';
-import type { Capture } from '../snapshots/capture.ts';
+import { Capture } from '../snapshots/capture.ts';
 import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.ts';
 import { wipeDisks, writeDisks } from '../snapshots/disks.ts';
 import { awaitingPrepared, usePrepared } from '../snapshots/prepared.ts';
@@ -33,13 +33,19 @@ export class Clusters {
   /** The snapshot to resume from, set while a lesson is using this cluster's workers. */
   #suspended: ClusterSnapshot | undefined;
 
-  constructor(
-    private readonly parts: ClusterParts,
-    private readonly boot: ClusterBoot,
-    private readonly capture: Capture,
-  ) {
+  readonly #capture: Capture;
+  readonly #boot: ClusterBoot;
+
+  constructor(private readonly parts: ClusterParts) {
+    this.#capture = new Capture(parts);
+    this.#boot = new ClusterBoot(parts, this.#capture);
     this.onDiscard = parts.options.onDiscard;
     this.store = new SnapshotStore(parts.options, parts.state, () => parts.events.emit('snapshots', this.store.list()));
+  }
+
+  /** Settles when the latest boot has finished. */
+  get ready(): Promise<void> {
+    return this.#boot.ready;
   }
 
   /** Starts the lab's first cluster. */
@@ -48,19 +54,19 @@ export class Clusters {
     const { from } = options;
     const { isUnprepared, machines } = state.stored;
     if (options.resume && !from && !isUnprepared && Object.keys(machines).length > 0) {
-      this.boot.remark();
-      return this.boot.begin('stored');
+      this.#boot.emitRemarks();
+      return this.#boot.begin('stored');
     }
     if (!from) return this.#start();
-    this.boot.begin({ find: () => writeDisks(options, state.stored, from).then(() => from) });
+    this.#boot.begin({ find: () => writeDisks(options, state.stored, from).then(() => from) });
   }
 
   async save(): Promise<Blob> {
-    const { options, state, time, power, plan } = this.parts;
+    const { options, state, time, power } = this.parts;
     const copy = async (): Promise<SavedCluster> => {
-      const [stored, machines] = [state.stored, plan()];
-      const images = await copyDisks(options, stored, machines, power);
-      return [savedStateOf(stored, machines, time.nowMs), ...images];
+      const { stored } = state;
+      const images = await copyDisks(options, stored, power);
+      return [savedStateOf(stored, time.nowMs), ...images];
     };
     return options.file.write(await this.#inTurn(() => time.hold(copy)));
   }
@@ -74,7 +80,7 @@ export class Clusters {
       await time.hold(() => this.#replaceBy(saved));
       this.#startAnother();
     });
-    if (time.open.rate > 0) await ignoreFailure(this.boot.ready, 'a cluster without a quorum is loaded all the same');
+    if (time.api.rate > 0) await ignoreFailure(this.#boot.ready, 'a cluster without a quorum is loaded all the same');
   }
 
   /** `mayBePrepared` is false if the cluster has to boot. */
@@ -83,23 +89,23 @@ export class Clusters {
       if (this.onDiscard) await this.#discardHome();
       await this.#replaceWithNew(spec, mayBePrepared);
     });
-    await this.boot.ready;
+    await this.#boot.ready;
   }
 
   async take(name: unknown = ''): Promise<SnapshotInfo> {
     if (typeof name !== 'string' || name.length > NAME_LENGTH_MAX)
       throw new TypeError(`a snapshot's name is a string of at most ${NAME_LENGTH_MAX} characters`);
     return this.#inTurn(async () => {
-      await this.boot.started;
-      return this.store.add(await this.capture.take(), name.trim());
+      await this.#boot.started;
+      return this.store.add(await this.#capture.take(), name.trim());
     });
   }
 
   /** Takes a snapshot that the lab neither lists nor keeps. `isBusy` says that a user's command is running, which no snapshot holds. */
   copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }> {
     return this.#inTurn(async () => {
-      await this.boot.started;
-      return { snapshot: await this.capture.take(), isBusy: this.capture.hadCommands };
+      await this.#boot.started;
+      return { snapshot: await this.#capture.take(), isBusy: this.#capture.hadCommands };
     });
   }
 
@@ -169,13 +175,13 @@ export class Clusters {
   /** Ends the machines and keeps their workers for another lab, if `wake` can bring the cluster back without losing anything. */
   async suspend(): Promise<void> {
     await this.#inTurn(async () => {
-      if (this.#suspended || this.boot.sinceWallMs !== undefined) return;
+      if (this.#suspended || this.parts.bootStatus.sinceWallMs !== undefined) return;
       // A cluster that can't be copied keeps its workers, and stays paused.
-      const [taken] = await Promise.allSettled([this.capture.takeIfIdle()]);
+      const [taken] = await Promise.allSettled([this.#capture.takeIfIdle()]);
       if (taken.status === 'rejected' || !taken.value) return;
       this.#suspended = taken.value;
       this.parts.terminals.detach();
-      this.boot.cancel();
+      this.#boot.cancel();
       this.parts.roster.cutPower(true);
     });
   }
@@ -201,8 +207,17 @@ export class Clusters {
     });
   }
 
+  /** Ends the machines and closes the lab. With `keepsWorkers`, another lab may reuse their workers. */
+  close(keepsWorkers: boolean): void {
+    const { options, state, roster } = this.parts;
+    state.isClosed = true;
+    this.#boot.cancel();
+    roster.cutPower(keepsWorkers);
+    options.dataCentre.close();
+  }
+
   #inTurn<T>(work: () => Promise<T>): Promise<T> {
-    const begin = (): Promise<T> => (this.parts.isClosed() ? Promise.reject(new Error('the lab was closed')) : work());
+    const begin = (): Promise<T> => (this.parts.state.isClosed ? Promise.reject(new Error('the lab was closed')) : work());
     const turn = this.#lastTurn.then(begin);
     this.#lastTurn = ignoreFailure(turn, 'the caller gets the error').then(() => undefined);
     return turn;
@@ -210,18 +225,18 @@ export class Clusters {
 
   #start(): void {
     const { parts } = this;
-    this.boot.remark();
-    if (!parts.state.stored.isUnprepared) return this.boot.begin();
-    this.boot.begin({ find: (isCurrent) => usePrepared(parts, isCurrent) });
+    this.#boot.emitRemarks();
+    if (!parts.state.stored.isUnprepared) return this.#boot.begin();
+    this.#boot.begin({ find: (isCurrent) => usePrepared(parts, isCurrent) });
     // No other cluster may take the disks while they're being filled.
-    this.#lastTurn = Promise.all([this.#lastTurn, this.boot.started]);
+    this.#lastTurn = Promise.all([this.#lastTurn, this.#boot.started]);
   }
 
   #announce(): void {
-    const { events, state, onFaults } = this.parts;
+    const { events, state, faults } = this.parts;
     this.revisions.raise();
     events.emit('cluster', state.stored.spec);
-    onFaults();
+    faults.publish();
   }
 
   #startAnother(): void {
@@ -229,7 +244,7 @@ export class Clusters {
     this.#announce();
     this.#start();
     void ignoreFailure(
-      this.boot.ready.then(() => this.#skipRevisions()),
+      this.#boot.ready.then(() => this.#skipRevisions()),
       'lab.ready reports a failed boot',
     );
   }
@@ -238,24 +253,24 @@ export class Clusters {
     this.revisions.apply(this.parts.power.running.get(WORKSTATION) && this.parts.power.workstation());
   }
 
-  /** Ends every machine. None can be switched on until there is a plan again. */
+  /** Ends every machine. None can be switched on until `#usePlan` is called. */
   #endCluster(): void {
-    this.boot.cancel();
-    this.capture.forget();
-    this.parts.setPlan([]);
+    this.#boot.cancel();
+    this.#capture.forget();
+    this.parts.state.isReplacing = true;
     this.parts.roster.cutPower(true);
   }
 
   #usePlan(plan: ClusterSnapshot['state']['plan']): void {
-    this.parts.setPlan(plan);
+    this.parts.state.isReplacing = false;
     this.parts.roster.replace(plan);
   }
 
   /** Switches to a snapshot's disks and state, and ends the current cluster. If it rejects, the current cluster keeps running. */
   async #switchTo(snapshot: ClusterSnapshot): Promise<void> {
-    const { options, state, time, plan, terminals } = this.parts;
+    const { options, state, time, terminals } = this.parts;
     await time.hold(async () => {
-      const [old, oldNames] = [state.stored, namesOf(plan())];
+      const [old, oldNames] = [state.stored, namesOf(state.plan)];
       const after = (): StoredLab => ({
         ...stateAfter(state.stored, snapshot.state),
         usesSecondDisks: old.usesSecondDisks ? undefined : true,
@@ -264,7 +279,7 @@ export class Clusters {
       try {
         await writeDisks(options, after(), snapshot);
         // The page may have opened the stored cluster again by now.
-        if (this.parts.isClosed()) throw new Error('the lab was closed');
+        if (this.parts.state.isClosed) throw new Error('the lab was closed');
         await state.replace(after());
       } catch (cause) {
         await ignoreFailure(wipeDisks(options, after(), namesOf(snapshot.state.plan)), 'the first error is thrown below');
@@ -290,15 +305,15 @@ export class Clusters {
 
   /** Resolves when the cluster answers, or when it's clear that it won't. */
   async #resume(snapshot: ClusterSnapshot): Promise<void> {
-    this.boot.begin({ find: () => Promise.resolve(snapshot), isStored: true });
-    await (snapshot.bootWallMs === undefined ? ignoreFailure(this.boot.ready, 'lab.ready reports a failed boot') : this.boot.started);
+    this.#boot.begin({ find: () => Promise.resolve(snapshot), isStored: true });
+    await (snapshot.bootWallMs === undefined ? ignoreFailure(this.#boot.ready, 'lab.ready reports a failed boot') : this.#boot.started);
   }
 
   async #replaceBy(saved: SavedCluster): Promise<void> {
-    const { options, state, time, plan } = this.parts;
+    const { options, state, time } = this.parts;
     const [loaded] = saved;
     await beginLoad(options, saved, async () => {
-      const replaces = namesOf(plan()).map((name) => diskName(state.stored, name));
+      const replaces = namesOf(state.plan).map((name) => diskName(state.stored, name));
       await state.replace({ ...stateAfter(state.stored, loaded), replaces });
       // This follows the commit at once, so no boot of the old cluster can continue with the new state.
       this.#endCluster();
@@ -312,7 +327,7 @@ export class Clusters {
   /** Deletes the current cluster and starts a new one. */
   async #replaceWithNew(spec: ClusterSpec, mayBePrepared: boolean): Promise<void> {
     const { options, state, time, roster } = this.parts;
-    const old = state.stored.plan ?? this.parts.plan();
+    const old = state.stored.plan;
     const plan = planMachines(spec);
     this.#endCluster();
     // Incarnations (boot numbers) keep increasing, so late messages from the old cluster can't be mistaken for the new one's.
@@ -328,7 +343,7 @@ export class Clusters {
       // A restore that was interrupted may have left disks of machines that only the new cluster has.
       await wipeDisks(options, state.stored, [...new Set(namesOf([...old, ...plan]))]);
     } catch (error) {
-      this.parts.setPlan(old);
+      state.isReplacing = false;
       for (const machine of roster.machines.values()) machine.publish();
       throw error;
     }

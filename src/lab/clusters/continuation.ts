@@ -2,7 +2,7 @@
 import type { management } from '#contracts';
 import { ignoreFailure } from '#stdlib';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
-import { factEvent } from '../spec/facts.ts';
+import { factEvent } from '../facts/facts.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 
@@ -14,7 +14,7 @@ export interface Continuation extends Pick<ClusterSnapshot, 'frozen' | 'skews' |
 export const continuationOf = ({ frozen, skews, bootWallMs }: ClusterSnapshot): Continuation => ({ frozen, skews, bootWallMs, booted: [] });
 
 /** A disk that refuses writes still has the memory from before its fault. */
-const canSave = ({ disks }: StoredLab, name: string): boolean => disks?.[name] !== 'full' && disks?.[name] !== 'read-only';
+const canSave = ({ disks }: StoredLab, name: string): boolean => disks[name] !== 'full' && disks[name] !== 'read-only';
 
 /** Whether the saved memory on a machine's disk is current enough to resume from. */
 export const mayResume = (stored: StoredLab, name: string): boolean =>

@@ -58,12 +58,12 @@ function faultNamed(name: string, place: FaultPlace): Fault {
   return found;
 }
 
-/** `begin` and `end` of `lab.faults`. */
-export const faultActs = (lab: Lab): Pick<Lab['faults'], 'begin' | 'end'> => ({
-  begin: async (name, place = EVERYWHERE) => faultNamed(name, place).act(lab, place),
+/** Implements `lab.faults.begin` and `lab.faults.end`. `lab` returns the lab that they belong to. */
+export const faultActs = (lab: () => Lab): Pick<Lab['faults'], 'begin' | 'end'> => ({
+  begin: async (name, place = EVERYWHERE) => faultNamed(name, place).act(lab(), place),
   async end(name, place = EVERYWHERE) {
     const { remedy } = faultNamed(name, place);
     if (!remedy) throw new Error(`${name} is a one-time action, so there is nothing to end`);
-    await remedy.act(lab, place);
+    await remedy.act(lab(), place);
   },
 });

@@ -1,5 +1,5 @@
 /** Every write to a disk takes much longer. */
-import { DISK_LATENCY_MAX_MS } from '../spec/disk-latency.ts';
+import { DISK_LATENCY_MAX_MS } from '../storage/disk-latency.ts';
 import { diskFault, drawnDisk } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 

@@ -1,5 +1,6 @@
 /** `import … from 'tabernetes/simulated'`: the same cluster in one Node thread, on a virtual clock, for tests. */
-import { DEFAULT_SPEC, type Downloads, type Lab, type NewClusterSpec, type PreparedClusterCache } from '#lab';
+import type { Downloads, Lab, NewClusterSpec, PreparedClusterCache } from '#lab';
+import { DEFAULT_SPEC } from '#spec';
 import { createPreparedClusters as createCache, simulatedLab } from '#lab/simulated';
 import { CallDriver } from './call-driver.ts';
 import { drivenLab } from './driven-lab.ts';

@@ -1,6 +1,5 @@
 /** The types that both entries of the package give to their users. */
 export type {
-  ClusterSpec,
   ComponentInfo,
   Downloads,
   FileData,
@@ -13,9 +12,9 @@ export type {
   Lifecycle,
   LifecycleTransition,
   MachineInfo,
-  MachineRole,
   RunOutput,
   SnapshotInfo,
   TerminalSession,
   UploadEntry,
 } from '#lab';
+export type { ClusterSpec, MachineRole } from '#spec';

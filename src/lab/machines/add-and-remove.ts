@@ -1,31 +1,28 @@
 /** Adds machines to a running cluster and removes them. Joining is left to kubeadm, and cleaning up after a removal to the learner. */
-import type { AddedMachine, PlannedMachine } from '../spec/cluster-spec.ts';
-import { planAddition, whyNotAdded } from '../spec/cluster-spec.ts';
+import { planAddition, whyNotAdded, type AddedMachine, type PlannedMachine } from '#spec';
 import type { Events } from '../api/events.ts';
-import { factEvent } from '../spec/facts.ts';
-import type { MachineInfo, RunOutput } from '../api/lab.ts';
-import type { StoredLab } from '../storage/lab-store.ts';
-import type { Power } from './power.ts';
-import type { Roster } from './roster.ts';
+import { factEvent } from '../facts/facts.ts';
+import type { MachineInfo } from '../api/lab.ts';
+import { diskName, type StoredLab } from '../storage/lab-store.ts';
+import type { ClusterParts } from './cluster-parts.ts';
 
-export interface MachineChanges {
-  /** Returns the current plan, which can change while a machine is joining. */
-  plan(): readonly PlannedMachine[];
-  stored(): StoredLab;
-  readonly roster: Roster;
-  readonly power: Power;
-  readonly events: Events;
-  /** Runs a line on the workstation. */
-  run(line: string): Promise<RunOutput>;
-  /** Stores a new plan and sends it to every running machine. */
-  replan(plan: readonly PlannedMachine[], change?: Partial<StoredLab>): Promise<void>;
-  wipe(name: string): Promise<void>;
-  nowMs(): number;
+/** Stores a new plan and sends it to every running machine. */
+async function replan({ state, events, power }: ClusterParts, change: Partial<StoredLab> & Pick<StoredLab, 'plan'>): Promise<void> {
+  const saved = state.save(change);
+  events.emit('change', {});
+  await saved;
+  await power.announcePlan();
+}
+
+/** Deletes a machine's disk and its certificate records. */
+async function wipe({ options, state, certificates }: ClusterParts, name: string): Promise<void> {
+  await options.dataCentre.wipe(options.cluster, [diskName(state.stored, name)]);
+  await certificates.forget(name);
 }
 
 /** The command a new machine joins with, from the workstation's kubeadm. */
-async function joinCommand(lab: MachineChanges): Promise<string> {
-  const { stdout, stderr, exitCode } = await lab.run('kubeadm token create --print-join-command');
+async function joinCommand(parts: ClusterParts): Promise<string> {
+  const { stdout, stderr, exitCode } = await parts.terminals.run('kubeadm token create --print-join-command', { session: 'lab' });
   if (exitCode !== 0) throw new Error(`no machine can join: ${stderr.split('\n')[0]!}`);
   return stdout.trim();
 }
@@ -59,52 +56,51 @@ function unlessEtcdFails(events: Events, name: string, joined: Promise<unknown>)
 }
 
 /** Plans a machine, powers it on and waits until it has joined. Rejects if it can't be added. */
-export async function addMachine(lab: MachineChanges, wanted: AddedMachine): Promise<MachineInfo> {
+export async function addMachine(parts: ClusterParts, wanted: AddedMachine): Promise<MachineInfo> {
   const assertCanAdd = (): void => {
-    const why = whyNotAdded(wanted, lab.plan(), lab.stored().spec);
+    const why = whyNotAdded(wanted, parts.state.plan, parts.state.stored.spec);
     if (why) throw new Error(why);
   };
   assertCanAdd();
-  const command = wanted.role === 'etcd' || wanted.role === 'host' ? undefined : await joinCommand(lab);
+  const command = wanted.role === 'etcd' || wanted.role === 'host' ? undefined : await joinCommand(parts);
   // Check again, because another machine may have been added meanwhile. There is no await between here and the new plan.
   assertCanAdd();
-  const { spec, removed = [] } = lab.stored();
+  const { spec, removed } = parts.state.stored;
   const planned: PlannedMachine = {
-    ...planAddition(wanted, lab.plan(), spec, removed),
+    ...planAddition(wanted, parts.state.plan, spec, removed),
     ...(command === undefined ? {} : { joinCommand: command }),
   };
-  lab.roster.add(planned);
+  parts.roster.add(planned);
   // A restore that was interrupted may have left a disk of this name.
   await Promise.all([
-    lab.wipe(planned.name),
-    lab.replan([...lab.plan(), planned], { removed: removed.filter((name) => name !== planned.name) }),
+    wipe(parts, planned.name),
+    replan(parts, { plan: [...parts.state.plan, planned], removed: removed.filter((name) => name !== planned.name) }),
   ]);
-  const startedWallMs = lab.nowMs();
-  const voting = planned.role === 'etcd' ? untilVoting(lab.events, planned.name) : undefined;
-  const machine = lab.power.machine(planned.name);
+  const startedWallMs = parts.time.nowMs;
+  const voting = planned.role === 'etcd' ? untilVoting(parts.events, planned.name) : undefined;
+  const machine = parts.power.machine(planned.name);
   // Someone may have switched it on while the plan was being stored.
-  if (!machine.management) await lab.power.switchOn(planned.name);
+  if (!machine.management) await parts.power.switchOn(planned.name);
   if (planned.role === 'host') return machine.info;
-  const joined = voting ?? lab.power.workstation().awaitReady({ nodes: [planned.name], sinceWallMs: startedWallMs, hasControlPlane: true });
-  await unlessEtcdFails(lab.events, planned.name, joined);
+  const joined =
+    voting ?? parts.power.workstation().awaitReady({ nodes: [planned.name], sinceWallMs: startedWallMs, hasControlPlane: true });
+  await unlessEtcdFails(parts.events, planned.name, joined);
   return machine.info;
 }
 
 /** Removes a machine and wipes its disk. Rejects for the load balancer and the workstation. */
-export async function removeMachine(lab: MachineChanges, { name, role }: PlannedMachine): Promise<void> {
+export async function removeMachine(parts: ClusterParts, { name, role }: PlannedMachine): Promise<void> {
   if (role === 'load-balancer' || role === 'workstation')
     throw new Error(`the ${role} belongs to every lab; you can power it off, but not remove it`);
-  const stored = lab.stored();
-  lab.roster.remove(name);
+  const stored = parts.state.stored;
+  parts.roster.remove(name);
   const links = Object.fromEntries(Object.entries(stored.links).filter(([link]) => !link.split('>').includes(name)));
-  const { [name]: _fault, ...disks } = stored.disks ?? {};
+  const { [name]: _fault, ...disks } = stored.disks;
   const { [name]: _latency, ...diskLatencies } = stored.diskLatencies ?? {};
   // Keep its incarnation (boot number), so that a later machine with the same name isn't mistaken for it.
   const machines = { ...stored.machines, [name]: { power: 'off' as const, incarnation: stored.machines[name]?.incarnation ?? 0 } };
-  await lab.replan(
-    lab.plan().filter((machine) => machine.name !== name),
-    { links, disks, diskLatencies, machines, removed: [...(stored.removed ?? []), name] },
-  );
-  await lab.wipe(name);
-  lab.events.emit('notice', factEvent({ what: 'taken-away', machine: name, role }));
+  const plan = stored.plan.filter((machine) => machine.name !== name);
+  await replan(parts, { plan, links, disks, diskLatencies, machines, removed: [...stored.removed, name] });
+  await wipe(parts, name);
+  parts.events.emit('notice', factEvent({ what: 'taken-away', machine: name, role }));
 }

@@ -1,30 +1,26 @@
-/** The parts of one lab, as its boots, resets and snapshots use them. Types only. */
-import type { Certificates } from './certificates.ts';
-import type { ClockSkews } from './clock-skews.ts';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
-import type { Events } from '../api/events.ts';
+/**
+ * Builds the parts of one lab, as its boots, resets and snapshots use them. Each part gets only parts that were built before it. Where an
+ * earlier part has to notify a later one, the later one subscribes to its `Listeners`.
+ */
 import type { LabOptions } from '../api/lab-options.ts';
-import type { LabState } from '../state/lab-state.ts';
-import type { LabTime } from '../state/lab-time.ts';
-import type { Power } from './power.ts';
-import type { Roster } from './roster.ts';
-import type { Terminals } from '../workstation/terminals.ts';
+import type { StoredLab } from '../storage/lab-store.ts';
+import { createTerminals, type Terminals } from '../workstation/terminals.ts';
+import { createCertificates, type Certificates } from './certificates.ts';
+import { createClockSkews, type ClockSkews } from './clock-skews.ts';
+import { createLinksAndDisks, type LinksAndDisks } from './links-and-disks.ts';
+import { createMachineParts, type MachineParts } from './machine-parts.ts';
 
-export interface ClusterParts {
-  readonly options: LabOptions;
-  readonly state: LabState;
-  readonly time: LabTime;
-  readonly events: Events;
-  readonly roster: Roster;
-  readonly power: Power;
+export interface ClusterParts extends MachineParts {
   readonly certificates: Certificates;
+  readonly links: LinksAndDisks;
   readonly skews: ClockSkews;
   readonly terminals: Terminals;
-  /** It's empty while one cluster is replacing another. */
-  readonly plan: () => readonly PlannedMachine[];
-  readonly setPlan: (plan: readonly PlannedMachine[]) => void;
-  /** When the boot that is in progress began. */
-  readonly bootWallMs: () => number | undefined;
-  readonly onFaults: () => void;
-  readonly isClosed: () => boolean;
+}
+
+export function createClusterParts(options: LabOptions, stored: StoredLab): ClusterParts {
+  const parts = createMachineParts(options, stored);
+  const certificates = createCertificates(parts);
+  const links = createLinksAndDisks(parts);
+  const skews = createClockSkews(parts, certificates);
+  return { ...parts, certificates, links, skews, terminals: createTerminals(parts.power) };
 }

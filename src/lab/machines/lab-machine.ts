@@ -1,16 +1,17 @@
 /** One machine of the lab. An actor of `machineMachine` decides its state, and this class carries out the effects on its worker. */
 import type { management } from '#contracts';
 import { machineMachine, startLifecycle, type LifecycleActor, type MachineEffects, type MachineEvent } from '#lifecycle';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
-import { LabError } from '../spec/facts.ts';
+import type { PlannedMachine } from '#spec';
+import { LabError } from '../facts/facts.ts';
 import type { ComponentInfo, LabEvents, MachineInfo } from '../api/lab.ts';
+import type { Events } from '../api/events.ts';
+import type { Listeners } from '../state/listeners.ts';
 import { MachineWorker, type RunningMachine, type WorkerEnvironment } from './machine-worker.ts';
 
 export interface MachineEnvironment extends WorkerEnvironment {
-  /** The machine's state or one of its components has changed. */
-  readonly onChange: (machine: LabMachine) => void;
-  /** A user has changed something on the machine. */
-  readonly onUserChange: (machine: LabMachine) => void;
+  readonly events: Events;
+  /** Notified with a machine's name when it has lost its power. It may be notified again while the machine stays off. */
+  readonly onPowerCut: Listeners<[name: string]>;
 }
 
 function componentInfo(status: management.ComponentStatus): ComponentInfo {
@@ -58,7 +59,8 @@ export class LabMachine {
       setFrozen: (isFrozen) => void (this.#freezing = this.#worker?.management?.signal(undefined, isFrozen ? 'STOP' : 'CONT')),
       abandonCalls: () => environment.stuck.abandonCalls(planned.name),
     };
-    const clock = { after: rejectDelay, wallMs: environment.nowMs, monotonicMs: environment.nowMs };
+    const nowMs = (): number => environment.time.nowMs;
+    const clock = { after: rejectDelay, wallMs: nowMs, monotonicMs: nowMs };
     this.#actor = startLifecycle(machineMachine, { kind: 'machine', name: planned.name, clock, input: effects });
   }
 
@@ -120,11 +122,11 @@ export class LabMachine {
     this.#keepsWorker = false;
   }
 
-  /** Calls `onUserChange` if the number of user changes since power-on has grown. */
+  /** Emits `change` if the number of user changes since power-on has grown. */
   countChanges(changeCount: number): void {
     if (changeCount <= this.#changeCount) return;
     this.#changeCount = changeCount;
-    this.#environment.onUserChange(this);
+    this.#environment.events.emit('change', { machine: this.planned.name });
   }
 
   /** Asks for the components' states instead of waiting for telemetry. */
@@ -136,8 +138,11 @@ export class LabMachine {
     this.publish();
   }
 
+  /** Emits the `machine` event with the current state. */
   publish(): void {
-    this.#environment.onChange(this);
+    const { events, onPowerCut } = this.#environment;
+    if (!this.management) onPowerCut.notify(this.planned.name);
+    events.emit('machine', this.info);
   }
 
   /** Returns the management calls, or throws an error that says why there are none. */

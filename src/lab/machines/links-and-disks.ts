@@ -1,17 +1,18 @@
 /** Active link and disk faults. They survive a reload, and are reapplied when a machine is powered on. */
 import type { management } from '#contracts';
-import type { Lab } from '../api/lab.ts';
+import type { Lab, LabFault } from '../api/lab.ts';
 import type { LabState } from '../state/lab-state.ts';
-import { DISK_LATENCY_MAX_MS, isDiskLatency } from '../spec/disk-latency.ts';
-import { diskSettingsOf, type DiskFault } from '../storage/lab-store.ts';
+import { DISK_LATENCY_MAX_MS, isDiskLatency } from '../storage/disk-latency.ts';
+import { diskSettingsOf, type DiskFault, type StoredLab } from '../storage/lab-store.ts';
+import { Listeners } from '../state/listeners.ts';
+import type { MachineParts } from './machine-parts.ts';
 import type { Power } from './power.ts';
 
 export interface LinksAndDisks {
   readonly network: Lab['network'];
   readonly disk: Lab['disk'];
-  readonly faults: Pick<Lab['faults'], 'list'>;
-  /** Sends the stored link faults to the running machines. */
-  apply(): Promise<void>;
+  /** Notified after a link or disk fault has changed. */
+  readonly onChange: Listeners;
 }
 
 type Links = Readonly<Record<string, management.LinkFault>>;
@@ -20,29 +21,27 @@ const linkOf = (from: string, to: string): string => `${from}>${to}`;
 
 const faulty = (links: Links): Links => Object.fromEntries(Object.entries(links).filter(([, fault]) => Object.keys(fault).length > 0));
 
-export function createLinksAndDisks(state: LabState, power: () => Power, onFaults: () => void): LinksAndDisks {
-  const faults: LinksAndDisks['faults'] = {
-    list: () => [
-      ...Object.entries(state.stored.links).map(([link, fault]) => {
-        const [from = '', to = ''] = link.split('>');
-        return { kind: 'link' as const, from, to, fault };
-      }),
-      ...Object.entries(state.stored.disks ?? {}).map(([machine, fault]) => ({
-        kind: 'disk' as const,
-        machine,
-        fault,
-        ...(state.stored.diskLatencies?.[machine] && { latencyMs: state.stored.diskLatencies[machine] }),
-      })),
-    ],
-  };
+const listFaults = ({ links, disks, diskLatencies }: StoredLab): LabFault[] => [
+  ...Object.entries(links).map(([link, fault]) => {
+    const [from = '', to = ''] = link.split('>');
+    return { kind: 'link' as const, from, to, fault };
+  }),
+  ...Object.entries(disks).map(([machine, fault]) => ({
+    kind: 'disk' as const,
+    machine,
+    fault,
+    ...(diskLatencies?.[machine] && { latencyMs: diskLatencies[machine] }),
+  })),
+];
+
+export function createLinksAndDisks({ state, power, faults }: MachineParts): LinksAndDisks {
+  const onChange = new Listeners();
   /** Reads each fault from the current state, which may have changed since the caller started. */
   const apply = async (links: Iterable<string>): Promise<void> => {
     await Promise.all(
       [...links].map((link) => {
         const [from = '', to = ''] = link.split('>');
-        return power()
-          .running.get(to)
-          ?.linkFault(power().machine(from).planned.address, state.stored.links[link] ?? {});
+        return power.running.get(to)?.linkFault(power.machine(from).planned.address, state.stored.links[link] ?? {});
       }),
     );
   };
@@ -50,12 +49,14 @@ export function createLinksAndDisks(state: LabState, power: () => Power, onFault
     const touched = new Set([...Object.keys(state.stored.links), ...Object.keys(links)]);
     await state.save({ links: faulty(links) });
     await apply(touched);
-    onFaults();
+    onChange.notify();
   };
-  const named = (name: string): string => power().machine(name).planned.name;
+  const named = (name: string): string => power.machine(name).planned.name;
+  faults.addSource(() => listFaults(state.stored));
+  onChange.add(() => faults.publish());
+  power.onBooted.add(() => apply(Object.keys(state.stored.links)));
   return {
-    faults,
-    apply: () => apply(Object.keys(state.stored.links)),
+    onChange,
     network: {
       async partition(...groups) {
         const links: Record<string, management.LinkFault> = { ...state.stored.links };
@@ -71,24 +72,22 @@ export function createLinksAndDisks(state: LabState, power: () => Power, onFault
       link: async (a, b, fault) => setLinks({ ...state.stored.links, [linkOf(named(a), named(b))]: fault }),
       heal: () => setLinks({}),
     },
-    disk: diskControls(state, power, onFaults),
+    disk: diskControls(state, power, onChange),
   };
 }
 
-function diskControls(state: LabState, power: () => Power, onFaults: () => void): Lab['disk'] {
+function diskControls(state: LabState, power: Power, onChange: Listeners): Lab['disk'] {
   async function set(machine: string, fault: DiskFault | 'none', latencyMs?: number): Promise<void> {
-    const { name } = power().machine(machine).planned;
-    const { [name]: _fault, ...disks } = state.stored.disks ?? {};
+    const { name } = power.machine(machine).planned;
+    const { [name]: _fault, ...disks } = state.stored.disks;
     const { [name]: _latency, ...diskLatencies } = state.stored.diskLatencies ?? {};
     const saved = state.save({
       disks: fault === 'none' ? disks : { ...disks, [name]: fault },
       diskLatencies: latencyMs ? { ...diskLatencies, [name]: latencyMs } : diskLatencies,
     });
-    await power()
-      .running.get(name)
-      ?.diskFault(...diskSettingsOf(state.stored, name));
+    await power.running.get(name)?.diskFault(...diskSettingsOf(state.stored, name));
     await saved;
-    onFaults();
+    onChange.notify();
   }
   return {
     fault: (machine, fault) => set(machine, fault),

@@ -2,35 +2,31 @@
 import type { management, workstation } from '#contracts';
 import type { BootRequest } from '#lifecycle';
 import { errorMessage } from '#stdlib';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
-import { LabError } from '../spec/facts.ts';
-import { diskSettingsOf } from '../storage/lab-store.ts';
+import type { PlannedMachine } from '#spec';
+import { LabError } from '../facts/facts.ts';
+import { diskName, diskSettingsOf } from '../storage/lab-store.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import type { LabState } from '../state/lab-state.ts';
+import type { LabTime } from '../state/lab-time.ts';
+import type { Listeners } from '../state/listeners.ts';
+import type { BootStatus } from './boot-status.ts';
+import type { CertificateChecks } from './certificate-checks.ts';
+import type { Provisioning } from './provisioning.ts';
 import type { StuckCalls } from './stuck-calls.ts';
-import { diskName } from '../storage/lab-store.ts';
 
 /** The management calls of a machine that has booted. */
 export type RunningMachine = management.MachineManagement & Partial<workstation.WorkstationManagement>;
 
-/** The certificate hooks that run around a boot. */
-export interface BootCertificates {
-  /** Returns the certificate action to run before the machine starts its programs, or undefined for an ordinary boot. */
-  orderFor(name: string): Promise<management.CertificateOrder> | undefined;
-  /** The machine has booted and has carried out `order`. */
-  onBooted(name: string, machine: RunningMachine, order: management.CertificateOrder | undefined): void;
-}
-
 export interface WorkerEnvironment {
   readonly options: LabOptions;
   readonly state: LabState;
+  readonly time: LabTime;
   readonly stuck: StuckCalls;
-  readonly certificates: BootCertificates;
-  readonly nowMs: () => number;
-  /** Returns the saved memory that a machine resumes from, if any. */
-  readonly takeMemory: (name: string) => Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'>;
-  /** Describes the cluster and its other machines. */
-  readonly provisioning: () => Readonly<Record<string, unknown>>;
+  readonly bootStatus: BootStatus;
+  readonly certificateChecks: CertificateChecks;
+  readonly provisioning: () => Provisioning;
+  /** Notified when a machine has booted, with the certificate action that it ran during the boot. */
+  readonly onMachineBooted: Listeners<[name: string, machine: RunningMachine, done: management.CertificateAction | undefined]>;
 }
 
 /** The result of a boot, as an event for the lifecycle. */
@@ -69,25 +65,25 @@ export class MachineWorker {
   }
 
   async #boot({ incarnation, mayStart }: BootRequest, report: (result: BootResult) => void): Promise<void> {
-    const { options, state, stuck, certificates, nowMs, provisioning } = this.#environment;
+    const { options, state, time, stuck, bootStatus, certificateChecks, provisioning, onMachineBooted } = this.#environment;
     const { dataCentre, cluster, storage, assets = {} } = options;
     const { name, role, address, zone } = this.#machine;
     await mayStart;
     this.#throwIfTerminated();
-    const order = await certificates.orderFor(name);
+    const order = await certificateChecks.orderFor(name);
     this.#throwIfTerminated();
     this.#powerOff = (keepsWorker) => (keepsWorker && dataCentre.retire ? dataCentre.retire(name) : dataCentre.powerOff(name));
     const message: management.BootMessage = {
       cluster,
       machine: name,
       disk: diskName(state.stored, name),
-      ...this.#environment.takeMemory(name),
+      ...bootStatus.takeMemory(name),
       role,
       address,
       zone,
       seed: `${state.stored.spec.seed}`,
       incarnation,
-      wallMs: nowMs(),
+      wallMs: time.nowMs,
       storage,
       provisioning: provisioning(),
       ...(order && { certificates: order }),
@@ -109,7 +105,7 @@ export class MachineWorker {
     }
     this.#management = dataCentre.onSilence ? stuck.guard(name, machine) : machine;
     report({ type: 'BOOTED' });
-    certificates.onBooted(name, this.#management, order);
+    onMachineBooted.notify(name, this.#management, order?.action);
   }
 
   #throwIfTerminated(): void {

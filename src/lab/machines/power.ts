@@ -3,38 +3,31 @@
  * outcome. Each boot gets a higher incarnation, which is stored before its worker starts, so two boots can never write to one disk.
  */
 import type { management, workstation } from '#contracts';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
-import { LabError } from '../spec/facts.ts';
+import { LabError } from '../facts/facts.ts';
 import type { LabMachine } from './lab-machine.ts';
 import type { LabState } from '../state/lab-state.ts';
+import { Listeners } from '../state/listeners.ts';
 import type { RunningMachine } from './machine-worker.ts';
+import type { Provisioning } from './provisioning.ts';
 import type { Roster } from './roster.ts';
 
 type Signal = Parameters<management.MachineManagement['signal']>[1];
 
-export interface PowerOptions {
-  readonly state: LabState;
-  readonly roster: Roster;
-  /** The machines that can be switched. There are none while the cluster is being replaced. */
-  readonly plan: () => readonly PlannedMachine[];
-  readonly provisioning: () => Readonly<Record<string, unknown>>;
-  readonly isClosed: () => boolean;
-  /** Applies the link faults to machines that have just booted. */
-  readonly onBooted: () => Promise<void>;
-}
-
 /** Every method that takes a name throws or rejects if no machine has that name. */
 export class Power {
-  readonly #options: PowerOptions;
+  /** Notified when machines that were switched on together have finished booting. The caller's promise waits for the listeners. */
+  readonly onBooted = new Listeners<[], Promise<void>>();
   #lastRestart: Promise<void> | undefined;
 
-  constructor(options: PowerOptions) {
-    this.#options = options;
-  }
+  constructor(
+    private readonly state: LabState,
+    private readonly roster: Roster,
+    private readonly provisioning: () => Provisioning,
+  ) {}
 
   /** The machines that have booted, as of this moment. */
   get running(): ReadonlyMap<string, RunningMachine> {
-    const { machines } = this.#options.roster;
+    const { machines } = this.roster;
     return new Map([...machines].flatMap(([name, { management }]) => (management ? [[name, management] as const] : [])));
   }
 
@@ -44,8 +37,8 @@ export class Power {
   }
 
   machine(name: string): LabMachine {
-    const names = this.#options.plan().map((planned) => planned.name);
-    const machine = names.includes(name) ? this.#options.roster.machines.get(name) : undefined;
+    const names = this.state.plan.map((planned) => planned.name);
+    const machine = names.includes(name) ? this.roster.machines.get(name) : undefined;
     if (!machine) throw new Error(`no machine "${name}"; there are ${names.join(', ') || 'none until the new cluster starts'}`);
     return machine;
   }
@@ -56,7 +49,7 @@ export class Power {
   }
 
   workstation(): workstation.WorkstationManagement {
-    const machine = this.#options.roster.machines.get('workstation');
+    const machine = this.roster.machines.get('workstation');
     if (!machine) throw new LabError({ what: 'off', machine: 'workstation' });
     return machine.requireManagement() as workstation.WorkstationManagement;
   }
@@ -74,12 +67,12 @@ export class Power {
    */
   async switchOnCluster(names: readonly string[], mayStart: Promise<unknown>, isStored = false): Promise<void> {
     const machines = names.map((name) => this.machine(name));
-    await this.#boot(machines, ['POWER_ON'], mayStart, [...this.#options.roster.machines.values()], isStored);
+    await this.#boot(machines, ['POWER_ON'], mayStart, [...this.roster.machines.values()], isStored);
   }
 
   /** Cuts the power. Nothing is flushed, and a boot in progress is canceled. */
   async switchOff(name: string): Promise<void> {
-    const { state } = this.#options;
+    const { state } = this;
     const machine = this.machine(name);
     machine.send({ type: 'POWER_OFF' });
     const { incarnation = 0 } = state.stored.machines[name] ?? {};
@@ -98,6 +91,11 @@ export class Power {
   /** Restarts machines together, for the lab's own purposes. It doesn't count as `lastRestart`. */
   restartAll(machines: readonly LabMachine[]): Promise<void> {
     return this.#boot(machines, ['RESTART', 'POWER_ON']);
+  }
+
+  /** Sends the current plan to every running machine. */
+  async announcePlan(): Promise<void> {
+    await Promise.all([...this.running.values()].map((machine) => machine.planChanged(this.provisioning())));
   }
 
   /** Sends a signal to a component. Without a component, `STOP` and `CONT` freeze and thaw the whole machine. */
@@ -119,8 +117,8 @@ export class Power {
     published?: readonly LabMachine[],
     isStored = false,
   ): Promise<void> {
-    const { state, isClosed, onBooted } = this.#options;
-    if (isClosed()) throw new Error('the lab was closed');
+    const { state } = this;
+    if (state.isClosed) throw new Error('the lab was closed');
     const boots = machines.flatMap((machine) => {
       const { name } = machine.planned;
       const type = events.find((event) => machine.accepts(event));
@@ -138,7 +136,7 @@ export class Power {
     for (const machine of published ?? boots.map((boot) => boot.machine)) machine.publish();
     const failed = (await outcomes).find((outcome) => outcome.status === 'rejected');
     this.#announcePower();
-    await onBooted();
+    await this.onBooted.notifyInTurn();
     if (failed) throw failed.reason;
   }
 
@@ -147,8 +145,7 @@ export class Power {
    * doesn't wait. A machine that's off or broken gets them at its next boot.
    */
   #announcePower(): void {
-    const { plan, provisioning } = this.#options;
-    const names = plan()[0]?.isInCloud ? ['load-balancer', 'workstation'] : ['workstation'];
-    void Promise.allSettled(names.flatMap((name) => this.running.get(name)?.planChanged(provisioning()) ?? []));
+    const names = this.state.plan[0]?.isInCloud ? ['load-balancer', 'workstation'] : ['workstation'];
+    void Promise.allSettled(names.flatMap((name) => this.running.get(name)?.planChanged(this.provisioning()) ?? []));
   }
 }

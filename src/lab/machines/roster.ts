@@ -1,8 +1,8 @@
 /** The machines of the current cluster, by name. */
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
+import type { PlannedMachine } from '#spec';
 import { LabMachine, type MachineEnvironment } from './lab-machine.ts';
 
-export interface Roster {
+export interface Roster extends Pick<MachineEnvironment, 'onMachineBooted' | 'onPowerCut'> {
   readonly machines: ReadonlyMap<string, LabMachine>;
   /** Replaces all machines with those of another cluster, which are off. It notifies no listener. */
   replace(plan: readonly PlannedMachine[]): void;
@@ -14,15 +14,16 @@ export interface Roster {
   cutPower(keepsWorkers: boolean): void;
 }
 
-/** Creates an empty roster. `onPowerCut` is called for each machine that is removed or that `cutPower` switches off. */
-export function createRoster(environment: MachineEnvironment, onPowerCut: (name: string) => void): Roster {
-  const machines = new Map<string, LabMachine>();
+/** Creates a roster that keeps its machines in the map `machines`. */
+export function createRoster(machines: Map<string, LabMachine>, environment: MachineEnvironment): Roster {
   const cutPower = (names: readonly string[], keepsWorkers = false): void => {
     for (const name of names) machines.get(name)?.end(keepsWorkers);
-    for (const name of names) onPowerCut(name);
+    for (const name of names) environment.onPowerCut.notify(name);
   };
   return {
     machines,
+    onMachineBooted: environment.onMachineBooted,
+    onPowerCut: environment.onPowerCut,
     replace(plan) {
       cutPower([...machines.keys()]);
       machines.clear();

@@ -4,8 +4,7 @@
  */
 import type { management } from '#contracts';
 import { errorMessage } from '#stdlib';
-import { withVersion, type PlannedMachine } from '../spec/cluster-spec.ts';
-import { LabError } from '../spec/facts.ts';
+import { LabError } from '../facts/facts.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import { type StoredLab, diskName, type SavedState } from '../storage/lab-store.ts';
 import type { Power } from './power.ts';
@@ -25,7 +24,6 @@ const ROOM = '.room';
 export async function copyDisks(
   { dataCentre, cluster }: LabOptions,
   state: StoredLab,
-  plan: readonly PlannedMachine[],
   { running }: Power,
 ): Promise<management.DiskImage[]> {
   // A round trip to each machine ensures that even a busy one has received the pause.
@@ -35,7 +33,7 @@ export async function copyDisks(
   const count = (records: management.DiskImage['records']): void =>
     demandSize((length += records.reduce((sum, { value }) => sum + value.length, 0)));
   // A few full disks together would exhaust the page's memory, so they are copied one at a time and counted on the way.
-  for (const { name } of plan) {
+  for (const { name } of state.plan) {
     const cache = await running.get(name)?.pageCache();
     if (cache) count(cache.records);
     const disk = await dataCentre.readDisk(cluster, diskName(state, name));
@@ -47,8 +45,8 @@ export async function copyDisks(
 }
 
 /** Returns the part of the lab's state that goes into a saved cluster or snapshot. */
-export function savedStateOf(stored: StoredLab, plan: readonly PlannedMachine[], nowMs: number): SavedState {
-  const { spec, createdWallMs, machines, links, disks = {}, removed = [], certificates, diskLatencies } = stored;
+export function savedStateOf(stored: StoredLab, nowMs: number): SavedState {
+  const { spec, createdWallMs, machines, plan, links, disks, removed, certificates, diskLatencies } = stored;
   return {
     spec,
     createdWallMs,
@@ -58,8 +56,8 @@ export function savedStateOf(stored: StoredLab, plan: readonly PlannedMachine[],
     removed,
     links,
     disks,
+    certificates,
     ...(diskLatencies && { diskLatencies }),
-    ...(certificates && { certificates }),
     ...(stored.refusesMistakes && { refusesMistakes: true }),
     ...(stored.hasNoisyClient && { hasNoisyClient: true }),
   };
@@ -74,7 +72,6 @@ export function stateAfter(old: StoredLab, saved: SavedState): StoredLab {
   return {
     format: STORED_FORMAT,
     ...saved,
-    spec: withVersion(saved.spec),
     machines: Object.fromEntries(machines),
     ...(old.snapshots && { snapshots: old.snapshots }),
   };

@@ -1,6 +1,6 @@
 /** Keeps the lab from waiting for a machine that is stuck, which may never answer. */
 import type { management } from '#contracts';
-import { LabError } from '../spec/facts.ts';
+import { LabError } from '../facts/facts.ts';
 
 export interface StuckCalls {
   /**
@@ -14,8 +14,9 @@ export interface StuckCalls {
   abandonCalls(name: string): void;
 }
 
-/** `stuckNames` lists the machines that are stuck now. */
-export function createStuckCalls(stuckNames: () => readonly string[]): StuckCalls {
+/** `machines` is the roster's live map of machines by name. */
+export function createStuckCalls(machines: ReadonlyMap<string, { readonly state: string }>): StuckCalls {
+  const stuckNames = (): string[] => [...machines].flatMap(([name, { state }]) => (state === 'stuck' ? name : []));
   const waits = new Set<{ readonly machine: string | undefined; readonly abandon: () => void }>();
   /** Settles with `call`, or with `instead` once `machine` is stuck. Without a machine, any stuck one ends the wait. */
   const race = <T>(call: Promise<T>, machine: string | undefined, instead: () => T | Promise<T>): Promise<T> =>

@@ -1,7 +1,7 @@
 /** Builds a link that replays a learner's work. The topology goes into URL parameters, and files and commands into `run`. */
 /* eslint-disable no-control-regex -- the lines are typed into a terminal, to which control characters are keys */
 import { decodeBase64, encodeBase64Url } from '#stdlib';
-import { DEFAULT_SPEC } from '../spec/cluster-spec.ts';
+import { DEFAULT_SPEC } from '#spec';
 import type { Lab } from '../api/lab.ts';
 import { printed } from './printed.ts';
 

@@ -1,6 +1,7 @@
 /** Boots clusters in the simulator and takes a snapshot of each. The build ships such snapshots, and tests start from them. */
 import { withoutOutageParts } from '#host/simulated';
-import { shapeKey, type ClusterSnapshot, type ClusterSpec, type Lab, type PreparedClusterCache } from '#lab';
+import { shapeKey, type ClusterSnapshot, type Lab, type PreparedClusterCache } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { simulatedLab, SIMULATED_START_MS } from './simulated-lab.ts';
 
 /** The last statuses are written within this time after a cluster is ready. */

@@ -3,16 +3,14 @@ import { createSimulation, type Simulation } from '#host/simulated';
 import {
   createLab,
   memoryStore,
-  type ClusterSpec,
   type Lab,
   type LabOptions,
   type LabStore,
-  completeSpec,
   type ClusterSnapshot,
   shapeKey,
-  whySpecInvalid,
   type PreparedClusterCache,
 } from '#lab';
+import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
 import { simulatedDataCentre } from './data-centre.ts';

@@ -2,7 +2,7 @@
 import type { management } from '#contracts';
 import { ignoreFailure } from '#stdlib';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
-import { LabError } from '../spec/facts.ts';
+import { LabError } from '../facts/facts.ts';
 import type { LabMachine } from '../machines/lab-machine.ts';
 import { diskName } from '../storage/lab-store.ts';
 import { savedStateOf } from '../machines/save-and-load.ts';
@@ -118,15 +118,15 @@ export class Capture {
   }
 
   #cut(): Cut {
-    const { state, time, skews, plan, bootWallMs } = this.parts;
-    const saved = savedStateOf(state.stored, plan(), time.nowMs);
+    const { state, time, skews, bootStatus } = this.parts;
+    const saved = savedStateOf(state.stored, time.nowMs);
     // A machine whose worker has died is stored as on, so that a reload boots it.
     const powers = this.#machines.map(({ planned: { name }, power }) => [name, { power, incarnation: this.#incarnationOf(name) }] as const);
     return {
       state: { ...saved, machines: { ...saved.machines, ...Object.fromEntries(powers) } },
       frozen: this.#machines.filter((machine) => machine.state === 'frozen').map(({ planned }) => planned.name),
       skews: skews.list(),
-      bootWallMs: bootWallMs(),
+      bootWallMs: bootStatus.sinceWallMs,
     };
   }
 }

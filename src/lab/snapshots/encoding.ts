@@ -3,8 +3,9 @@
  * tables of texts and with the machines. A machine names each text by its number, because machines have many texts in common.
  */
 import type { management } from '#contracts';
-import { LabError } from '../spec/facts.ts';
+import { LabError } from '../facts/facts.ts';
 import type { ClusterSnapshot, MachineImage } from '../storage/cluster-snapshot.ts';
+import { migrateState } from '../storage/stored-format.ts';
 
 const FORMAT = 1;
 /** A table ends after about this many characters. */
@@ -75,5 +76,6 @@ export function decodeSnapshot([first, ...rest]: readonly unknown[]): ClusterSna
     files: decodeEntries(files),
     memory: memory && { uptimeMs: memory.uptimeMs, entries: decodeEntries(memory.entries) },
   });
-  return { ...header, machines: Object.fromEntries(encoded.map((machine) => [machine.name, decode(machine)])) };
+  const machines = Object.fromEntries(encoded.map((machine) => [machine.name, decode(machine)]));
+  return { ...header, state: migrateState(header.state), machines };
 }

@@ -1,8 +1,8 @@
 /** Prepared clusters are snapshots that were taken right after a boot. A new cluster of the same shape resumes one instead of running kubeadm. */
 import { errorMessage, ignoreFailure } from '#stdlib';
-import { freshCertificates, UNCHANGED_FOR_MS } from '../machines/certificates.ts';
+import { freshCertificates, UNCHANGED_FOR_MS } from '../machines/certificate-checks.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
-import { factEvent } from '../spec/facts.ts';
+import { factEvent } from '../facts/facts.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import { writeDisks } from './disks.ts';

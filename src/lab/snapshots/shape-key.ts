@@ -1,5 +1,5 @@
 /** Names the shape of a cluster, so that its prepared cluster can be found. */
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { ClusterSpec } from '#spec';
 
 const sorted = (_key: string, value: unknown): unknown =>
   typeof value === 'object' && value !== null && !Array.isArray(value)

@@ -3,7 +3,7 @@
  * that stores its cluster also stores each named snapshot, in a database of its own, and lists it in its state once it's durable.
  */
 import { errorMessage, ignoreFailure } from '#stdlib';
-import { LabError } from '../spec/facts.ts';
+import { LabError } from '../facts/facts.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import type { LabState } from '../state/lab-state.ts';
 import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.ts';

@@ -1,7 +1,8 @@
 /** The in-memory copy of the lab's stored state. Changes are visible at once, and are written to the store in order. */
+import type { PlannedMachine } from '#spec';
 import { errorMessage } from '#stdlib';
 import type { Events } from '../api/events.ts';
-import { factEvent, type LabFact } from '../spec/facts.ts';
+import { factEvent, type LabFact } from '../facts/facts.ts';
 import type { LabStore, StoredLab } from '../storage/lab-store.ts';
 
 /** The clock fields that every save refreshes. */
@@ -9,6 +10,13 @@ export type ClockMark = Pick<StoredLab, 'lastWallMs' | 'pace'>;
 
 export interface LabState {
   readonly stored: StoredLab;
+  /** The machines that can be switched on. There are none while `isReplacing` is set. */
+  readonly plan: readonly PlannedMachine[];
+  /** Whether one cluster has ended, and the next one's disks aren't in place yet. */
+  isReplacing: boolean;
+  isClosed: boolean;
+  /** Sets the function that supplies the clock fields for every later save. */
+  useClock(markClock: () => ClockMark): void;
   /** Applies a change, and resolves when it's durable. If the write fails, it rejects and emits an `error` event. */
   save(change: Partial<StoredLab>): Promise<void>;
   /** Replaces the whole state once the new one is durable. Changes made in the meantime are discarded with the old state. */
@@ -21,8 +29,8 @@ function whyNotStored(error: unknown): LabFact {
   return { what: 'not-stored', reason: errorMessage(error), ...(isStorageFull && { isStorageFull }) };
 }
 
-/** `stored` is the initial state. `markClock` is called on every save. */
-export function createLabState(store: LabStore, stored: StoredLab, events: Events, markClock: () => ClockMark): LabState {
+export function createLabState(store: LabStore, stored: StoredLab, events: Events): LabState {
+  let markClock: (() => ClockMark) | undefined;
   let newest = stored;
   let saving: Promise<void> = Promise.resolve();
   let written: StoredLab | undefined;
@@ -31,6 +39,12 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
     get stored() {
       return newest;
     },
+    get plan() {
+      return this.isReplacing ? [] : newest.plan;
+    },
+    isReplacing: false,
+    isClosed: false,
+    useClock: (mark) => void (markClock = mark),
     replace(other) {
       const write = async (): Promise<void> => {
         await store.save(other);
@@ -41,7 +55,7 @@ export function createLabState(store: LabStore, stored: StoredLab, events: Event
     },
     save(change) {
       const { pace: _old, ...others } = newest;
-      newest = { ...others, ...change, ...markClock() };
+      newest = { ...others, ...change, ...markClock?.() };
       const before = replaced;
       // Changes that arrive during one write are batched into the next.
       const write = async (): Promise<void> => {

@@ -37,7 +37,7 @@ export function latestWallMs({ lastWallMs, pace }: StoredLab, realWallMs: number
 /** The lab's internal time controls. */
 export interface LabTime {
   /** The public `lab.time` object. */
-  readonly open: Lab['time'];
+  readonly api: Lab['time'];
   readonly nowMs: number;
   /** Wall clock at the keeper's lab time 0. */
   readonly baseMs: number;
@@ -49,13 +49,12 @@ export interface LabTime {
   setWallClock(wallMs: number): void;
   /** Pauses time during `work`. Rate changes and steps requested meanwhile take effect afterward. */
   hold<T>(work: () => Promise<T>): Promise<T>;
-  markClock(): ClockMark;
 }
 
 export interface LabTimeOptions {
   readonly keeper: management.DataCentre['time'];
   readonly events: Events;
-  readonly state: () => LabState;
+  readonly state: LabState;
   readonly wallMs: number;
   readonly realWallMs: () => number;
   readonly rate: number;
@@ -90,13 +89,13 @@ export function createLabTime(options: LabTimeOptions): LabTime {
   };
   const nowMs = (): number => baseMs + keeper.status().labMs;
   const pace = (): number => Math.max(fastest, fastForwardUntilMs === undefined ? 0 : FAST_FORWARD_RATE);
-  const markClock = (): ClockMark => {
+  state.useClock((): ClockMark => {
     const now = Math.ceil(nowMs());
     const lastWallMs = Math.max(now + aheadMs(pace()), stepsUntilMs);
     return pace() > 1 || stepsUntilMs > now ? { lastWallMs } : { lastWallMs, pace: { wallMs: now, realMs: realWallMs() } };
-  };
+  });
   /** Stores a new upper bound on the clock. */
-  const store = (): Promise<unknown> => ignoreFailure(state().save({}), 'the lab reports a failed save');
+  const store = (): Promise<unknown> => ignoreFailure(state.save({}), 'the lab reports a failed save');
   const fastForward = async (isOn: boolean): Promise<void> => {
     if (isOn === (fastForwardUntilMs !== undefined)) return;
     fastForwardUntilMs = isOn ? keeper.status().labMs + FAST_FORWARD_MAX_MS : undefined;
@@ -120,7 +119,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
     // A hold is too short to be shown as a pause.
     if (holds === 0) events.emit('time', { ...status, wallMs: baseMs + status.labMs });
     if (fastForwardUntilMs !== undefined && status.labMs > fastForwardUntilMs) void fastForward(false);
-    else if (baseMs + status.labMs > state().stored.lastWallMs - aheadMs(pace()) * SAVE_AT) void store();
+    else if (baseMs + status.labMs > state.stored.lastWallMs - aheadMs(pace()) * SAVE_AT) void store();
   });
   return {
     get nowMs() {
@@ -137,8 +136,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
       return held;
     },
     setWallClock: (newWallMs) => void (baseMs = newWallMs - keeper.status().labMs),
-    markClock,
-    open: {
+    api: {
       get now() {
         return nowMs();
       },

@@ -1,8 +1,7 @@
 /** The lab state that survives a reload: the cluster's spec, the machines' power states, the faults and the clock. */
 import type { management } from '#contracts';
-import { SLOW_DISK_MS } from '../spec/disk-latency.ts';
-import type { PlannedMachine } from '../spec/cluster-spec.ts';
-import type { ClusterSpec } from '../spec/cluster-spec.ts';
+import type { ClusterSpec, PlannedMachine } from '#spec';
+import { SLOW_DISK_MS } from './disk-latency.ts';
 
 /** The faults that a disk can have. */
 export type DiskFault = 'full' | 'slow' | 'read-only' | 'corrupt-tail';
@@ -27,6 +26,9 @@ export interface StoredCertificates {
   readonly faults: Readonly<Record<string, 'expiring' | 'expired' | 'healing'>>;
 }
 
+/** Makes every machine check its certificates at its next boot. */
+export const UNCHECKED_CERTIFICATES: StoredCertificates = { checkedWallMs: {}, faults: {} };
+
 /** A snapshot as `lab.snapshots` lists it. */
 export interface SnapshotInfo {
   readonly id: string;
@@ -36,7 +38,7 @@ export interface SnapshotInfo {
   readonly wallMs: number;
 }
 
-/** Must be serializable as JSON. */
+/** The lab's state in the current format. It must be serializable as JSON. */
 export interface StoredLab {
   readonly format: number;
   readonly spec: ClusterSpec;
@@ -47,18 +49,17 @@ export interface StoredLab {
   /** The lab's clock and the real clock at the same instant, stored only at rates up to 1. They can tighten the `lastWallMs` bound. */
   readonly pace?: { readonly wallMs: number; readonly realMs: number };
   readonly machines: Readonly<Record<string, StoredMachine>>;
-  /** All machines, including those added later. If it's absent, the plan is derived from the spec. */
-  readonly plan?: readonly PlannedMachine[];
+  /** All machines, including those added later. */
+  readonly plan: readonly PlannedMachine[];
   /** The names of removed machines. A new machine gets one only if it's requested explicitly. */
-  readonly removed?: readonly string[];
+  readonly removed: readonly string[];
   /** Link faults, keyed by `from>to`. */
   readonly links: Readonly<Record<string, management.LinkFault>>;
-  /** Disk faults by machine name. Older stored labs lack this field. */
-  readonly disks?: Readonly<Record<string, DiskFault>>;
+  /** Disk faults by machine name. */
+  readonly disks: Readonly<Record<string, DiskFault>>;
   /** In milliseconds. A slow disk that isn't listed has the default. */
   readonly diskLatencies?: Readonly<Record<string, number>> | undefined;
-  /** Absent in labs that were stored before certificates were renewed. */
-  readonly certificates?: StoredCertificates;
+  readonly certificates: StoredCertificates;
   /** The application of the fault `noisy-client` is deployed. */
   readonly hasNoisyClient?: true | undefined;
   /** Enables strict validation. Clusters stored by earlier versions lack it, so their invalid manifests keep working. */
@@ -81,14 +82,14 @@ export interface StoredLab {
 export const diskName = ({ usesSecondDisks }: StoredLab, machine: string): string => (usesSecondDisks ? `${machine}.2` : machine);
 
 /** The lab state in a saved cluster or snapshot. `lastWallMs` is the time of the save. */
-export type SavedState = Required<
-  Pick<StoredLab, 'spec' | 'createdWallMs' | 'lastWallMs' | 'machines' | 'plan' | 'removed' | 'links' | 'disks'>
-> &
-  Pick<StoredLab, 'hasNoisyClient' | 'refusesMistakes' | 'certificates' | 'diskLatencies'>;
+export type SavedState = Omit<
+  StoredLab,
+  'format' | 'pace' | 'replaces' | 'usesSecondDisks' | 'isUnprepared' | 'isResumable' | 'booting' | 'snapshots'
+>;
 
 /** Returns the arguments for the machine's `diskFault` call. */
 export function diskSettingsOf(stored: StoredLab, machine: string): Parameters<management.MachineManagement['diskFault']> {
-  const fault = stored.disks?.[machine] ?? 'none';
+  const fault = stored.disks[machine] ?? 'none';
   return fault === 'slow' ? ['none', stored.diskLatencies?.[machine] ?? SLOW_DISK_MS] : [fault, 0];
 }
 

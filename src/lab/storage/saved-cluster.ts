@@ -2,10 +2,11 @@
 import type { management } from '#contracts';
 import { MINORS } from '#releases';
 import { checkBase64 } from '#stdlib';
-import { buildable, isMachineName, MAX_MACHINES, whySpecInvalid, withVersion, type ClusterSpec } from '../spec/cluster-spec.ts';
-import { isDiskLatency } from '../spec/disk-latency.ts';
-import { LabError } from '../spec/facts.ts';
+import { isMachineName, MAX_MACHINES, whySpecInvalid, withStoredVersion, withSupportedValues, type ClusterSpec } from '#spec';
+import { isDiskLatency } from './disk-latency.ts';
+import { LabError } from '../facts/facts.ts';
 import type { SavedState } from './lab-store.ts';
+import { migrateState } from './stored-format.ts';
 
 /** Converts between JSON values and a file. */
 export interface FileFormat {
@@ -69,7 +70,7 @@ const specFields = having({
 });
 
 const STATE: Readonly<Record<keyof SavedState, Check>> = {
-  spec: (value) => specFields(value) && whySpecInvalid(buildable(withVersion(value as ClusterSpec))).length === 0,
+  spec: (value) => specFields(value) && whySpecInvalid(withSupportedValues(withStoredVersion(value as ClusterSpec))).length === 0,
   createdWallMs: upTo(WALL_MS_MAX),
   lastWallMs: upTo(WALL_MS_MAX),
   machines: mapOf(
@@ -131,14 +132,14 @@ function demand(isSound: boolean, part: string): void {
   if (!isSound) throw new LabError({ what: 'file-unsound', part });
 }
 
-/** Validates a file's values. Throws a LabError that names the first invalid part. */
+/** Validates and migrates a file's values. Throws a LabError that names the first invalid part. */
 export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster {
   const given = isObject(first) ? first : {};
   const found = isObject(given.spec) && given.spec.kubernetesVersion;
   if (typeof found === 'string' && !oneOf(...MINORS)(found))
     throw new LabError({ what: 'file-release', found: found.slice(0, 20), known: MINORS });
   for (const [name, check] of Object.entries(STATE)) demand(check(given[name]), name);
-  const state = Object.fromEntries(Object.keys(STATE).map((name) => [name, given[name]])) as SavedState;
+  const state = migrateState(Object.fromEntries(Object.keys(STATE).map((name) => [name, given[name]])) as SavedState);
   const { plan, links } = state;
   const names = new Set(plan.map(({ name }) => name));
   const addresses = new Set(plan.map(({ address }) => address));

@@ -1,7 +1,7 @@
-/** Numbers the format in which clusters are stored. Older formats are converted when they open, and newer ones are refused. */
-import { withVersion } from '../spec/cluster-spec.ts';
-import { LabError } from '../spec/facts.ts';
-import type { StoredLab } from './lab-store.ts';
+/** Migrates a cluster's state when it's read from storage, a file or a snapshot, and refuses a newer format. */
+import { planMachines, withStoredVersion } from '#spec';
+import { LabError } from '../facts/facts.ts';
+import { UNCHECKED_CERTIFICATES, type SavedState, type StoredLab } from './lab-store.ts';
 
 /**
  * Raise it with every change to the disks or the lab's state that an earlier build would misread. It's also the IndexedDB version of a
@@ -15,11 +15,18 @@ export function requireKnownFormat(found: number, known = STORED_FORMAT): void {
 }
 
 /**
- * Builds up to 0.3.0 stored a 1 for formats 1 to 4, so the content decides: only format 4 has a Kubernetes version. Formats 1 to 3 differ
- * on the disks, where each machine recognizes its own. Before format 6, no disk has a machine's memory, so such a cluster boots once.
- * Format 7 has blank machines, and keeps etcd's data, programs and units as files. Each machine converts its own when it boots or resumes.
+ * Fills in the fields that earlier formats lack. The fields decide and not the number, because builds up to 0.3.0 stored a 1 for formats 1
+ * to 4. The disks aren't migrated here: each machine converts its own when it boots or resumes.
  */
+export function migrateState<State extends SavedState>(state: State): State {
+  const { plan, removed = [], disks = {}, certificates = UNCHECKED_CERTIFICATES }: Partial<SavedState> = state;
+  const spec = withStoredVersion(state.spec);
+  // A cluster without a stored plan isn't in the cloud, even if its spec names a provider.
+  return { ...state, spec, plan: plan ?? planMachines({ ...spec, cloudProvider: 'none' }), removed, disks, certificates };
+}
+
+/** Migrates the state from a lab's store. Throws a LabError if its format is newer. */
 export function inCurrentFormat(stored: StoredLab): StoredLab {
   requireKnownFormat(stored.format);
-  return { ...stored, format: STORED_FORMAT, spec: withVersion(stored.spec) };
+  return { ...migrateState(stored), format: STORED_FORMAT };
 }

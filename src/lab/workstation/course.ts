@@ -3,7 +3,7 @@ import type { workstation } from '#contracts';
 import { errorMessage, fnv1a } from '#stdlib';
 import type { Events } from '../api/events.ts';
 import type { LabCourse } from '../api/lab-options.ts';
-import { factEvent } from '../spec/facts.ts';
+import { factEvent } from '../facts/facts.ts';
 
 /** A notice names at most this many files. */
 const NAMES_MAX = 5;

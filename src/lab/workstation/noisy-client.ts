@@ -1,6 +1,7 @@
 /** Deploys and removes the application of the fault `noisy-client`. It's an ordinary workload, so the user can also delete it. */
 import { ignoreFailure } from '#stdlib';
-import type { Lab, LabFault } from '../api/lab.ts';
+import type { Lab } from '../api/lab.ts';
+import type { FaultList } from '../state/fault-list.ts';
 import type { LabState } from '../state/lab-state.ts';
 
 const NAMESPACE = 'noisy-client';
@@ -46,13 +47,13 @@ items:
           args: [--namespace=${NAMESPACE}, --objects=20, --size=200000, --qps=150, --concurrency=1000, --ignore-retry-after]
 `;
 
-export interface NoisyClient {
-  faults(): LabFault[];
-  readonly set: Lab['faults']['setNoisyClient'];
-}
-
-export function createNoisyClient(lab: Pick<Lab, 'run' | 'fetch' | 'on'>, state: LabState, onFaults: () => void): NoisyClient {
-  /** It changes with every call of `set` and every new cluster, which makes a check that is still in progress obsolete. */
+/** Implements `lab.faults.setNoisyClient`. */
+export function createNoisyClient(
+  lab: Pick<Lab, 'run' | 'fetch' | 'on'>,
+  state: LabState,
+  faults: FaultList,
+): Lab['faults']['setNoisyClient'] {
+  /** Increases with every save and every new cluster, so that a `noticeDeletion` in progress can tell that it's outdated. */
   let generation = 0;
   const kubectl = async (args: string, stdin = ''): Promise<void> => {
     const { exitCode, stderr } = await lab.run(`kubectl ${args}`, { session: 'lab', stdin });
@@ -67,7 +68,7 @@ export function createNoisyClient(lab: Pick<Lab, 'run' | 'fetch' | 'on'>, state:
   const save = (isDeployed: boolean): Promise<void> => {
     generation++;
     const saved = state.save({ hasNoisyClient: isDeployed || undefined });
-    onFaults();
+    faults.publish();
     return saved;
   };
   const noticeDeletion = async (): Promise<void> => {
@@ -79,19 +80,15 @@ export function createNoisyClient(lab: Pick<Lab, 'run' | 'fetch' | 'on'>, state:
   lab.on('change', () => {
     if (state.stored.hasNoisyClient) void ignoreFailure(noticeDeletion(), 'the fault stays listed until the next change');
   });
-  return {
-    faults: () => (state.stored.hasNoisyClient ? [{ kind: 'client', namespace: NAMESPACE, name: NAME }] : []),
-    async set(isDeployed) {
-      if (isDeployed) {
-        if ((await presenceOf(NAMESPACE_PATH)) === 'terminating') await kubectl(`wait --for=delete namespace/${NAMESPACE} --timeout=1m`);
-        await kubectl('apply -f -', MANIFEST);
-      } else if (state.stored.hasNoisyClient) {
-        // Without its RoleBinding, the client's requests are cheap at once, even if no controller or kubelet can stop its pods.
-        await kubectl(
-          `delete -n ${NAMESPACE} rolebinding/${NAME} deployment/${NAME} namespace/${NAMESPACE} --ignore-not-found --wait=false`,
-        );
-      }
-      await save(isDeployed);
-    },
+  faults.addSource(() => (state.stored.hasNoisyClient ? [{ kind: 'client', namespace: NAMESPACE, name: NAME }] : []));
+  return async (isDeployed) => {
+    if (isDeployed) {
+      if ((await presenceOf(NAMESPACE_PATH)) === 'terminating') await kubectl(`wait --for=delete namespace/${NAMESPACE} --timeout=1m`);
+      await kubectl('apply -f -', MANIFEST);
+    } else if (state.stored.hasNoisyClient) {
+      // Without its RoleBinding, the client's requests are cheap at once, even if no controller or kubelet can stop its pods.
+      await kubectl(`delete -n ${NAMESPACE} rolebinding/${NAME} deployment/${NAME} namespace/${NAMESPACE} --ignore-not-found --wait=false`);
+    }
+    await save(isDeployed);
   };
 }

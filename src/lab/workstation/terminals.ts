@@ -1,6 +1,7 @@
 /** Implements `lab.run` and `lab.terminal` on the workstation. */
 import type { page, workstation } from '#contracts';
 import type { ChooseTab, Lab, RunOutput, TerminalSession } from '../api/lab.ts';
+import { Listeners } from '../state/listeners.ts';
 
 /** Ignores the failure of a fire-and-forget call. It fails if the workstation loses power, which `machine` events already report. */
 const fireAndForget = (call: Promise<void>): void => {
@@ -10,6 +11,8 @@ const fireAndForget = (call: Promise<void>): void => {
 export interface Terminals {
   /** Returns the workstation that is on, connected to the lab. */
   readonly current: () => workstation.WorkstationManagement;
+  /** Notified before the first use of the workstation after each of its boots. */
+  readonly onFirstUse: Listeners<[workstation.WorkstationManagement], Promise<void>>;
   readonly run: Lab['run'];
   readonly open: Lab['terminal'];
   /** Buffers keystrokes during `work`, which may call `detach`. Otherwise a half-typed line would be lost with the old shell. */
@@ -69,26 +72,28 @@ async function connect(terminal: OpenTerminal, terminals: Set<OpenTerminal>): Pr
   );
 }
 
-type ConnectLab = (machine: workstation.WorkstationManagement) => Promise<void>;
+/** The part of `Power` that the terminals use. */
+interface WorkstationPower {
+  /** Throws if the workstation isn't running. */
+  workstation(): workstation.WorkstationManagement;
+  readonly running: ReadonlyMap<string, unknown>;
+}
 
-/** Wraps `current` so that it connects each boot of the workstation to the lab once. */
-function connecting(current: () => workstation.WorkstationManagement, connectLab: ConnectLab): typeof current {
-  const connected = new WeakSet<object>();
+/** Returns a function that gets the running workstation, and notifies `onFirstUse` once for each of its boots. */
+function notifyingFirstUse(power: WorkstationPower, onFirstUse: Terminals['onFirstUse']): Terminals['current'] {
+  const used = new WeakSet<object>();
   return () => {
-    const machine = current();
-    if (!connected.has(machine)) fireAndForget(connectLab(machine));
-    connected.add(machine);
+    const machine = power.workstation();
+    if (!used.has(machine)) onFirstUse.notify(machine).forEach(fireAndForget);
+    used.add(machine);
     return machine;
   };
 }
 
-/** `currentMachine` returns the running workstation or throws. `running` returns it without throwing. */
-export function createTerminals(
-  currentMachine: () => workstation.WorkstationManagement,
-  running: () => unknown,
-  connectLab: ConnectLab,
-): Terminals {
-  const current = connecting(currentMachine, connectLab);
+export function createTerminals(power: WorkstationPower): Terminals {
+  const onFirstUse: Terminals['onFirstUse'] = new Listeners();
+  const current = notifyingFirstUse(power, onFirstUse);
+  const running = (): unknown => power.running.get('workstation');
   let nextId = 1;
   // Scripts' terminals have numbers of their own, so that a script's first terminal is the same one after a reload.
   let nextTerminal = 1;
@@ -113,6 +118,7 @@ export function createTerminals(
   };
   return {
     current,
+    onFirstUse,
     async holdInput(work) {
       isHeld = true;
       try {

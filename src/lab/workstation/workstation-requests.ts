@@ -1,9 +1,14 @@
-/** Handles requests to the lab from workstation programs such as minikube. */
-import type { workstation } from '#contracts';
+/** Answers the workstation's requests to the lab: minikube's commands, and downloads. */
+import type { downloads, workstation } from '#contracts';
+import { serveNumbered } from '#stdlib';
+import { answerDownload } from '../api/downloads.ts';
 import type { Events } from '../api/events.ts';
+import { internalsOf } from '../api/internals.ts';
 import type { Lab, MachineInfo } from '../api/lab.ts';
 import type { LabOptions } from '../api/lab-options.ts';
+import type { Listeners } from '../state/listeners.ts';
 import { readCourseFiles } from './course.ts';
+import type { Terminals } from './terminals.ts';
 
 const describe = ({ name, roles, state, address, components }: MachineInfo): workstation.LabMachine => ({
   name,
@@ -13,7 +18,7 @@ const describe = ({ name, roles, state, address, components }: MachineInfo): wor
   components: Object.fromEntries(components.map((component) => [component.name, component.state])),
 });
 
-export async function answerWorkstation(
+async function answerWorkstation(
   lab: Lab,
   events: Events,
   { dashboardUrl, course }: LabOptions,
@@ -43,4 +48,27 @@ export async function answerWorkstation(
     case 'locate-dashboard':
       return { url: dashboardUrl?.() };
   }
+}
+
+/** The parts of a lab that `serveWorkstation` uses. */
+interface WorkstationParts {
+  readonly options: LabOptions;
+  readonly events: Events;
+  readonly terminals: Terminals;
+  readonly roster: { readonly onPowerCut: Listeners<[name: string]> };
+}
+
+/** Connects the workstation to the lab after each of its boots, and aborts its downloads when it loses power. */
+export function serveWorkstation(lab: Lab, { options, events, terminals, roster }: WorkstationParts): void {
+  let abortDownloads: (() => void) | undefined;
+  terminals.onFirstUse.add((machine) => {
+    const uplink = serveNumbered((request: downloads.Request, signal) => answerDownload(options, request, signal));
+    abortDownloads = uplink.abortAll;
+    const connected = machine.connectLab((request) => answerWorkstation(lab, events, options, request), uplink.receive);
+    if (options.course) void internalsOf(lab).copyCourse();
+    return connected;
+  });
+  roster.onPowerCut.add((name) => {
+    if (name === 'workstation') abortDownloads?.();
+  });
 }

@@ -1,5 +1,5 @@
 /** The lessons of the lab in a language. Texts are fetched once, when the first lesson is asked for. */
-import { builtInCluster } from '../engine/file/cluster.ts';
+import { withCurrentVersion } from '#spec';
 import type { Lesson, LessonHead } from '../engine/file/lesson.ts';
 import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';
 import { translateHead, translateLesson } from '../engine/file/translate.ts';
@@ -34,7 +34,7 @@ export async function lessonOf(id: string, language = 'en', seed = 0, release?: 
   const text = texts.get(id);
   if (text === undefined) return undefined;
   const written = readLesson(textForRelease(text, id, release), fileOf(id), seed);
-  const lesson = { ...written, cluster: builtInCluster(written.cluster) };
+  const lesson = { ...written, cluster: withCurrentVersion(written.cluster) };
   const translation = others?.get(id);
   return translation === undefined ? lesson : translateLesson(lesson, textForRelease(translation, id, release), fileOf(id, language));
 }

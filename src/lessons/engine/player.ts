@@ -1,5 +1,6 @@
 /** Plays a lesson's actions on its cluster, one after the other. */
-import type { ClusterSpec, Lab } from '#lab';
+import type { Lab } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Play } from './file/lesson.ts';
 import type { Answer } from './outcomes.ts';
 import { doPlay } from './play.ts';

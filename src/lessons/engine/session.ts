@@ -2,7 +2,7 @@
  * Runs one lesson on its cluster. It plays the setup, opens each step, and evaluates the checks on cluster events. When a snapshot is
  * restored, it goes back too. It renders nothing: the UI reads `state` after each `onChange`.
  */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { Coach } from './coach/coach.ts';
 import { type Check, type Command, type Lesson, type Play, type Step, type Template } from './file/lesson.ts';

@@ -1,5 +1,6 @@
 /** Summarizes the cluster's health from its machines' reports and its Node objects. */
-import type { ClusterSpec, ComponentInfo, MachineInfo, MachineRole } from '#lab';
+import type { ComponentInfo, MachineInfo } from '#lab';
+import type { ClusterSpec, MachineRole } from '#spec';
 import { conditionHolds, tileName, type NodeObject, type PodObject } from './objects.ts';
 import { statusTexts } from '../i18n/en/status.ts';
 import { topologyTexts } from '../i18n/en/topology.ts';

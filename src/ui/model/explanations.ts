@@ -1,5 +1,6 @@
 /** Looks up the one-sentence explanations of machines, components and kinds for beginners, and which components talk to each other. */
-import type { ClusterSpec, MachineInfo } from '#lab';
+import type { MachineInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { apiEndpoint, balancerOn } from './api-endpoint.ts';
 import { etcdMembers } from './etcd-members.ts';
 import { isHost } from './machine-roles.ts';

@@ -1,5 +1,6 @@
 /** Derives a machine's role from the components that run on it. */
-import type { MachineInfo, MachineRole } from '#lab';
+import type { MachineInfo } from '#lab';
+import type { MachineRole } from '#spec';
 import { stateStyle } from './state-styles.ts';
 
 const CONTROL_PLANE = ['kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];

@@ -1,5 +1,6 @@
 /** Groups machines into the map's rows by role, and sorts them by name in natural order. */
-import type { MachineInfo, MachineRole } from '#lab';
+import type { MachineInfo } from '#lab';
+import type { MachineRole } from '#spec';
 
 /** Roles that have a row, from top to bottom. */
 const ROWS = ['control-plane', 'etcd', 'worker', 'host'] as const;

@@ -3,7 +3,8 @@
  * and a checksum, followed by JSON. It holds only what the map reads, so none of a pod's environment variables, arguments, annotations or
  * messages are stored.
  */
-import type { ClusterSpec, ComponentInfo, LabFault, MachineInfo } from '#lab';
+import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { LeaseObject } from './leases.ts';
 import { isMirrorPod, type Condition, type ContainerStatus, type NodeObject, type PodObject } from './objects.ts';
 

@@ -1,5 +1,5 @@
 /** Calculates how many machines a topology needs and which failures it tolerates. It reads only the spec, not the live cluster. */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { topologyTexts } from '../i18n/en/topology.ts';
 
 /** An etcd cluster's size, quorum and fault tolerance. The quorum is a majority of all members, including those that are down. */

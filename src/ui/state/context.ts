@@ -1,6 +1,7 @@
 /** The stores that all components of a page share. They're passed through Svelte's context, so that two labs can run side by side. */
 import { createContext, type Component } from 'svelte';
-import type { ClusterSpec, Lab, LabOptions } from '#lab';
+import type { Lab, LabOptions } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Language } from '../i18n/languages.ts';
 import type { PageParameters } from './parameters.ts';
 import type { LabView } from './lab/lab-view.svelte.ts';

@@ -2,13 +2,11 @@
  * Parses and validates the page's URL parameters. A bad value falls back to its default and adds a notice. Unknown parameters are ignored,
  * so that links made for a later version still open.
  */
-import { withCourseVersion } from '#course';
-import type { ClusterSpec } from '#lab';
-import { CURRENT, MINORS } from '#releases';
+import { pageSpec, SPEC_PARAMETERS, urlSpec, whyNameInvalid, type ClusterSpec, type SpecParameter, type UrlSpec } from '#spec';
+import { MINORS } from '#releases';
 import { decodeBase64Url } from '#stdlib';
 import { addressTexts } from '../i18n/en/address.ts';
 import { languagesOf } from '../i18n/languages.ts';
-import { FIRST_CLUSTER } from '../model/first-cluster.ts';
 import { hasBuiltInContent } from './offered.ts';
 import { defaultCluster, pageCourse } from './page-course.ts';
 
@@ -38,11 +36,7 @@ const SPEED_RANGE = { least: 0.05, most: 60 } as const;
 /** The IDs of the lessons and tasks that a teacher has assigned. */
 export type Assignment = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
 
-export interface PageParameters {
-  /** Only the fields that the URL sets. `newClusterSpec` and the lab fill in the rest. */
-  readonly spec: Partial<ClusterSpec>;
-  /** The Kubernetes version that the URL names for lessons and tasks. */
-  readonly courseVersion: string | undefined;
+export interface PageParameters extends UrlSpec {
   /** The lesson to open. `step` counts from 1. Without it, the lesson resumes where the learner left off. */
   readonly lesson: string | undefined;
   readonly step: number | undefined;
@@ -102,8 +96,6 @@ const TRUE_VALUES = ['', '1', 'true', 'yes'];
 const FALSE_VALUES = ['0', 'false', 'no'];
 /** Matches a valid name for a stored cluster. */
 export const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
-const HOST_NAME = /^[a-z0-9]([-a-z0-9]{0,50}[a-z0-9])?$/;
-const RESERVED_HOST = /^(workstation|localhost|data-centre|constructor)$/;
 /** Long enough for any lesson's opening commands, and within browsers' URL limits. */
 const RUN_BYTES_MAX = 16_384;
 
@@ -173,69 +165,43 @@ function createReader(query: URLSearchParams) {
 
 type Reader = ReturnType<typeof createReader>;
 
-/** Reads and validates `hosts`. The lab validates the names too, but it loads later, and a bad URL must still open the page. */
+const defaultShape = ({ shape }: Texts['instead']): string => shape;
+
 function readHosts(read: Reader): string[] | undefined {
   const hosts = read.list('hosts');
-  const hasCluster = read.text('controlPlanes') !== '0';
-  const isTaken = (name: string): boolean => RESERVED_HOST.test(name) || (hasCluster && name === 'load-balancer');
-  if (!hosts || hosts.every((name, at) => HOST_NAME.test(name) && !isTaken(name) && hosts.indexOf(name) === at)) return hosts;
-  read.refuse(
-    'hosts',
-    hosts.join(','),
-    ({ hostNames }) => hostNames,
-    ({ shape }) => shape,
-  );
+  const taken = read.text('controlPlanes') === '0' ? ['workstation'] : ['workstation', 'load-balancer'];
+  if (!hosts?.some((name, at) => whyNameInvalid(name, [...taken, ...hosts.slice(0, at)]))) return hosts;
+  read.refuse('hosts', hosts.join(','), ({ hostNames }) => hostNames, defaultShape);
   return undefined;
 }
 
-function readSpec(read: Reader): Partial<ClusterSpec> {
-  const shape = (others: Texts['instead']): string => others.shape;
+function readAddons(read: Reader): string[] | undefined {
   const addons = read.list('addons');
+  if (!addons || addons.every((name) => /^[a-z0-9-]+$/.test(name))) return addons;
+  read.refuse('addons', addons.join(','), ({ names }) => names, defaultShape);
+  return undefined;
+}
+
+/** Returns the spec fields that the URL sets, apart from the version. */
+function readSpec(read: Reader): Partial<ClusterSpec> {
   const hosts = readHosts(read);
-  const named = {
-    hosts,
-    topology: read.choice('topology', ['stacked', 'external'], shape),
-    controlPlanes: read.number('controlPlanes', hosts?.length ? 0 : 1, 5, shape),
-    workers: read.number('workers', 0, 57, shape),
-    etcdMembers: read.number('etcdMembers', 1, 5, shape),
-    proxyMode: read.choice('proxyMode', ['iptables', 'ipvs', 'nftables'], shape),
-    cloudProvider: read.choice('cloudProvider', ['none', 'lab'], shape),
-    runtime: read.choice('runtime', ['containerd'], shape),
-    zones: read.number('zones', 1, 9, shape),
-    seed: read.text('task') !== null ? undefined : read.number('seed', Number.MIN_SAFE_INTEGER, Number.MAX_SAFE_INTEGER, shape),
-    addons: addons?.every((name) => /^[a-z0-9-]+$/.test(name)) ? addons : undefined,
+  const valueOf = (name: string, parameter: SpecParameter): unknown => {
+    if (parameter.type === 'list') return name === 'hosts' ? hosts : readAddons(read);
+    if (parameter.type === 'choice') return read.choice(name, parameter.choices, defaultShape);
+    // Beside `task`, the seed chooses the task's variant.
+    if (name === 'seed' && read.text('task') !== null) return undefined;
+    return read.number(name, name === 'controlPlanes' && hosts?.length ? 0 : parameter.least, parameter.most, defaultShape);
   };
-  if (named.controlPlanes === 0) named.workers ??= 0;
-  if (addons && !named.addons) read.refuse('addons', addons.join(','), ({ names }) => names, shape);
-  return Object.fromEntries(Object.entries(named).filter(([, value]) => value !== undefined));
+  const fields = Object.fromEntries(Object.entries(SPEC_PARAMETERS).map(([name, parameter]) => [name, valueOf(name, parameter)]));
+  if (fields['controlPlanes'] === 0) fields['workers'] ??= 0;
+  return Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined));
 }
 
-/**
- * Reads the spec, and decides whether `kubernetesVersion` is for the user's own cluster or for lessons. Together with a topology, as the
- * new-cluster form and share links set it, it's only for the user's cluster. A version meant for the URL's lesson or task must not make
- * that cluster count as a mismatch.
- */
-function readVersionedSpec(read: Reader, embed: boolean): Pick<PageParameters, 'spec' | 'courseVersion'> {
-  const spec = readSpec(read);
-  const kubernetesVersion = read.choice('kubernetesVersion', MINORS, ({ shape }) => shape);
-  const courseVersion = embed || Object.keys(spec).length === 0 ? kubernetesVersion : undefined;
-  const isForCourseOnly = courseVersion && (read.text('lesson') ?? read.text('task')) !== null;
-  return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...spec } : spec, courseVersion };
-}
-
-/**
- * Returns the spec for a new cluster. Only a course, a dock and the plain page default to the current Kubernetes release, because other
- * URLs may have been written for an older one.
- */
-export function newClusterSpec(
-  { spec, courseVersion, embed, isDockCluster, bridge, run }: PageParameters,
-  isFramed: boolean,
-): Partial<ClusterSpec> {
-  const course = pageCourse() ?? (isDockCluster ? { cluster: DOCK_CLUSTER } : undefined);
-  if (course) return withCourseVersion({ ...course.cluster, ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) }, course);
-  if (courseVersion) return { ...FIRST_CLUSTER, ...spec, kubernetesVersion: courseVersion };
-  const isPlain = !embed && !isFramed && !bridge && run.length === 0 && Object.keys(spec).length === 0;
-  return { ...FIRST_CLUSTER, ...(isPlain ? { kubernetesVersion: CURRENT, keepsRemoved: true } : spec) };
+/** Returns the spec that the page creates its cluster with, unless it has a stored one. */
+export function newClusterSpec(parameters: PageParameters, isFramed: boolean): Partial<ClusterSpec> {
+  const { embed, isDockCluster, bridge, run } = parameters;
+  const courseCluster = pageCourse()?.cluster ?? (isDockCluster ? DOCK_CLUSTER : undefined);
+  return pageSpec(parameters, courseCluster, embed || isFramed || bridge || run.length > 0);
 }
 
 function readPanels(read: Reader): readonly NamedPanel[] {
@@ -286,7 +252,10 @@ export function readParameters(search: string): PageParameters {
   const lesson = read.text('lesson');
   if (task !== null && lesson !== null) read.notices.push(() => addressTexts().taskAndLesson);
   return {
-    ...readVersionedSpec(read, embed),
+    ...urlSpec(readSpec(read), read.choice('kubernetesVersion', MINORS, defaultShape), {
+      embed,
+      opensLessonOrTask: (task ?? lesson) !== null,
+    }),
     lesson: (task === null ? lesson : null) ?? undefined,
     exam: read.flag('exam') && !embed && hasBuiltInContent(),
     task: task === null ? undefined : { id: task, seed: read.number('seed', 0, Number.MAX_SAFE_INTEGER, ({ variant }) => variant) },

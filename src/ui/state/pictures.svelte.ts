@@ -2,7 +2,8 @@
  * Loads the stored map picture of each cluster that the page switches to, and saves the picture of the learner's own cluster when it
  * changes.
  */
-import type { ClusterSpec, Lab, SnapshotInfo } from '#lab';
+import type { Lab, SnapshotInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { healthyBackends } from '../model/cluster-summary.ts';
 import { decodePicture, encodePicture, type MapPicture } from '../model/map-picture.ts';

@@ -1,7 +1,8 @@
 /** A lab of pretence behind the public contract, for looking at the page without a cluster: everything it shows is made up here. */
-import type { ClusterSpec, ComponentInfo, Lab, LabEvents, LabFault, MachineInfo, MachineRole } from '#lab';
+import type { ComponentInfo, Lab, LabEvents, LabFault, MachineInfo } from '#lab';
+import type { ClusterSpec, MachineRole } from '#spec';
 import { createFiles } from '../../../src/lab/api/files.ts';
-import { survives } from '../../../src/lab/spec/topology.ts';
+import { survives } from '../../../src/lab/facts/topology.ts';
 import { lessonsFrom, tasksFrom } from '../../../src/lab/api/classroom.ts';
 import { fetchFrom, startMs } from './fake-api.ts';
 

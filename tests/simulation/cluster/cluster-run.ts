@@ -2,7 +2,7 @@
  * One whole cluster from a seed: it boots, people write to it, faults befall it, the promises of cluster-invariants.ts are checked all
  * the while; then everything is healed, and what was acknowledged must be there, and the cluster must do its work again.
  */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { everyApiServerReady, machinesOf } from '../control-plane.ts';
 import { BrokenPromise, clusterInvariants } from './cluster-invariants.ts';
 import { faultSchedule, type FaultCounts } from './cluster-faults.ts';

@@ -1,6 +1,7 @@
 /** A lab of blank machines. */
 import { expect, it } from 'vitest';
-import { completeSpec, memoryStore, whySpecInvalid, type ClusterSpec } from '#lab';
+import { memoryStore } from '#lab';
+import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { readWork } from '#lab/share';
 import { readTask } from '#lessons';
 import { withAttempt } from '../../practice/attempts.ts';

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { DEFAULT_SPEC, type ComponentInfo, type MachineInfo, type MachineRole } from '#lab';
+import type { ComponentInfo, MachineInfo } from '#lab';
+import { DEFAULT_SPEC, type MachineRole } from '#spec';
 import {
   bootWaits,
   differsOnlyInFigures,

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import type { MachineInfo, MachineRole } from '#lab';
+import type { MachineInfo } from '#lab';
+import type { MachineRole } from '#spec';
 import { talksTo } from '../../../src/ui/model/explanations.ts';
 
 const machine = (name: string, role: MachineRole, raft?: 'leader' | 'follower'): MachineInfo => ({

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { ComponentInfo, LabFault, MachineInfo, MachineRole } from '#lab';
+import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
+import type { MachineRole } from '#spec';
 import { linkSentence, withoutLink } from '../../../src/ui/model/links.ts';
 import { whyComponent } from '../../../src/ui/model/reasons.ts';
 import { withoutComponent, withoutMachine, withoutPod, type Seen } from '../../../src/ui/model/without.ts';

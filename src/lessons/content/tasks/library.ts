@@ -1,5 +1,5 @@
 /** The lab's tasks in a language. Their texts are fetched when the first task is asked for. */
-import { builtInCluster } from '../../engine/file/cluster.ts';
+import { withCurrentVersion } from '#spec';
 import { DOMAINS } from '../../engine/file/curriculum.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../../engine/file/read-task.ts';
 import type { Task, TaskHead } from '../../engine/file/task.ts';
@@ -36,6 +36,6 @@ export async function taskOf(id: string, language = 'en', seed = 0): Promise<Tas
   const [english, translations] = await bothTexts(language);
   const [file, translation] = [english.get(id), translations?.get(id)];
   const written = file && readTask(...file, seed);
-  const task = written && { ...written, cluster: builtInCluster(written.cluster) };
+  const task = written && { ...written, cluster: withCurrentVersion(written.cluster) };
   return task && translation ? translateTask(task, ...translation) : task;
 }

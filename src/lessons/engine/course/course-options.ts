@@ -1,6 +1,7 @@
 /** The dependencies that the page provides to a course's lessons and tasks. */
 import type { AuthorCourse } from '#course';
-import type { Classroom, ClusterSnapshot, ClusterSpec, Lab } from '#lab';
+import type { Classroom, ClusterSnapshot, Lab } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Device } from '../attempts/device.ts';
 import type { TextStore } from '../progress/records.ts';
 import type { StandbyOptions } from './standby.ts';

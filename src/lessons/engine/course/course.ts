@@ -3,7 +3,7 @@
  * progress. An earlier step of the open lesson is restored from its snapshot. Any other step is reached by playing the ones before it.
  */
 import type { ClusterSnapshot, Lessons } from '#lab';
-import { withExplicitVersion } from './explicit-version.ts';
+import { withExplicitVersion } from '#spec';
 import type { Answer } from '../outcomes.ts';
 import { Exam } from '../exam/exam.ts';
 import { LessonSession } from '../session.ts';

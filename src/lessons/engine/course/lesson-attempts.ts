@@ -1,5 +1,5 @@
 /** Decides where a lesson opens: on its stored cluster, or on a new one on which the passed steps are replayed. */
-import { matchesVersion, neededVersion, storedVersion } from './explicit-version.ts';
+import { matchesVersion, neededVersion } from '#spec';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
 import type { Subject } from '../attempts/open-attempt.ts';
@@ -98,14 +98,14 @@ export class LessonAttempts {
     const { yourTurn } = state;
     const { passed } = further ?? state;
     const shown = further ? passed.length : Math.min(head.view.step ?? Infinity, passed.length);
-    const lesson = await this.source.lesson(id, head.seed, storedVersion(stored.snapshot));
+    const lesson = await this.source.lesson(id, head.seed, stored.snapshot.state.spec.kubernetesVersion);
     if (step !== undefined && step - 1 !== shown && !attempts.isLink(id, step)) {
       const replayed = await this.replay(id, step);
       return (await attempts.mayReplace(stored)) ? replayed : this.resume(id, startsOver, undefined, showsEnd);
     }
     const lacksStep = state.passed.length > lesson.steps.length || (yourTurn !== undefined && !lesson.yourTurn);
     const hasChanged = lacksStep || !matchesFingerprint(lesson, head.fingerprint);
-    if (hasChanged || !matchesVersion(stored.snapshot, this.source.kubernetesVersion))
+    if (hasChanged || !matchesVersion(stored.snapshot.state.spec, this.source.kubernetesVersion))
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);

@@ -2,7 +2,8 @@
  * Prepares the next lesson while the learner reads. Its cluster is downloaded, and where there is room it's started, set up and paused.
  * A failure here isn't reported: opening the lesson then starts another cluster, and reports what happens to that one.
  */
-import { completeSpec, MAX_MACHINES, planMachines, type Classroom, type ClusterSpec, type Lab } from '#lab';
+import type { Classroom, Lab } from '#lab';
+import { completeSpec, MAX_MACHINES, planMachines, type ClusterSpec } from '#spec';
 import type { Lesson } from '../file/lesson.ts';
 import type { LessonSession } from '../session.ts';
 

@@ -24,7 +24,7 @@ export interface ExamItem {
   readonly isBegun?: boolean;
   /** It chooses a task's variant. */
   readonly seed: number;
-  /** A task keeps the version that it was drawn with. Before format 3 it had none. */
+  /** A task keeps the version that it was drawn with. A question has none. */
   readonly kubernetesVersion?: string | undefined;
   readonly keepsRemoved?: boolean | undefined;
   /** Missing if the task wasn't visited or couldn't be graded. */

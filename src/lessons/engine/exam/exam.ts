@@ -3,34 +3,27 @@
  * keeps running while the exam isn't open. Every change of the record is saved at once, including each grade.
  */
 import { errorMessage, ignoreFailure } from '#stdlib';
-import type { Claim } from '../attempts/device.ts';
-import { isRecord, problemOf } from '../progress/records.ts';
+import type { Claim, Device } from '../attempts/device.ts';
+import { problemOf } from '../progress/records.ts';
 import { examEntries, type ProgressStore } from '../progress/store.ts';
 import type { Review } from '../review/review.ts';
 import { questionItems, taskItems, type ExamQuestion } from './draw.ts';
-import { deadlineOf, isExamRecord, type ExamItem, type ExamKind, type ExamRecord } from './exam-record.ts';
+import { deadlineOf, type ExamItem, type ExamKind, type ExamRecord } from './exam-record.ts';
+import { ExamStore } from './exam-store.ts';
 import { TaskClusters, type ClusterOptions } from './task-clusters.ts';
 
-/** In format 2, tasks had no Kubernetes version. Format 1 also had one record for the whole site, and a database for its clusters. */
-const FORMAT = 3;
 /** A single long timer would be late after the device has slept. */
 const CLOCK_EVERY_MS = 1_000;
 
 interface ExamOptions extends ClusterOptions {
+  readonly device: Device;
   readonly progress: ProgressStore;
   readonly review: Review;
   realWallMs(): number;
 }
 
-function examIn(text: string | null): ExamRecord | undefined {
-  const stored: unknown = JSON.parse(text ?? `{"format":${FORMAT}}`);
-  if (!isRecord(stored) || ![1, 2, FORMAT].includes(stored.format as number) || (stored.exam !== undefined && !isExamRecord(stored.exam)))
-    throw new Error(`the saved exam doesn't have format ${FORMAT}`);
-  return stored.exam;
-}
-
 export class Exam {
-  /** This exam of format 1 may be another student's, so it waits for `answerOffer`. */
+  /** A stored exam that may be another student's. It waits for `answerOffer`. */
   offered: ExamRecord | undefined;
   /** The exam that has no result yet. It's being graded if it has ended and is open. */
   running: ExamRecord | undefined;
@@ -42,6 +35,7 @@ export class Exam {
   isLeaving = false;
   readonly clusters: TaskClusters;
   readonly #options: ExamOptions;
+  readonly #store: ExamStore;
   #recordProblem = '';
   /** The store is behind this tab, so reading it would lose work. */
   #isRecordUnsaved = false;
@@ -53,7 +47,8 @@ export class Exam {
 
   constructor(options: ExamOptions) {
     this.#options = options;
-    this.clusters = new TaskClusters(options, {
+    this.#store = new ExamStore(options.device, options.attempts.store);
+    this.clusters = new TaskClusters(options, this.#store, {
       onSaved: (at) => {
         if (this.#isRecordUnsaved || !this.running?.items[at]?.isBegun) this.#changeItem(at, { isBegun: true });
       },
@@ -109,7 +104,7 @@ export class Exam {
     await this.#inTurn(async () => {
       await this.#take();
       if (this.running) return;
-      await this.clusters.clear();
+      await this.#store.deleteTasks();
       this.#save({ kind, startedMs: Math.floor(realWallMs()), at: 0, items });
     });
     await this.#show();
@@ -175,7 +170,7 @@ export class Exam {
       await this.clusters.close();
       const exam = this.running;
       this.#save(undefined);
-      await this.clusters.clear(exam);
+      await this.#store.deleteTasks(exam);
       this.#release();
     });
   }
@@ -197,7 +192,7 @@ export class Exam {
     this.#claim = claim;
     this.hasMoved = false;
     this.#read();
-    // Saving migrates a site-wide exam in format 1 to this lab's own storage key.
+    // Save at once, so that a migrated record is stored in the current format.
     if (this.running) this.#save(this.running);
     this.#watchClock();
   }
@@ -265,7 +260,7 @@ export class Exam {
   async #finish(exam: ExamRecord): Promise<void> {
     if (!this.isOpen) return;
     // The clusters go first, which makes room for the result.
-    await this.clusters.clear(exam);
+    await this.#store.deleteTasks(exam);
     const { progress, review } = this.#options;
     const answered = exam.items.flatMap(({ choice, ...item }) =>
       choice === undefined ? [] : { ...item, choice, isRight: choice === item.answer },
@@ -288,12 +283,8 @@ export class Exam {
   }
 
   #save(exam: ExamRecord | undefined): void {
-    const { runningExam, oldExam } = this.#options.device;
     [this.running, this.offered] = [exam, undefined];
-    this.#recordProblem = problemOf(() => {
-      runningExam.write(JSON.stringify({ format: FORMAT, exam }));
-      if (exam && oldExam.record.read()?.includes(`"startedMs":${exam.startedMs},`)) oldExam.record.write('{"format":1}');
-    });
+    this.#recordProblem = problemOf(() => this.#store.write(exam));
     this.#isRecordUnsaved = this.#recordProblem !== '';
     this.#options.onChange();
   }
@@ -301,11 +292,9 @@ export class Exam {
   #read(): void {
     if (this.#isRecordUnsaved) return;
     this.#recordProblem = problemOf(() => {
-      const { device, progress } = this.#options;
-      const own = device.runningExam.read();
-      const stored = examIn(own ?? device.oldExam.record.read());
-      const exam = progress.all.exams.has(`${stored?.startedMs}`) ? undefined : stored;
-      [this.running, this.offered] = own === null && device.oldExam.needsQuestion ? [undefined, exam] : [exam, undefined];
+      const { exam: stored, isOwnerUnknown } = this.#store.read();
+      const exam = this.#options.progress.all.exams.has(`${stored?.startedMs}`) ? undefined : stored;
+      [this.running, this.offered] = isOwnerUnknown ? [undefined, exam] : [exam, undefined];
     });
   }
 }

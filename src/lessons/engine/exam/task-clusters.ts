@@ -2,31 +2,22 @@
  * The clusters of an exam's tasks. One of them runs, and the others wait as stored attempts. A snapshot holds no running command, so a
  * task that is busy when the learner leaves it is also parked: its cluster stays in memory, with its clock stopped.
  */
-import { homeFilesIn } from '#lab';
-import { UNVERSIONED } from '#releases';
 import { ignoreFailure } from '#stdlib';
-import { isExamKey, snapshotIn } from '../attempts/attempt-store.ts';
 import type { Attempts } from '../attempts/attempts.ts';
-import type { Device } from '../attempts/device.ts';
 import type { Task } from '../file/task.ts';
 import type { Grade } from '../practice/grade.ts';
-import { TaskLeft, type Practice, type StoredTask } from '../practice/practice.ts';
-import type { Baseline } from '../practice/task-session.ts';
-import { isRecord } from '../progress/records.ts';
+import { TaskLeft, type Practice } from '../practice/practice.ts';
 import type { ExamRecord } from './exam-record.ts';
+import { taskKeyOf, type ExamStore } from './exam-store.ts';
 
 /** Each parked cluster keeps its workers and their memory. */
 export const PARKED_MAX = 3;
 
 export interface ClusterOptions {
-  readonly device: Device;
   readonly attempts: Attempts;
   readonly practice: Practice;
   onChange(): void;
 }
-
-const oldKeyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs}/${at}`;
-const keyOf = (exam: ExamRecord, at: number): string => `exam/${oldKeyOf(exam, at)}`;
 
 export class TaskClusters {
   /** The index of the task whose cluster is ready for the learner. */
@@ -40,6 +31,7 @@ export class TaskClusters {
 
   constructor(
     private readonly options: ClusterOptions,
+    private readonly store: ExamStore,
     private readonly exam: { onSaved(at: number): void; onLeft(): void },
   ) {}
 
@@ -67,7 +59,7 @@ export class TaskClusters {
     const { seed, isBegun } = exam.items[at]!;
     const request = ++this.#requests;
     await this.#detach();
-    const [task, [read]] = await Promise.all([this.#task(exam, at), Promise.allSettled([this.#read(exam, at)])]);
+    const [task, [read]] = await Promise.all([this.#task(exam, at), Promise.allSettled([this.store.readTask(exam, at)])]);
     if (request !== this.#requests) return;
     // If storage fails, the work may still be there, and a new cluster would overwrite it.
     if (read.status === 'rejected' && isBegun) throw read.reason;
@@ -76,7 +68,7 @@ export class TaskClusters {
     const loss = isBegun && !from && !parked ? 'gone' : undefined;
     this.#endParked([...practice.parked.keys()].filter((each) => each !== at).slice(0, -PARKED_MAX));
     [this.#isBeginning, this.#isClosed] = [true, false];
-    const [begun] = await Promise.allSettled([practice.begin(task, seed, { examKey: keyOf(exam, at), from, parked, loss })]);
+    const [begun] = await Promise.allSettled([practice.begin(task, seed, { examKey: taskKeyOf(exam, at), from, parked, loss })]);
     if (request !== this.#requests) return;
     this.#isBeginning = false;
     if (begun.status === 'rejected' && !(begun.reason instanceof TaskLeft)) throw begun.reason;
@@ -114,25 +106,9 @@ export class TaskClusters {
   async grade(exam: ExamRecord, at: number): Promise<Grade | undefined> {
     const { seed, isBegun } = exam.items[at]!;
     if (!isBegun) return undefined;
-    const [task, from] = await Promise.all([this.#task(exam, at), this.#read(exam, at)]);
+    const [task, from] = await Promise.all([this.#task(exam, at), this.store.readTask(exam, at)]);
     if (!from) throw new Error("its cluster is no longer in the browser's storage");
     return this.options.practice.gradeSaved(task, seed, from);
-  }
-
-  /** Deletes every exam's stored clusters, including those that `exam` has in format 1. */
-  async clear(exam?: ExamRecord): Promise<void> {
-    if (exam && exam.kind !== 'architecture') await ignoreFailure(this.#clearOld(exam), 'what is left only takes up space');
-    await this.options.attempts.store.delete(({ key }) => isExamKey(key));
-  }
-
-  async #clearOld(exam: ExamRecord): Promise<void> {
-    const { device } = this.options;
-    for (const [at, { id }] of exam.items.entries()) {
-      const old = await this.#readOld(exam, at);
-      if (!old) continue;
-      await device.recover(homeFilesIn(old.snapshot.machines.workstation), id);
-      await device.oldExam.clusters.write({ [oldKeyOf(exam, at)]: undefined });
-    }
   }
 
   async #save(at: number): Promise<void> {
@@ -173,21 +149,8 @@ export class TaskClusters {
   }
 
   async #task(exam: ExamRecord, at: number): Promise<Task> {
-    const item = exam.items[at]!;
-    // A task that names no version has to tolerate the same mistakes as it does outside an exam.
-    const { id, seed, kubernetesVersion = UNVERSIONED, keepsRemoved = item.kubernetesVersion === undefined } = item;
+    const { id, seed, kubernetesVersion, keepsRemoved = false } = exam.items[at]!;
     const task = await this.options.practice.task(id, seed);
     return { ...task, cluster: { ...task.cluster, kubernetesVersion, keepsRemoved } };
-  }
-
-  async #read(exam: ExamRecord, at: number): Promise<StoredTask | undefined> {
-    return ((await this.options.attempts.store.read(keyOf(exam, at))) as StoredTask | undefined) ?? this.#readOld(exam, at);
-  }
-
-  async #readOld(exam: ExamRecord, at: number): Promise<StoredTask | undefined> {
-    const old = await this.options.device.oldExam.clusters.read(oldKeyOf(exam, at));
-    if (!isRecord(old)) return undefined;
-    const snapshot = snapshotIn(old);
-    return snapshot && { snapshot, state: { baseline: old.baseline as Baseline } };
   }
 }

@@ -1,6 +1,5 @@
 /** Reads a lesson's cluster spec, and rejects one that the lab can't build. */
-import { completeSpec, DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#lab';
-import { CURRENT } from '#releases';
+import { completeSpec, DEFAULT_SPEC, whySpecInvalid, type ClusterSpec } from '#spec';
 import type { Field } from './fields.ts';
 
 const SPEC = [
@@ -35,7 +34,3 @@ export function readCluster(field: Field): Partial<ClusterSpec> {
   const [wrong] = whySpecInvalid(completeSpec(spec));
   return wrong === undefined ? spec : (fields[wrong.split(':')[0]!] ?? field).fail(`there can be no such cluster: ${wrong}`);
 }
-
-/** A built-in lesson or task that names no version follows the current release, and scripts that were written for it keep working. */
-export const builtInCluster = (cluster: Partial<ClusterSpec>): Partial<ClusterSpec> =>
-  cluster.kubernetesVersion === undefined ? { ...cluster, kubernetesVersion: CURRENT, keepsRemoved: true } : cluster;

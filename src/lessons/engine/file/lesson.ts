@@ -1,6 +1,6 @@
 /** The types of a parsed and validated lesson. A lesson is data, and contains no script or HTML. */
 import type { CelProgram } from '#apimachinery';
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Domain } from './curriculum.ts';
 import type { Problem } from './lesson-error.ts';
 

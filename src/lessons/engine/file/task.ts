@@ -1,5 +1,5 @@
 /** A practice task as data. Its file is a lesson with `kind: task` and one step. */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Domain } from './curriculum.ts';
 import type { Block, Hint, Inline, LessonHead, Play, Variant } from './lesson.ts';
 import type { CommonCheck } from './checks.ts';

@@ -1,10 +1,10 @@
 /** The tasks of one lab, which `lab.practice` and the page share. It opens one at a time on a cluster of its own, and saves the grades. */
 import type { Tasks, TimelineEntry } from '#lab';
 import { errorMessage, fnv1a, ignoreFailure } from '#stdlib';
+import { matchesVersion, neededVersion, withExplicitVersion } from '#spec';
 import { taskHeads, taskOf } from '../../content/tasks/library.ts';
 import { cachedByLanguage } from '../course/by-language.ts';
 import { isOwnLesson, type CourseOptions } from '../course/course-options.ts';
-import { matchesVersion, neededVersion, withExplicitVersion } from '../course/explicit-version.ts';
 import { blocksText } from '../file/plain-text.ts';
 import { coursePaths, hasBuiltIn, ownTask, ownTaskHead, readableHeads } from '../course/own-content.ts';
 import type { Task, TaskHead } from '../file/task.ts';
@@ -170,7 +170,11 @@ export class Practice implements Tasks {
       if (from && !{ 'other-seed': isOtherSeed, solved: isSolved, never: false }[replaces]) {
         const task = await this.task(id, from.head.seed);
         if (!matchesFingerprint(task, from.head.fingerprint)) return [task, from.head.seed, { loss: 'changed' }];
-        return [task, from.head.seed, matchesVersion(from.snapshot, this.options.kubernetesVersion) ? { from } : { loss: 'version' }];
+        return [
+          task,
+          from.head.seed,
+          matchesVersion(from.snapshot.state.spec, this.options.kubernetesVersion) ? { from } : { loss: 'version' },
+        ];
       }
       const number = wanted ?? (from ? from.head.seed + 1 : (this.#droppedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);

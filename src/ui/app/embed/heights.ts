@@ -2,9 +2,8 @@
  * Computes an embedded lab's preferred height. It depends on width and content but never on the frame's height, which prevents resize
  * loops.
  */
-import type { ClusterSpec } from '#lab';
+import { FIRST_CLUSTER, type ClusterSpec } from '#spec';
 import { layoutFor, type MapLayout, type RowNeeds } from '../../features/cluster/map/layout.ts';
-import { FIRST_CLUSTER } from '../../model/first-cluster.ts';
 import { zoomOf } from '../../components/styles/zoom-of.ts';
 
 /** Preferred heights of the regions that have their own scrollbar. The lesson's height is fixed, so that its footer doesn't move. */

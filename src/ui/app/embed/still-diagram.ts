@@ -1,6 +1,5 @@
 /** Lays out the still picture of a cluster in pixels, so that its text has the same size at any width. It's pure. */
-import type { ClusterSpec } from '#lab';
-import { FIRST_CLUSTER } from '../../model/first-cluster.ts';
+import { FIRST_CLUSTER, type ClusterSpec } from '#spec';
 import type { english } from '../../i18n/en/embed.ts';
 
 type Texts = (typeof english)['still'];

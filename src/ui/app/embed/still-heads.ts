@@ -1,5 +1,5 @@
 /** Lesson and task metadata for an embed's placeholder. The build replaces this file with the real data (scripts/still-heads.ts). */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Language } from '../../i18n/languages.ts';
 
 /** The lesson or task metadata that the placeholder shows before the lab starts. */

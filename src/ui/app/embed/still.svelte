@@ -1,6 +1,6 @@
 <!-- The placeholder that is shown until the lab is clicked or scrolled into view. It starts no machine and locks no cluster. -->
 <script lang="ts">
-  import type { ClusterSpec } from '#lab';
+  import type { ClusterSpec } from '#spec';
   import { getViews } from '../../state/context.ts';
   import { needsOwnFile } from '../../state/offered.ts';
   import { componentTexts } from '../../i18n/en/components.ts';

@@ -1,7 +1,8 @@
 /**
  * Chooses the stored cluster for a URL. If the named one has a different spec, it's left alone and the requested one gets a derived name.
  */
-import type { ClusterSpec, Lab } from '#lab';
+import type { Lab } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { UNVERSIONED } from '#releases';
 import type { Views } from '../../state/context.ts';
 import { addressTexts } from '../../i18n/en/address.ts';

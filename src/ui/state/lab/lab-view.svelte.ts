@@ -2,7 +2,8 @@
  * The page's reactive view of a lab. It routes the lab's events to the stores that hold the state, and decides when they are redrawn: at
  * most a few times a second, but at once for each mark on the time bar. Detaching it leaves the lab running.
  */
-import type { ClusterSpec, Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
+import type { Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { labTexts } from '../../i18n/en/lab.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';

@@ -1,5 +1,5 @@
 /** Captures a view of the cluster as a moment for the time bar, and restores a view from such a moment. */
-import type { ClusterSpec } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { ActivityLog } from './activity-log.svelte.ts';
 import type { BootStatus } from './boot-status.svelte.ts';
 import type { ClusterLists } from './cluster-lists.ts';

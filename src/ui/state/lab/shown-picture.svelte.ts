@@ -1,5 +1,6 @@
 /** Holds the stored picture that the map draws while a cluster resumes, and decides when to switch to the live cluster. */
-import type { ClusterSpec, LabFault, MachineInfo } from '#lab';
+import type { LabFault, MachineInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { componentOf, healthyBackends } from '../../model/cluster-summary.ts';
 import type { LeaseObject } from '../../model/leases.ts';
 import { missingPart } from '../../model/machine-roles.ts';

@@ -2,7 +2,8 @@
  * Records the page's view of the cluster at each mark on the time bar. Machines and objects are immutable, so moments share them by
  * reference.
  */
-import type { ClusterSpec, LabEvents, LabFault, MachineInfo } from '#lab';
+import type { LabEvents, LabFault, MachineInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { Fact, Happening } from '../../model/happenings.ts';
 import type { LeaseObject } from '../../model/leases.ts';
 import type { NodeObject, PodObject } from '../../model/objects.ts';

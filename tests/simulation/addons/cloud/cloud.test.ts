@@ -1,5 +1,6 @@
 /** A cluster in the lab's cloud: nodes, routes and load balancers. A machine that is gone is played by the lesson. */
 import { beforeAll, expect, it } from 'vitest';
+import type { StoredLab } from '#lab';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
 
 const CLOUD = 'load-balancer:8774';
@@ -99,7 +100,7 @@ it('opens a stored cluster without the options that it only names', async () => 
   const spec = { ...student.lab.spec, workers: 0, runtime: 'cri-o' } as const;
   const stored = { format: 1, spec, createdWallMs: 0, lastWallMs: 0, machines: {}, links: {} } as const;
   const nowMs = Math.floor(student.lab.time.now);
-  const load = () => Promise.resolve({ ...stored, createdWallMs: nowMs, lastWallMs: nowMs });
+  const load = () => Promise.resolve({ ...stored, createdWallMs: nowMs, lastWallMs: nowMs } as StoredLab);
   const old = await bootedCluster('stored', spec, { load, save: () => Promise.resolve() });
   expect(old.lab.spec).toEqual(spec);
   expect(await old.sh('kubectl get daemonsets -A')).not.toContain('cloud');

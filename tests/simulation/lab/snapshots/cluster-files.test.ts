@@ -1,10 +1,10 @@
 /** The build names the files of the prepared clusters before it makes them, and browsers keep a file of one name forever. */
 import { expect, test } from 'vitest';
-import { completeSpec, shapeKey } from '#lab';
+import { shapeKey } from '#lab';
+import { completeSpec, FIRST_CLUSTER } from '#spec';
 import { CURRENT } from '#releases';
 import { clusterFiles } from '../../../../scripts/prepared/clusters.ts';
 import { planClusters } from '../../../../scripts/prepared/plan.ts';
-import { FIRST_CLUSTER } from '../../../../src/ui/model/first-cluster.ts';
 
 const WALL_MS = Date.UTC(2026, 0, 1);
 

@@ -1,6 +1,7 @@
 /** What the snapshot tests share: clusters that start at once, and ways to compare a resumed cluster with the one that was copied. */
 import { stripVTControlCharacters } from 'node:util';
-import type { ClusterSpec, SnapshotInfo } from '#lab';
+import type { SnapshotInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { simulatedLab } from '#lab/simulated';
 import type { SimulatedLab } from '../../simulated-lab.ts';
 import { atTheKeyboard, prepared, type Student } from '../../student.ts';

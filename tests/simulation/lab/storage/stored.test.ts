@@ -1,7 +1,8 @@
 /** A stored cluster resumes from its machines' own disks, at whatever moment its page has ended. */
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
-import { memoryStore, type ClusterSpec, type LabFact } from '#lab';
+import { memoryStore, type LabFact } from '#lab';
+import type { ClusterSpec } from '#spec';
 import { simulatedLab } from '#lab/simulated';
 import { CURRENT } from '#releases';
 import type { SimulatedLab } from '../../simulated-lab.ts';

@@ -1,7 +1,7 @@
 /** One learner visits a course several times. The cases share the cluster and run in order. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { withCourseVersion } from '#course';
-import { internalsOf, memoryStore, type ClusterSpec } from '#lab';
+import { withCourseVersion, type ClusterSpec } from '#spec';
+import { internalsOf, memoryStore } from '#lab';
 import { simulatedLab } from '#lab/simulated';
 import { prepared } from '../../student.ts';
 

@@ -1,17 +1,14 @@
-import { expect, it, vi } from 'vitest';
-import { removeMachine, type MachineChanges } from '../../../../src/lab/machines/add-and-remove.ts';
-import type { PlannedMachine } from '../../../../src/lab/spec/cluster-spec.ts';
+import { expect, it } from 'vitest';
+import { memoryStore } from '#lab';
+import { openFake } from '../fake-data-centre.ts';
 
 it("forgets a removed machine's disk fault", async () => {
-  const stored = { links: {}, machines: {}, disks: { a: 'slow', b: 'full' }, diskLatencies: { a: 50 } };
-  const lab = {
-    stored: () => stored,
-    plan: () => [],
-    replan: vi.fn(),
-    wipe: vi.fn(),
-    roster: { remove: vi.fn() },
-    events: { emit: vi.fn() },
-  };
-  await removeMachine(lab as unknown as MachineChanges, { name: 'a', role: 'worker' } as PlannedMachine);
-  expect(lab.replan).toHaveBeenCalledWith([], expect.objectContaining({ disks: { b: 'full' }, diskLatencies: {} }));
+  const store = memoryStore();
+  const { lab } = await openFake({ store, spec: { workers: 2 } });
+  await lab.ready;
+  await lab.disk.latency('worker-1', 50);
+  await lab.disk.fault('worker-2', 'full');
+  await lab.machines.remove('worker-1');
+  const { disks, diskLatencies } = (await store.load())!;
+  expect({ disks, diskLatencies }).toEqual({ disks: { 'worker-2': 'full' }, diskLatencies: {} });
 });

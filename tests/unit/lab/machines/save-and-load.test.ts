@@ -113,12 +113,7 @@ it('refuses a cluster that is too large to save before it has read every disk', 
     return { batches: [], records: [{ set: 'files', key: '/big', value }] };
   };
   const plan = ['a', 'b', 'c', 'd'].map((name) => ({ name }));
-  const copy = copyDisks(
-    { dataCentre: { readDisk }, cluster: 'default' } as never,
-    {} as never,
-    plan as never,
-    { running: new Map() } as never,
-  );
+  const copy = copyDisks({ dataCentre: { readDisk }, cluster: 'default' } as never, { plan } as never, { running: new Map() } as never);
   await expect(copy).rejects.toMatchObject({ fact: { what: 'file-too-large' } });
   expect(read).toEqual(['a', 'b']);
 });

@@ -79,7 +79,7 @@ describe('the wall clock', () => {
     const first = await openFake({ store });
     await first.lab.ready;
     const { pace: _pace, plan: _plan, ...older } = (await store.load())!;
-    await store.save({ ...older, lastWallMs: 5_000_000 });
+    await store.save({ ...older, lastWallMs: 5_000_000 } as never);
     expect((await openFake({ store })).lab.time.now).toBe(5_000_000);
   });
 });

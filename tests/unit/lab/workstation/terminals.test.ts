@@ -7,8 +7,7 @@ import { createTerminals } from '../../../../src/lab/workstation/terminals.ts';
 test('the old shell can neither draw on the screen nor end the terminal after a restore', async () => {
   const openTerminal = vi.fn<workstation.WorkstationManagement['openTerminal']>(async () => undefined);
   const machine = { openTerminal } as unknown as workstation.WorkstationManagement;
-  const current = () => machine;
-  const terminals = createTerminals(current, current, async () => undefined);
+  const terminals = createTerminals({ workstation: () => machine, running: new Map([['workstation', machine]]) });
   const [onOutput, onExit] = [vi.fn(), vi.fn()];
   await terminals.open({ columns: 80, rows: 24 }, onOutput, onExit);
   terminals.detach();

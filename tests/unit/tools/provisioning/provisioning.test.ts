@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createCrypto, seededRandom } from '#host';
-import { DEFAULT_SPEC, planMachines, type ClusterSpec } from '#lab';
+import { DEFAULT_SPEC, planMachines, type ClusterSpec } from '#spec';
 import { plannedCluster, type Provisioning } from '../../../../src/tools/provisioning/planned-cluster.ts';
 
 const CREATED_MS = Date.UTC(2026, 0, 5, 9, 0, 0);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import type { MachineInfo, MachineRole } from '#lab';
+import type { MachineInfo } from '#lab';
+import type { MachineRole } from '#spec';
 import { legsBetween } from '../../../../src/ui/model/message-legs.ts';
 
 const machine = (name: string, role: MachineRole): [string, MachineInfo] => [

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { ComponentInfo, MachineInfo, MachineRole } from '#lab';
+import type { ComponentInfo, MachineInfo } from '#lab';
+import type { MachineRole } from '#spec';
 import { apiEndpoint } from '../../../../src/ui/model/api-endpoint.ts';
 import { etcdLeader, healthyBackends, illParts } from '../../../../src/ui/model/cluster-summary.ts';
 import { etcdReach } from '../../../../src/ui/model/etcd-reach.ts';

@@ -1,5 +1,5 @@
 /** Defines the cluster shapes (topology and machine counts) to compare, with their labels and power switches. */
-import { DEFAULT_SPEC, planMachines, type ClusterSpec } from '#lab';
+import { DEFAULT_SPEC, planMachines, type ClusterSpec } from '#spec';
 import { compareTexts } from '../../../i18n/en/compare.ts';
 import { topologyTexts } from '../../../i18n/en/topology.ts';
 import { memberCount } from '../../../model/topology.ts';

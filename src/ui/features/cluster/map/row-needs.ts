@@ -1,5 +1,6 @@
 /** Collects the layout inputs for each row of the map. */
-import type { ClusterSpec, MachineInfo } from '#lab';
+import type { MachineInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
 import type { RowNeeds } from './layout.ts';
 import type { MachineRow } from '../../../model/machine-rows.ts';
 import { drawnComponents } from '../../../model/cluster-summary.ts';

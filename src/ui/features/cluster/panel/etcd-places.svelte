@@ -1,6 +1,6 @@
 <!-- Explains the cost and fault tolerance of stacked and external etcd, and links to the compare view. -->
 <script lang="ts">
-  import type { ClusterSpec } from '#lab';
+  import type { ClusterSpec } from '#spec';
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { topologyTexts } from '../../../i18n/en/topology.ts';

@@ -1,7 +1,6 @@
 <!-- A form that replaces the current cluster with a new one, after a confirmation. -->
 <script lang="ts">
-  import { withCourseVersion } from '#course';
-  import { completeSpec, DEFAULT_SPEC, NO_CLUSTER, whySpecInvalid, type ClusterSpec } from '#lab';
+  import { completeSpec, DEFAULT_SPEC, NO_CLUSTER, whySpecInvalid, withCourseVersion, type ClusterSpec } from '#spec';
   import { MINORS } from '#releases';
   import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';

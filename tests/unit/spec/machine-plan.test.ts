@@ -1,6 +1,5 @@
 /** Which machine comes next: name, address, zone; and when none may. */
-import { DEFAULT_SPEC, MAX_MACHINES, planMachines, type ClusterSpec } from '#lab';
-import { planAddition, whyNotAdded } from '../../../../src/lab/spec/cluster-spec.ts';
+import { DEFAULT_SPEC, MAX_MACHINES, planAddition, planMachines, whyNotAdded, type ClusterSpec } from '#spec';
 import { describe, expect, it } from 'vitest';
 
 const spec = (more: Partial<ClusterSpec> = {}): ClusterSpec => ({ ...DEFAULT_SPEC, ...more });

@@ -1,6 +1,7 @@
 /** The arithmetic of topologies: machines needed, quorums, losses survived. */
-import { DEFAULT_SPEC, quorumOf } from '#lab';
-import { survives } from '../../../../src/lab/spec/topology.ts';
+import { quorumOf } from '#lab';
+import { DEFAULT_SPEC } from '#spec';
+import { survives } from '../../../../src/lab/facts/topology.ts';
 import { describe, expect, it } from 'vitest';
 
 const facts = (topology: 'stacked' | 'external', controlPlanes: number, etcdMembers = 3, zones = 3) =>

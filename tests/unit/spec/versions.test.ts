@@ -1,14 +1,14 @@
 /** Checks which Kubernetes version a cluster gets from a spec, a store, a file, a lesson and a URL. */
 import { expect, test } from 'vitest';
-import { completeSpec, memoryStore } from '#lab';
+import { memoryStore } from '#lab';
+import { completeSpec, withCurrentVersion } from '#spec';
 import { taskOf } from '#lessons';
 import { CURRENT, MINORS } from '#releases';
 import { fingerprintOf } from '../../../src/lessons/engine/attempts/fingerprint.ts';
-import { builtInCluster } from '../../../src/lessons/engine/file/cluster.ts';
 import { readLessonCluster } from '../../../src/lessons/engine/file/read-lesson.ts';
 import { newClusterSpec, readParameters } from '../../../src/ui/state/parameters.ts';
 import { savedCluster } from '../../fixtures/old-clusters/index.ts';
-import { openFake } from './fake-data-centre.ts';
+import { openFake } from '../lab/fake-data-centre.ts';
 
 const PLAIN = { kubernetesVersion: CURRENT, keepsRemoved: true };
 const clusterIn = (fields: string) => readLessonCluster(`---\nid: a\ntitle: A\ncluster: { ${fields} }\n---\n## One\n`, 'a.md');
@@ -16,7 +16,7 @@ const clusterIn = (fields: string) => readLessonCluster(`---\nid: a\ntitle: A\nc
 test('neither default version ever moves, because links and scripts rely on both', () => {
   expect(completeSpec({}).kubernetesVersion).toBe('1.33');
   expect(newClusterSpec(readParameters(''), false).kubernetesVersion).toBe('1.35');
-  expect(builtInCluster({}).kubernetesVersion).toBe('1.35');
+  expect(withCurrentVersion({}).kubernetesVersion).toBe('1.35');
 });
 
 test('an unknown version is refused with the list', async () => {
@@ -61,7 +61,7 @@ test('a cluster that was stored or saved without a version is 1.33 on the plain 
 
 test("only built-in files follow the current release, and that doesn't change their fingerprint", async () => {
   expect(completeSpec(clusterIn('workers: 1')).kubernetesVersion).toBe('1.33');
-  expect(builtInCluster(clusterIn('kubernetesVersion: 1.34'))).toEqual({ kubernetesVersion: '1.34' });
+  expect(withCurrentVersion(clusterIn('kubernetesVersion: 1.34'))).toEqual({ kubernetesVersion: '1.34' });
   const task = (await taskOf('deployment-with-probe'))!;
   const { kubernetesVersion, keepsRemoved, ...cluster } = task.cluster;
   expect({ kubernetesVersion, keepsRemoved }).toEqual(PLAIN);

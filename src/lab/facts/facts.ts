@@ -1,6 +1,6 @@
 /** The lab's notices and errors as structured data ("facts"), each with an English message. The page translates them from the data. */
 import type { management, workstation } from '#contracts';
-import type { ClusterSpec, MachineRole } from './cluster-spec.ts';
+import type { ClusterSpec, MachineRole } from '#spec';
 import { quorumOf } from './topology.ts';
 
 /** A notice or error, discriminated by `what`. `reason` is the message of the underlying error. */

@@ -1,5 +1,5 @@
 /** Computes a topology's machine count, etcd quorum and fault tolerance. */
-import type { ClusterSpec } from './cluster-spec.ts';
+import type { ClusterSpec } from '#spec';
 
 /** The cost and fault tolerance of a topology. */
 export interface TopologyFacts {

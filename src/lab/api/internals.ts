@@ -1,0 +1,27 @@
+/** The operations of a lab that aren't public. The page and the lessons use them. */
+import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+import type { HomeFile } from '../storage/home-files.ts';
+import type { Lab } from './lab.ts';
+
+/** `Clusters` implements and documents these. Naming that class here would make the package's types depend on XState. */
+export interface LabInternals {
+  onDiscard: ((files: readonly HomeFile[]) => Promise<void>) | undefined;
+  start(): void;
+  copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }>;
+  homeFiles(): Promise<HomeFile[]>;
+  copyCourse(): Promise<void>;
+  holdTime(until: Promise<void>): Promise<void>;
+  catchUp(): Promise<void>;
+  suspend(): Promise<void>;
+  wake(onBegun: () => void): Promise<void>;
+  takeClientsOf(previous: LabInternals): void;
+}
+
+/** The symbol is in the global registry, because a lab may belong to another frame with its own copy of this module. */
+export const INTERNALS = Symbol.for('tabernetes.internals');
+
+/** Returns the internals of a lab from `createLab`. While a lesson is open, they're those of the lesson's cluster. */
+export const internalsOf = (lab: Lab): LabInternals => Reflect.get(lab, INTERNALS) as LabInternals;
+
+/** Sets the clocks of a paused lab from `createLab` to the device's time, unless they're ahead of it. */
+export const catchUpClock = (lab: Lab): Promise<void> => internalsOf(lab).catchUp();

@@ -1,0 +1,38 @@
+/** The progress of a cluster's boot. `ClusterBoot` writes it, and the machines, snapshots and reports read it. */
+import type { management } from '#contracts';
+import type { LabOptions } from '../api/lab-options.ts';
+
+/**
+ * The components that kubectl needs start first, so they don't compete for CPU with the rest. The time keeper grants lab time in slices,
+ * each once every machine is idle. The head start spans two slices, during which etcd elects its leader.
+ */
+export const START_FIRST = { components: ['etcd', 'kube-apiserver', 'load-balancer'], aheadMs: 120 } as const;
+
+export class BootStatus {
+  /** When the boot that is in progress began. */
+  sinceWallMs: number | undefined;
+  /** Whether the machines are resuming from a snapshot, and the cluster hasn't answered yet. */
+  isResuming = false;
+  /** Increases with every boot that begins or is canceled, so that an outdated boot can notice and stop. */
+  generation = 0;
+  /** The memory that each machine is about to resume from. `stored` means that it's on the machine's own disk. */
+  memories = new Map<string, management.MachineMemory | 'stored' | undefined>();
+
+  constructor(private readonly options: LabOptions) {}
+
+  /** `START_FIRST` applies only to a lab's first boot on new workers. Reused workers are ready sooner if everything starts together. */
+  get startFirst(): typeof START_FIRST | undefined {
+    const { from, mayStart } = this.options;
+    return this.generation === 1 && !from && !mayStart ? START_FIRST : undefined;
+  }
+
+  /** Returns the fields of a machine's boot message that say what it resumes from. They apply to one power-on only. */
+  takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'> {
+    const { resume } = this.options;
+    const { startFirst } = this;
+    const memory = this.memories.get(name);
+    this.memories.delete(name);
+    if (memory === 'stored') return { startFirst, memory: 'resume' };
+    return { startFirst, resume: memory, ...(resume !== undefined && { memory: resume ? 'save' : 'discard' }) };
+  }
+}

@@ -1,0 +1,21 @@
+/** Describes the cluster to its machines. Each gets this at boot, and again when machines are added, removed or switched. */
+import type { workstation } from '#contracts';
+import type { VersionChoice } from '#spec';
+import type { LabState } from '../state/lab-state.ts';
+
+export type Provisioning = Readonly<Record<string, unknown>>;
+
+/** Returns a function that describes the cluster as it is at that moment. */
+export const createProvisioning = (state: LabState, version: VersionChoice, course: workstation.Course | undefined) => (): Provisioning => {
+  const { spec, createdWallMs, machines, refusesMistakes } = state.stored;
+  const isUnversioned = version.isUnversioned(spec);
+  return {
+    spec: version.effectiveSpec(spec),
+    isUnversioned,
+    toleratesMistakes: isUnversioned || !refusesMistakes,
+    machines: state.plan,
+    createdWallMs,
+    off: Object.keys(machines).filter((name) => machines[name]!.power === 'off'),
+    ...(course && { course }),
+  };
+};

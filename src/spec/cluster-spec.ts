@@ -1,0 +1,76 @@
+/** The cluster spec and its defaults. */
+import { UNVERSIONED } from '#releases';
+
+/** A cluster's version, topology and settings. */
+export interface ClusterSpec {
+  /** The cluster is created with this minor version, such as `'1.34'`. An upgrade doesn't change it. */
+  readonly kubernetesVersion: string;
+  /** Commands, flags and APIs that were removed after 1.33 still work, with a warning. The page sets it when it picks the version. */
+  readonly keepsRemoved?: boolean;
+  readonly topology: 'stacked' | 'external';
+  /** With 0, the lab builds no cluster and has only its `hosts` and the workstation. */
+  readonly controlPlanes: number;
+  readonly workers: number;
+  /** The names of blank machines, which have only a shell, ssh, systemd and apt. */
+  readonly hosts?: readonly string[];
+  /** External topology only. */
+  readonly etcdMembers: number;
+  readonly addons: readonly string[];
+  readonly proxyMode: 'iptables' | 'ipvs' | 'nftables';
+  readonly runtime: 'containerd' | 'cri-o' | 'cri-dockerd';
+  readonly cloudProvider: 'none' | 'lab';
+  /** Extra flags for each component, by their real names. */
+  readonly extraArgs: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  readonly etcd: { readonly heartbeatMs: number; readonly electionMs: number; readonly quotaBytes: number };
+  readonly zones: number;
+  readonly seed: number;
+}
+
+/** The smallest cluster: one control plane node, one worker node and stacked etcd. */
+export const DEFAULT_SPEC: ClusterSpec = {
+  kubernetesVersion: UNVERSIONED,
+  topology: 'stacked',
+  controlPlanes: 1,
+  workers: 1,
+  etcdMembers: 3,
+  addons: [],
+  proxyMode: 'iptables',
+  runtime: 'containerd',
+  cloudProvider: 'none',
+  extraArgs: {},
+  etcd: { heartbeatMs: 100, electionMs: 1_000, quotaBytes: 2 * 1024 ** 3 },
+  zones: 3,
+  seed: 1,
+};
+
+/** The values that a new cluster supports. A stored spec may have others. */
+export const SUPPORTED = { proxyMode: ['iptables', 'ipvs', 'nftables'], runtime: ['containerd'], cloudProvider: ['none', 'lab'] } as const;
+
+/** The cluster that the page creates unless its URL says otherwise. The build prepares it. */
+export const FIRST_CLUSTER: Partial<ClusterSpec> = { controlPlanes: 3, workers: 3 };
+
+/** The values that the cluster's settings must have with `controlPlanes: 0`, where the lab builds no cluster. */
+export const NO_CLUSTER = {
+  workers: 0,
+  topology: DEFAULT_SPEC.topology,
+  addons: DEFAULT_SPEC.addons,
+  proxyMode: DEFAULT_SPEC.proxyMode,
+  cloudProvider: DEFAULT_SPEC.cloudProvider,
+  extraArgs: DEFAULT_SPEC.extraArgs,
+  etcd: DEFAULT_SPEC.etcd,
+} as const;
+
+/**
+ * Fills in missing fields from `base`. A spec with an explicit version doesn't inherit `keepsRemoved`, and one without a control plane
+ * doesn't inherit cluster settings.
+ */
+export function completeSpec(spec: Partial<ClusterSpec>, base: ClusterSpec = DEFAULT_SPEC): ClusterSpec {
+  const { keepsRemoved: _, ...strict } = base;
+  return {
+    ...(spec.kubernetesVersion === undefined ? base : strict),
+    ...(spec.controlPlanes === 0 && NO_CLUSTER),
+    ...spec,
+    kubernetesVersion: spec.kubernetesVersion ?? base.kubernetesVersion,
+    etcd: { ...(spec.controlPlanes === 0 ? NO_CLUSTER : base).etcd, ...spec.etcd },
+  };
+}

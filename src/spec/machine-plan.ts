@@ -1,0 +1,98 @@
+/** Derives the machines of a spec, with their names, IP addresses and zones, and plans machines that are added later. */
+import type { ClusterSpec } from './cluster-spec.ts';
+import { whyNameInvalid } from './machine-names.ts';
+
+/** The role that the lab provisioned a machine for. A `host` starts blank, and the learner can install anything on it. */
+export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'load-balancer' | 'workstation' | 'host';
+
+/** The limit per tab, across all its clusters. */
+export const MAX_MACHINES = 60;
+
+export interface PlannedMachine {
+  readonly name: string;
+  readonly role: MachineRole;
+  readonly address: string;
+  readonly zone: string;
+  /**
+   * Whether it runs in the simulated cloud. Use this instead of the spec, because a stored cluster may name a provider that it was built
+   * without.
+   */
+  readonly isInCloud?: true;
+  /** Added to the running cluster, which it joins at its first boot. */
+  readonly joins?: true;
+  /** `kubeadm join …`, for machines of the cluster that join. */
+  readonly joinCommand?: string;
+}
+
+/** The machines of a spec: load balancer, control plane nodes, etcd hosts, workers, blank hosts, workstation. Addresses are 10.0.0.x. */
+export function planMachines(spec: ClusterSpec): PlannedMachine[] {
+  const zone = (index: number): string => `zone-${String.fromCharCode(97 + (index % spec.zones))}`;
+  const numbered = (role: MachineRole, stem: string, count: number, first: number, alone: boolean): PlannedMachine[] =>
+    Array.from({ length: count }, (_, index) => ({
+      name: alone && count === 1 ? stem : `${stem}-${index + 1}`,
+      role,
+      address: `10.0.0.${first + index}`,
+      zone: zone(index),
+    }));
+  const { hosts = [] } = spec;
+  const plan: PlannedMachine[] = [
+    ...numbered('load-balancer', 'load-balancer', Math.min(1, spec.controlPlanes), 10, true),
+    ...numbered('control-plane', 'control-plane', spec.controlPlanes, 11, true),
+    ...(spec.topology === 'external' ? numbered('etcd', 'etcd', spec.etcdMembers, 31, false) : []),
+    ...numbered('worker', 'worker', spec.workers, 41, false),
+    ...numbered('host', 'host', hosts.length, FIRST_ADDRESS.host, false).map((machine, index) => ({ ...machine, name: hosts[index]! })),
+    { name: 'workstation', role: 'workstation', address: '10.0.0.5', zone: zone(0) },
+  ];
+  return spec.cloudProvider === 'lab' ? plan.map((machine) => ({ ...machine, isInCloud: true })) : plan;
+}
+
+/** A machine to be added. */
+export interface AddedMachine {
+  readonly role: 'control-plane' | 'worker' | 'etcd' | 'host';
+  readonly name?: string;
+}
+
+const FIRST_ADDRESS = { 'control-plane': 11, etcd: 31, worker: 41, host: 101 } as const;
+/** The addresses above this one are free for virtual IPs. */
+const LAST_ADDRESS = 199;
+
+/** Returns the reason that a machine can't be added, or undefined if it can. */
+export function whyNotAdded({ role, name }: AddedMachine, plan: readonly PlannedMachine[], spec: ClusterSpec): string | undefined {
+  if (plan.length >= MAX_MACHINES) return `a lab of ${plan.length + 1} machines is more than the ${MAX_MACHINES} that one tab can run`;
+  if (!Object.hasOwn(FIRST_ADDRESS, role))
+    return `the role ${JSON.stringify(role)} is not one of "control-plane", "worker", "etcd", "host"`;
+  if (role !== 'host' && spec.controlPlanes === 0)
+    return 'the lab built no cluster here, so add a machine with the role "host" and join it yourself';
+  if (role === 'etcd' && spec.topology === 'stacked')
+    return 'the topology is stacked: etcd members run on the control plane nodes, so add a control plane node';
+  const taken = plan.map((machine) => machine.name);
+  return name === undefined ? undefined : whyNameInvalid(name, taken);
+}
+
+/** Plans a machine with the next free name and address for its role, in the zone with the fewest peers. Generated names skip `retired`. */
+export function planAddition(
+  { role, name }: AddedMachine,
+  plan: readonly PlannedMachine[],
+  spec: ClusterSpec,
+  retired: readonly string[] = [],
+): PlannedMachine {
+  const names = new Set([...plan.map((machine) => machine.name), ...retired]);
+  let number = 1;
+  while (names.has(`${role}-${number}`) || (role === 'control-plane' && number === 1 && names.has('control-plane'))) number++;
+  const addresses = new Set(plan.map(({ address }) => address));
+  let last: number = FIRST_ADDRESS[role];
+  while (addresses.has(`10.0.0.${last}`)) last++;
+  if (last > LAST_ADDRESS) throw new Error('the lab has run out of IP addresses');
+  const peers = plan.filter((machine) => machine.role === role);
+  const zones = Array.from({ length: spec.zones }, (_, index) => `zone-${String.fromCharCode(97 + index)}`);
+  const inZone = (zone: string): number => peers.filter((machine) => machine.zone === zone).length;
+  const zone = zones.reduce((best, candidate) => (inZone(candidate) < inZone(best) ? candidate : best));
+  return {
+    name: name ?? `${role}-${number}`,
+    role,
+    address: `10.0.0.${last}`,
+    zone,
+    ...(role !== 'host' && { joins: true }),
+    ...(plan[0]?.isInCloud && { isInCloud: true }),
+  };
+}

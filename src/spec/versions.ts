@@ -1,0 +1,96 @@
+/**
+ * Every rule that chooses a cluster's Kubernetes version. A version that somebody names always applies as it is. Without one:
+ *
+ * - Where the lab chose the cluster (the plain page, a course, a built-in lesson), it runs `CURRENT` with `keepsRemoved`, so that
+ *   commands written for `UNVERSIONED` keep working.
+ * - Any other URL, script or stored record may be older than `CURRENT`, so it gets `UNVERSIONED`.
+ */
+import { CURRENT, UNVERSIONED } from '#releases';
+import { FIRST_CLUSTER, type ClusterSpec } from './cluster-spec.ts';
+
+type Spec = Partial<ClusterSpec>;
+
+/** Gives a spec without a version the current release. */
+export const withCurrentVersion = (spec: Spec): Spec =>
+  spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT, keepsRemoved: true };
+
+/** Gives a spec without a version the course's, or else the current release. */
+export const withCourseVersion = (spec: Spec, { cluster }: { readonly cluster: Spec }): Spec =>
+  withCurrentVersion({ ...spec, kubernetesVersion: spec.kubernetesVersion ?? cluster.kubernetesVersion });
+
+/** Overrides a lesson's or task's version with the one that the URL names, if there is one. */
+export const withExplicitVersion = (spec: Spec, kubernetesVersion: string | undefined): Spec =>
+  kubernetesVersion === undefined ? spec : { ...spec, kubernetesVersion, keepsRemoved: false };
+
+/** Migrates a spec that was stored before specs had a version. */
+export const withStoredVersion = (stored: ClusterSpec): ClusterSpec => ({
+  ...stored,
+  kubernetesVersion: stored.kubernetesVersion ?? UNVERSIONED,
+});
+
+/** Whether a stored attempt may resume under the version that the URL names. Without one, every attempt may. */
+export const matchesVersion = (stored: ClusterSpec, kubernetesVersion: string | undefined): boolean =>
+  kubernetesVersion === undefined || kubernetesVersion === stored.kubernetesVersion;
+
+/** Returns the version that a lesson's or task's file names, if its cluster runs another one. */
+export const neededVersion = (written: Spec, actual: Spec): string | undefined =>
+  written.keepsRemoved || written.kubernetesVersion === actual.kubernetesVersion ? undefined : written.kubernetesVersion;
+
+/** What a page's URL says about its clusters. */
+export interface UrlSpec {
+  /** The fields that the URL sets for the user's own cluster. */
+  readonly spec: Spec;
+  /** The Kubernetes version that the URL names for lessons and tasks. */
+  readonly courseVersion: string | undefined;
+}
+
+/**
+ * Decides which clusters a URL's `kubernetesVersion` applies to. Beside other spec `fields`, as in a share link, it applies only to the
+ * user's own cluster, unless the lab is embedded. Otherwise it applies to lessons and tasks, and also to the user's own cluster if the URL
+ * opens no lesson or task.
+ */
+export function urlSpec(fields: Spec, kubernetesVersion: string | undefined, url: { embed: boolean; opensLessonOrTask: boolean }): UrlSpec {
+  const courseVersion = url.embed || Object.keys(fields).length === 0 ? kubernetesVersion : undefined;
+  const isForCourseOnly = courseVersion && url.opensLessonOrTask;
+  return { spec: kubernetesVersion && !isForCourseOnly ? { kubernetesVersion, ...fields } : fields, courseVersion };
+}
+
+/** Returns the spec of a page's new cluster. `isScripted` is true if a host page, the bridge or the URL's commands drive the lab. */
+export function pageSpec({ spec, courseVersion }: UrlSpec, courseCluster: Spec | undefined, isScripted: boolean): Spec {
+  const requested = { ...(courseCluster ?? FIRST_CLUSTER), ...spec, ...(courseVersion && { kubernetesVersion: courseVersion }) };
+  const isPlainPage = !isScripted && Object.keys(spec).length === 0;
+  return courseCluster || isPlainPage ? withCurrentVersion(requested) : requested;
+}
+
+/**
+ * Tracks whether the caller of an open lab named its version. That isn't stored: a link that names the version makes a stored cluster
+ * strict only until the page closes.
+ */
+export class VersionChoice {
+  #isNamed: boolean;
+  /** Whether the named version switches off a stored cluster's `keepsRemoved`. */
+  #overridesStored: boolean;
+
+  constructor(requested: Spec = {}, courseCluster?: Spec) {
+    this.#isNamed = requested.kubernetesVersion !== undefined && !requested.keepsRemoved;
+    // A course's version applies only to its new clusters.
+    this.#overridesStored = this.#isNamed && requested.kubernetesVersion !== courseCluster?.kubernetesVersion;
+  }
+
+  /** Records the spec that `lab.reset` was called with. */
+  onReset(requested: Spec): void {
+    if (requested.keepsRemoved) this.#overridesStored = false;
+    if (requested.kubernetesVersion !== undefined) this.#isNamed = !requested.keepsRemoved;
+  }
+
+  /** Returns the spec that a stored cluster runs with. */
+  effectiveSpec(stored: ClusterSpec): ClusterSpec {
+    return this.#overridesStored && stored.keepsRemoved ? { ...stored, keepsRemoved: false } : stored;
+  }
+
+  /** Whether the stored cluster's version is only a default. */
+  isUnversioned(stored: ClusterSpec): boolean {
+    const { keepsRemoved, kubernetesVersion } = this.effectiveSpec(stored);
+    return keepsRemoved || (kubernetesVersion === UNVERSIONED && !this.#isNamed);
+  }
+}
