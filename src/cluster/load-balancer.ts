@@ -22,9 +22,14 @@ import { declareFlags, parseFlags } from '#stdlib';
 const CHECK_INTERVAL_MS = 1_000;
 const CHECK_TIMEOUT_MS = 1_000;
 const FALL = 2;
-/** A slow backend gets an extra check, because an API server takes two seconds to fail over from an unresponsive etcd member. */
+/**
+ * The failed checks in a row after which a slow backend is down. It gets an extra one, because an API server takes two seconds to fail over
+ * from an unresponsive etcd member.
+ */
 const FALL_WHILE_SLOW = 3;
-/** An overloaded machine misses a few checks too. After this many in a row, it counts as gone. */
+/**
+ * After this many unanswered checks in a row, a backend counts as gone. The number is high because an overloaded machine misses a few too.
+ */
 const SILENCES_UNTIL_GONE = 10;
 
 /** A health check's result, best first. `failing` is an HTTP error, `slow` a timeout with the port open, and `silent` no reply at all. */
@@ -38,7 +43,7 @@ interface BackendState extends Backend {
   silences?: number;
   /** The backend went down while another was up, and its connections haven't been reset yet. */
   isLeaving?: boolean;
-  /** Each new reason for being down is logged once. */
+  /** The last logged reason for being down, so that each reason is logged only once. */
   logged?: string;
   /** The health check client. Its connection is reused until a check fails. */
   checker?: HttpClient;
@@ -46,7 +51,10 @@ interface BackendState extends Backend {
 
 const READYZ: HttpRequest = { method: 'GET', path: '/readyz', headers: [['user-agent', 'load-balancer']] };
 
-/** Any CA is accepted, as with `verify none` in the guides, so the checks keep working after a new `kubeadm init`. */
+/**
+ * Requests a backend's /readyz. It accepts any CA, like `verify none` in the HA guides, so the checks keep working after a new `kubeadm
+ * init`.
+ */
 function requestReadyz({ network, clock }: Process, backend: BackendState): Promise<CheckResult> {
   const client = (backend.checker ??= createHttpClient(network, clock, {
     address: backend.address,
@@ -63,7 +71,7 @@ function findingOf(result: CheckResult, port: CheckResult | undefined): Finding 
   return port && hasPassed(port) ? 'slow' : 'silent';
 }
 
-/** If a backend's last check failed, its port is checked too, because a slow response looks like silence. */
+/** Checks one backend. If its last check failed, its port is probed too, to distinguish a slow server from an unreachable one. */
 async function probeBackend(
   process: Process,
   backend: BackendState,
@@ -106,8 +114,8 @@ function choose(backends: readonly BackendState[], turn: number): BackendState |
 }
 
 /**
- * Whether to reset a backend's connections so that clients move to a better one. If there is none, they stay until the backend counts as
- * gone.
+ * Whether to reset an unhealthy backend's connections, so that clients move to a better one. If no backend is ready, the connections stay
+ * until this one counts as gone.
  */
 function endsSessions({ isHealthy, isLeaving, finding, silences }: BackendState, all: readonly BackendState[]): boolean {
   if (isHealthy) return false;
@@ -178,7 +186,7 @@ export const loadBalancer: Program = async (process) => {
     await Promise.all(backends.map(checkBackend));
     // Measure the interval from start to start, so that a check that times out doesn't delay the next.
     let restMs = Math.max(0, dueMs + CHECK_INTERVAL_MS - clock.monotonicMs());
-    // On whole seconds, the kubelets' probes wake the API servers anyway.
+    // While all backends are ready, align the checks to whole seconds, when the kubelets' probes wake the API servers anyway.
     if (backends.every(({ finding }) => finding === 'ready')) restMs += untilWholeSecondMs(clock.wallMs() + restMs);
     dueMs = clock.monotonicMs() + restMs;
     if (restMs > 0) await clock.sleep(restMs);

@@ -11,7 +11,7 @@ import { runGroups } from './rules.ts';
 import { Storage } from './storage.ts';
 import { Targets } from './targets.ts';
 
-/** The most memory for stored samples. No flag raises it, because it protects the browser tab. */
+/** The most memory for the time series database. No flag raises it, because it protects the browser tab. */
 const BYTES_MAX = 64 * 2 ** 20;
 const TRUNCATE_EVERY_MS = 30_000;
 const REPORT_EVERY_ROUNDS = 20;

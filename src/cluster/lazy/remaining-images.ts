@@ -1,4 +1,7 @@
-/** The last images that a node loads: the load balancers, the placeholders for unsimulated applications, and the databases. */
+/**
+ * The last images that a node loads: the load balancers, user-defined `lab.local` images, and the generic substitutes for other images,
+ * with their databases.
+ */
 import { standInImage, ownImage } from '#images';
 import { loadBalancingImages } from '../images/load-balancing-images.ts';
 

@@ -12,7 +12,7 @@ interface SavedCommand extends Pick<Process, 'name' | 'argv' | 'env' | 'cwd' | '
   readonly outputPaths: readonly string[];
 }
 
-/** Outside a unit or a container, nothing collects a component's log. So each line goes to both its standard error and the lab. */
+/** Sends a component's log lines both to its standard error and to the lab, because nothing collects them outside a unit or a container. */
 function withLog(component: string, process: Process): Process {
   const { telemetry, stderr, clock, pid } = process;
   // Ignore write errors from a closed terminal or a full disk, because the lab still gets the line.

@@ -91,9 +91,9 @@ function startInit(machine: Machine): Promise<Process> {
 /** The role-specific parts of a machine: its units, container runtime, tools and extra management calls. */
 export interface MachineKind {
   units(boot: management.BootMessage, cluster: PlannedCluster): readonly LabUnit[];
-  /** A node starts with this code. Other machines load it on first use. */
+  /** The container runtime, for a node that has it loaded at boot. Other machines load it on first use. */
   readonly runtime?: RuntimeFactory;
-  /** The machine comes with these tools instead of a server's. */
+  /** The machine's preinstalled tools, if they differ from a server's defaults. */
   readonly tools?: readonly string[];
   offers?(init: Process, cluster: PlannedCluster): Promise<Partial<Workstation>>;
 }
@@ -102,8 +102,8 @@ export interface MachineKind {
 const IDLE_PROCESSES: readonly string[] = ['pause', 'bash', 'ssh'];
 
 /**
- * Returns a function that applies a changed machine plan. It also runs now, in case the page closed before this machine got the last
- * change.
+ * Returns a function that applies changes to the cluster's list of machines. It also runs once now, in case the page closed before this
+ * machine got the last change.
  */
 function planFollower({ files }: Machine, init: Process, boot: management.BootMessage): (provisioning: object) => void {
   const machinesOf = (provisioning: object): Provisioning['machines'] => (provisioning as Provisioning).machines;
@@ -113,7 +113,7 @@ function planFollower({ files }: Machine, init: Process, boot: management.BootMe
       .join();
   let planned: string = init.checkpoint.keep('plan', () => planned) ?? textOf(boot.provisioning);
   const follow = (provisioning: object): void => {
-    // A power switch alone must not undo a user's edits to /etc/hosts.
+    // Rewrite the files only if a name or address changed, so that powering a machine on or off doesn't undo a user's edits to /etc/hosts.
     if (textOf(provisioning) !== planned) writePlan(files, boot.role, machinesOf(provisioning));
     planned = textOf(provisioning);
   };
@@ -121,7 +121,10 @@ function planFollower({ files }: Machine, init: Process, boot: management.BootMe
   return follow;
 }
 
-/** The workstation runs sshd only beside blank machines, whose guides copy files back to it. */
+/**
+ * Whether the machine runs sshd. The workstation does only if the lab has blank hosts, because setup guides copy files from them back to
+ * it.
+ */
 const acceptsLogins = ({ role, provisioning }: management.BootMessage): boolean =>
   role !== 'workstation' || (provisioning as unknown as Provisioning).machines.some((machine) => machine.role === 'host');
 

@@ -6,7 +6,7 @@ const PODS = '/var/log/pods';
 /** The CRI log format prefixes each line with `<time> <stream> <F|P> `. */
 const CRI_PREFIX = /^\S+ (?:stdout|stderr) [FP] /;
 
-/** The newest log files of the container `name` in kube-system, in the order of its restarts, at most two. */
+/** Returns up to two of the newest log files of the container `name` in kube-system, oldest first. */
 function logFiles(files: Files, name: string): string[] {
   if (!files.stat(PODS)) return [];
   const folders = files
@@ -24,7 +24,7 @@ function logFiles(files: Files, name: string): string[] {
     .map((file) => `${newest}/${file}`);
 }
 
-/** The last lines that a component of `machine` logged, oldest first. `unit` is the one that runs it. */
+/** Returns the last lines that a component logged, oldest first. `unit` is the systemd unit that runs it, if any. */
 export function componentLog(machine: Machine, component: string, unit: string | undefined, tailLines: number): string[] {
   if (unit !== undefined && !LAB_COMPONENTS.includes(component))
     return journalOf(machine)

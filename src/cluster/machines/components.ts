@@ -1,7 +1,7 @@
 /**
  * Tracks a machine's components, whether pods, units or shells run them. It runs in init, so it stays accurate while the kubelet is down.
- * The kernel reports process events, and the kubelet reports each container's state.
- * A unit's main process uses the unit's actor. A component's other processes share one actor, which describes the healthiest of them.
+ * The kernel reports process events, and the kubelet reports each container's state. The state of a unit's main process comes from the
+ * unit's state machine actor. A component's other processes share one actor, which describes the healthiest of them.
  */
 import type { ComponentProcess, ComponentReport, Machine, Process, ProcessChange, Signal } from '#host';
 import { componentMachine, startLifecycle, thawedState, type LifecycleActor } from '#lifecycle';
@@ -11,7 +11,7 @@ import type { Service, Systemd } from '#systemd';
 const REPORTS_READINESS: readonly string[] = ['kube-apiserver'];
 /** A `Type=notify` unit waits for these components to report that they're ready. */
 const NOTIFIES: readonly string[] = ['etcd', 'haproxy', 'keepalived', ...REPORTS_READINESS];
-/** Any other component is ready if it hasn't refused its flags or its configuration within this time. */
+/** A component that doesn't report readiness counts as ready if it hasn't rejected its flags or configuration within this time. */
 const SETTLE_MS = 100;
 
 type ContainerReport = Extract<ComponentReport, { type: 'container' }>;
@@ -19,7 +19,7 @@ type Actor = LifecycleActor<typeof componentMachine>;
 
 interface Replica {
   readonly containerId: string | undefined;
-  /** The unit whose main process it is. */
+  /** The unit, if this process is its main process. */
   readonly service: Service | undefined;
   isStopping?: boolean;
   isFrozen?: boolean;
@@ -30,7 +30,7 @@ class Component {
   #ownActor: Actor | undefined;
   /** The live processes by ID, oldest first. */
   readonly #replicas = new Map<number, Replica>();
-  /** The unit whose actor is shown. */
+  /** The unit whose state is published for the component, if any. */
   #service: Service | undefined;
   #lastExit: { readonly containerId: string | undefined; readonly exitCode: number } | undefined;
   /** The name of the container state machine that the actor follows while there is no process. */
@@ -92,8 +92,8 @@ class Component {
   }
 
   /**
-   * Shows the actor of the oldest process, or else the one that has `changed`. `lab.machines.list()` has its state with two exceptions:
-   * the etcd member's state while etcd has a process that isn't frozen, and `exited` during a container's back-off.
+   * Publishes the state of the oldest process, or of the `changed` unit if there is no process. `lab.machines.list()` shows that state,
+   * with two exceptions: a running etcd that isn't frozen shows its member's state, and a container in back-off shows `exited`.
    */
   publish(changed: Service | undefined): void {
     const [oldest] = this.#replicas.values();
@@ -110,7 +110,7 @@ class Component {
     );
   }
 
-  /** The component is stopping if all replicas are, and frozen if all that remain are. */
+  /** Derives the shared actor's state from the processes: stopping if all of them are, and frozen if all remaining ones are. */
   #followReplicas(): void {
     const actor = this.#actorOf(undefined);
     const all = [...this.#replicas.values()].filter(({ service }) => !service);
@@ -122,7 +122,7 @@ class Component {
   }
 }
 
-/** A component appears when it first starts on this machine. */
+/** Starts tracking the machine's components. Each is added when it first starts on this machine. */
 export function followComponents(init: Process, systemd: Systemd): void {
   const components = new Map<string, Component>();
   const named = (name: string): Component => components.get(name) ?? components.set(name, new Component(name, init)).get(name)!;
@@ -148,7 +148,7 @@ export function followComponents(init: Process, systemd: Systemd): void {
     else if (event.type === 'started') onStarted(source, service);
     else components.get(source.component)?.onEvent(event, source.pid);
     if (event.type === 'readiness' && event.isReady) service?.notify();
-    // The container state machines run in the kubelet, so their back-offs end with it.
+    // Cancel pending back-offs when the kubelet exits, because the container state machines run inside it.
     if (source.component === 'kubelet' && event.type === 'exited') for (const component of components.values()) component.cancelBackOff();
   });
 }
@@ -156,7 +156,10 @@ export function followComponents(init: Process, systemd: Systemd): void {
 export const unitsRunning = (systemd: Systemd, component: string): Service[] =>
   [...systemd.services.values()].filter((service) => service.component === component);
 
-/** systemd starts and stops a component that a unit runs, so that it stays stopped. Returns false if there is nothing to signal. */
+/**
+ * Sends a signal to a component, or starts it. If a unit runs the component, TERM and START go through systemd, so that it isn't restarted
+ * automatically. Returns false if there is nothing to signal.
+ */
 export function signalComponent(machine: Machine, systemd: Systemd, component: string | undefined, signal: Signal | 'START'): boolean {
   if (component === undefined || (signal !== 'START' && signal !== 'TERM')) return signal !== 'START' && machine.signal(component, signal);
   const names = unitsRunning(systemd, component).map(({ name }) => name);

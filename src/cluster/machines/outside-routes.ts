@@ -5,8 +5,9 @@ import type { Provisioning } from '#provisioning';
 import { cloudAddressOf, type BootSettings } from './cloud-machines.ts';
 
 /**
- * The cloud's load balancers are behind its own machine. Any node's kube-proxy can forward traffic for a Gateway, so that route uses
- * the first node that's powered on. It moves only when that node is powered off, as an IP address of MetalLB would.
+ * Routes the external IP ranges. The cloud's load balancers are reached through the cloud provider's machine. Any node's kube-proxy can
+ * forward traffic for a Gateway, so that route uses the first node that's powered on. It moves only when that node is powered off, as a
+ * MetalLB address would.
  */
 export function setOutsideRoutes(kernel: Kernel, settings: BootSettings): void {
   if (settings.role !== 'workstation' && settings.role !== 'etcd') return;

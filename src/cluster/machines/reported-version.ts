@@ -2,7 +2,7 @@
 import type { Program } from '#host';
 import { releaseOf, type Release } from '#releases';
 
-/** The fact `version` gets the numbers of the tag, such as `1.34.3`. */
+/** Wraps a program so that it reports its version number, such as `1.34.3`, as the telemetry fact `version`. */
 export const reportingVersion =
   (program: Program, tagOf = ({ version }: Release): string => version): Program =>
   (process) => {

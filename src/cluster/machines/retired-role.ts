@@ -6,7 +6,7 @@ import type { management } from '#contracts';
 import type { Machine, Process } from '#host';
 import { LOCAL_UNITS, textAt } from '#systemd';
 
-/** kubeadm and apt change several files in a row. */
+/** The delay before checking the role, because kubeadm and apt change several files in a row. */
 const SETTLE_MS = 1_000;
 const KUBERNETES = '/etc/kubernetes';
 const KUBELET_CONF = `${KUBERNETES}/kubelet.conf`;
@@ -36,7 +36,10 @@ const ROLES: Readonly<Partial<Record<management.BootMessage['role'], Role>>> = {
   },
 };
 
-/** The fact `retired` of the role's program lists the components that are no longer expected. */
+/**
+ * Watches for the machine losing its role. The components that are then no longer expected are published as the telemetry fact `retired` of
+ * the role's program.
+ */
 export function followRetiredRole({ files, recorder }: Machine, init: Process, boot: management.BootMessage): void {
   const role = ROLES[boot.role];
   if (!role) return;

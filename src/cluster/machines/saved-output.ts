@@ -1,12 +1,15 @@
-/** The workstation's output goes to the page and not through its network card, so it has to wait for the autosave here. */
+/**
+ * Delays the workstation's output until the autosave has stored its writes. That output goes straight to the page, so the machine's network
+ * interface can't hold it back.
+ */
 import type { Machine } from '#host';
 import type { Workstation } from '#workstation';
 
-/** Returns the same workstation. A command's output, its exit code and the next prompt appear once its writes are durable. */
+/** Wraps a workstation so that a command's output, its exit code and the next prompt appear only once its writes are durable. */
 export function withSavedOutput(workstation: Workstation, { autosave }: Machine): Workstation {
   if (!autosave) return workstation;
   const afterWrites = <T>(send: () => Promise<T>): Promise<T> => {
-    // A shell changes its directory and variables without any call to its machine.
+    // Report a change explicitly, because the autosave can't see a shell changing its directory or variables.
     autosave.noteChange();
     return new Promise((resolve) => autosave.afterWrites(() => resolve(send())));
   };

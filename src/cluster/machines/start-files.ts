@@ -1,12 +1,16 @@
 /**
- * A component reads its configuration and certificates when it starts, and doesn't notice later changes. A resume starts it again, so it
- * would suddenly see an edit that is waiting for a restart. A resumed component therefore reads these files as its predecessor read them.
+ * A component reads its configuration and certificates when it starts, and doesn't notice later changes. Resuming a saved cluster starts it
+ * again, so it would suddenly see an edit that should take effect only after a restart. A resumed component therefore gets the file
+ * contents that it read before the save.
  */
 import type { Files, Process, Program } from '#host';
 import { textAt } from '#systemd';
 
 const START_MS = 1_000;
-/** The kubelet and containerd keep following manifests and the CNI configuration. */
+/**
+ * The files that are read only at startup. Static pod manifests and the CNI configuration are excluded, because the kubelet and containerd
+ * keep watching them.
+ */
 const READ_AT_START = /^\/etc\/(?!kubernetes\/manifests|cni\/)|^\/var\/lib\/(?:kubelet\/[\w-]*config[\w.]*$|kube-proxy\/|kubernetes\/)/;
 
 function startFiles({ files, checkpoint, argv }: Process, isStarting: () => boolean): Files {
@@ -31,7 +35,7 @@ function startFiles({ files, checkpoint, argv }: Process, isStarting: () => bool
   };
 }
 
-/** Returns the program with files that remember what it read at its start. */
+/** Wraps a program so that the files it reads at startup are saved for a resume. */
 export const keepingStartFiles =
   (program: Program): Program =>
   (process) => {

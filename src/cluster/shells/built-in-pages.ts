@@ -1,4 +1,4 @@
-/** Everything that the lab has built in for curl and wget, on the workstation and on nodes. */
+/** The built-in web pages that curl and wget can fetch, on the workstation and on nodes. */
 import { examplePage } from '#kubectl';
 import type { Outside } from '#shell';
 import { kubeVipReleasePage } from '../images/kube-vip-release.ts';

@@ -1,4 +1,4 @@
-/** These programs serve until they're stopped. Any machine can run them from a file, and loads their code only then. */
+/** The daemons that any machine can run from an executable file. Their code loads on first use. */
 import type { ComponentManual } from '#client';
 import { lazyProgram, type Program } from '#host';
 import { containerdCommand, installedVersion, programText, withVersion } from '#node-tools';
@@ -27,7 +27,7 @@ const kubernetesDaemon = (manual: ComponentManual, program: Program): [string, P
   kubernetesCommand(asComponent(manual.name, reportingVersion(program)), manual),
 ];
 
-/** The real programs refuse a lone `version` or `-v`, but scripts for the lab may use them. */
+/** Treats a lone `version` or `-v` as `--version`. The real programs reject them, but scripts written for the lab may use them. */
 const withVersionWords = ([name, program]: [string, Program]): [string, Program] => [
   name,
   (process) => program(['version', '-v'].includes(process.argv.join(' ')) ? { ...process, argv: ['--version'] } : process),
@@ -46,7 +46,7 @@ const etcd: Program = (process) => {
   )(process);
 };
 
-/** The copy that the lab's machines come with belongs to no package, so it has the version of their kubelet. */
+/** The kube-proxy executable. The preinstalled copy belongs to no package, so it reports the installed kubelet's version. */
 const kubeProxy: Program = (process) => {
   const [, program] = kubernetesDaemon(
     { ...PROXY, flags: async () => (await loadNodeDaemons()).proxyFlags },

@@ -1,4 +1,4 @@
-/** The line that a terminal adds to "command not found" for the tools that courses use and that aren't where learners expect them. */
+/** The hints that a terminal adds to "command not found", for tools that courses use but that are missing from this machine. */
 
 type Hints = readonly (readonly [names: string, hint: (name: string) => string])[];
 

@@ -19,7 +19,10 @@ const EXAMINING =
   sysctl swapon free hostname hostnamectl ip ifconfig`.split(/\s+/);
 const TRACED_LENGTH_MAX = 200;
 
-/** Records a span when a tool starts. It can't wait for the exit, because a tool that follows a log runs until it's killed. */
+/**
+ * Wraps a tool so that it records a span when it starts. Waiting for the exit wouldn't work, because a tool that follows a log runs until
+ * it's killed.
+ */
 const traced =
   (program: Program): Program =>
   (process) => {
@@ -28,7 +31,7 @@ const traced =
     return program(process);
   };
 
-/** Returns a machine's tools. They start other programs through the machine's whole `table`. */
+/** Returns a machine's tools. `table` holds all of the machine's programs, for tools that start other programs. */
 export function nodePrograms(node: NodeServices, table: Programs): Programs {
   const programs = Object.assign(genericPrograms(), { ofFile: table.ofFile!, hintFor: nodeHint });
   for (const [name, program] of nodeTools(node)) programs.set(name, program);

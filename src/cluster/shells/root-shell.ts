@@ -1,4 +1,4 @@
-/** This table has every program that a machine's executable can name. The tools' code (node-shell.ts) loads on first use. */
+/** The table of all programs that a machine's executable files can refer to. The tools' code (node-shell.ts) loads on first use. */
 import type { Program } from '#host';
 import { placeholderPrograms, programOfFile } from '#node-tools';
 import type { Programs } from '#shell';

@@ -23,7 +23,10 @@ const COMMON_TOOLS =
 /** Tab completion for the workstation's programs. */
 export const workstationCompleter: Completer = withHelmCompletion(kubectlCompleter(asInstalledKubectl(kubectl)));
 
-/** Returns the tools that the workstation comes with, which load in smaller parts than a node's. `machineProgram` runs all others. */
+/**
+ * Returns the workstation's preinstalled tools, which load in smaller chunks than a node's. `machineProgram` resolves all other
+ * executables.
+ */
 export function workstationPrograms(askLab: workstation.AskLab, machineProgram?: Programs['ofFile']): Programs {
   const ofFile = (text: string): Program | undefined => programOfFile(programs, text) ?? machineProgram?.(text);
   const programs: Map<string, Program> = Object.assign(genericPrograms(), { ofFile, hintFor: workstationHint });

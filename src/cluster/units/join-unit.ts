@@ -24,7 +24,10 @@ const unlessJoined =
   (process) =>
     process.files.stat(MARKER) ? Promise.resolve(0) : join(process);
 
-/** A machine comes with the version that its cluster was created with. After an upgrade, it installs the current one, and the unit retries. */
+/**
+ * Installs the cluster's current packages if they differ from the machine's, and then throws so that the unit retries. A new machine comes
+ * with the cluster's original version, which is outdated after an upgrade.
+ */
 function matchCluster({ files }: Process, version: string): void {
   const release = releaseNamed(version);
   if (installedVersion(files, 'kubeadm') === release.version) return;
@@ -61,7 +64,7 @@ const joinMembers = (boot: management.BootMessage, { configuration, etcdHosts }:
     return finish(process);
   });
 
-/** Returns undefined for a machine that was there from the start. */
+/** Builds the join unit. Returns undefined for a machine that was created with the cluster. */
 export function joinUnit(boot: management.BootMessage, cluster: PlannedCluster, systemd: ServiceManager): LabUnit | undefined {
   const own = (boot.provisioning as unknown as Provisioning).machines.find(({ name }) => name === boot.machine);
   if (!own?.joins) return undefined;

@@ -4,14 +4,14 @@ import { baseName, executableText } from '#shell';
 import { textAt, UnitLinkError, UnitLinks, VENDOR_UNITS } from '#systemd';
 import { asComponent } from '../machines/as-component.ts';
 
-/** Copies of what the lab wrote last, to tell an administrator's change from an older version. */
+/** Holds copies of the files that the lab last installed, to distinguish an administrator's edit from an older lab version's file. */
 const SHIPPED = '/var/lib/systemd/shipped';
 
 export interface LabUnit {
   readonly name: string;
-  /** The unit file, unless a package has it. */
+  /** The unit file's text. Omitted if a package provides the file. */
   readonly text?: string;
-  /** The executable, unless a package has it. */
+  /** The executable to install. Omitted if a package provides it. */
   readonly executable?: readonly [path: string, program: Program];
   /** Drop-ins and environment files, by path. */
   readonly files?: Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ interface ServiceOptions {
   readonly description: string;
   readonly path?: string;
   readonly args?: readonly string[];
-  /** More lines for each section. */
+  /** Extra lines for the unit file's [Unit] section. `service` and `install` do the same for theirs. */
   readonly unit?: readonly string[];
   readonly service: readonly string[];
   readonly install?: readonly string[];
@@ -40,15 +40,15 @@ export function labService(name: string, program: Program, options: ServiceOptio
   return { name, executable: [path, program], text: sections.map((lines) => `${lines.join('\n')}\n`).join('\n') };
 }
 
-/** These programs end on SIGHUP, so a reload restarts them. */
+/** Builds the unit for a cluster component. These programs exit on SIGHUP, so a reload restarts them. */
 export const componentService = (name: string, program: Program, options: ServiceOptions): LabUnit =>
   labService(name, asComponent(name, program), { ...options, service: [RELOAD, 'Restart=always', ...options.service] });
 
-/** The program runs at each boot until it has succeeded. */
+/** Builds the unit for a setup program, which runs at each boot and is restarted until it succeeds. */
 export const setupService = (name: string, program: Program, options: ServiceOptions): LabUnit =>
   labService(name, asSystemProcess(program), { ...options, service: ['RemainAfterExit=yes', 'Restart=on-failure', ...options.service] });
 
-/** In a unit, the program keeps its machine running, so it works even if the learner's processes have used up their limits. */
+/** Makes a program a system process if a unit runs it, so that it still works when the learner's processes have used up their limits. */
 export const asSystemProcess =
   (program: Program): Program =>
   (process) =>
@@ -80,7 +80,7 @@ function install({ files, facts }: Machine, { name, text, executable, files: mor
   if (isNew && text === undefined) write(files, SHIPPED + path, '');
   const isUpdated = text !== undefined && ship(files, path, text);
   const links = new UnitLinks(files, facts);
-  // A new version may have a new alias.
+  // Enable an updated unit again, because its new version may declare a new alias.
   if (isNew || (isUpdated && links.state(name) === 'enabled')) links.enable(name);
   return isUpdated;
 }

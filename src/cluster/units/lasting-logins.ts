@@ -1,6 +1,7 @@
 /**
- * A login outlives the sshd that accepted it, so `systemctl restart ssh` works over ssh. A connection belongs to the process that
- * listened for it. The service therefore listens in a child, which gives up the port with its parent and ends with its last connection.
+ * Keeps ssh sessions open when sshd stops, so that `systemctl restart ssh` works over ssh. In the lab, a connection closes with the process
+ * that accepted it. So the service listens in a child process, which releases the port when its parent exits, and exits itself when its
+ * last connection closes.
  */
 import { NetworkError, type Process, type Program } from '#host';
 
@@ -35,7 +36,7 @@ const serving =
       sshd({ ...process, network: { ...process.network, listen } }).then(resolve, reject);
     });
 
-/** SIGHUP replaces the child, which reads the configuration again. */
+/** Wraps sshd so that it listens in a child process. SIGHUP starts a new child, which rereads the configuration. */
 export const withLastingLogins =
   (sshd: Program): Program =>
   async (process) => {

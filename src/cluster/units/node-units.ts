@@ -6,7 +6,7 @@ import { LOCAL_UNITS } from '#systemd';
 import { cloudAddressOf } from '../machines/cloud-machines.ts';
 import { componentService, setupService, type LabUnit } from './lab-unit.ts';
 
-/** An etcd host has no API server to register with. */
+/** A drop-in that runs the kubelet standalone, because an etcd host has no API server to register with. */
 const STANDALONE_DROP_IN = '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS="\n';
 
 /** `withApi` says that the kubelet has an API server to register with, and that the node joins the pod network. */
@@ -31,7 +31,10 @@ export function nodeUnits(boot: management.BootMessage, withApi: boolean): LabUn
   ];
 }
 
-/** On a worker node that was there from the start, the kubelet waits until a unit has found the cluster. */
+/**
+ * Returns a worker node's units. If it was created with the cluster, its kubelet waits until the `kubeadm-join` unit has discovered the
+ * cluster.
+ */
 export function workerUnits(boot: management.BootMessage): LabUnit[] {
   const own = (boot.provisioning as unknown as Provisioning).machines.find(({ name }) => name === boot.machine);
   const discovery = setupService('kubeadm-join', discoverCluster, {

@@ -1,4 +1,4 @@
-/** Every machine that one can log in to has these units. */
+/** The systemd units on every machine that a user can log in to. */
 import type { Program } from '#host';
 import { loadListedModules, sshd } from '#node-tools';
 import { applySysctlFiles, executableText } from '#shell';

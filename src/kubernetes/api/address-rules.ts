@@ -1,5 +1,5 @@
-// Addresses and host names in the fields of networking kinds (util/validation ip.go). Fields that existed before 1.33
-// still accept spellings such as 010.0.0.1, and the server warns about them.
+// Validates the IP addresses and host names in networking kinds (util/validation ip.go). Fields that existed before 1.33 still accept
+// spellings such as 010.0.0.1, and the server warns about them.
 import {
   invalid,
   isDns1123Label,
@@ -32,10 +32,10 @@ export function canonicalCidr(text: string): string | undefined {
   return isValidCidr(cidr).length === 0 ? cidr : undefined;
 }
 
-/** Checks an address in any accepted spelling. */
+/** Checks an IP address, allowing legacy spellings such as 010.0.0.1. */
 export const isLegacyIp = (text: string): string[] => isValidIp(canonicalIp(text) ?? '');
 
-/** Checks a range in any accepted spelling. */
+/** Checks a CIDR, allowing legacy spellings such as 010.0.0.0/8. */
 export const isLegacyCidr = (text: string): string[] => isValidCidr(canonicalCidr(text) ?? '');
 
 /** Checks an address that other machines must be able to reach. */

@@ -7,13 +7,16 @@ import { decodeBySchema } from './schema/decoding.ts';
 import { fillDefaults } from './schema/defaulting.ts';
 
 export interface DecodeResult<T extends KubeObject = KubeObject> {
-  /** Unknown fields dropped, defaults not yet filled. */
+  /** The object without unknown fields, and before defaulting. */
   object: T;
   /** `unknown field "spec.foo"` for each dropped field. Strict validation rejects these; otherwise they become warnings. */
   unknownFields: string[];
 }
 
-/** Takes a parsed body as an object of the kind. Throws badRequest with the API server's text for values of wrong type ('Pod in version "v1" cannot be handled as a Pod: json: cannot unmarshal …'). The body is untouched. `isConverted` is for the result of a strategic patch or an apply, which Kubernetes converts instead of parsing it. */
+/**
+ * Decodes a parsed body as an object of the kind. For a value of the wrong type, throws badRequest with the API server's message ('Pod in
+ * version "v1" cannot be handled as a Pod: …').
+ */
 export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown, release?: Release, isConverted = false): DecodeResult<T> {
   const wanted = apiVersionOf(kind);
   if (typeof body !== 'object' || body === null || Array.isArray(body)) {

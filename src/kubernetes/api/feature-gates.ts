@@ -6,10 +6,13 @@ import type { Change, Release } from '#releases';
 import { dropDisabledDeviceFields } from './resource/disabled-fields.ts';
 import type * as types from './types.ts';
 
-/** No release of the lab turns this field's gate on. */
+/** Marks a field whose feature gate is off in every release that the lab supports. */
 const OFF = undefined;
 
-/** Visits one gated field, and returns whether it was dropped. Before the change `since`, validation refuses the field instead. */
+/**
+ * Drops one field if its gate is off, and returns whether it did. In releases without the change `since`, the field stays and validation
+ * rejects it.
+ */
 type Drop = <T extends object>(gate: Change | typeof OFF, holder: T | undefined, field: keyof T, since?: Change) => boolean;
 
 function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.Container, 'volumeMounts'>[], drop: Drop): void {

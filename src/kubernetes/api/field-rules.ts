@@ -8,7 +8,7 @@ export function validateFormat<T>(at: FieldPath, value: T | null | undefined, fo
   return value === undefined || value === null ? [] : format(value).map((message) => invalid(at, value, message));
 }
 
-/** Checks that a text isn't empty and, if so, its format. */
+/** Checks that a string isn't empty, and that it matches `format` if one is given. */
 export function validateRequired(at: FieldPath, value: string | undefined, format?: Format<string>): FieldError[] {
   if (!value) return [required(at)];
   return format ? validateFormat(at, value, format) : [];

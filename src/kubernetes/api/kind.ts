@@ -20,7 +20,7 @@ export interface StrategyContext {
   regexps?: Regexps | undefined;
   /** Looks up the labels of the object's namespace. */
   namespaceLabels?: () => Readonly<Record<string, string>> | undefined;
-  /** Adds a Warning header, even to a refusal. */
+  /** Adds a Warning header to the response, even if the request is rejected. */
   warn?(text: string): void;
   /** The requesting user. Absent for the server's own writes. */
   user?: {
@@ -54,7 +54,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   validate?(object: T, context: ValidationContext): FieldError[];
   /** Validates an update, except for its ObjectMeta. `validate` isn't called for updates, so call it here if its rules still apply. */
   validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
-  /** Validates an update of the status, in place of the subresource's own rule. */
+  /** Validates a status update. If set, it replaces the status subresource's `validateUpdate`. */
   validateStatus?(object: T, old: T, context: ValidationContext): FieldError[];
   /** The validation needs regular expressions, which the API server then loads first. Default false. */
   usesRegexps?: boolean;
@@ -88,7 +88,7 @@ export type Validation<T extends KubeObject = KubeObject> = Pick<Strategy<T>, 'v
 
 /** Update rule of a subresource that writes the parent object (status, ephemeralcontainers, resize …). */
 export interface SubresourceStrategy<T extends KubeObject = KubeObject> {
-  /** Takes from the request only what this subresource may write; everything else is put back from `old`. */
+  /** Keeps only the changes that this subresource may write, and restores everything else from `old`. */
   prepareForUpdate(object: T, old: T, context: StrategyContext): void;
   validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
   warnings?(object: T, old: T): string[];
@@ -106,7 +106,7 @@ export interface Subresource<T extends KubeObject = KubeObject> {
   verbs: readonly Verb[];
   /** Present when PUT and PATCH on it store the parent object. */
   strategy?: SubresourceStrategy<T>;
-  /** Present on `scale`: how to read and write the parent. */
+  /** Reads and writes the parent's replica count. Set only on the `scale` subresource. */
   scale?: ScaleAccess<T>;
 }
 
@@ -153,7 +153,7 @@ export interface OwnSchema {
   readonly fields: FieldSchema;
   /** The scale subresource reads these paths. */
   readonly scale: { specReplicasPath: string; statusReplicasPath: string; labelSelectorPath?: string } | undefined;
-  /** The schema as its definition gives it. */
+  /** The OpenAPI schema as written in the CRD. */
   readonly openApi: Readonly<Record<string, unknown>>;
 }
 
@@ -181,9 +181,9 @@ export interface Kind<T extends KubeObject = KubeObject> {
   ownSchema?: OwnSchema;
   /** etcd key prefix without trailing slash: /registry/pods; '' for a kind that is never stored (Binding, TokenReview …). */
   storagePrefix: string;
-  /** In the order discovery prints them. Empty for kinds that only subresources serve. */
+  /** The supported verbs, in the order that discovery lists them. Empty for kinds that only subresources serve. */
   verbs: readonly Verb[];
-  /** The value discovery shows; '' if unknown. */
+  /** The storage version hash that discovery shows, or '' if it's unknown. */
   storageVersionHash: string;
   subresources: readonly Subresource<T>[];
   strategy: Strategy<T>;
@@ -191,9 +191,9 @@ export interface Kind<T extends KubeObject = KubeObject> {
   columns: readonly Column<T>[];
   /** Cells that a table row has beyond its columns. */
   extraCells?(object: T, nowMs: number): Cell[];
-  /** Conditions of a table row (pods that have ended). */
+  /** Returns the conditions of a table row, such as Completed for a finished pod. */
   rowConditions?(object: T): TableRowCondition[];
-  /** In addition to metadata.name and metadata.namespace. */
+  /** The fields that field selectors support in addition to metadata.name and metadata.namespace. */
   selectableFields: readonly SelectableField<T>[];
   storedForm?: StoredForm<T>;
   /** The API server fills this kind's watch cache on first use instead of at startup. For kinds that the servers don't depend on. */

@@ -1,5 +1,5 @@
-// In a cluster without a kubernetesVersion, an object that only releases after 1.33 reject is accepted with a warning. It's prepared and
-// validated again, with only the release changes that reject it turned off.
+// Keeps manifests that 1.33 accepted working in a cluster without a `kubernetesVersion`. If only a later release rejects an object, it's
+// validated again with the responsible changes turned off, and accepted with a warning.
 import { deepCopy, formatFieldError, type FieldError, type KubeObject } from '#apimachinery';
 import { refusalWarning, type Change } from '#releases';
 import type { StrategyContext } from './kind.ts';
@@ -26,7 +26,10 @@ const DROPPED_FEATURES: readonly Change[] = [
   'MutableCSINodeAllocatableCount',
 ];
 
-/** Runs `check`, which changes the object in place, and returns the errors that count. Further attempts start from copies of `original`. */
+/**
+ * Runs `check`, which changes the object in place, and returns the errors that remain after any retries. Each retry starts from a copy of
+ * `original`.
+ */
 export function withoutLaterRefusals<T extends KubeObject>(
   object: T,
   context: StrategyContext,

@@ -6,7 +6,7 @@ export interface OwnImage {
   readonly tag: string;
 }
 
-/** Undefined for an image of another registry. */
+/** Returns where to find a `lab.local` image's definition, or undefined for an image from another registry. */
 export function ownImageOf(image: string): OwnImage | undefined {
   const [, name, tag = 'latest'] = /^lab\.local\/([\w./-]+)(?::([\w.-]+))?/.exec(image) ?? [];
   return name === undefined ? undefined : { labelSelector: `tabernetes.dev/image=${name}`, tag };

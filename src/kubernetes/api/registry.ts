@@ -118,7 +118,7 @@ export const kinds: readonly Kind[] = Object.freeze([
   componentStatus,
 ] as readonly unknown[] as readonly Kind[]);
 
-/** Every request and owner reference looks up a kind, so the lookups by name don't scan the whole list. */
+/** An index of the kinds by name, because every request and owner reference looks one up. */
 const kindsByName: ReadonlyMap<string, readonly Kind[]> = new Map(
   kinds.map(({ kind: name }) => [name, kinds.filter(({ kind }) => kind === name)]),
 );
@@ -128,12 +128,12 @@ export function kindByResource(group: string, version: string, plural: string): 
   return kinds.find((kind) => kind.plural === plural && kind.group === group && kind.version === version);
 }
 
-/** The kind of an object's apiVersion and kind. */
+/** Finds a kind by an object's `apiVersion` and `kind`. */
 export function kindOf(apiVersion: string, name: string): Kind | undefined {
   return kindsByName.get(name)?.find((kind) => apiVersionOf(kind) === apiVersion);
 }
 
-/** The preferred kind of a group and kind. */
+/** Finds a kind by its group and name, in its preferred version. */
 export function kindByGroupKind(group: string, name: string): Kind | undefined {
   return kindsByName.get(name)?.find((kind) => kind.group === group);
 }

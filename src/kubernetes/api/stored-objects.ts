@@ -11,7 +11,10 @@ import { fillDefaults } from './schema/defaulting.ts';
 import type { PodTemplateSpec } from './types.ts';
 import { dropDisabledFields, dropDisabledPodFields } from './feature-gates.ts';
 
-/** Returns a copy of a pod template in the form that a release's API server would give it. The newest release keeps the most. */
+/**
+ * Returns a copy of a pod template as a release's API server would decode and default it. The default is the newest release, which drops
+ * the fewest fields.
+ */
 export function normalizedTemplate(template: PodTemplateSpec, release = releaseNamed(MINORS.at(-1))): PodTemplateSpec {
   const schema = schemaNamed('core.v1.PodTemplateSpec', release);
   const copy = decodeBySchema(template, schema).value as PodTemplateSpec;

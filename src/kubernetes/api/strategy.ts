@@ -10,7 +10,7 @@ import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.t
 import { withoutLaterRefusals } from './later-refusals.ts';
 import { rewordFor } from './error-wording.ts';
 
-/** Leaves room for the random suffix within 63 characters. */
+/** The longest usable `generateName` prefix. It leaves room for the random suffix within 63 characters. */
 const maxGeneratedPrefix = 58;
 const generatedSuffixLength = 5;
 
@@ -106,8 +106,8 @@ function checkUpdate<T extends KubeObject>(
   const isStatus = subresource?.name === 'status';
   const validate = validatorOf((isStatus && validateStatus) || (strategy ? strategy.validateUpdate : validateUpdate));
   if (validate(object, old).length === 0) return [];
-  // A subresource other than status may reject even an unchanged object, as resize does for a static pod. That mustn't be excused as an
-  // error that the stored object already had.
+  // Use the main resource's validation to find the stored object's own errors, except for status updates. Other subresources may reject
+  // even an unchanged object, as resize does for a static pod, and that error must still be reported.
   const errors = errorsOfChange(kind, [object, old], context.release, validate, isStatus ? validate : validatorOf(validateUpdate));
   return rewordFor(context.release, errors);
 }

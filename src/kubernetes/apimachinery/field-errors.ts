@@ -16,13 +16,13 @@ export type FieldErrorReason =
   | 'InternalError'
   | 'FieldValueTypeInvalid';
 
-/** One mistake in one field. `message` is the text after the path ("Required value", "Invalid value: 0: must be …"). */
+/** One validation error in one field. `message` is the text after the path ("Required value", "Invalid value: 0: must be …"). */
 export interface FieldError {
   reason: FieldErrorReason;
   /** Path in Kubernetes' notation: spec.containers[0].image, metadata.labels[app]. */
   field: string;
   message: string;
-  /** Releases that print values as JSON use this message, if it's a different one. */
+  /** The message for releases that print values as JSON instead of in Go's notation. Set only if it differs from `message`. */
   jsonMessage?: string;
 }
 
@@ -56,7 +56,7 @@ export function path(...names: string[]): FieldPath {
   return new FieldPath().child(...names);
 }
 
-/** A value that Kubernetes prints in Go's notation, given ready-made: goValue('[]string{"a"}'). */
+/** A preformatted value for an error message, in Go's notation and as JSON. For example, goValue('[]string{"a"}'). */
 export interface GoValue {
   readonly go: string;
   readonly json: string;
@@ -68,7 +68,7 @@ export function goValue(go: string, json = go): GoValue {
 /** A name that Go's notation prints without quotes. */
 export const goName = (name: string): GoValue => goValue(name, marshalJson(name));
 
-/** Go's encoder escapes the characters that are special in HTML. */
+/** Like Go's json.Marshal, which escapes the characters that are special in HTML. */
 export const marshalJson = (value: unknown, indent?: number): string =>
   formatJson(value ?? null, indent).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
 
@@ -104,51 +104,53 @@ function withValue(reason: FieldErrorReason, field: Path, title: string, value: 
   return json === go ? error : { ...error, jsonMessage: withDetail(`${title}: ${json}`, detail) };
 }
 
-/** "Required value[: detail]". */
+/** Builds a "Required value[: detail]" error. */
 export function required(field: Path, detail = ''): FieldError {
   return { reason: 'FieldValueRequired', field: String(field), message: withDetail('Required value', detail) };
 }
-/** "Invalid value: VALUE: detail". */
+/** Builds an "Invalid value: VALUE: detail" error. */
 export function invalid(field: Path, value: unknown, detail: string): FieldError {
   return withValue('FieldValueInvalid', field, 'Invalid value', value, detail);
 }
-/** "Invalid value: detail", for errors where printing the value wouldn't help. */
+/** Builds an "Invalid value: detail" error, for when printing the value wouldn't help. */
 export function invalidWithoutValue(field: Path, detail: string): FieldError {
   return { reason: 'FieldValueInvalid', field: String(field), message: `Invalid value: ${detail}` };
 }
-/** 'Unsupported value: "X": supported values: "A", "B"'; the values are printed in the order given (Kubernetes sorts most of its sets). */
+/**
+ * Builds an 'Unsupported value: "X": supported values: "A", "B"' error. The values keep the given order, and Kubernetes usually sorts them.
+ */
 export function notSupported(field: Path, value: unknown, supported: readonly string[]): FieldError {
   const detail = supported.length ? `supported values: ${supported.map(quoteGo).join(', ')}` : '';
   return withValue('FieldValueNotSupported', field, 'Unsupported value', value, detail);
 }
-/** "Duplicate value: VALUE". */
+/** Builds a "Duplicate value: VALUE" error. */
 export function duplicate(field: Path, value: unknown, detail = ''): FieldError {
   return withValue('FieldValueDuplicate', field, 'Duplicate value', value, detail);
 }
-/** "Forbidden: detail". */
+/** Builds a "Forbidden: detail" error. */
 export function forbiddenField(field: Path, detail: string): FieldError {
   return { reason: 'FieldValueForbidden', field: String(field), message: withDetail('Forbidden', detail) };
 }
-/** "Not found: VALUE". */
+/** Builds a "Not found: VALUE" error. */
 export function notFoundField(field: Path, value: unknown, detail = ''): FieldError {
   return withValue('FieldValueNotFound', field, 'Not found', value, detail);
 }
-/** "Too long: may not be more than N bytes". */
+/** Builds a "Too long: may not be more than N bytes" error. */
 export function tooLong(field: Path, maxBytes: number): FieldError {
   const detail = maxBytes < 0 ? 'value is too long' : `may not be more than ${maxBytes} bytes`;
   return { reason: 'FieldValueTooLong', field: String(field), message: `Too long: ${detail}` };
 }
-/** "Too many: ACTUAL: must have at most N items". */
+/** Builds a "Too many: ACTUAL: must have at most N items" error. */
 export function tooMany(field: Path, actual: number, max: number): FieldError {
   const detail = max < 0 ? 'has too many items' : `must have at most ${max} ${max === 1 ? 'item' : 'items'}`;
   const value = actual < 0 ? '' : `: ${actual}`;
   return { reason: 'FieldValueTooMany', field: String(field), message: `Too many${value}: ${detail}` };
 }
-/** "Invalid value: VALUE: detail" with the reason of a wrong type. */
+/** Builds an "Invalid value: VALUE: detail" error with the reason FieldValueTypeInvalid. */
 export function typeInvalid(field: Path, value: unknown, detail: string): FieldError {
   return withValue('FieldValueTypeInvalid', field, 'Invalid value', value, detail);
 }
-/** "Internal error: detail". */
+/** Builds an "Internal error: detail" error. */
 export function internalField(field: Path, detail: string): FieldError {
   return { reason: 'InternalError', field: String(field), message: `Internal error: ${detail}` };
 }
@@ -166,7 +168,7 @@ export function formatFieldErrors(errors: readonly FieldError[]): string {
 
 export const immutableFieldMessage = 'field is immutable';
 
-/** map[a:1 b:[x y]], as %+v prints a decoded document. */
+/** Formats a decoded JSON value as Go's %+v does: map[a:1 b:[x y]]. */
 export function goMapText(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(goMapText).join(' ')}]`;

@@ -14,7 +14,7 @@ export interface FieldSchema {
   readonly listType: ListType;
   /** Lists of type map: the fields that identify an element, in order. */
   readonly mapKeys: readonly string[];
-  /** An item of a list may omit a key that is a pointer in Go. */
+  /** Whether the field is a pointer in Go. A list item may omit such a field even if it's one of the list's keys. */
   readonly isPointer?: boolean;
   /** Structs and maps that are owned as a whole. */
   readonly isAtomic: boolean;

@@ -1,5 +1,5 @@
-// Sets of field paths (structured-merge-diff fieldpath.Set) and their FieldsV1 form:
-// f:NAME a field, k:{…} a list element by its keys, v:VALUE an element of a set, i:N by position, "." the place itself.
+// Sets of field paths (structured-merge-diff's fieldpath.Set), and their FieldsV1 encoding. In that encoding, f:NAME is a field, k:{…} a
+// list item by its keys, v:VALUE an item of a set, i:N an item by position, and "." the enclosing path itself.
 import { formatJson, parseJson } from './json.ts';
 
 /** A tree of path elements in encoded form; `isMember` says that the path up to here is in the set. */

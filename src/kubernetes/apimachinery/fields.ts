@@ -11,13 +11,14 @@ export interface FieldSelector {
   readonly isEmpty: boolean;
   /** `fields` returns a field's value, or '' if it's unset. */
   matches(fields: (field: string) => string): boolean;
-  /** The value an equality term pins a field to, undefined if none does. */
+  /** Returns the value that the selector requires a field to equal, or undefined if there is no such term. */
   requiresExactMatch(field: string): string | undefined;
   /** Canonical text form. */
   toString(): string;
 }
 
-// An escaped comma doesn't end a term. The first operator counts even after a backslash, because only values have escapes.
+// Splits a selector into terms at unescaped commas. Each term is then split at its first operator, even after a backslash, because only
+// values have escapes.
 const ITEMS = /(?:\\.?|[^\\,])+/gs;
 const REQUIREMENT = /^(.*?)(!=|==?)(.*)$/s;
 
@@ -32,7 +33,7 @@ const escape = (value: string): string => value.replace(/[\\,=]/g, '\\$&');
 
 /** Reads the text form. Throws an Error with Kubernetes' text ("invalid selector: 'x'; can't understand 'x'"). */
 export function parseFieldSelector(text: string): FieldSelector {
-  // Kubernetes sorts the terms, which decides the error that it reports, and drops one with neither a field nor a value.
+  // Sort the terms and drop those with neither a field nor a value, as Kubernetes does. The order decides which error is reported.
   const items = (text.match(ITEMS) ?? []).filter((item) => !/^[!=]?=$/.test(item)).sort();
   const requirements = items.map((item): FieldRequirement => {
     const [, field = '', operator, value = ''] = REQUIREMENT.exec(item) ?? [];

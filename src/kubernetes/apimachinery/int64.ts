@@ -1,5 +1,5 @@
-// Go's int64, stored as a number up to 2^53 and as a bigint beyond. Each value has one representation, so === works. So do < and >, but +
-// doesn't: use `addInt64`.
+// Go's int64, stored as a number up to 2^53 and as a bigint beyond. Each value has one representation, so `===`, `<` and `>` work. `+`
+// doesn't, so use `addInt64`.
 import { int64Of, type Int64 } from '#stdlib';
 
 export type { Int64 };

@@ -1,7 +1,7 @@
 /** Parses newline-delimited JSON, as in a watch response. Chunks may be split anywhere. */
 import { parseJson } from './json.ts';
 
-/** No watch event is this long, because etcd rejects much smaller objects. */
+/** The longest accepted line. No watch event reaches it, because etcd's limit on an object's size is much lower. */
 const LINE_LENGTH_MAX = 8 * 1024 * 1024;
 
 /** Yields each line's value as it arrives. The last line needs no newline. Throws on invalid JSON. */
@@ -24,8 +24,9 @@ export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>, par
 }
 
 /**
- * Parses an object with a spec, or its watch event, and skips managedFields, which make up half of a pod. An update that omits them leaves
- * them unchanged. The searched patterns can't occur inside a string, where their quotes would be escaped.
+ * Parses an object with a spec, or its watch event, but cuts out `managedFields` first, because they make up half of a pod. That's safe
+ * because an update that omits them leaves them unchanged. The search strings can't occur inside a JSON string, where their quotes would be
+ * escaped.
  */
 export function parseTrimmed(text: string): unknown {
   const start = text.indexOf(',"managedFields":[{');

@@ -21,7 +21,7 @@ function mayHoldLongNumber(text: string): boolean {
   return false;
 }
 
-/** Throws a SyntaxError with Go's message. */
+/** Parses JSON without losing 64-bit integers. Throws a SyntaxError with Go's message. */
 export function parseJson(text: string): unknown {
   if (mayHoldLongNumber(text)) return parseJsonStrict(text).value;
   try {

@@ -173,7 +173,7 @@ function pathOf(text: string): Node[] {
   return nodes.length ? nodes : [{ type: 'current' }];
 }
 
-/** Returns the index after an action. If it's unclosed, an error inside it is reported first. */
+/** Returns the index after a `{…}` action. If the action is unclosed and also has an error inside it, that error is thrown instead. */
 function endOfAction(template: string, brace: number): number {
   try {
     return endOfBracket(template, brace, '{', '}', 'unclosed action');
@@ -209,7 +209,7 @@ export function parseTemplate(template: string): TemplateNode[] {
     } else if (/^(['"])/.test(action)) here.push({ type: 'text', text: unquote(action) });
     else here.push({ type: 'path', path: pathOf(action) });
   }
-  // A range without its end goes on to the end of the template, and its body then runs once more outside the range.
+  // As in kubectl, a {range} without {end} extends to the end of the template, and its body then runs once more outside the range.
   top.push(...(open[1] ?? []));
   return top;
 }

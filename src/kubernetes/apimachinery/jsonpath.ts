@@ -18,14 +18,14 @@ export interface JsonPathOptions {
 
 const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The most values that one template may find on its way. Each `..` and each union multiplies them. */
+/** The most intermediate values that evaluating one template may produce. Each `..` and each union multiplies them. */
 const VALUES_MAX = 5_000_000;
 
 class Evaluator {
   private found = 0;
   constructor(private readonly options: JsonPathOptions) {}
 
-  /** One result list per {…} or text; a range repeats what is inside for each value. */
+  /** Returns one list of results for each {…} or literal text. A range repeats its body for each value. */
   template(nodes: readonly TemplateNode[], current: unknown): unknown[][] {
     const results: unknown[][] = [];
     for (const node of nodes) {
@@ -33,7 +33,7 @@ class Evaluator {
       if (node.type === 'text') results.push([node.text]);
       else if (node.type === 'range') {
         const values = this.path(node.path, [current]);
-        // The body of an empty range prints nothing, but its mistakes are reported.
+        // Evaluate an empty range's body once anyway and discard the output, so that its errors are reported.
         if (values.length === 0) this.template(node.body, undefined);
         for (const value of values) for (const result of this.template(node.body, value)) results.push(result);
       } else results.push(this.path(node.path, [current]));
@@ -128,7 +128,7 @@ function goTypeOf(value: unknown): string {
   return names[typeof value] ?? 'map[string]interface {}';
 }
 
-/** Only values of one type can be compared, so a port is never "80". */
+/** Applies a filter's comparison operator. Both values must have the same type, so the number 80 can't be compared with "80". */
 function compare(left: unknown, right: unknown, operator: string): boolean {
   const [a, b] = [left, right] as [number, number];
   if (!/^([=!]=|[<>]=?)$/.test(operator)) throw new Error(`unrecognized filter operator ${operator}`);
@@ -137,13 +137,13 @@ function compare(left: unknown, right: unknown, operator: string): boolean {
   return operator === '!=' ? a !== b : operator.includes(a < b ? '<' : a > b ? '>' : '=');
 }
 
-/** The value and everything below it that can have fields. */
+/** Returns the value and all nested objects and lists, for the `..` operator. */
 function descendants(value: unknown): unknown[] {
   if (typeof value !== 'object' || value === null) return [];
   return [value, ...Object.values(value).flatMap(descendants)];
 }
 
-/** Scalars as they are; objects and lists as JSON with sorted keys. */
+/** Formats a result: scalars as plain text, and objects and lists as JSON with sorted keys. */
 function printed(value: unknown, format: JsonPathOptions['format'] = String): string {
   return typeof value === 'object' || value === undefined ? formatSortedJson(value) : format(value);
 }

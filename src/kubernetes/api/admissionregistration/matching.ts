@@ -24,10 +24,10 @@ type Rule = NonNullable<MutatingWebhook['rules']>[number];
 export type MatchResources = NonNullable<NonNullable<ValidatingAdmissionPolicy['spec']>['matchConstraints']>;
 
 const MATCH_CONDITIONS_MAX = 64;
-/** The objects of a request have no static type, and neither has anything in them. */
+/** CEL's dynamic type, used for a request's objects. All of its fields are dynamic too. */
 const DYN: CelType = { name: 'dyn', field: () => DYN };
 
-/** The variables that an expression may use, and the types of those that have one. */
+/** The variables that a CEL expression may use, and their types where known. */
 export interface CelScope {
   readonly names: readonly string[];
   readonly types?: CelTypes;

@@ -51,7 +51,7 @@ function validateParamKind({ apiVersion, kind }: NonNullable<Spec['paramKind']>,
   return errors;
 }
 
-/** Checks each variable and adds its type to `declared`, which the scope reads. */
+/** Validates a policy's variables. Each one's type is added to `declared`, so that later expressions can use it through `scope`. */
 function validateVariables(wanted: Spec, scope: CelScope, declared: Map<string, CelType>): FieldError[] {
   return (wanted.variables ?? []).flatMap(({ name, expression }, index) => {
     const at = spec.child('variables').index(index);

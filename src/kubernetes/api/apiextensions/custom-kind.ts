@@ -69,7 +69,7 @@ function strategyOf(schema: JsonSchema, hasStatus: boolean): Strategy {
     allowUnconditionalUpdate: false,
     prepareForCreate(object) {
       if (hasStatus) delete fieldsOf(object)['status'];
-      // A status can have a default.
+      // Apply the defaults again after clearing the status, because the schema may define a default status.
       fillSchemaDefaults(object, schema);
       object.metadata.generation = 1;
     },
@@ -165,7 +165,10 @@ function selectable({ selectableFields }: Version): SelectableField[] {
   }));
 }
 
-/** All versions are stored under the storage version. Reads are pruned and defaulted again, because the schema may have changed. */
+/**
+ * Converts a version to and from its stored form, which uses the CRD's storage version. Objects are pruned and defaulted again when they're
+ * read, because the schema may have changed.
+ */
 function storedFormOf(crd: CustomResourceDefinition, version: Version): StoredForm {
   const { group, names, versions } = crd.spec;
   const schema = schemaOfVersion(version);

@@ -34,7 +34,10 @@ const columnTypes = ['boolean', 'date', 'integer', 'number', 'string'];
 const columnFormats = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
 const spec = path('spec');
 const SIMPLE_PATH = 'must be a simple json path starting with .';
-/** The Go names of the keywords that are allowed at a schema's root with a status subresource, whose status is validated separately. */
+/**
+ * The Go names of the keywords that a schema's root may use if the CRD has a status subresource. Others are forbidden, because the status
+ * is validated on its own.
+ */
 const ROOT_KEYWORDS =
   'Description Type Format Title Maximum ExclusiveMaximum Minimum ExclusiveMinimum MaxLength MinLength Pattern MaxItems MinItems UniqueItems MultipleOf Required Items Properties ExternalDocs Example XPreserveUnknownFields XValidations';
 const goNameOf = (keyword: string): string =>
@@ -201,7 +204,7 @@ function validateNames(names: Names): FieldError[] {
   return errors;
 }
 
-/** The errors name the fields of Kubernetes' internal type. */
+/** Validates `spec.conversion`. The errors use the field names of Kubernetes' internal type, such as `webhookClientConfig`. */
 function validateConversion(conversion: Spec['conversion']): FieldError[] {
   const { strategy, webhook: { clientConfig, conversionReviewVersions: versions = [] } = {} } = conversion ?? {};
   const [configAt, versionsAt] = [spec.child('conversion', 'webhookClientConfig'), spec.child('conversion', 'conversionReviewVersions')];

@@ -51,7 +51,7 @@ function validateFields(
   { regexps, release }: ValidationContext,
   old?: KubeObject,
 ): FieldError[] {
-  // Metadata has rules of its own, which the schema of a definition cannot change.
+  // Leave metadata out, because it has its own rules that a CRD's schema can't change.
   const { metadata, ...properties } = schema.properties ?? {};
   const [now, before] = [{ ...fieldsOf(object), metadata: {} }, old && { ...fieldsOf(old), metadata: {} }];
   const checksFormats = release.has('checksNumberFormats');
@@ -64,7 +64,7 @@ function validateFields(
   }));
 }
 
-/** The only metadata that CEL rules can see is `name` and `generateName`. */
+/** Returns the object as CEL rules see it, with only `name` and `generateName` in its metadata. */
 function visibleToRules(object: KubeObject): object {
   const { name, generateName } = object.metadata;
   return { ...object, metadata: { ...(name ? { name } : {}), ...(generateName ? { generateName } : {}) } };

@@ -1,9 +1,9 @@
-// A definition's CEL rules have a cost budget. Where a schema sets no limit, a value counts as large as a request can make it.
+// Checks a CRD's CEL rules against their cost budget. If the schema doesn't limit a value's size, it's assumed to fill a whole request.
 import { forbiddenField, type FieldError, type FieldPath } from '#apimachinery';
 import { isJsonObject, type JsonSchema } from './json-schema.ts';
 
 const REQUEST_BYTES = 3 * 1024 * 1024;
-/** Quotes or brackets take two bytes. */
+/** The largest possible content of a value: a whole request, minus two bytes for its quotes or brackets. */
 const CONTENT_BYTES = REQUEST_BYTES - 2;
 const BYTES_PER_CHARACTER = 4;
 const RULE_BUDGET = 10_000_000;
@@ -25,7 +25,7 @@ function minBytes({ type, format, properties = {}, required = [] }: JsonSchema):
     .reduce((bytes, [name, property]) => bytes + `"${name}":,`.length + minBytes(property), 2);
 }
 
-/** Returns the most bytes, items or entries that a value can have. Other values have no size. */
+/** Returns the maximum size of a string, list or map, in bytes, items or entries. Returns undefined for other types. */
 export function maxSizeOf(schema: JsonSchema): number | undefined {
   const { type, items, additionalProperties, maxLength } = schema;
   if (isJsonObject(items)) return schema.maxItems ?? Math.floor(CONTENT_BYTES / (minBytes(items) + 1));

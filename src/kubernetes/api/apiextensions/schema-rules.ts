@@ -145,7 +145,7 @@ function patternRules({ pattern }: JsonSchema, at: FieldPath, regexps: Regexps):
   }
 }
 
-/** A schema may describe the fields that every resource has, but it can restrict only the name. */
+/** Checks the schema's `apiVersion`, `kind` and `metadata`. It may declare them, but it can restrict only the object's name. */
 function resourceRules({ properties }: JsonSchema, at: FieldPath, isRoot: boolean): FieldError[] {
   const errors = Object.entries({ apiVersion: 'string', kind: 'string', metadata: 'object' }).flatMap(([name, type]) => {
     const own = properties?.[name];
@@ -166,7 +166,9 @@ function branchesOf({ schema, at }: SchemaAt): SchemaAt[] {
   return schema.not ? [...listed, { schema: schema.not, at: at.child('not') }] : listed;
 }
 
-/** Whatever a branch mentions must be declared outside of it too. As in Kubernetes, only the root's branches are checked. */
+/**
+ * Checks that each field in an allOf, anyOf, oneOf or not is also declared outside of it. As in Kubernetes, this applies only at the root.
+ */
 function undeclaredRules(branch: SchemaAt, declared: JsonSchema | undefined, at: FieldPath): FieldError[] {
   if (!declared) return [required(at, `because it is defined in ${String(branch.at)}`)];
   const { items, properties } = branch.schema;
@@ -219,7 +221,7 @@ function itemsRules({ items }: JsonSchema, at: FieldPath): FieldError[] {
   return items === undefined || isJsonObject(items) ? [] : [required(at.child('items'), 'must be specified')];
 }
 
-/** `at` is the schema's path in the CRD. */
+/** Validates a CRD's schema. `at` is its path in the CRD. */
 export function validateSchema(root: JsonSchema, at: FieldPath, regexps: Regexps): FieldError[] {
   const all = [...schemasIn(root, at, 'root', [])];
   const check = (rules: (placed: Placed) => FieldError[]): FieldError[] => all.flatMap(rules);

@@ -41,7 +41,7 @@ export function pruneBySchema(
   return { value: pruneAt(value, schema, true, '', { keepsNulls, unknownFields }) as Record<string, unknown>, unknownFields };
 }
 
-/** Fills the schema's defaults below a value, in place. A null counts as absent where the schema allows none. */
+/** Applies the schema's defaults recursively, in place. A null counts as absent unless the schema is nullable. */
 export function fillSchemaDefaults(value: unknown, schema: JsonSchema): void {
   if (Array.isArray(value)) {
     const { items } = schema;

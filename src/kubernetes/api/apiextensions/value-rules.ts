@@ -26,7 +26,7 @@ import { budgetErrors, maxRunsOf, maxSizeOf } from './rule-budget.ts';
 const NAMES = ['self', 'oldSelf'] as const;
 const comparesVersions = ({ rule, messageExpression = '' }: ValidationRule): boolean => /\boldSelf\b/.test(`${rule} ${messageExpression}`);
 
-/** A value and its path. `old` is its value before an update, if it can be correlated. */
+/** A value and its path. `old` is its value before an update, if the matching old value can be identified. */
 interface Subject {
   readonly value: unknown;
   readonly old: unknown;
@@ -48,7 +48,7 @@ function errorOf(rule: ValidationRule, at: string, shown: unknown, message: stri
   return typeof shown === 'object' ? invalidWithoutValue(field, message) : invalid(field, shown, message);
 }
 
-/** Returns a value as rules see it: its dates and durations aren't strings. */
+/** Converts a value for CEL rules. Strings with a date or duration format become timestamps and durations. */
 function celValueOf(value: unknown, schema: JsonSchema | undefined): unknown {
   if (!schema) return value;
   if (typeof value === 'string') return celFormatted(value, schema.format);

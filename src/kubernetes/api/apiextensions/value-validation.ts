@@ -88,7 +88,7 @@ function fitsFormat(value: Int64, { type, format }: JsonSchema): boolean {
   return !bound || (value >= -bound && value < bound);
 }
 
-/** A schema whose own bounds don't fit its format refuses every value. */
+/** Checks that the value, and the schema's own bounds, fit the schema's format. If a bound doesn't fit, every value is rejected. */
 function rangeErrors(value: Int64, path: string, schema: JsonSchema): FieldError[] {
   const { type, format, multipleOf, minimum, maximum } = schema;
   return Object.entries({ Checked: value, MultipleOf: multipleOf, 'Minimum boundary': minimum, 'Maximum boundary': maximum })
@@ -198,7 +198,7 @@ function check(subject: Subject, schema: JsonSchema): FieldError[] {
   return errors;
 }
 
-/** `old` is the previous value, for ratcheting. */
+/** Validates a value against a schema. `old` is its value before an update, so that unchanged parts can be skipped. */
 export function validateBySchema(
   value: unknown,
   schema: JsonSchema,

@@ -65,7 +65,10 @@ function validateUpdateStrategy({ updateStrategy = {} }: Partial<StatefulSetSpec
   return validateNotNegative(rollingUpdate?.partition, at.child('rollingUpdate', 'partition'));
 }
 
-/** The controller gives each pod a host name, a subdomain and a volume for each claim template. */
+/**
+ * Prepares a StatefulSet's template for validation. It adds a volume for each claim template, and clears the host name and subdomain,
+ * because the controller sets all three on each pod.
+ */
 function withClaimVolumes(object: StatefulSet): Workload {
   const { selector, template, volumeClaimTemplates = [] } = object.spec ?? {};
   const names = new Set(volumeClaimTemplates.map(({ metadata }) => metadata?.name ?? ''));

@@ -19,7 +19,7 @@ export function validateCollisionCount(object: WithStatus, old: WithStatus): Fie
   return [...validateCounters(object, ['collisionCount']), invalid(status.child('collisionCount'), count, 'cannot be decremented')];
 }
 
-/** Returns the status validation of a kind whose named counters are parts of `status.replicas`. */
+/** Builds the status validation for a workload kind. `parts` names the counters that can't exceed `status.replicas`. */
 export function replicaStatusValidation(
   parts: readonly string[],
   readyName = 'readyReplicas',

@@ -7,7 +7,7 @@ import { fillDefaults } from '../schema/defaulting.ts';
 import type { HorizontalPodAutoscaler, HorizontalPodAutoscalerV1, MetricSpec } from '../types.ts';
 
 type Fields = Record<string, unknown>;
-/** A metric has a target in the spec, and a current value in the status. */
+/** Which half of a metric is meant: the target in the spec, or the current value in the status. */
 type Side = 'target' | 'current';
 
 const prefix = 'autoscaling.alpha.kubernetes.io/';
@@ -102,7 +102,7 @@ function annotated<T>(text: string | undefined, type: string, field: string, con
   }
 }
 
-/** Returns the metric for a percentage of the requested CPU. */
+/** Builds the metric that targets a percentage of the requested CPU. */
 export const cpuMetric = (averageUtilization: number): MetricSpec => ({
   type: 'Resource',
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },

@@ -10,7 +10,7 @@ import { parseSchedule } from './schedule.ts';
 import type { ValidationContext, Validation } from '../kind.ts';
 
 const spec = path('spec');
-/** A CronJob's Jobs get a suffix of eleven characters. */
+/** The longest CronJob name. It leaves room for the 11-character suffix of its Jobs' names. */
 const maxNameLength = 52;
 
 type CronJobSpec = NonNullable<CronJob['spec']>;

@@ -1,7 +1,7 @@
 // The API server adds these labels to a Job's pod template.
 import type { Job } from '../types.ts';
 
-/** The label that a generated selector selects by. */
+/** The label that a Job's generated selector matches. */
 export const uidLabel = 'batch.kubernetes.io/controller-uid';
 
 /** Returns the labels that the API server puts on a Job's pod template. */

@@ -95,12 +95,12 @@ export function validateJobStatus(job: Job, old: Job): FieldError[] {
   ];
   if (errors.length === 0) errors.push(...validateOverlap(job));
   const { ready, active = 0, startTime } = job.status ?? {};
-  // The controller gives a Job a new start time when it resumes.
+  // Allow `startTime` to change around a suspension, because the controller resets it when the Job resumes.
   const isSuspended = job.spec?.suspend || isConditionTrue(old.status?.conditions, 'Suspended');
   if (old.status?.startTime && startTime !== old.status.startTime && !isSuspended)
     errors.push(required(at.child('startTime'), 'startTime cannot be removed for unsuspended job'));
   if (ready !== undefined && ready > active) errors.push(invalid(at.child('ready'), ready, 'cannot set more ready pods than active'));
-  // Scaling an elastic Indexed Job down removes succeeded indexes.
+  // Let `succeeded` decrease for an elastic Indexed Job, because scaling it down removes succeeded indexes.
   const isElastic = job.spec?.completionMode === 'Indexed' && job.spec.completions === job.spec.parallelism;
   for (const name of isElastic ? (['failed'] as const) : (['failed', 'succeeded'] as const)) {
     const count = job.status?.[name] ?? 0;

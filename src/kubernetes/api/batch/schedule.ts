@@ -30,7 +30,7 @@ class ScheduleError extends Error {}
 const digitsOf = (word: string): number => (/^\d+$/.test(word) ? Number(word) : NaN);
 const notANumber = (word = ''): string => `failed to parse int from ${word}: strconv.Atoi: parsing ${JSON.stringify(word)}: invalid syntax`;
 
-/** Splits any text as `FROM[-TO][/STEP]`. Surplus hyphens end up in TO, and surplus slashes in STEP. */
+/** Splits a cron item into `FROM[-TO][/STEP]`. It matches any text: extra hyphens end up in TO, and extra slashes in STEP. */
 const ITEM = /^([^-/]*)(?:-([^/]*))?(?:\/(.*))?$/;
 
 /** Reads a comma-separated field, and skips empty items. `names` stand for the values from `min` up. */

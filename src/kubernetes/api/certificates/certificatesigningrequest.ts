@@ -122,7 +122,7 @@ function prepareForCreate(object: CertificateSigningRequest, { user }: StrategyC
   if (extras.length > 0) object.spec.extra = Object.fromEntries(extras);
 }
 
-/** Approval writes the conditions and nothing else. */
+/** The approval subresource, which writes only the conditions. */
 const approval: Subresource<CertificateSigningRequest> = {
   name: 'approval',
   kind: 'CertificateSigningRequest',
@@ -140,7 +140,7 @@ const approval: Subresource<CertificateSigningRequest> = {
   },
 };
 
-/** A signer writes the certificate, once, or reports a failure. */
+/** The status subresource, through which a signer writes the certificate once, or reports a failure. */
 const signing: Subresource<CertificateSigningRequest> = {
   name: 'status',
   kind: 'CertificateSigningRequest',

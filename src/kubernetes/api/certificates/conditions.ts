@@ -31,7 +31,7 @@ export function stampConditions(object: CertificateSigningRequest, old: Certific
   }
 }
 
-/** Puts the stored decisions back, because only the approval subresource may write them. */
+/** Restores the stored Approved and Denied conditions, because only the approval subresource may write them. */
 export function keepDecisions(object: CertificateSigningRequest, old: CertificateSigningRequest): void {
   const isDecision = ({ type }: Condition): boolean => decisions.includes(type);
   const stored = conditionsOf(old).filter(isDecision);

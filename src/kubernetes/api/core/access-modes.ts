@@ -11,7 +11,7 @@ const shortForms: Readonly<Record<string, string>> = Object.freeze({
 /** The values of `volumeMode`. */
 export const volumeModes: readonly string[] = ['Block', 'Filesystem'];
 
-/** `RWO,RWX`: each mode once, in the order kubectl prints them. */
+/** Formats access modes as kubectl does, such as `RWO,RWX`, without duplicates and in a fixed order. */
 export function formatAccessModes(modes: readonly string[] | undefined): string {
   return Object.keys(shortForms)
     .filter((mode) => modes?.includes(mode))

@@ -8,7 +8,10 @@ type Reference = NonNullable<PersistentVolumeClaimSpec['dataSource']>;
 const isClaimOrSnapshot = ({ apiGroup, kind }: Reference): boolean =>
   apiGroup ? apiGroup === 'snapshot.storage.k8s.io' && kind === 'VolumeSnapshot' : kind === 'PersistentVolumeClaim';
 
-/** Copies the field that is set to the other one, in place. On its own, `dataSource` is dropped unless it names a claim or a snapshot. */
+/**
+ * Copies whichever of `dataSource` and `dataSourceRef` is set to the other, in place. A `dataSource` without a `dataSourceRef` is dropped
+ * unless it names a claim or a snapshot.
+ */
 export function normalizeDataSources(spec: PersistentVolumeClaimSpec = {}, old: PersistentVolumeClaimSpec = {}): void {
   const hadSource = Boolean(old.dataSource ?? old.dataSourceRef);
   if (spec.dataSource && !spec.dataSourceRef && !hadSource && !isClaimOrSnapshot(spec.dataSource)) delete spec.dataSource;
@@ -26,7 +29,7 @@ function validateReference(reference: Reference | undefined, at: FieldPath): Fie
   return errors;
 }
 
-/** Checks both fields of the spec at `at`. */
+/** Validates `dataSource` and `dataSourceRef`. `at` is the path of the claim's spec. */
 export function validateDataSources({ dataSource, dataSourceRef }: PersistentVolumeClaimSpec, at: FieldPath): FieldError[] {
   const errors = [...validateReference(dataSource, at.child('dataSource')), ...validateReference(dataSourceRef, at.child('dataSourceRef'))];
   // Only a claim template can have a namespace here.

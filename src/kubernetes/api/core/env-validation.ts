@@ -40,7 +40,7 @@ const resourceFields = [
 const otherFieldPaths = ['metadata.annotations', 'metadata.labels', 'spec.restartPolicy', 'spec.schedulerName', 'status.phase'];
 const byteDivisors = ['1', '1k', '1M', '1G', '1T', '1P', '1E', '1Ki', '1Mi', '1Gi', '1Ti', '1Pi', '1Ei'];
 
-/** Checks a fieldRef. `supported` lists the paths that are allowed at this place. */
+/** Checks a fieldRef. `supported` lists the field paths that the caller allows. */
 export function validateFieldRef(
   { apiVersion = 'v1', fieldPath }: EnvSource['fieldRef'],
   at: FieldPath,

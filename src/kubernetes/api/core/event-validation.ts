@@ -23,7 +23,9 @@ function validateLength(name: string, text: string | undefined, max: number): Fi
   return utf8Length(text ?? '') > max ? [invalid(path(name), '', `can have at most ${max} characters`)] : [];
 }
 
-/** The rules of both APIs. `controllerField` is the API's name for the reporting component. */
+/**
+ * Validates an Event by the rules that v1 and events.k8s.io share. `controllerField` is that API's name for the reporting component field.
+ */
 export function validateEvent(event: Event, controllerField: string): FieldError[] {
   const { namespace } = event.metadata;
   const regarding = event.involvedObject.namespace ?? '';

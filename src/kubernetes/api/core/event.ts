@@ -78,7 +78,7 @@ export const event = defineKind<Event>({
   ],
 });
 
-/** events.k8s.io/v1 → v1: the same event under the older field names. */
+/** Converts an events.k8s.io/v1 Event to core v1, which has older names for the same fields. */
 function toCore(object: EventsV1Event): Event {
   const {
     regarding,
@@ -105,7 +105,7 @@ function toCore(object: EventsV1Event): Event {
   } as unknown as Event;
 }
 
-/** v1 → events.k8s.io/v1. */
+/** Converts a core v1 Event to events.k8s.io/v1. */
 function fromCore(stored: KubeObject): EventsV1Event {
   const { involvedObject, message, source, firstTimestamp, lastTimestamp, count, reportingComponent, reportingInstance, ...rest } =
     stored as Event;

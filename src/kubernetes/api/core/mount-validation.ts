@@ -14,7 +14,7 @@ export function validateLocalPath(path: string, at: FieldPath): FieldError[] {
   return errors;
 }
 
-/** The API server reports these errors without the mount's index. */
+/** Validates a mount's subPath, propagation and read-only options. As in Kubernetes, the errors' paths omit the mount's index. */
 function validateMountOptions(mount: Mount, isPrivileged: boolean, at: FieldPath): FieldError[] {
   const { subPath, subPathExpr, mountPropagation, recursiveReadOnly, readOnly } = mount;
   const errors: FieldError[] = [];

@@ -91,7 +91,7 @@ function validateStatus(node: Node): FieldError[] {
   return [...validateResources(node), ...repeated];
 }
 
-/** `podCIDR` is the first of `podCIDRs`, and wins where the two disagree. */
+/** Keeps `podCIDR` equal to the first of `podCIDRs`, with `podCIDR` winning a conflict. Also defaults `allocatable` to `capacity`. */
 function setDefaults({ spec = {}, status }: Node): void {
   if (spec.podCIDR && spec.podCIDR !== spec.podCIDRs?.[0]) spec.podCIDRs = [spec.podCIDR];
   else if (spec.podCIDRs?.[0]) spec.podCIDR = spec.podCIDRs[0];

@@ -58,7 +58,7 @@ const sourceChecks = {
   local: (source: { path: string }, field: FieldPath) => validateRequired(field.child('path'), source.path, hasNoBacksteps),
   csi: validateCsi,
 };
-/** The server keeps the first source in this order and refuses the others. */
+/** The volume source types in validation order. If several are set, the first is accepted and the others are reported. */
 const sourceNames =
   `hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile
 vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi`.split(/\s/) as (keyof typeof sourceChecks)[];
@@ -77,7 +77,7 @@ function validateSource(spec: Spec, field: FieldPath): FieldError[] {
   });
 }
 
-/** Checks the spec of a volume that a VolumeAttachment holds inline, which has a CSI source and nothing about binding. */
+/** Validates the inline volume spec in a VolumeAttachment. It must have a CSI source, and no fields that concern binding to a claim. */
 export function validateInlineVolume(spec: Spec, field: FieldPath): FieldError[] {
   const context = 'in the context of inline volumes';
   const refuse = (name: keyof Spec): FieldError[] =>
@@ -144,7 +144,7 @@ function validateVolume({ spec = {} }: PersistentVolume): FieldError[] {
 function validateVolumeUpdate(object: PersistentVolume, old: PersistentVolume): FieldError[] {
   const errors = validateVolume(object);
   const [now, before] = [{ ...object.spec }, old.spec ?? {}];
-  // A volume may get the secret for expansion later.
+  // Allow an update to add `controllerExpandSecretRef` if it wasn't set before.
   if (now.csi && !before.csi?.controllerExpandSecretRef) now.csi = { ...now.csi, controllerExpandSecretRef: undefined };
   if (!sourceNames.every((name) => equalAs('core.v1.PersistentVolumeSpec', { [name]: now[name] }, { [name]: before[name] })))
     errors.push(forbiddenField(at.child('persistentvolumesource'), 'spec.persistentvolumesource is immutable after creation'));

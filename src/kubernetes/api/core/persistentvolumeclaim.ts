@@ -42,7 +42,7 @@ const resizeStatuses = [
 const betaClass = 'volume.beta.kubernetes.io/storage-class';
 const immutableText = 'spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims';
 
-/** Also used for the claim templates in StatefulSets and ephemeral volumes. */
+/** Validates a claim's spec. Also used for the claim templates in StatefulSets and ephemeral volumes. */
 export function validateClaimSpec(claim: PersistentVolumeClaimSpec | undefined, at: FieldPath): FieldError[] {
   const { accessModes, resources, volumeMode, selector } = claim ?? {};
   const errors = validateAccessModes(accessModes, at.child('accessModes'), 'at least 1 access mode is required');

@@ -28,7 +28,7 @@ function annotationOf({ type, localhostProfile }: Profile): string | undefined {
   return type === 'RuntimeDefault' ? 'runtime/default' : type === 'Unconfined' ? 'unconfined' : undefined;
 }
 
-/** Gives each container of a new pod its AppArmor profile as a field, in place. Older releases also add the annotation. */
+/** Copies AppArmor annotations to the matching container fields of a new pod, in place. Older releases also copy fields to annotations. */
 export function syncAppArmor({ metadata, spec }: Pod, context: Pick<StrategyContext, 'warn' | 'release'>): void {
   if (!spec || spec.os?.name === 'windows') return;
   const ofPod = spec.securityContext?.appArmorProfile;
@@ -81,7 +81,7 @@ export function validateAppArmorAgreement(annotations: Annotations | undefined, 
   });
 }
 
-/** A pod keeps its AppArmor annotations, and it stays a mirror pod or an ordinary one. */
+/** Forbids an update to change a pod's AppArmor annotations or its mirror pod annotation. */
 export function validateAnnotationChange(
   { metadata: { annotations: now = {} } }: Pod,
   { metadata: { annotations: before = {} } }: Pod,

@@ -10,10 +10,10 @@ interface Shown {
   /** The init container that the pod is waiting for. */
   readonly blocker: ContainerStatus | undefined;
   readonly isInitializing: boolean;
-  /** The init containers up to and including the blocker. */
+  /** The init containers up to and including the one that the pod is waiting for. */
   readonly inits: readonly ContainerStatus[];
   readonly sidecars: readonly ContainerStatus[];
-  /** Empty while the pod is initializing. */
+  /** The app containers. Empty while the pod is initializing. */
   readonly apps: readonly ContainerStatus[];
 }
 
@@ -66,7 +66,7 @@ function statusCell(pod: Pod): string {
   const shown = shownOf(pod);
   const text = deletionText(pod) ?? shown.apps.map(whyNotRunning).find(Boolean) ?? initText(pod, shown) ?? phaseText(pod);
   if (text !== 'Completed' || !shown.apps.some(isServing)) return text;
-  // One container has completed, but the pod hasn't.
+  // One container has completed while another is still serving, so don't show the pod as Completed.
   return isConditionTrue(pod.status?.conditions, 'Ready') ? 'Running' : 'NotReady';
 }
 

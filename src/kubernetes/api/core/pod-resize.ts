@@ -32,7 +32,10 @@ function validateContainer(container: Container, old: Container, at: FieldPath, 
   ];
 }
 
-/** Kubernetes doesn't compare the limits or the requests of a container that had none. */
+/**
+ * Strips CPU and memory from a container's resources, so that the rest can be checked for changes. As in Kubernetes, limits or requests are
+ * ignored entirely if the old container had none.
+ */
 function withoutCpuAndMemory(container: Container, old: Container): Container {
   const others = (side: 'limits' | 'requests'): Record<string, string | number> =>
     Object.fromEntries(

@@ -1,4 +1,4 @@
-// A pod's own requests and limits (`spec.resources`) take the place of the totals of its containers.
+// Pod-level requests and limits (`spec.resources`), which override the totals of the pod's containers.
 import { addQuantity, compareQuantity, formatQuantity, parseQuantity, type Quantity } from '#apimachinery';
 import type { Container, PodSpec } from '../types.ts';
 
@@ -36,7 +36,10 @@ export function containerTotals({ containers = [], initContainers = [] }: PodSpe
 export const podTotals = (spec: PodSpec | undefined, side: Side): Amounts =>
   spec ? { ...containerTotals(spec, side), ...amountsOf(spec, side) } : {};
 
-/** A pod with limits requests what its containers request, or else its limit. Its limits for huge pages come from its containers. */
+/**
+ * Defaults the pod-level resources. If the pod has limits, a missing request becomes its containers' total, or else the limit. Missing huge
+ * page limits come from its containers.
+ */
 export function defaultPodResources(spec: PodSpec): void {
   const { resources } = spec;
   if (!resources?.limits && !resources?.requests) return;

@@ -90,7 +90,7 @@ function earlierPlacement(now: PodSpec, before: PodSpec): object {
   return { nodeSelector: before.nodeSelector, affinity: before.affinity || !deepEqual(affinity, {}) ? affinity : undefined };
 }
 
-/** Lays the old values of the updatable fields over the new spec. Whatever still differs from `before` is forbidden. */
+/** Returns the new spec with its mutable fields reset to their old values. Any remaining difference from `before` is a forbidden change. */
 function withoutAllowedChanges(now: PodSpec, before: PodSpec): PodSpec {
   const { tolerations, schedulingGates, activeDeadlineSeconds, terminationGracePeriodSeconds = 0 } = before;
   // The copy leaves out undefined fields.
@@ -111,7 +111,7 @@ export function validatePodUpdate(pod: Pod, old: Pod, { release }: ValidationCon
   const now = pod.spec ?? { containers: [] };
   const before = old.spec ?? { containers: [] };
   const errors = [...validatePod(pod, release), ...validateAnnotationChange(pod, old)];
-  // Kubernetes stops at added or removed containers, and at a deadline that is out of range.
+  // As in Kubernetes, stop validating early if containers were added or removed, or if the deadline is out of range.
   for (const name of ['containers', 'initContainers'] as const) {
     errors.push(...checkImages(now[name] ?? [], before[name] ?? [], name));
     if ((now[name]?.length ?? 0) !== (before[name]?.length ?? 0)) return errors;

@@ -61,7 +61,10 @@ function validateDnsConfig({ dnsConfig, dnsPolicy }: PodSpec, at: FieldPath): Fi
   ];
 }
 
-/** A template may leave a host port out, because its pods get the default. */
+/**
+ * With host networking, each `hostPort` must equal its `containerPort`. It may be omitted in a template, because the pods get it by
+ * default.
+ */
 function validateHostPorts(containers: readonly Container[], at: FieldPath): FieldError[] {
   return containers.flatMap(({ ports = [] }, index) =>
     ports.flatMap(({ hostPort, containerPort }, position) => {
@@ -110,7 +113,7 @@ function validateHostnameOverride(spec: PodSpec, at: FieldPath): FieldError[] {
   ];
 }
 
-/** `at` is "spec" or "spec.template.spec". A template has no `podName`. */
+/** Validates a pod's or a template's spec. `at` is "spec" or "spec.template.spec", and `podName` is undefined for a template. */
 export function validatePodSpec(spec: PodSpec, at: FieldPath, release: Release, podName?: string): FieldError[] {
   const { containers = [], initContainers = [], ephemeralContainers = [], restartPolicy } = spec;
   const { errors, valid: volumes } = validateVolumes(spec.volumes ?? [], at.child('volumes'), podName);

@@ -4,7 +4,7 @@ import { fillDefaults } from '../schema/defaulting.ts';
 import type { Pod } from '../types.ts';
 import { defaultPod } from './pod-defaults.ts';
 
-/** As `applyDefaults` does for the kind Pod, in place. */
+/** Applies a pod's defaults in place, as `applyDefaults` would. */
 export function applyPodDefaults(pod: Pod): void {
   fillDefaults(pod, schemaNamed('io.k8s.api.core.v1.Pod'));
   defaultPod(pod);

@@ -108,7 +108,7 @@ function validateStatus(pod: Pod, old: Pod, { release }: ValidationContext): Fie
   return errors;
 }
 
-/** An older kubelet doesn't know these fields, and its updates must not erase them. */
+/** Keeps the stored `observedGeneration` fields if an update omits them, because an older kubelet doesn't know them. */
 function keepObservedGenerations({ status }: Pod, old: Pod): void {
   if (status && old.status?.observedGeneration) status.observedGeneration ??= old.status.observedGeneration;
   for (const condition of status?.conditions ?? []) {

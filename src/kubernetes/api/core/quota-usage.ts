@@ -25,7 +25,7 @@ export function addUsage(a: Usage, b: Usage): Usage {
   return sum;
 }
 
-/** In a quota, plain `cpu` and `memory` mean the requests. */
+/** Returns a pod's quota usage. In a quota, plain `cpu` and `memory` mean the requests. */
 function podUsage({ spec }: Pod): Usage {
   const usage: Record<string, Quantity> = {};
   for (const side of ['requests', 'limits'] as const)

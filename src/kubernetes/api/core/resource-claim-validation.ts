@@ -32,7 +32,7 @@ export function validatePodClaims({ resourceClaims = [] }: PodSpec, at: FieldPat
   });
 }
 
-/** A container uses either a whole claim or some of its requests. */
+/** Validates a container's `resources.claims`. A container uses either a whole claim or some of its requests, but not both. */
 export function validateClaimUses(resources: ResourceRequirements | undefined, claims: Claims, at: FieldPath): FieldError[] {
   if (!resources?.claims) return [];
   const known = [...new Set(claims?.map(({ name }) => name).filter(Boolean))].sort();

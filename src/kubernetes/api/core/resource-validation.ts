@@ -17,7 +17,7 @@ import { allowsOvercommit, isHugePages, validateAmount, validateContainerResourc
 import { containerTotals, isPodLevelResource } from './pod-resources.ts';
 import { validateClaimUses } from './resource-claim-validation.ts';
 
-/** The amount must be a multiple of the page size. */
+/** Checks that an amount of huge pages is a multiple of the page size. */
 function validatePages(name: string, amount: string | number, at: FieldPath): FieldError[] {
   if (!isHugePages(name)) return [];
   const pageSize = quantityValue(maybeParseQuantity(name.slice('hugepages-'.length)) ?? 0);

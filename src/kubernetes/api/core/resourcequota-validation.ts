@@ -31,7 +31,7 @@ function isAllowedInScope(scope: string, name: string): boolean {
   return name === 'pods' || (scope !== 'BestEffort' && computeNames.includes(name));
 }
 
-/** Errors are reported against the whole list, not an item. */
+/** Validates `spec.scopes`. Errors are reported against the whole list, not an item. */
 function validateScopes({ scopes: given = [], hard = {} }: Spec): FieldError[] {
   const wrong = (detail: string): FieldError => invalid(spec.child('scopes'), goSyntax('[]s!ResourceQuotaScope', given), detail);
   const names = Object.keys(hard).sort();

@@ -142,7 +142,7 @@ function validatePodAffinityTerm(term: PodAffinityTerm, at: FieldPath): FieldErr
     ...validateLabelKeys(mismatchLabelKeys, labelSelector, at.child('mismatchLabelKeys')),
   ];
   matchLabelKeys.forEach((key, index) => {
-    // A pod's selector has each of these keys once, because the API server adds them on create.
+    // Reject a key only if the selector has it more than once, because the API server itself adds one copy when it creates the pod.
     if (selectorKeys(labelSelector).filter((each) => each === key).length > 1)
       errors.push(invalid(at.index(index), key, 'exists in both matchLabelKeys and labelSelector'));
     if (mismatchLabelKeys.includes(key))

@@ -14,7 +14,10 @@ const isSame = (a: readonly string[] = [], b: readonly string[] = []): boolean =
 /** A headless Service without a selector needs no cluster IP, so it can have any IP family. */
 const isHeadlessWithoutSelector = ({ clusterIP, selector = {} }: Spec): boolean => clusterIP === 'None' && !Object.keys(selector).length;
 
-/** Derives `clusterIPs` from `clusterIP`, keeps the address that an update leaves out, and fills in the families; in place. */
+/**
+ * Completes a Service's addresses in place: derives `clusterIPs` from `clusterIP`, keeps the old address if an update omits it, and fills
+ * in `ipFamilies`.
+ */
 export function completeAddresses(spec: Spec, old?: Spec): void {
   const hasAddress = spec.type !== 'ExternalName';
   if (old && hasAddress && old.type !== 'ExternalName') {
@@ -27,7 +30,7 @@ export function completeAddresses(spec: Spec, old?: Spec): void {
   spec.ipFamilyPolicy ??= old?.ipFamilyPolicy ?? (isHeadlessWithoutSelector(spec) ? 'RequireDualStack' : 'SingleStack');
   const isSingle = spec.ipFamilyPolicy === 'SingleStack';
   if (old && isSingle && isSame(spec.ipFamilies, old.ipFamilies)) spec.ipFamilies?.splice(1);
-  // An IPv6 address gets no family, so that validation blames the address.
+  // Leave `ipFamilies` empty for an IPv6 address, so that the validation error points to the address instead of the family.
   if (!spec.ipFamilies?.length && ipFamilyOf(spec.clusterIP ?? '') !== 'IPv6') spec.ipFamilies = ['IPv4'];
   if (isHeadlessWithoutSelector(spec) && !isSingle && spec.ipFamilies?.length === 1)
     spec.ipFamilies.push(spec.ipFamilies[0] === 'IPv4' ? 'IPv6' : 'IPv4');

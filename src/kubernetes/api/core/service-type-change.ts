@@ -18,7 +18,7 @@ export const needsHealthCheckPort = (spec: Spec): boolean => isLoadBalancer(spec
 export const isExternallyAccessible = (spec: Spec): boolean =>
   hasNodePorts(spec) || (spec.type === 'ClusterIP' && Boolean(spec.externalIPs?.length));
 
-/** Fields that only some Services may have. */
+/** The fields that depend on a Service's type, each with the test for whether a Service may have it. */
 const FIELDS: readonly (readonly [(spec: Spec) => boolean, keyof Spec])[] = [
   [hasAddress, 'clusterIPs'],
   [hasAddress, 'ipFamilies'],
@@ -43,7 +43,7 @@ export function keepNodePorts(spec: Spec, old: Spec): void {
   }
 }
 
-/** A field is dropped only if this update left it unchanged. */
+/** Drops the fields that the Service's new type doesn't allow, but only those that this update left unchanged. */
 export function dropFieldsOfOldType(object: Service, old: Service): void {
   const { spec } = object;
   const before = old.spec;

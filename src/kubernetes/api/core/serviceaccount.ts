@@ -3,7 +3,7 @@ import { defineKind } from '../define-kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { ServiceAccount } from '../types.ts';
 
-/** A reference to a Secret keeps only its name. */
+/** Strips everything but the name from each reference in `secrets`. */
 function cleanSecrets(object: ServiceAccount): void {
   if (object.secrets) object.secrets = object.secrets.map(({ name }) => (name ? { name } : {}));
 }

@@ -1,4 +1,4 @@
-// Validation of the volume sources that pods and PersistentVolumes have in common. The lab can mount only hostPath and nfs of them.
+// Validates the volume sources that pods and PersistentVolumes share. Of these, the lab can mount only hostPath and nfs.
 import {
   invalid,
   isDns1123Label,
@@ -42,7 +42,7 @@ const validateLun = (lun: number | undefined, at: FieldPath): FieldError[] =>
 const validateSecretName = (reference: { name?: string } | undefined, at: FieldPath): FieldError[] =>
   reference ? validateRequired(at.child('secretRef', 'name'), reference.name) : [];
 
-/** Checks an iSCSI source. `hint` ends the message about a name of an unknown type. */
+/** Checks an iSCSI source. `hint` is appended to the error if a name doesn't start with iqn, eui or naa. */
 export function validateIscsi(source: Source<'iscsi'>, at: FieldPath, hint = ' starting with iqn, eui, or naa'): FieldError[] {
   const isName = (name: string): string[] =>
     iscsiName.test(name) ? [] : [`must be valid format${/^(iqn|eui|naa)/.test(name) ? '' : hint}`];
@@ -137,7 +137,7 @@ export const sharedSourceChecks = {
 
 const maxDriverName = 63;
 
-/** Checks the name of a CSI driver, in which case doesn't matter. */
+/** Checks the name of a CSI driver, ignoring case. */
 export function validateDriverName(field: FieldPath, name: string): FieldError[] {
   return [
     ...(name ? [] : [required(field)]),

@@ -7,7 +7,7 @@ interface VolumeFile {
   readonly source?: string | undefined;
 }
 
-/** More warnings about one volume wouldn't be read, and comparing all pairs of a long list takes too long. */
+/** The most files to compare in one volume. Comparing all pairs of a longer list is slow, and would produce too many warnings to read. */
 const MAX_COMPARED_FILES = 200;
 
 const filesOf = (items: readonly { path: string }[] | undefined, source?: string): VolumeFile[] =>

@@ -28,7 +28,7 @@ function validateMode(mode: number | undefined, at: FieldPath): FieldError[] {
   return [invalid(at, mode, 'must be a number between 0 and 0777 (octal), both inclusive')];
 }
 
-/** The kubelet keeps names that start with two dots for itself. */
+/** Validates a file's path in a volume. Names that start with `..` are reserved for the kubelet. */
 function validateFilePath(path: string, at: FieldPath): FieldError[] {
   if (!path) return [required(at)];
   const errors = validateLocalPath(path, at);
@@ -46,7 +46,7 @@ function validateItems(items: Source<'secret'>['items'], at: FieldPath): FieldEr
   });
 }
 
-/** The API server reports these errors without the item's index. */
+/** Validates downward API items. As in Kubernetes, the errors' paths omit the item's index. */
 function validateDownward(items: Source<'downwardAPI'>['items'], at: FieldPath): FieldError[] {
   return (items ?? []).flatMap(({ path, fieldRef, resourceFieldRef, mode }) => {
     const errors = validateFilePath(path, at.child('path'));
@@ -151,7 +151,7 @@ const sourceChecks: SourceChecks = {
   image: ({ pullPolicy }, at) => validateEnum(at.child('pullPolicy'), pullPolicy, ['Always', 'IfNotPresent', 'Never']),
 };
 type SourceName = keyof typeof sourceChecks;
-/** The order decides which source is blamed when a volume has several. */
+/** The volume source types in validation order. If several are set, the first is accepted and the others are reported. */
 const sourceNames =
   `emptyDir hostPath gitRepo gcePersistentDisk awsElasticBlockStore secret nfs iscsi glusterfs flocker persistentVolumeClaim rbd
 cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk storageos
@@ -176,7 +176,7 @@ function validateSource(volume: Volume, at: FieldPath): FieldError[] {
   ];
 }
 
-/** Checks all volumes of a pod. Containers can mount only the ones that come back as valid. */
+/** Validates a pod's volumes. Also returns the valid ones, which are the only ones that containers may mount. */
 export function validateVolumes(volumes: readonly Volume[], at: FieldPath, podName?: string): { errors: FieldError[]; valid: Volume[] } {
   const errors: FieldError[] = [];
   const valid = new Map<string, Volume>();

@@ -23,7 +23,7 @@ export function fixedSchemaSpec(name: string): SchemaSpec | undefined {
   return { priorityLevelConfiguration, matchingPrecedence: 10_000, distinguisherMethod: { type: 'ByUser' }, rules };
 }
 
-/** The exempt level has no fixed spec, because its shares may be changed. */
+/** Returns the fixed spec of the `catch-all` priority level. The `exempt` level has none, because its shares may be changed. */
 export const fixedLevelSpec = (name: string): PriorityLevelConfiguration['spec'] =>
   name === 'catch-all'
     ? { type: 'Limited', limited: { nominalConcurrencyShares: 5, limitResponse: { type: 'Reject' }, lendablePercent: 0 } }

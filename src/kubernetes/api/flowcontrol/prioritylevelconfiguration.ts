@@ -10,7 +10,7 @@ type Limited = NonNullable<NonNullable<PriorityLevelConfiguration['spec']>['limi
 
 const spec = path('spec');
 const QUEUES_MAX = 10_000_000;
-/** Shuffle sharding deals a hand of queues from a hash of this many bits. */
+/** The number of hash bits that shuffle sharding has for choosing a flow's queues. */
 const HASH_BITS = 60;
 
 function setDefaults({ spec: wanted }: PriorityLevelConfiguration): void {

@@ -1,7 +1,7 @@
-// Lays out the braces in a difference of Go values. Text is built from the inside out as plain strings: each line break is followed by
-// its line's margin, and each enclosing pair of braces inserts a tab after that margin.
+// Lays out the braces in a diff of Go values. Text is built from the inside out as plain strings. Each line starts with a margin (`-`, `+`
+// or blank), and each enclosing pair of braces inserts a tab after that margin.
 
-/** The first two characters of a line. Kubernetes prints no-break spaces there. */
+/** The diff markers at the start of a line. Kubernetes prints no-break spaces there. */
 export const MARGINS = { before: '-\u00a0', after: '+\u00a0', both: '\u00a0\u00a0' } as const;
 export const OMITTED = '...';
 const WIDTH_MAX = 80;
@@ -15,10 +15,10 @@ export interface Item {
 
 const isOneLine = ({ text }: Item): boolean => !text.includes('\n');
 
-/** Neighbors that have a label and take one line are padded to the longest of their labels. */
+/** Returns each item's label width. Adjacent one-line items with labels are padded to the longest label among them. */
 function labelWidths(items: readonly Item[]): number[] {
   const widths = items.map((item) => (isOneLine(item) ? item.label.length : 0));
-  // The greatest width spreads down and then up, and stops at each zero.
+  // Give each run of nonzero widths its maximum, with one pass forward and one backward.
   for (let at = 1; at < widths.length; at++) widths[at] &&= Math.max(widths[at]!, widths[at - 1]!);
   for (let at = widths.length - 2; at >= 0; at--) widths[at] &&= Math.max(widths[at]!, widths[at + 1]!);
   return widths;
@@ -26,7 +26,7 @@ function labelWidths(items: readonly Item[]): number[] {
 
 const enclose = (lines: readonly string[], margin: string): string => `{${lines.join('').replace(/\n../g, '$&\t')}\n${margin}}`;
 
-/** Starts a line for each item. `margin` is that of the closing brace. */
+/** Puts each item on its own line between braces. `margin` is the diff marker for the closing brace's line. */
 export function stackedBraces(items: readonly Item[], margin: string): string {
   const widths = labelWidths(items);
   const lines = items.map(

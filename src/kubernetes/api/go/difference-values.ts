@@ -1,11 +1,11 @@
-// Formats one side of a difference as a Go literal. The deeper a value is, the less of it is shown.
+// Formats the old or the new side of a diff as a Go literal. Deeply nested values are abbreviated more.
 import { quantityValue } from '#apimachinery';
 import { quoteGo } from '#stdlib';
 import { fittedBraces, MARGINS, OMITTED, type Item } from './difference-layout.ts';
 import { goTypeName, isStruct } from './types.ts';
 import { isCollection, isNil, isZero, membersOf, targetOf, type Member } from './values.ts';
 
-/** How much is shown at each level below a change. */
+/** The output limits for each nesting level below a changed value. */
 const LEVELS = [
   { members: 16, characters: 256, showsAmount: true },
   { members: 8, characters: 128, showsAmount: true },
@@ -22,7 +22,7 @@ function formatString(text: string, { characters }: Limits): string {
   return (quoted.includes('\\') && !/[`\n\r\t]/.test(shown) ? `\`${shown}\`` : quoted) + (shown === text ? '' : OMITTED);
 }
 
-/** JSON has a scalar for a Quantity or an IntOrString, where Go has a struct with these fields. */
+/** Returns the Go struct fields of a Quantity or an IntOrString, which are plain scalars in JSON. */
 function hiddenFields({ type, value }: Member, limits: Limits): Record<string, string> {
   const text = String(value ?? 0);
   if (type === 'I') return typeof value === 'string' ? { Type: '1', StrVal: formatString(text, limits) } : { IntVal: text };
@@ -33,7 +33,9 @@ function hiddenFields({ type, value }: Member, limits: Limits): Record<string, s
   };
 }
 
-/** Formats a member for the side that `margin` stands for. `level` is 0 at the change itself, and negative in the values that wrap it. */
+/**
+ * Formats a member for the diff side that `margin` marks. `level` is 0 at the changed value, and negative in the values that contain it.
+ */
 export function formatMember(member: Member, margin: string, level: number, showsType: boolean): Item {
   const { label, type, value } = member;
   const isUnchanged = margin === MARGINS.both;

@@ -22,7 +22,7 @@ const REPLACED: Change = { depth: 0 };
 const zip = (before: readonly Member[], after: readonly Member[]): Pair[] =>
   Array.from({ length: Math.max(before.length, after.length) }, (_, at) => [before[at], after[at]]);
 
-/** Matches entries by key, and other members by position. The common ending of two slices is matched from the back. */
+/** Pairs up the old and new members: map entries by key, and others by position. A suffix that two slices share is aligned from the end. */
 function pairMembers(before: Member, after: Member): Pair[] {
   if (isMap(before.type)) {
     const keys = Object.keys({ ...(before.value as object), ...(after.value as object) });
@@ -61,7 +61,7 @@ function changeOf([before, after]: Pair, showsType: boolean): Change | undefined
   const changes = pairs.map((pair) => changeOf(pair, isStruct(type)));
   const first = changes.find((change) => change !== undefined);
   if (!first) return undefined;
-  // A value that only wraps a replaced member is replaced with it.
+  // If a value's only member was replaced, show the whole value as replaced.
   if (pairs.length === 1 && 'depth' in first) return { depth: first.depth + 1 };
   return { text: (showsType ? goTypeName(type) : '') + listMembers(type, pairs, changes) };
 }

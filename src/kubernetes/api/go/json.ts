@@ -10,13 +10,13 @@ const ZEROS: Readonly<Record<string, unknown>> = { s: '', b: false, i: 0, i32: 0
 function entriesOf(struct: string, value: unknown): [string, unknown][] {
   return goFields(struct, true).flatMap(({ name, type, json }): [string, unknown][] => {
     const field = fieldValue(value, json);
-    // The types of meta/v1 do have tags.
+    // Types from meta/v1 do have JSON tags, so use the JSON names and omit unset fields.
     if (struct.startsWith('v1.')) return field === undefined || field === null ? [] : [[json, internalValue(type, field)]];
     return json === '' || name === 'ObjectMeta' ? entriesOf(type, field) : [[name, internalValue(type, field)]];
   });
 }
 
-/** A struct that types.ts doesn't describe keeps its published form. */
+/** Converts a value to the JSON of its internal Go type. A struct that types.ts doesn't describe keeps its public API form. */
 function internalValue(type: string, value: unknown): unknown {
   if (hasLayout(type)) return Object.fromEntries(entriesOf(type, value));
   if (value === undefined || value === null) return ZEROS[type.split('!')[0]!] ?? null;

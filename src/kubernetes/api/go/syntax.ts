@@ -40,7 +40,7 @@ function pointerSyntax(type: string, value: unknown): string {
   return `(${goTypeName(type)})(${value === undefined || value === null ? 'nil' : address(value)})`;
 }
 
-/** `type` uses the notation in types.ts. */
+/** Formats a value as Go's %#v does. `type` uses the notation in types.ts. */
 function syntax(type: string, value: unknown): string {
   if (type.startsWith('*')) return pointerSyntax(type, value);
   if (type === 's' || type.startsWith('s!')) return quoteGo(typeof value === 'string' ? value : '');

@@ -192,7 +192,7 @@ export function isStruct(type: string): boolean {
   return /^([a-z0-9]+\.)?[A-Z]/.test(type) && !typeCodes.has(type);
 }
 
-/** "DNSPolicy" → "dnsPolicy", "TTY" → "tty", "SELinuxOptions" → "seLinuxOptions". */
+/** Derives a field's JSON name from its Go name: "DNSPolicy" → "dnsPolicy", "TTY" → "tty", "SELinuxOptions" → "seLinuxOptions". */
 function jsonName(name: string): string {
   const capitals = /^[A-Z]+/.exec(name)?.[0] ?? '';
   const lowered = capitals.length === name.length || capitals.length === 1 ? capitals.length : capitals.length - 1;
@@ -201,7 +201,7 @@ function jsonName(name: string): string {
 
 export const hasLayout = (struct: string): boolean => struct in layouts;
 
-/** Returns no fields for a volume source that the table omits, and throws for any other unknown struct. */
+/** Returns a struct's fields. A volume source that `layouts` omits has none, and any other unknown struct throws. */
 export function goFields(struct: string, isForJson = false): readonly GoField[] {
   const layout = layouts[struct];
   if (layout === undefined && struct.endsWith('VolumeSource')) return [];

@@ -21,7 +21,7 @@ export function isZero(type: string, value: unknown): boolean {
   return value === '' || value === 0 || value === false;
 }
 
-/** A JSON value with its Go type. The label is a field's name or a map's key with a colon and a space, and is otherwise empty. */
+/** A JSON value with its Go type. `label` is a prefix such as `Name: ` for a struct field or map entry, and empty otherwise. */
 export interface Member {
   readonly label: string;
   readonly type: string;

@@ -53,6 +53,6 @@ export const ipAddress = defineKind<IPAddress>({
     },
   },
   columns: [nameColumn(), textColumn('ParentRef', 'What uses the address.', parentCell)],
-  // Kubernetes sends a cell that has no column.
+  // As in Kubernetes, each row has an extra cell with the age, which has no column.
   extraCells: (object, nowMs) => [ageOf(object.metadata.creationTimestamp, nowMs)],
 });

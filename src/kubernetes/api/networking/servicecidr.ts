@@ -32,7 +32,7 @@ function validate(object: ServiceCIDR): FieldError[] {
   return errors;
 }
 
-/** The only change that is allowed adds a second range. */
+/** Validates an update. The only allowed change is adding a second CIDR. */
 function validateUpdate(object: ServiceCIDR, old: ServiceCIDR): FieldError[] {
   const [now, before] = [object.spec?.cidrs ?? [], old.spec?.cidrs ?? []];
   if (now.length < before.length || now.length > maxCidrs) return validateImmutable(at, now, before);

@@ -1,7 +1,7 @@
 /**
- * Bodies in Kubernetes' protobuf (application/vnd.kubernetes.protobuf), which typed clients such as `kubectl create` send: four magic bytes,
- * a runtime.Unknown, and in it the object. Read by the schema and the published field numbers (field-numbers.json, made by
- * scripts/api-release.mjs, which describes the format).
+ * Decodes Kubernetes' protobuf bodies (application/vnd.kubernetes.protobuf), which typed clients such as `kubectl create` send. A body is
+ * four magic bytes and a runtime.Unknown that wraps the object. Decoding uses the schema and the field numbers in field-numbers.json.
+ * scripts/api-release.mjs generates that file and describes its format.
  */
 import { badRequest, parseJson, type Int64 } from '#apimachinery';
 import { encodeBase64, int64Of } from '#stdlib';
@@ -21,7 +21,7 @@ function asDoubleBits(value: WireValue): number {
   return bytes.length === 8 ? new DataView(bytes.buffer, bytes.byteOffset, 8).getFloat64(0, true) : 0;
 }
 
-/** The one field of a wrapper such as Quantity or ExtraValue. */
+/** Returns one field of a message by its number, for wrappers such as Quantity or ExtraValue. */
 const fieldOf = (bytes: Uint8Array, number: number): WireValue | undefined =>
   [...wireFields(bytes)].find((field) => field.number === number)?.value;
 
@@ -101,7 +101,7 @@ function fill(into: Record<string, unknown>, bytes: Uint8Array, node: SchemaNode
       map[asText(fieldOf(asBytes(value), 1) ?? new Uint8Array())] = entry === undefined ? '' : single(entry, field.values);
     } else {
       const found = single(value, field);
-      // A pointer is on the wire only when it was set, so its zero counts.
+      // Keep a zero value for a pointer field, because a pointer is encoded only if it was set.
       if (found !== undefined && (!isZero(found) || field.isRequired || field.isPointer || field.scalar === 'int-or-string'))
         into[name] = found;
     }

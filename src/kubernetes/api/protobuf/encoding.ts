@@ -1,4 +1,7 @@
-/** Writes objects as Kubernetes' protobuf, the reverse of decoding.ts. Fields that are absent are left out, where Go writes their zeros. */
+/**
+ * Encodes objects as Kubernetes' protobuf, the reverse of decoding.ts. Unlike Go, it omits absent fields instead of writing their zero
+ * values.
+ */
 import { formatJson, maybeParseTime } from '#apimachinery';
 import { decodeBase64 } from '#stdlib';
 import type { SchemaNode } from '../schema/schema-node.ts';
@@ -18,7 +21,7 @@ class Message {
 
   private varint(value: bigint): void {
     const bytes: number[] = [];
-    // A negative number is written as its 64 bits.
+    // Encode a negative number as its 64-bit two's complement.
     let rest = BigInt.asUintN(64, value);
     for (; rest > 0x7fn; rest >>= 7n) bytes.push(Number(rest & 0x7fn) | 0x80);
     bytes.push(Number(rest));

@@ -70,7 +70,7 @@ export function validateBinding(binding: AnyBinding, namespaced: boolean): Field
   return errors;
 }
 
-/** A binding's update: roleRef never changes. */
+/** Validates an update to a binding, whose `roleRef` is immutable. */
 export function validateBindingUpdate(binding: AnyBinding, old: AnyBinding, namespaced: boolean): FieldError[] {
   const errors = validateBinding(binding, namespaced);
   if (!semanticEqual(binding.roleRef, old.roleRef)) {

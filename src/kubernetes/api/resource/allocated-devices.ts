@@ -5,7 +5,7 @@ import type { ResourceClaim } from '../types.ts';
 
 export type DeviceStatus = Added['resource.v1.AllocatedDeviceStatus'];
 
-/** Kubernetes interns the parts of a device's ID, so its JSON shows none of them. */
+/** Formats a device's ID for an error. Its JSON form has empty fields, because Kubernetes stores the parts as interned strings. */
 export const idOf = ({ driver, pool, device }: DeviceStatus): object =>
   goValue([driver, pool, device].join('/'), '{"Driver":{},"Pool":{},"Device":{},"ShareID":{}}');
 export const resultsOf = ({ status }: ResourceClaim) => status?.allocation?.devices?.results ?? [];

@@ -111,7 +111,7 @@ export function validateClaimSpec(at: FieldPath, spec: Spec, context: Validation
   ];
 }
 
-/** Only a labeled namespace may ask for admin access. The error names the first entry that does. */
+/** Allows `adminAccess` only in a namespace that has the admin access label. The error names the first entry that requests it. */
 export function validateAdminAccess(
   at: FieldPath,
   entries: readonly ({ adminAccess?: boolean } | undefined)[] | undefined,

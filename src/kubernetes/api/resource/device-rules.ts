@@ -96,7 +96,10 @@ const DEVICE_FIELDS = new Map<string, CelType>([
   ['attributes', {}],
   ['capacity', {}],
 ]);
-/** The lab never evaluates a selector, so it only declares the functions that its CEL lacks. */
+/**
+ * The variables and functions that a device selector may use. The lab never evaluates selectors, so functions that its CEL lacks are only
+ * declared.
+ */
 const SELECTOR_NAMES = ['device', 'cel', 'bind()', 'semver()', 'isSemver()', 'major()', 'minor()', 'patch()'];
 
 function validateSelector(at: FieldPath, text: string, { regexps }: ValidationContext): FieldError[] {

@@ -23,5 +23,5 @@ function drop(value: unknown, node: SchemaNode | undefined): void {
   for (const [name, each] of Object.entries(value)) drop(each, node.items ?? node.field(name));
 }
 
-/** Drops those fields from an object of the group resource.k8s.io, in place. */
+/** Drops the feature-gated fields from a resource.k8s.io object, in place. */
 export const dropDisabledDeviceFields = (object: { kind: string }): void => drop(object, schemaNamed(PACKAGE + object.kind));

@@ -17,7 +17,7 @@ function defaultClaimSpec({ devices }: Spec): void {
   }
 }
 
-/** A device's status goes away with its allocation. */
+/** Removes the status of each device that this update deallocates. */
 function dropDeallocatedDevices(claim: ResourceClaim, old: ResourceClaim): void {
   if (!claim.status?.devices) return;
   claim.status.devices = claim.status.devices.filter((device) => isAllocated(claim, device) || !isAllocated(old, device));

@@ -16,7 +16,10 @@ interface SchemaFacts {
 
 const source = facts.schemas as Readonly<Record<string, SchemaFacts>>;
 
-/** Undoes what later releases did to a struct's fields. Without a release, the struct has every field that it ever had. */
+/**
+ * Returns a struct's field descriptions for a release, by undoing the changes of later releases. Without a release, it returns every field
+ * that the struct ever had.
+ */
 function fieldTextsOf({ f = {}, before }: SchemaFacts, release: Release | undefined): [string, string][] {
   if (!before) return Object.entries(f);
   const texts = { ...f };
@@ -260,7 +263,7 @@ const sharedPrefix = /^io\.k8s\.(api|apimachinery\.pkg|apiextensions-apiserver\.
 
 export const shortNameOf = (name: string): string => name.replace(sharedPrefix, '');
 
-/** Returns a struct's fields as the facts write them, without compiling them. Other types have none. */
+/** Returns a struct's raw field descriptions from facts.json, without compiling them. Empty for other types. */
 export const fieldFactsOf = (shortName: string, release?: Release): ReadonlyMap<string, string> =>
   new Map(fieldTextsOf(source[shortName]!, release));
 
@@ -270,7 +273,10 @@ export function hasSchema(name: string, release: Release): boolean {
   return !since || release.includes(since);
 }
 
-/** Returns a type such as "io.k8s.api.core.v1.Pod" as one release knows it, or with the fields of all. Throws for an unknown name. */
+/**
+ * Returns the schema of a type such as "io.k8s.api.core.v1.Pod" in one release. Without a release, it has the fields of all releases.
+ * Throws for an unknown name.
+ */
 export function schemaNamed(name: string, release?: Release): SchemaNode {
   const node = compilerOf(release?.minor)(shortNameOf(name));
   if (!node) throw new Error(`there is no schema named ${name}`);

@@ -77,7 +77,7 @@ class Decoder {
 
 const toInt32 = (raw: unknown): unknown => (Number.isInteger(raw) ? (raw as number) | 0 : raw);
 
-/** Decodes a definition's `items` or `additionalProperties`. Go reads these on their own, and drops unknown fields without a warning. */
+/** Decodes `items` or `additionalProperties` in a CRD's schema. Go decodes these separately, and drops unknown fields without a warning. */
 function nestedSchema(raw: unknown, { goType }: SchemaNode): unknown {
   const decode = (schema: unknown): unknown => decodeBySchema(schema ?? {}, schemaNamed('apiextensions.v1.JSONSchemaProps')).value;
   if (jsonTypeOf(raw) === 'object') return decode(raw);
@@ -99,7 +99,7 @@ function isLeftOut(value: unknown, node: SchemaNode): boolean {
   if (node.type === 'list') return (value as unknown[]).length === 0;
   if (node.type === 'map') return Object.keys(value as object).length === 0;
   if (node.type === 'any') return false;
-  // Every optional int-or-string is a pointer, or gets a default in place of its zero.
+  // Keep a zero int-or-string: an optional one is either a pointer in Go, or has its zero replaced by a default.
   return (value === '' || value === 0 || value === false) && node.scalar !== 'int-or-string';
 }
 
@@ -117,7 +117,7 @@ function jsonTypeOf(raw: unknown): string {
   return typeof raw === 'bigint' ? 'number' : typeof raw;
 }
 
-/** The type of a value as Go names it, which for strings depends on their field. */
+/** Returns a value's Go type name. A string may have a named type, such as v1.ServiceType, depending on its field. */
 function goTypeAt(place: Place, goType: string): string {
   const at = place?.holder.type === 'list' ? place.around : place;
   if (!/^(\[\])?string$/.test(goType) || at?.holder.type !== 'struct') return goType;
@@ -131,7 +131,7 @@ function wrongType(raw: unknown, { goType }: Pick<SchemaNode, 'goType'>, place: 
   );
 }
 
-/** The greatest double below 2^63 is 2^63 - 1024. */
+/** The integer ranges. int64's upper bound is 2^63 - 1024, because that's the greatest double below 2^63. */
 const bounds = { int32: [-(2 ** 31), 2 ** 31 - 1], int64: [-(2 ** 63), 2 ** 63 - 1024] } as const;
 
 function scalar(raw: unknown, node: SchemaNode, place: Place): unknown {

@@ -12,7 +12,7 @@ const nullLists: Readonly<Record<string, readonly string[]>> = {
   'storage.v1.CSINodeSpec': ['drivers'],
 };
 
-/** The group node.k8s.io has no defaulting, so even the amounts of an overhead stay as they are. */
+/** The one type whose quantities aren't rounded, because the node.k8s.io group has no defaulting. */
 const UNDEFAULTED = 'node.v1.Overhead';
 
 const isZero = (value: unknown): boolean => value === '' || value === 0 || value === false;

@@ -5,18 +5,21 @@ import { memoize } from '#stdlib';
 import { fieldFactsOf, shortNameOf } from './compile.ts';
 import { unsetValuesOf } from './go-fields.ts';
 
-/** A step names a field that the release lacks, one that it omits while it's null, or one that leads to more steps. */
+/** One step in pruning a struct: drop a field that the release lacks, drop a field only if it's null, or descend into a field. */
 type Step =
   | { readonly field: string; readonly action: 'drop' | 'drop-null' }
   | { readonly field: string; readonly action: 'enter'; readonly steps: readonly Step[]; readonly depth: number };
 
-/** This matches a field that holds a named type, inside any number of lists and maps. */
+/** Matches a field description in facts.json that refers to a named type, inside any number of lists and maps. */
 const REFERENCE = /^!?([[{]*)@([^|]+)/;
 
-/** Only a few paths of an object differ between releases, so they're found once for each struct of a release. */
+/** Caches each struct's pruning steps by release. Only a few paths differ between releases, so the steps visit only those. */
 const plansOf = memoize<Minor, Map<string, readonly Step[]>>(() => new Map());
 
-/** This reads the raw facts, because a starting server would otherwise compile almost every schema twice. */
+/**
+ * Computes a struct's pruning steps. It reads facts.json directly, because a starting server would otherwise compile almost every schema
+ * twice.
+ */
 function stepsOf(struct: string, minor: Minor): readonly Step[] {
   const known = plansOf(minor).get(struct);
   if (known) return known;
@@ -40,7 +43,9 @@ function stepsOf(struct: string, minor: Minor): readonly Step[] {
   return steps;
 }
 
-/** `depth` counts the lists and maps around the structs that the steps apply to. */
+/**
+ * Applies the steps in place, and returns the number of fields removed. `depth` is the number of lists and maps around the target structs.
+ */
 function prune(value: unknown, steps: readonly Step[], depth: number): number {
   if (typeof value !== 'object' || value === null) return 0;
   if (depth > 0) return Object.values(value).reduce((count: number, each) => count + prune(each, steps, depth - 1), 0);

@@ -3,12 +3,12 @@ import type { FieldSchema } from '#apimachinery';
 import { schemaNamed } from './compile.ts';
 import facts from './facts.json' with { type: 'json' };
 
-/** The schemas are named after the first word of their group. A test compares this list with the kinds. */
+/** The built-in API groups. Schema names use only a group's first word. A test checks this list against the kinds. */
 const GROUPS = `apps autoscaling batch policy admissionregistration.k8s.io apiextensions.k8s.io apiregistration.k8s.io certificates.k8s.io
 coordination.k8s.io discovery.k8s.io events.k8s.io flowcontrol.apiserver.k8s.io networking.k8s.io node.k8s.io rbac.authorization.k8s.io
 resource.k8s.io scheduling.k8s.io storage.k8s.io`;
 
-/** These have a schema, but the API server doesn't store them. */
+/** The kinds that have a schema but that the API server doesn't store. */
 const NOT_STORED = /^(Binding|Eviction|Scale|MutatingAdmissionPolicy.*|.*List)$/;
 
 /** Returns the structure of a built-in kind, or undefined for any other kind. */

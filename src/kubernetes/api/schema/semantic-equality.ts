@@ -36,7 +36,7 @@ function equalByType(a: unknown, b: unknown, node: SchemaNode): boolean {
   });
 }
 
-/** equalByType for a type by its name in the published schema ("core.v1.PodTemplateSpec"). */
+/** Compares two values semantically, as the named schema type, such as "core.v1.PodTemplateSpec". */
 export function equalAs(type: string, a: unknown, b: unknown): boolean {
   return equalByType(a, b, schemaNamed(type));
 }

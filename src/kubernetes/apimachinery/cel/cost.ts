@@ -1,10 +1,10 @@
-// Estimates what an expression costs in the worst case, in the units of cel-go's checker.
-// An unknown size counts as 0 and an unlisted function as 1, so the estimate errs on the side of accepting a rule.
+// Estimates the worst-case cost of a CEL expression, in the units of cel-go's checker. An unknown size counts as 0 and an unlisted function
+// as 1, so the estimate errs on the side of accepting a rule.
 import type { Expression } from './syntax.ts';
 import type { CelType, CelTypes } from './types.ts';
 import { unescapeField } from './values.ts';
 
-/** An expression's value, with the cost of computing it. */
+/** An expression's type, with the cost of evaluating it. */
 type Estimate = CelType & { readonly cost: number };
 
 const LIST_COST = 10;

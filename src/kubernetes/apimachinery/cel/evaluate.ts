@@ -35,7 +35,7 @@ function field(of: unknown, name: string): unknown {
   return fromJson(of[name]);
 }
 
-/** The key that `of.name` means. A custom resource's property names are escaped, and the keys of a map aren't. */
+/** Returns the map key for the field access `of.name`. It unescapes names such as `a__dash__b`, unless the map has that exact key. */
 function keyOf(of: unknown, name: string): string {
   const map = of instanceof Optional ? of.value : of;
   return name.includes('__') && isMap(map) && !Object.hasOwn(map, name) ? unescapeField(name) : name;
@@ -144,7 +144,7 @@ class Evaluation {
     return found;
   }
 
-  /** Evaluates && or ||. If any operand has the deciding value, errors in the others are ignored. */
+  /** Evaluates && or ||. If any operand has the `deciding` value (false for &&, true for ||), errors in the others are ignored. */
   private either(deciding: boolean, sides: readonly (() => boolean)[]): boolean {
     let failure: unknown;
     for (const side of sides) {
@@ -188,7 +188,7 @@ class Evaluation {
     try {
       return known(...values);
     } catch (error) {
-      // A function fails on a value that it can't read, such as a malformed quantity. That is the expression's fault, not the server's.
+      // Wrap other errors, such as a malformed quantity, so that they're reported as the expression's fault and not the server's.
       throw error instanceof CelError ? error : new CelError(errorMessage(error));
     }
   }

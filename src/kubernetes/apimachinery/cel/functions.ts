@@ -91,7 +91,7 @@ const dates: Readonly<Record<string, (date: Date) => number>> = {
 };
 const durationUnits: Readonly<Record<string, number>> = { getHours: 3_600_000, getMinutes: 60_000, getSeconds: 1_000, getMilliseconds: 1 };
 
-/** A zone is an IANA name or an offset such as `-03:30`. */
+/** Returns a time zone's UTC offset at a given time. `name` is an IANA name or an offset such as `-03:30`. */
 function zoneOffsetMs(name: string, utcMs: number): number {
   const [, sign, hours, minutes] = /^([+-]?)(\d+):(\d+)$/.exec(name) ?? [];
   if (hours) return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * 60_000;

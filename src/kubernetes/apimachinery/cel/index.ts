@@ -12,9 +12,9 @@ import { CelError, Duration, Optional, textOf, Timestamp } from './values.ts';
 export interface CelProgram {
   readonly text: string;
   tree(): Expression;
-  /** Returns its value for these variables, or that of a `part` of its tree. Throws CelError. */
+  /** Evaluates the expression, or only the subtree `part`, with these variables. Throws CelError. */
   evaluate(variables: Variables, part?: Expression): unknown;
-  /** Throws CelError if a pattern that is written out in the expression is malformed. */
+  /** Throws CelError if a regular expression literal in the expression is malformed. */
   checkPatterns(): void;
   /** Returns the name of the result's type, if it's known. Throws CelError for a field that a variable of `types` doesn't have. */
   checkTypes(types: CelTypes): string | undefined;
@@ -30,7 +30,7 @@ function compilerText(text: string, at: number, message: string): string {
 
 type Fail = (at: number, message: string) => never;
 
-/** A pattern that is written out as the argument of a function. */
+/** A regular expression that's passed to a function as a string literal. */
 interface LiteralPattern {
   readonly name: string;
   readonly source: string;
@@ -76,7 +76,10 @@ function checkNames(node: Expression, known: readonly string[], fail: Fail, patt
   for (const each of parameters.slice(bound.length)) visit(each, [...known, ...bound]);
 }
 
-/** Reads an expression that may use the variables `known`; `name()` declares a function that can't be evaluated. Throws CelError with the compiler's text. */
+/**
+ * Compiles an expression that may use the variables in `known`. An entry such as `name()` declares a function that compiles but can't be
+ * evaluated. Throws CelError with the compiler's message.
+ */
 export function compileCel(text: string, known: readonly string[], regexps: Regexps): CelProgram {
   const fail = (at: number, message: string): never => {
     throw new CelError(compilerText(text, at, message));

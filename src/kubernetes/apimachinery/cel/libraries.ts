@@ -11,7 +11,7 @@ class Format {
   constructor(readonly check: Check) {}
 }
 
-/** A prefix may end in a dash. */
+/** Adapts a name check to a prefix, which may end in a dash. */
 const asPrefix =
   (check: Check): Check =>
   (text) =>

@@ -20,8 +20,8 @@ export const takesPattern = (name: string, isMethod: boolean): boolean =>
   name === 'matches' || (isMethod && Object.hasOwn(FUNCTIONS, name));
 
 /**
- * Throws CelError. Literal patterns that Go rejects fail validation, so one that gets here was stored by an earlier lab version and must
- * keep working.
+ * Calls `matches`, `find` or `findAll`. Throws CelError. A literal pattern that Go would reject still runs, because validation now refuses
+ * those, so it must have been stored by an earlier lab version.
  */
 export function callWithPattern(
   name: string,

@@ -17,7 +17,7 @@ export type Expression =
     }
   | { readonly type: 'operator'; readonly operator: string; readonly operands: readonly Expression[]; readonly at: number };
 
-/** A number with a fraction: CEL keeps 1 and 1.0 apart. */
+/** A CEL double. It's wrapped because CEL distinguishes 1 from 1.0, and JavaScript doesn't. */
 export class Double {
   constructor(readonly value: number) {}
 }
@@ -94,7 +94,10 @@ const levels: readonly (readonly string[])[] = [['||'], ['&&'], ['==', '!=', '<'
 const constants: Readonly<Record<string, unknown>> = { true: true, false: false, null: null };
 /** Nesting beyond this is refused. */
 const MAX_DEPTH = 250;
-/** Chains such as `a + b + c` are parsed in a loop and so escape MAX_DEPTH, but later passes walk the tree recursively. */
+/**
+ * The deepest allowed syntax tree. Chains such as `a + b + c` are parsed in a loop and escape MAX_DEPTH, but later passes recurse over
+ * them.
+ */
 const MAX_TREE_DEPTH = 1_000;
 
 function childrenOf(node: Expression): readonly Expression[] {
@@ -247,7 +250,10 @@ class Parser {
   }
 }
 
-/** Reads an expression. `isFunction` tells `sets.contains(…)` from a call on a variable. Throws CelSyntaxError. */
+/**
+ * Parses an expression. `isFunction` distinguishes a namespaced function such as `sets.contains(…)` from a method call on a variable.
+ * Throws CelSyntaxError.
+ */
 export function parseExpression(text: string, isFunction: (name: string) => boolean): Expression {
   return new Parser(tokensOf(text), isFunction).whole();
 }

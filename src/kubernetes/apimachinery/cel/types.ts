@@ -1,4 +1,4 @@
-// A part of CEL's type checker. It finds fields that don't exist, and operators between types that are known and don't go together.
+// A subset of CEL's type checker. It finds fields that don't exist, and operators applied to incompatible types.
 import { macros } from './evaluate.ts';
 import { Double, type Expression } from './syntax.ts';
 import { unescapeField } from './values.ts';
