@@ -116,7 +116,7 @@ export const validateCluster = (cluster: ClusterConfiguration): string[] => [
     : [invalid('imageRepository', cluster.imageRepository!, 'invalid image repository format')]),
 ];
 
-/** Checks those settings of a node that are given. */
+/** Validates the node settings that are set. */
 export const validateNode = ({ name, bindPort = 0, imagePullPolicy }: Partial<NodeConfiguration>): string[] => [
   ...(name === undefined ? [] : isDns1123Subdomain(name).map((detail) => invalid('nodeRegistration.name', name, detail))),
   ...(!imagePullPolicy || ['Always', 'IfNotPresent', 'Never'].includes(imagePullPolicy)

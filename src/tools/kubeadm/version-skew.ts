@@ -6,7 +6,7 @@ import type { FailedCheck } from './preflight.ts';
 /** A kubelet may be this many minor versions older than the API server. */
 const KUBELET_SKEW_MAX = 3;
 
-/** kubeadm handles its own minor version and the one before it. Throws CommandError, whose text starts with `context`. */
+/** Throws CommandError, prefixed with `context`, if `version` is more than one minor version older than kubeadm. */
 export function requireSupportedVersion(kubeadm: Release, version: string, context = ''): void {
   const oldest = `1.${minorNumber(kubeadm.version) - 1}.0`;
   if (compareVersions(version, oldest) >= 0) return;

@@ -13,9 +13,12 @@ import { twoColumns } from './help.ts';
 export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usage' | 'flags' | 'since' | 'until'> {
   /** A hidden phase runs with the whole workflow and can be skipped, but it has no command of its own. */
   readonly isHidden?: boolean;
-  /** The phase is hidden in the releases before this change. */
+  /** The release change that makes the phase visible. In earlier releases, it's hidden. */
   readonly shownSince?: Change;
-  /** The step with this path used to do the phase's work. With `keepsRemoved`, skipping that step skips this phase too. */
+  /**
+   * The phase that did this phase's work in older releases. If the cluster keeps removed features working (`keepsRemoved`), skipping that
+   * phase skips this one too.
+   */
   readonly splitFrom?: string;
   /** Runs before the phase's parts, if it has any. */
   run?(run: Run): Promise<void> | undefined;
@@ -25,7 +28,7 @@ export interface Phase<Run> extends Pick<KubeadmCommand, 'name' | 'about' | 'usa
 }
 
 export interface WorkflowRun {
-  /** `skipPhases` of the configuration file. --skip-phases replaces it. */
+  /** The phases to skip, from the configuration file. --skip-phases overrides this list. */
   readonly skipPhases: readonly string[];
 }
 
@@ -39,7 +42,7 @@ export interface Workflow<Run> extends Pick<KubeadmCommand, 'name' | 'about' | '
   closing?(run: Run): string;
 }
 
-/** A phase or a part under the name that --skip-phases knows: `addon/coredns`. */
+/** A phase or subphase, with the path that identifies it in --skip-phases, such as `addon/coredns`. */
 interface Step<Run> {
   readonly path: string;
   readonly phase: Phase<Run>;

@@ -1,4 +1,7 @@
-/** kubectl starts with only `get`. It loads this file for every other command, for completion and for a kuberc file. */
+/**
+ * The part of kubectl that loads on demand. Only `get` is loaded up front. This file is loaded for any other command, for completion, and
+ * when there's a kuberc file.
+ */
 export { commands } from './commands/index.ts';
 export { complete, COMPLETE_VERBS } from './complete/index.ts';
 export { findWithPreferences } from './kuberc/apply.ts';

@@ -28,7 +28,10 @@ const POLICIES: ReadonlyMap<string, string> = new Map([
   ['orphan', 'Orphan'],
 ]);
 
-/** Reads the flags, and warns about a boolean --cascade. A negative grace period leaves the object's own. Throws CommandError. */
+/**
+ * Builds DeleteOptions from the flags, and warns about a boolean --cascade. A negative grace period means the object's default. Throws
+ * CommandError.
+ */
 export async function readDeleteOptions(
   { session, flags }: Invocation,
   graceSeconds = flags.number('grace-period'),
@@ -43,10 +46,13 @@ export async function readDeleteOptions(
   return { ...(graceSeconds >= 0 ? { gracePeriodSeconds: graceSeconds } : {}), propagationPolicy };
 }
 
-/** Returns what follows `deleted` in the line that confirms a deletion. */
+/** Returns the ` from NAME namespace` suffix of a "deleted" message, in the releases that print it. */
 export const fromNamespace = ({ release }: Session, { scope }: ApiResource, namespace = ''): string =>
   release.has('deleteNamesNamespace') && scope === 'Namespaced' ? ` from ${namespace} namespace` : '';
 
-/** The server takes a deletion's options from the body alone. The query repeats a dry run, because the lab's scenes read it there. */
+/**
+ * Builds a DELETE request's body and query. The API server reads the options only from the body, but a dry run is repeated in the query
+ * because the lab's visualization reads it there.
+ */
 export const deletionRequest = (body: object, isDryRun: boolean): { body: object; query?: { dryRun: string } } =>
   isDryRun ? { body: { ...body, dryRun: ['All'] }, query: { dryRun: 'All' } } : { body };

@@ -29,7 +29,7 @@ export interface Discovery {
   cachedResources(): Promise<readonly ApiResource[]>;
   /** The served API versions, such as `apps/v1`. */
   groupVersions(): Promise<readonly string[]>;
-  /** Lets lookups query the server again, for example after a program has created CRDs. */
+  /** Allows the next lookup to query the server again, for example after CRDs were created. */
   invalidate(): void;
   /** Throws CommandError if any group is stale, which means that its API server isn't responding. */
   requireComplete(): Promise<void>;
@@ -142,7 +142,7 @@ function writeCache(session: DiscoverySession, known: Known): void {
     files.makeDirectory(path.slice(0, path.lastIndexOf('/')), { recursive: true });
     files.write(path, JSON.stringify(known));
   } catch (error) {
-    // Without a writable cache directory, as in a pod with no home, kubectl queries the server every time.
+    // Ignore an unwritable cache directory, as in a pod without a home directory. kubectl then queries the server every time.
     if (!(error instanceof FileError)) throw error;
   }
 }
@@ -172,12 +172,12 @@ function search(known: Known, word: string, allowsVersion: boolean): ApiResource
   const inGroup = (candidates: readonly ApiResource[], parts: readonly string[]): ApiResource | undefined =>
     candidates.find(({ group }) => group === parts.join('.')) ?? candidates.find(({ group }) => group.startsWith(parts.join('.')));
   if (rest.join('') === '') return named[0];
-  // A short name is expanded first, and its expansion forgets the version that was asked for.
+  // Ignore the requested version for a short name, because kubectl drops the version when it expands one.
   const inVersion = named.filter(({ version, shortNames }) => version === rest[0] || shortNames.includes(name));
   return (allowsVersion && rest.length > 1 ? inGroup(inVersion, rest.slice(1)) : undefined) ?? inGroup(named, rest);
 }
 
-/** Lookups try the disk cache first. The server is queried at most once, unless `invalidate` is called. */
+/** Creates a Discovery whose lookups try the disk cache first. It queries the server at most once, unless `invalidate` is called. */
 export function createDiscovery(sessionOf: () => DiscoverySession): Discovery {
   let known: Known | undefined;
   let isFresh = false;
@@ -213,7 +213,7 @@ export function createDiscovery(sessionOf: () => DiscoverySession): Discovery {
     },
     findResource: (word) => find((all) => search(all, word, false)),
     async resourceOfKind(apiVersion, kind) {
-      // kubectl also finds a kind in lowercase, or in a group without a version (`apps/`). The API server then refuses the request.
+      // Like kubectl, also match a kind in lowercase, or a group without a version (`apps/`). The API server then rejects the request.
       const found = await find((all) =>
         all.resources.find(
           (resource) =>
@@ -247,7 +247,7 @@ export function printedName(resource: Pick<ApiResource, 'group' | 'kind'>, name:
   return `${resource.group ? `${kind}.${resource.group}` : kind}/${name}`;
 }
 
-/** `/v1, Resource=pods`: Go's form of a GroupVersionResource. */
+/** Formats a resource as Go prints a GroupVersionResource, such as `/v1, Resource=pods`. */
 export function goResource(resource: ApiResource): string {
   return `${resource.group}/${resource.version}, Resource=${resource.plural}`;
 }

@@ -11,7 +11,10 @@ export function manifestText(bytes: Uint8Array): string {
   return new TextDecoder(encoding).decode(bytes);
 }
 
-/** Returns a manifest's values. One that starts with a brace is JSON, or with `allowsFlowYaml` perhaps YAML. Throws CommandError. */
+/**
+ * Parses a manifest's documents. A text that starts with `{` is read as JSON, with a fallback to YAML if `allowsFlowYaml` is set. Throws
+ * CommandError.
+ */
 export function parseManifest(text: string, source: string, allowsFlowYaml = false): unknown[] {
   if (!/^\s*\{/.test(text)) return parseDocuments(text, source);
   if (allowsFlowYaml && jsonComplaint(text.trim()).complaint !== undefined) {

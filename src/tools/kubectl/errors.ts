@@ -79,7 +79,7 @@ export class ErrorList extends Error {
 
 const innermost = (error: unknown): unknown => (error instanceof WrappedError ? innermost(error.cause) : error);
 
-/** Formats an Invalid status. Each cause gets a trailing newline, even if its message already has one. */
+/** Formats an API error with the reason Invalid. Each cause gets a trailing newline, even if its message already has one. */
 function invalidText({ status }: StatusError): string | undefined {
   if (status.reason !== 'Invalid') return undefined;
   const { details } = status;
@@ -113,7 +113,7 @@ export function errorText(error: unknown): string {
   return message.startsWith('error: ') ? message : `error: ${message}`;
 }
 
-/** Each object gets its own line, even if the lines are equal. An unreachable server is reported once. */
+/** Formats a list of errors, one per line. Duplicates are kept, except that an unreachable server is reported only once. */
 function listText({ errors }: ErrorList): string {
   const lines = errors.map((error) => errorText(error).replace(/^error: /, ''));
   return lines.filter((line, at) => !(innermost(errors[at]) instanceof RequestError) || lines.indexOf(line) === at).join('\n');

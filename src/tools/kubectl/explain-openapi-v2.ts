@@ -9,7 +9,7 @@ const LIST_ITEM = /^\s*(?:[-*]|\d+\.?)\s/;
 const isVerbatim = (line: string): boolean => line.startsWith('    ');
 const isProse = (line: string): boolean => !isVerbatim(line) && line.trim() !== '';
 
-/** Joins the lines that continue each other. */
+/** Splits a description into paragraphs, joining consecutive lines of prose. */
 function paragraphsOf(text: string): string[] {
   const joined = text.split('\n').map((line, at, lines) => {
     const above = lines[at - 1] ?? '';

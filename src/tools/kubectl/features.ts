@@ -1,4 +1,4 @@
-/** The release of a running kubectl and its KUBECTL_* variables decide which commands, flags and output formats it has. */
+/** Decides which commands, flags and output formats kubectl has, from its release and its KUBECTL_* variables. */
 import type { Process } from '#host';
 import { availableIn, releaseOf, type Change, type Release } from '#releases';
 import type { Command } from './command.ts';

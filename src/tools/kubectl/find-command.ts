@@ -30,7 +30,7 @@ export function findCommand(commands: readonly Command[], argv: readonly string[
         break;
       }
       rest.push(word);
-      // A command's own flag can come first too, as in `kubectl -o wide get pods`.
+      // Allow a command's own flag and its value before the command, as in `kubectl -o wide get pods`.
       const isValueNext = /^(-\w|--[\w-]+)$/.test(word) && !named(argv[at + 1]) && !command?.run && argv.slice(at + 2).some(named);
       if ((takesValue(word) || (isValueNext && !argv[at + 1]!.startsWith('-'))) && argv[at + 1] !== undefined) rest.push(argv[++at]!);
       continue;

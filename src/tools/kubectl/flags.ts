@@ -5,7 +5,7 @@ import { CommandError } from './errors.ts';
 
 /** A flag or command that differs between releases. */
 export interface Versioned<T> extends Availability {
-  /** A release that has one of these changes uses the fields listed for it. */
+  /** Field overrides by release change. A release that includes a change uses the fields listed for it. */
   readonly changes?: { readonly [change in Change]?: Partial<T> };
 }
 
@@ -17,7 +17,7 @@ export interface FlagSpec extends BasicFlagSpec, Versioned<FlagSpec> {
   readonly hidden?: boolean;
   /** The flag exists only if this environment variable is true. */
   readonly enabledBy?: string;
-  /** The end of the notice that a deprecated flag prints. */
+  /** Marks the flag as deprecated. The text completes the notice "Flag --name has been deprecated, …". */
   readonly deprecated?: string;
   /** Why the lab can't do what the flag asks for. Any value but the default stops the command. */
   readonly unsupported?: string;

@@ -31,7 +31,7 @@ function readConfig(process: Process, path: string): Kubeconfig {
   };
 }
 
-/** Paths in a kubeconfig are relative to its directory, so they have to be absolute before several files are merged. */
+/** Makes a kubeconfig's file paths absolute. They're relative to its directory, which is lost when several files are merged. */
 function withAbsolutePaths(config: Kubeconfig, directory: string): Kubeconfig {
   const absolute = <T extends object>(entry: T, names: readonly string[]): T => {
     const copy = { ...entry } as Record<string, unknown>;
@@ -80,7 +80,7 @@ export function loadConfig(
   const { paths, explicit } = kubeconfigPaths(process, flags);
   let merged: Kubeconfig = {};
   for (const path of paths) {
-    // There are no devices in the lab's file system.
+    // Skip /dev/null explicitly, because the lab's file system has no devices.
     if (path === '/dev/null') continue;
     if (process.files.stat(path)?.kind !== 'file') {
       if (explicit) throw new CommandError(`stat ${flags.text('kubeconfig')}: no such file or directory`);

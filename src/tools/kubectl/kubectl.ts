@@ -151,7 +151,7 @@ async function runFound(process: Process, commands: readonly Command[], found: F
     for (const each of error instanceof ErrorList ? error.errors : [error])
       if (each instanceof PrintError) await process.stdout.write(each.printed);
     const text = errorText(error);
-    // In a list, kubectl adds a line break even to a message that has its own.
+    // After a list of errors, kubectl adds a newline even if the last message already ends with one.
     const isEnded = text.endsWith('\n') && !(error instanceof ErrorList && error.errors.at(-1) instanceof CommandError);
     await process.stderr.write(isEnded ? text : `${text}\n`);
     return exitCodeOf(error);
@@ -166,7 +166,10 @@ async function runWithAll(process: Process, all: AllCommands, programs?: Program
   return found ? runFound(process, commands, found, programs) : 1;
 }
 
-/** Most people start with `get`, so it runs without loading the other commands, unless a kuberc file could refer to them. */
+/**
+ * Runs kubectl. `get` is usually the first command, so it runs without loading the other commands, unless a kuberc file might refer to
+ * them.
+ */
 async function run(process: Process, programs?: Programs): Promise<number> {
   if (process.argv[0] !== get.name || (hasKuberc(process) && mayHavePreferences(process)))
     return lazyProgram(loadAllCommands, (all) => () => runWithAll(process, all, programs))(process);

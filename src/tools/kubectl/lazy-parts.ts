@@ -1,4 +1,4 @@
-/** Few command lines need these parts of kubectl, so each loads on first use. */
+/** The parts of kubectl that are rarely needed, and so are loaded on first use. */
 import type { Importer, Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { CommandError } from './errors.ts';

@@ -106,7 +106,7 @@ export async function readManifests(session: Session, flags: Flags): Promise<Man
   return (await readAllManifests(session, flags)).filter(({ object }) => selector.matches(object.metadata.labels));
 }
 
-/** The object as kubectl sends it for creation. An exported manifest has a resourceVersion, which the API server would refuse. */
+/** Removes the resourceVersion before an object is created. An exported manifest has one, and the API server would reject it. */
 export function withoutResourceVersion(object: KubeObject): KubeObject {
   const { resourceVersion: _, ...metadata } = object.metadata;
   return { ...object, metadata };

@@ -14,7 +14,7 @@ export const PATCH_TYPES = {
   json: 'application/json-patch+json',
 } as const;
 
-/** Always sends the request, so the caller has to handle --dry-run=client. */
+/** Sends a patch. It doesn't check for --dry-run=client, so the caller has to. */
 export async function sendPatch(
   invocation: Invocation,
   info: Pick<Info, 'resource' | 'namespace' | 'name'>,

@@ -7,10 +7,12 @@ import { CommandError } from './errors.ts';
 import { findCommand } from './find-command.ts';
 
 const PREFIX = 'kubectl-';
-/** The workstation's built-in programs aren't files, so these directories work in PATH even if they don't exist. */
+/** Matches /bin, /sbin, /usr/bin and /usr/sbin. They're valid in PATH even if they don't exist, because built-in programs aren't files. */
 const SYSTEM_DIRECTORY = /^(\/usr)?\/s?bin$/;
 
-/** Runs the plugin with the longest name that the command line spells, and returns its exit code. Returns undefined if there is none. */
+/**
+ * Runs the plugin with the longest name that matches the leading arguments, and returns its exit code. Returns undefined if none matches.
+ */
 export async function runPlugin(process: Process, programs: Programs, wordsMin: number): Promise<number | undefined> {
   const { argv, files, cwd, env } = process;
   const end = argv.findIndex((word) => word.startsWith('-') || word.includes('/'));
@@ -46,7 +48,7 @@ async function findCandidates({ files, cwd, env, stderr }: Process): Promise<{ p
   return found;
 }
 
-/** Runs `kubectl plugin list`. Like the real one, it also warns about a subcommand of `create`, although that plugin works. */
+/** Runs `kubectl plugin list`. Like the real command, it also warns about a plugin that adds a `create` subcommand, although that works. */
 export async function listPlugins({ session, flags }: Invocation, commands: readonly Command[]): Promise<void> {
   const candidates = await findCandidates(session.process);
   if (candidates.length === 0) throw new CommandError('unable to find any kubectl plugins in your PATH');

@@ -20,7 +20,7 @@ export interface Row {
 
 const brackets = (items: Iterable<string>): string => `[${[...items].filter(Boolean).join(' ')}]`;
 
-/** `deployments.apps/scale`. */
+/** Formats a row's resource, such as `deployments.apps/scale`. */
 function combined({ group, resource }: Row): string {
   if (group === '' || resource === '') return resource;
   const [plural, subresource] = resource.split('/');

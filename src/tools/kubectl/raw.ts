@@ -37,7 +37,7 @@ export async function sendRaw({ session, flags }: Invocation, method: 'POST' | '
   if (flags.on('recursive')) throw new CommandError('--raw and --recursive are mutually exclusive');
   if (flags.text('selector') !== '') throw new CommandError('--raw and --selector (-l) are mutually exclusive');
   if (flags.on('interactive')) throw new CommandError('--interactive can not be used with --raw');
-  // The real kubectl ignores --dry-run here and sends the request.
+  // Refuse --dry-run, which the real kubectl would ignore here and send the request anyway.
   if (dryRunOf(flags) !== 'none') throw new CommandError('--raw and --dry-run are mutually exclusive');
   const target = flags.text('raw');
   if (!/^(\/|https?:)/.test(target)) throw new CommandError(`--raw must be a valid URL path: parse "${target}": invalid URI for request`);

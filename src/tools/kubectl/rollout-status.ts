@@ -85,7 +85,7 @@ function ofStatefulSet(object: Workload): RolloutStatus {
   return over(`statefulset rolling update complete ${status.replicas ?? 0} pods at revision ${currentRevision}...`);
 }
 
-/** `revision` is the expected revision, or 0 for any. Throws CommandError. */
+/** Returns a workload's rollout status. `revision` is the expected revision, or 0 for any. Throws CommandError. */
 export function rolloutStatus(object: KubeObject, revision: number): RolloutStatus {
   switch (object.kind) {
     case 'Deployment':

@@ -106,8 +106,8 @@ const waitBootstrap: JoinPhase = {
   since: 'kubeadmWaitBootstrapPhase',
   splitFrom: 'kubelet-start',
   async run(run) {
-    // Skip the wait in compatibility mode (`keepsRemoved`). A script written for an older kubeadm may add the etcd member later, and the
-    // node can't register until then. The mark-control-plane phase waits for the node anyway.
+    // Skip the wait if the cluster keeps removed features working (`keepsRemoved`). A script written for an older kubeadm may add the etcd
+    // member later, and the node can't register until then. The mark-control-plane phase waits for the node anyway.
     if (run.isWhole && run.isControlPlane && releaseOf(run.process).keepsRemoved) return;
     await run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run));
   },

@@ -54,11 +54,11 @@ export interface UpgradeRun extends WorkflowRun {
   cluster(): Promise<ClusterConfiguration>;
 }
 
-/** A node that joined with --node-name has that name among its kubelet's flags. */
+/** Returns the node's name from the kubelet's --hostname-override flag, which is set if the node joined with --node-name. */
 const overriddenName = ({ files }: Process): string | undefined =>
   files.stat(KUBELET_FLAGS) && /--hostname-override=([^\s"]+)/.exec(files.readText(KUBELET_FLAGS))?.[1];
 
-/** The API server keeps the address and port that kubeadm noted in its manifest. */
+/** Reads the API server's current address and port from kubeadm's annotation in its manifest, so that the upgrade keeps them. */
 function presentEndpoint({ files }: Process): NodeSettings['localAPIEndpoint'] {
   const path = `${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`;
   const match = files.stat(path) && /advertise-address\.endpoint: ["']?([\d.]+):(\d+)/.exec(files.readText(path));

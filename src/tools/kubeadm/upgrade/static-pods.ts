@@ -42,7 +42,9 @@ async function readyHash({ client, node }: Replacement, name: string, image: str
   return isReady && pod?.spec?.containers[0]?.image === image ? pod?.metadata.annotations?.['kubernetes.io/config.hash'] : undefined;
 }
 
-/** Returns false if the old manifest is unreadable or differs only in its layout, because the pod's hash may then stay the same. */
+/**
+ * Whether the new manifest is sure to change the pod's hash. It's false if the old manifest is unreadable or differs only in formatting.
+ */
 function changesPod(present: string, content: string): boolean {
   try {
     return present !== '' && writeYaml(readYaml(present)) !== content;
@@ -78,7 +80,7 @@ export interface Replacement {
   readonly timeoutMs: number;
 }
 
-/** Replaces manifests one at a time. If a component doesn't come up, they all get their old content back. */
+/** Replaces manifests one at a time. If a component other than etcd doesn't become ready, the replaced manifests are restored. */
 export async function replaceManifests(replacement: Replacement, manifests: ReturnType<typeof newManifests>): Promise<void> {
   const { process, backup, timeoutMs } = replacement;
   const { files, stdout } = process;
@@ -101,7 +103,7 @@ export async function replaceManifests(replacement: Replacement, manifests: Retu
     try {
       await awaitComponent(replacement, name, image, oldHash);
     } catch (error) {
-      // A newer etcd may have converted its data, and the older one would then refuse to start.
+      // Don't roll back etcd's manifest: the newer etcd may have converted its data, and the older one would then refuse to start.
       if (name === 'etcd')
         throw new CommandError(
           `fatal error when trying to upgrade the etcd cluster: timed out waiting for the condition. The previous manifest is in "${backup}"`,

@@ -118,7 +118,10 @@ async function readExtent(session: Session, { resource, namespace, name, id }: A
   return { resources, namespaces: [...new Set([...splitList(namespace), ...splitList(annotations[NAMESPACES])])] };
 }
 
-/** Records where the members are. Until pruning is done, pass the `earlier` extent too, so that a failed apply loses track of nothing. */
+/**
+ * Records the members' kinds and namespaces on the parent object. Until pruning is done, also pass the `earlier` extent, so that the old
+ * members can still be found if the apply fails.
+ */
 async function writeExtent({ session, flags }: Invocation, set: ApplySet, members: readonly Target[], earlier?: Extent): Promise<void> {
   const dryRun = dryRunOf(flags);
   if (dryRun === 'client') return;

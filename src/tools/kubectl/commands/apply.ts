@@ -84,7 +84,7 @@ function overwrites(patch: unknown, live: unknown): boolean {
   return Object.entries(patch).some(([key, value]) => overwrites(value, live[key]));
 }
 
-/** Whether --overwrite=false forbids a patch. As in kubectl, the last-applied annotation itself counts as a change to the live object. */
+/** Whether --overwrite=false forbids a patch. As in kubectl, it always does if the live object has a last-applied annotation. */
 const conflicts = (patch: unknown, live: KubeObject): boolean =>
   live.metadata.annotations?.[LAST_APPLIED] !== undefined || overwrites(patch, live);
 
@@ -247,7 +247,7 @@ async function run(invocation: Invocation): Promise<void> {
   if (manifests.length === 0) throw new CommandError('no objects passed to apply');
   const errors: unknown[] = [];
   const done: KubeObject[] = [];
-  // An ApplySet has to know its members before the first one is written.
+  // Resolve all ApplySet members first, because their kinds and namespaces must be recorded before any of them is written.
   const members: Target[] = [];
   for (const { object, source } of set ? manifests : [])
     await targetOf(invocation, { object: set!.label(object), source }).then(

@@ -18,7 +18,7 @@ export interface AttachOptions {
 const LOG_WARNING =
   'All commands and output from this session will be recorded in container logs, including credentials and sensitive information passed through the command prompt.\n';
 
-/** Unlike exec, attach never learns the process's exit code. */
+/** Attaches to a container's main process. Unlike exec, attach doesn't get the process's exit code. */
 async function attachTo(session: Session, pod: Pod, { container, stdin, tty, quiet }: AttachOptions): Promise<void> {
   if (stdin && !quiet && session.release.has('attachWarnsOfLogs')) await session.err(LOG_WARNING);
   if (stdin && !quiet) await session.err("If you don't see a command prompt, try pressing enter.\n");

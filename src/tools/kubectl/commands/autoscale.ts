@@ -10,7 +10,7 @@ import { createGenerated, derivingFlags, generatedMetadata } from './create/gene
 
 const INT32_MAX = 2 ** 31 - 1;
 
-/** Reads a percentage of the pods' requests, or a quantity. A plain number means millicores or mebibytes. */
+/** Parses a CPU or memory target: a percentage of the pods' requests, or a quantity. A plain number means millicores or mebibytes. */
 function targetOf(resource: string, text: string): object {
   if (text === '') throw new CommandError('empty input');
   if (text.endsWith('%')) {

@@ -12,7 +12,7 @@ import { objectPrinter, unknownFormat } from '../printers/output.ts';
 import { tableLayout } from '../printers/layouts.ts';
 import { reconcileFlags, runReconcile } from './reconcile.ts';
 
-/** The fields are in the order of Go's structs, which `-o json` keeps. */
+/** Builds an APIResourceList, with its fields in the order in which the real `-o json` prints them. */
 const resourceList = (resources: readonly ApiResource[]): object => ({
   kind: 'APIResourceList',
   apiVersion: 'v1',

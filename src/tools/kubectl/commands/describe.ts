@@ -14,11 +14,11 @@ const WITHOUT_EVENTS = ['Namespace', 'Secret', 'Role', 'ClusterRole', 'RoleBindi
 async function eventsAbout(invocation: Invocation, { object, namespace }: Info): Promise<EventFacts[] | undefined> {
   if (!invocation.flags.on('show-events')) return undefined;
   if (WITHOUT_EVENTS.includes(object.kind)) return [];
-  // The kubelet records a static pod's events under that pod's own UID, which the mirror pod stores in an annotation.
+  // For a mirror pod, use the static pod's UID from its annotation, because the kubelet records events under that UID.
   const { name: ownName, uid: ownUid = '', annotations } = object.metadata;
   const uidOfEvents = (object.kind === 'Pod' && annotations?.[MIRROR]) || ownUid;
   const selectors = [{ name: ownName, namespace: namespace ?? '', kind: object.kind, uid: uidOfEvents }];
-  // The kubelet's node events use the node's name as the UID.
+  // Also select by the node's name as the UID, because the kubelet's node events use that.
   if (object.kind === 'Node') selectors.push({ ...selectors[0]!, uid: object.metadata.name });
   const found: EventFacts[] = [];
   for (const { name, namespace: where, kind, uid } of selectors) {
@@ -29,7 +29,7 @@ async function eventsAbout(invocation: Invocation, { object, namespace }: Info):
   return found;
 }
 
-/** If no object has the exact name, kubectl treats it as a prefix. */
+/** Finds the objects whose names start with the target's name. kubectl does this if no object has the exact name. */
 async function byPrefix(invocation: Invocation, target: Target): Promise<Info[]> {
   const { items } = await listObjects(invocation, { ...target, name: undefined });
   return items

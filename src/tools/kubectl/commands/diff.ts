@@ -109,7 +109,10 @@ interface Pair {
   readonly texts: readonly [live: string, merged: string];
 }
 
-/** KUBECTL_EXTERNAL_DIFF names a program that compares two directories. kubectl passes on only its simple arguments. */
+/**
+ * Runs the program in KUBECTL_EXTERNAL_DIFF on two directories, which hold the live and the merged objects. Like kubectl, it drops any
+ * argument in that variable that has special characters.
+ */
 async function diffExternally(
   { session }: Invocation,
   command: string,

@@ -24,7 +24,7 @@ interface EventObject extends KubeObject {
 const timeOf = ({ series, lastTimestamp, eventTime, metadata }: EventObject): string =>
   series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata.creationTimestamp ?? '';
 
-/** `5s`, or `5s (x3 over 2m)` for repeated ones. */
+/** Formats an event's age: `5s`, or `5s (x3 over 2m)` if it repeated. */
 function lastSeen(event: EventObject, nowMs: number): string {
   const count = event.series?.count ?? event.count ?? 1;
   const age = ageOf(timeOf(event), nowMs);

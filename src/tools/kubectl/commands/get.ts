@@ -99,7 +99,7 @@ async function fetchTable(invocation: Invocation, target: Target): Promise<Table
   }
 }
 
-/** The real kubectl doesn't report a path that is invalid or finds nothing. It prints no rows instead. */
+/** Sorts a table's rows for --sort-by. Like the real kubectl, it returns no rows and no error if the path is invalid or matches nothing. */
 function sorted({ flags }: Invocation, table: Table): Table {
   if (table.rows.length < 2) return table;
   try {
@@ -110,7 +110,7 @@ function sorted({ flags }: Invocation, table: Table): Table {
   }
 }
 
-/** Consecutive tables of one resource are printed as one. */
+/** Merges consecutive tables of the same resource into one. */
 function joined(invocation: Invocation, fetched: readonly Fetched[]): { resource: ApiResource; table: Table }[] {
   const result: ReturnType<typeof joined> = [];
   for (const {
@@ -137,7 +137,7 @@ async function printTables(invocation: Invocation, targets: readonly Target[]): 
       if (!(flags.on('ignore-not-found') && isNotFound(error))) errors.push(error);
     }
   }
-  // With several tables, kubectl looks for the field in the tables themselves. That's why `get all --sort-by` fails.
+  // With several tables, apply --sort-by to the Table objects themselves, as kubectl does. That's why `get all --sort-by` fails.
   const tables = joined(invocation, fetched.length > 1 ? sortByField(fetched, ({ body }) => body, flags.text('sort-by')) : fetched);
   const texts = tables.map(({ resource, table }) =>
     printerFor(invocation, resource, flags.on('show-kind') || tables.length > 1).print(table),

@@ -19,7 +19,7 @@ const RECOMMENDED: Preferences = {
   ],
 };
 
-/** `preferences` is undefined if the file doesn't exist. */
+/** Finds and reads the kuberc file. `preferences` is undefined if the file doesn't exist. */
 function open({ session: { process }, flags }: Invocation): { file: KubercFile; preferences?: Preferences } {
   if (!hasKuberc(process)) throw new CommandError('kuberc is turned off, because KUBECTL_KUBERC is false');
   const file = findKuberc(process, flags.text('kuberc'));

@@ -98,7 +98,7 @@ async function changeOne(invocation: Invocation, info: Info, kind: Kind, change:
     ...Object.fromEntries(change.remove.filter((key) => key in now).map((key) => [key, null])),
   };
   const recorded = recordedAnnotation(invocation);
-  // A change cause that `annotate` itself sets wins over the recorded one.
+  // If `annotate` sets the change-cause annotation itself, that overrides the value from --record.
   const changes =
     kind.field === 'labels'
       ? { labels: patch, annotations: recorded }

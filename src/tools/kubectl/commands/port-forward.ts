@@ -79,7 +79,7 @@ async function carry(session: Session, { podPath, remote }: Forward, connection:
         for (let message = await duplex.receive(); message !== undefined; message = await duplex.receive()) {
           if (typeof message === 'string') continue;
           const [channel = DATA] = message;
-          // The first message of a channel is its port's number.
+          // Skip the first message on each channel, which only holds the port number.
           if (!opened.has(channel)) opened.add(channel);
           else if (channel === DATA) return message.subarray(1);
           else
@@ -100,7 +100,7 @@ interface Shutdown {
   isEnding: boolean;
 }
 
-/** Returns the local port. */
+/** Listens on a local port and forwards its connections. Returns the port number. */
 async function listen(session: Session, forward: Forward, shutdown: Shutdown): Promise<number> {
   const { address, local, remote } = forward;
   const accept = (connection: Connection): void => {
@@ -157,7 +157,7 @@ async function run(invocation: Invocation): Promise<number> {
   const { session } = invocation;
   const bound: Forward[] = [];
   let isListening = false;
-  // After the lab resumes, the restarted command reuses its pod and local ports, even if the API server is down.
+  // When a saved lab is resumed, this command is restarted. It then reuses the same pod and local ports, even if the API server is down.
   const resumed = restartOnResume(session.process, 'kubectl', () => (isListening ? bound : undefined));
   const shutdown: Shutdown = { isEnding: false };
   for (const forward of resumed ?? (await readForwards(invocation))) {

@@ -1,4 +1,4 @@
-/** kubectl proxy: a local HTTP server that hands requests to the API server under kubectl's identity. */
+/** `kubectl proxy` runs a local HTTP server that forwards requests to the API server with kubectl's credentials. */
 import { header, listenHttp, NetworkError, type HttpAnswer, type IncomingRequest } from '#host';
 import { restartOnResume } from '#shell';
 import { errorMessage, loadRegexps, PatternError, type Pattern } from '#stdlib';

@@ -85,7 +85,7 @@ function reconciledFields(flags: Flags, wanted: RbacObject, live: RbacObject): {
     const details = section('missing subjects added', missing.map(subjectText)) + section('extra subjects removed', extra.map(subjectText));
     return { fields: details ? { subjects: extra.length > 0 ? needs : [...has, ...missing] } : {}, details };
   }
-  // A controller fills in the rules of an aggregated role.
+  // Don't compare the rules of an aggregated ClusterRole, because a controller fills them in.
   if (wanted.aggregationRule) return { fields: { aggregationRule: wanted.aggregationRule }, details: '' };
   const [has, needs] = [live.rules ?? [], wanted.rules ?? []];
   const missing = uncovered(has, needs);
@@ -103,7 +103,7 @@ function planFor(flags: Flags, wanted: RbacObject, live: RbacObject | undefined)
   }
   if (live.metadata.annotations?.['rbac.authorization.kubernetes.io/autoupdate'] === 'false')
     return { operation: 'none', object: live, details: '' };
-  // The role of a binding can't be changed.
+  // Recreate the binding if its roleRef differs, because that field is immutable.
   if (live.roleRef?.kind !== wanted.roleRef?.kind || live.roleRef?.name !== wanted.roleRef?.name)
     return { operation: 'recreate', object: wanted, details: '' };
   const { fields, details } = reconciledFields(flags, wanted, live);

@@ -96,11 +96,11 @@ async function runPod(invocation: Invocation): Promise<number | void> {
   await printResult();
 }
 
-/** A reference to an image: name, tag, digest. */
+/** Matches a valid image reference: a name with an optional tag and digest. */
 const IMAGE =
   /^(?:[a-zA-Z0-9][a-zA-Z0-9.-]*(?::\d+)?\/)?[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*(?:\/[a-z0-9]+(?:(?:[._]|__|-+)[a-z0-9]+)*)*(?::[\w][\w.-]{0,127})?(?:@[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,})?$/;
 
-/** The real `run` shares these flags with `delete`, and never reads them. */
+/** Flags that the real `kubectl run` accepts because it shares them with `delete`, but never uses. */
 const unusedDeleteFlags: readonly FlagSpec[] = [
   ...filenameFlags,
   defineFlag('force', 'bool', ''),

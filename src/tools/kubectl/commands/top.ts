@@ -63,7 +63,7 @@ function print({ session, flags }: Invocation, header: string, rows: readonly st
 /** Returns the cells only if --show-swap asks for them. */
 const swapCells = ({ flags }: Invocation, ...cells: readonly string[]): string => (flags.on('show-swap') ? `\t${cells.join('\t')}` : '');
 
-/** A node without swap space reports no capacity, and kubectl then shows its usage as unknown. */
+/** Returns a node's swap usage and percentage. Both are `<unknown>` if the node reports no swap capacity. */
 function nodeSwap(node: Node | undefined, used = '0'): string[] {
   const capacity = (node?.status?.nodeInfo as { swap?: { capacity?: number } } | undefined)?.swap?.capacity;
   return capacity === undefined ? ['<unknown>', '<unknown>'] : [`${mebibytes(used)}Mi`, percent(used, String(capacity))];

@@ -29,7 +29,7 @@ const FIXED_CHOICES: Readonly<Record<string, readonly string[]>> = {
   validate: ['strict', 'warn', 'ignore'],
 };
 
-/** A command supports the output formats that its -o help lists. */
+/** Returns the output formats that a command supports, by reading them from the help text of its -o flag. */
 const formatsOf = ({ help }: FlagSpec): string[] =>
   [...OBJECT_FORMATS, ...TABLE_FORMATS].filter((format) => help.split(/[^\w-]+/).includes(format));
 

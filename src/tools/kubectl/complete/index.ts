@@ -38,7 +38,7 @@ function completeFlags(specs: readonly FlagSpec[], given: (name: string) => bool
   return { choices: choices.filter(({ text }) => text.startsWith(prefix)).sort((a, b) => (a.text < b.text ? -1 : 1)), directive: 4 };
 }
 
-/** The flag whose value is being typed: `--output=` and what follows, or the word after `-o`. */
+/** Returns the flag whose value is being typed, as in `--output=js` or `-o js`, and the text typed so far. */
 function openFlag(specs: readonly FlagSpec[], before: readonly string[], last: string): { spec: FlagSpec; typed: string } | undefined {
   const inline = /^--?([\w-]+)=(.*)$/s.exec(last);
   const ofName = (name: string): FlagSpec | undefined => specs.find((spec) => spec.name === name || spec.short === name);

@@ -11,7 +11,7 @@ export interface Offer {
   readonly directive: number;
 }
 
-/** By default, the shell doesn't fall back to file names. */
+/** Offers the given choices. The default directive, 4, keeps the shell from falling back to file names. */
 export const offerValues = (texts: readonly string[], directive = 4): Offer => ({ choices: texts.map((text) => ({ text })), directive });
 
 /** Offers nothing, not even file names. */

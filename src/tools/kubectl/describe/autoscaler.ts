@@ -59,7 +59,7 @@ const FIELDS = {
   External: 'external',
 } as const;
 
-/** `resource cpu on pods  (as a percentage of request):\t12% (12m) / 50%`. */
+/** Formats one metric, such as `resource cpu on pods  (as a percentage of request):\t12% (12m) / 50%`. */
 function metricLine(metric: Metric, currents: readonly Metric[]): string {
   const field = FIELDS[metric.type as keyof typeof FIELDS];
   const { name = '', container, metric: custom, describedObject, target = {} } = metric[field] ?? {};

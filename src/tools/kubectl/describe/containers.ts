@@ -8,7 +8,9 @@ import { hanging, indent, orNone, row, type Fields, type Outline } from './outli
 type Variable = NonNullable<Container['env']>[number];
 type Resources = Readonly<Record<string, string | number>> | undefined;
 
-/** The real kubectl has no such line. It appears only when the lab runs a stand-in program instead of the image. */
+/**
+ * The note that `describe` adds when the lab runs a placeholder program instead of a container's image. The real kubectl has no such line.
+ */
 const SIMULATION_NOTES: Readonly<Record<Simulation, string>> = {
   checked: "A stand-in runs here. It follows the real image's ports, commands and user.",
   unchecked: "The lab doesn't know this image, so a stand-in runs here. Its ports and command weren't checked.",
@@ -39,7 +41,7 @@ function probeUrl({ scheme = 'HTTP', host = '', port, path = '' }: NonNullable<P
   return `${scheme.toLowerCase()}://${host}:${port}${encodeURI(path).replace(/^[^/]/, '/$&').replace(/[?#]/g, encodeURIComponent)}`;
 }
 
-/** `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`. */
+/** Formats a probe, such as `http-get http://:80/ delay=0s timeout=1s period=10s #success=1 #failure=3`. */
 function probeText({ exec, httpGet, tcpSocket, grpc, ...timing }: Probe): string {
   const { initialDelaySeconds = 0, timeoutSeconds = 0, periodSeconds = 0, successThreshold = 0, failureThreshold = 0 } = timing;
   const action = [
@@ -51,7 +53,7 @@ function probeText({ exec, httpGet, tcpSocket, grpc, ...timing }: Probe): string
   return `${action ?? 'unknown'} delay=${initialDelaySeconds}s timeout=${timeoutSeconds}s period=${periodSeconds}s #success=${successThreshold} #failure=${failureThreshold}`;
 }
 
-/** A container's own request or limit in units of the divisor, rounded up. */
+/** Returns the value of a `resourceFieldRef`: the container's request or limit divided by `divisor`, rounded up. */
 function resourceValue({ resources }: Container, resource: string, divisor: string | number = 0): string {
   const [field, name = ''] = resource.split('.');
   const valueOf = name === 'cpu' ? milliValue : quantityValue;
@@ -60,7 +62,7 @@ function resourceValue({ resources }: Container, resource: string, divisor: stri
   return value === 0 && (resource === 'limits.cpu' || resource === 'limits.memory') ? 'node allocatable' : String(value);
 }
 
-/** The lines of a variable's value. kubectl leaves out a variable from any other source. */
+/** Returns the lines that describe an environment variable's value. As in kubectl, there are none for an unknown `valueFrom` source. */
 function valueLines({ value = '', valueFrom }: Variable, container: Container, pod: Pod | undefined): string[] {
   if (!valueFrom) return value.split('\n');
   const { fieldRef, resourceFieldRef: amount, secretKeyRef, configMapKeyRef } = valueFrom;

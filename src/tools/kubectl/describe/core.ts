@@ -22,7 +22,7 @@ export const describeConfigMap: Description<ConfigMap> = ({ metadata, data, bina
   '',
 ];
 
-/** Shows only the sizes of values, except for a service account token. */
+/** Describes a Secret. It shows only the size of each value, except for a service account token. */
 export const describeSecret: Description<Secret> = ({ metadata, type, data }) => [
   namespacedHead(metadata),
   '',
@@ -39,7 +39,7 @@ export const describeServiceAccount: Description<ServiceAccount> = async (object
     if (showsTokens)
       secrets = (await session.json<{ items: Secret[] }>({ method: 'GET', path: `/api/v1/namespaces/${namespace}/secrets` })).items;
   } catch (error) {
-    // A user who may not list Secrets still gets the rest.
+    // Ignore Forbidden, so that a user who can't list Secrets still sees the rest of the description.
     if (!(error instanceof StatusError) || error.status.reason !== 'Forbidden') throw error;
   }
   const referenceText = ({ name = '' }: { readonly name?: string }): string =>
@@ -151,7 +151,7 @@ function valueText(value: unknown): string {
   return `map[${fields.sort().join(' ')}]`;
 }
 
-/** The items of a list follow each other without a separator. A list inside a list takes one line. */
+/** Converts arbitrary JSON to an outline. A list's items are printed without a separator, and a nested list goes on one line. */
 function jsonOutline(value: unknown, release: Release): Outline {
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return valueText(value);
   return sortedEntries(value as Record<string, unknown>).map(([key, inner]) => {
@@ -160,7 +160,7 @@ function jsonOutline(value: unknown, release: Release): Outline {
   });
 }
 
-/** Any other kind: metadata, then its fields by name (the generic description of kubectl). */
+/** The generic description for any other kind: its metadata, and then its fields sorted by name. */
 export const describeAnything: Description = ({ metadata, ...rest }, { session }) => {
   const shown = Object.fromEntries(
     Object.entries(metadata).filter(([key]) => !['name', 'namespace', 'labels', 'annotations', 'managedFields'].includes(key)),

@@ -5,7 +5,7 @@ import { field, header, row, stacked, table, type Cell, type Fields, type Outlin
 
 export type Pairs<T = Cell> = Readonly<Record<string, T>> | undefined;
 
-/** The room for an annotation's key and value on one line, and for each line of a longer value. */
+/** The maximum width of an annotation's key and value on one line, and of each line of a longer value. */
 const ANNOTATION_WIDTH = 138;
 
 export const sortedBy = <T>(items: readonly T[] | undefined, keyOf: (item: T) => string): T[] =>
@@ -53,8 +53,8 @@ export const typedReference = (reference: { apiGroup?: string; kind: string; nam
   reference && { 'APIGroup?': reference.apiGroup, Kind: reference.kind, Name: reference.name };
 
 /**
- * A table of conditions. After the type and the status, it has a column for each of `keys`.
- * Some kinds put a space after their first few cells, and `spaced` is how many.
+ * Builds a table of conditions, with columns for the type, the status and each of `keys`. `spaced` is the number of leading cells that get
+ * a trailing space, which kubectl adds for some kinds.
  */
 export function conditionTable<T extends { type: string; status: string }>(
   conditions: readonly T[] | undefined,

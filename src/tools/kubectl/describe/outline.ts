@@ -4,12 +4,15 @@
  *     { Name: 'web', 'Reason?': '', Role: { Kind: 'ClusterRole' } }   →   ['Name:\tweb', 'Role:', '  Kind:\tClusterRole']
  */
 
-/** A string is a line, and a list is its items in order. `false`, `null` and `undefined` print nothing. */
+/**
+ * The structure of a description. A string is one line, and an array prints its items in order. `false`, `null` and `undefined` print
+ * nothing.
+ */
 export type Outline = string | Fields | readonly Outline[] | false | null | undefined;
 
 /**
- * A plain value follows its label, and a list or more fields are indented below it.
- * A label that ends in `?` is left out if its value is falsy or has no lines. Use `field` and `section` for labels that come from users.
+ * Labeled values. A simple value is printed after its label, and an array or nested Fields is indented below it. A label that ends in `?`
+ * is omitted if its value is falsy or has no lines. Use `field` and `section` for labels that come from user data.
  */
 export interface Fields {
   readonly [label: string]: Cell | Outline;
@@ -28,7 +31,7 @@ export function linesOf(outline: Outline): string[] {
   });
 }
 
-/** As in kubectl's output, text after a line break inside a value isn't indented. */
+/** Indents each line of an outline. As in kubectl's output, text after a line break inside a value isn't indented. */
 export const indent = (outline: Outline, margin = '  '): string[] => linesOf(outline).map((line) => margin + line);
 
 export const row = (...cells: Cell[]): string => cells.join('\t');
@@ -38,7 +41,10 @@ export const section = (label: string, body: Outline, margin?: string): string[]
 /** Joins values into one field value, with each on its own line. */
 export const stacked = (values: readonly string[] | undefined, none = '<none>'): string => (values?.length ? values.join('\n\t') : none);
 
-/** Makes a line for each value, with the label on the first. Unlike a stacked value, all of them are indented. */
+/**
+ * Returns one line per value, with the label only on the first. Unlike with `stacked`, they're separate lines, so `indent` affects them
+ * all.
+ */
 export const hanging = (label: string, values: readonly string[]): string[] =>
   values.map((value, at) => (at ? row('', value) : field(label, value)));
 

@@ -8,7 +8,7 @@ import { annotationsText, controlledBy, identity, longTime, sortedBy, stackedPai
 import { orNone, row, section, stacked, table, type Fields, type Outline } from './outline.ts';
 import { volumeSource } from './volume-sources.ts';
 
-/** `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s`. */
+/** Formats a toleration, such as `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s`. */
 function tolerationText({ key = '', value = '', effect, operator, tolerationSeconds }: Toleration): string {
   const words = [key + (value && `=${value}`) + (effect ? `:${effect}` : ''), operator === 'Exists' && !value && 'op=Exists'];
   return (
@@ -16,7 +16,10 @@ function tolerationText({ key = '', value = '', effect, operator, tolerationSeco
   );
 }
 
-/** The parts that pods and templates have in common, though in different orders. A template indents its lists by only one space. */
+/**
+ * Returns the sections that the descriptions of pods and pod templates share, for the caller to order. As in kubectl, a template's lists
+ * are indented by one space instead of two.
+ */
 function specParts(spec: Pod['spec'], release: Release, pod?: Pod): Record<'containers' | 'volumes' | 'spread' | 'placement', Outline> {
   const margin = pod ? '  ' : ' ';
   const named = <T extends { name: string }>(label: string, items: readonly T[] | undefined, body: (item: T) => Outline): Outline =>

@@ -17,7 +17,10 @@ const SCOPES: Readonly<Record<string, string>> = {
     'Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
 };
 
-/** Inside a Namespace's description (`isAlone` is false), the underlines are shorter, and usage isn't converted to the limit's format. */
+/**
+ * Describes a ResourceQuota. As part of a Namespace's description (`isAlone` is false), its underlines are shorter, and usage isn't
+ * converted to the limit's units.
+ */
 function quotaOutline({ status, spec }: ResourceQuota, isAlone: boolean): Outline {
   const scopes = [...(spec?.scopes ?? [])].sort();
   return [

@@ -54,7 +54,7 @@ export const describeClaim: Description<PersistentVolumeClaim> = async (object, 
   };
 };
 
-/** Like a section, except that its label takes part in the alignment of the fields around it. */
+/** Returns a section whose label is aligned in columns with the fields around it, unlike that of a normal section. */
 const alignedSection = (label: string, body: readonly Outline[] | undefined): Outline => [
   { [label]: body?.length ? '' : '<none>' },
   indent(body),

@@ -6,7 +6,7 @@ import { hanging, type Outline } from './outline.ts';
 type PersistentSpec = NonNullable<PersistentVolume['spec']>;
 type Sources = Required<Omit<Volume, 'name'> & Pick<PersistentSpec, 'local'>>;
 
-/** Inside a volume, kubectl puts four spaces in front of each pair. */
+/** Formats a volume's key-value pairs, each with the four leading spaces that kubectl adds there. */
 function paddedPairs(label: string, pairs: Pairs, none = '    <none>'): Outline {
   const texts = assignments(pairs).map((text) => `    ${text}`);
   return hanging(label, texts.length ? texts : [none]);

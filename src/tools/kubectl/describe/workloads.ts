@@ -19,7 +19,7 @@ import {
 import { orNone, type Cell } from './outline.ts';
 import { podTemplate } from './pod.ts';
 
-/** `3 desired | 2 total`. */
+/** Formats counts, such as `3 desired | 2 total`. */
 const tally = (separator: string, counts: Readonly<Record<string, number | undefined>>): string =>
   Object.entries(counts)
     .map(([label, count]) => `${count ?? 0} ${label}`)

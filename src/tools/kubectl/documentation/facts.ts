@@ -1,27 +1,34 @@
-/** Reads the tables in facts.txt, and the lists and pairs in their cells. */
+/**
+ * Parses facts.txt, which describes the example manifests of the Kubernetes documentation as tables. A "fact" is one named value of an
+ * object, such as its image.
+ */
 import { readYaml } from '#stdlib/yaml';
 
-/** The facts that a row can have. Lists are separated by spaces, and labels, resources and data are lists of KEY=VALUE. */
+/**
+ * The facts (named values) that a row of facts.txt can have. Lists are separated by spaces, and labels, resources and data are lists of
+ * KEY=VALUE.
+ */
 const FACTS = [
   // The example's path is FOLDER/FILE.yaml.
   ['folder', 'file', 'apiVersion', 'kind', 'name', 'namespace', 'labels', 'annotations'],
-  // `pods` holds the labels of the pods that an object creates or selects, if they aren't its own. `claims` lists VOLUME=SIZE.
+  // `pods` has the labels of the pods that an object creates or selects, if they differ from the object's labels. `claims` lists
+  // VOLUME=SIZE.
   ['pods', 'replicas', 'service', 'claims', 'schedule'],
-  // A container has its object's name by default. A port is [NAME=]PORT, and in a Service it can end in :TARGET.
+  // A container is named after its object by default. A port is [NAME=]PORT, and in a Service it can end in :TARGET.
   ['container', 'image', 'pull', 'command', 'args', 'ports', 'protocol', 'requests', 'limits', 'security', 'capabilities'],
-  // These name an entry in scripts.ts.
+  // Each of these facts names a script in scripts.ts.
   ['script', 'postStart', 'preStop'],
-  // pod-spec.ts gives the forms of variables, mounts and probes. The probes' delay and period are in seconds.
+  // See pod-spec.ts for the syntax of variables, mounts and probes. `delay` and `period` are the probes' timing in seconds.
   ['env', 'envFrom', 'mounts', 'liveness', 'readiness', 'delay', 'period'],
-  // `tolerates` lists NoSchedule taints as KEY[=VALUE], and the next three list labels.
+  // `tolerates` lists NoSchedule taints as KEY[=VALUE]. `requiresNode`, `prefersNode` and `avoidsPods` list labels.
   ['tolerates', 'requiresNode', 'prefersNode', 'avoidsPods', 'restart', 'pullSecret', 'podSecurity'],
   // `dns` is the pod's DNS policy, and `hosts` lists IP=NAME,NAME.
   ['dns', 'nameservers', 'searches', 'dnsOptions', 'hosts'],
-  // objects.ts uses these for the kinds that run no pods.
+  // The facts for kinds that run no pods. See objects.ts.
   ['data', 'size', 'min', 'max', 'scales', 'cpuPercent', 'type', 'routes', 'isolates', 'from', 'to'],
 ] as const;
 
-/** A field that's too rare for a fact of its own is given by its path in one of these, as in `spec.minReadySeconds`. */
+/** The prefixes with which a row sets a rarely used field by its path, as in `spec.minReadySeconds`. */
 const PARTS = ['spec', 'pod', 'container'] as const;
 
 export type Row = Readonly<Partial<Record<(typeof FACTS)[number][number], string>>>;
@@ -49,7 +56,9 @@ function rowOf(entries: readonly Entry[]): Row {
   return Object.fromEntries(entries.map(([fact, value]) => [fact, value.replaceAll('@', name)]));
 }
 
-/** A paragraph without a table is a single row. An indented line continues the one above. */
+/**
+ * Parses one paragraph of facts.txt into rows. A paragraph without a table is a single row, and an indented line continues the one above.
+ */
 function rowsOf(paragraph: string): Row[] {
   const lines = paragraph.replaceAll('\n ', '').split('\n');
   const shared = lines.filter((line) => !line.startsWith('|')).flatMap(entriesOf);
@@ -75,7 +84,7 @@ export function readFacts(text: string): Map<string, Row[]> {
   return examples;
 }
 
-/** Splits a cell at the spaces outside of double quotes. Like the next two functions, it returns undefined for an empty cell. */
+/** Splits a cell at the spaces outside of double quotes. Returns undefined for an empty cell. */
 export const listOf = (cell: string | undefined): string[] | undefined =>
   cell?.match(/(?:"[^"]*"|\S)+/g)?.map((word) => word.replaceAll('"', '').replaceAll('\\n', '\n'));
 
@@ -98,7 +107,7 @@ export function portsOf(row: Row): { name: string | undefined; port: number; tar
   });
 }
 
-/** Returns the fields that a row gives by their paths in one part of its object. */
+/** Returns the fields that a row sets by path under one prefix, such as `spec.minReadySeconds` under `spec`. */
 export function rareFields(row: Row, part: (typeof PARTS)[number]): Fields {
   const fields: Fields = {};
   for (const [fact, value] of Object.entries(row)) {

@@ -1,6 +1,7 @@
 /**
- * Derives ingress-nginx's manifest for a provider from the lab's add-on. Like the upstream ones, it has no default class and has an
- * admission webhook. Unlike most of them, it keeps the host ports and the toleration, so that it's reachable on every topology.
+ * Derives the upstream ingress-nginx manifest for a provider, such as kind, from the lab's add-on. Like the upstream manifests, it has an
+ * admission webhook and no default IngressClass. Unlike most of them, it keeps the add-on's host ports and toleration, so that it's
+ * reachable in every cluster topology.
  */
 import { mistakeWarning } from '#releases';
 import ADMISSION from './ingress-nginx-admission.yaml?raw';
@@ -21,7 +22,10 @@ const WEBHOOK_VOLUME = `      volumes:
         - {name: webhook-cert, secret: {secretName: ingress-nginx-admission}}
 `;
 
-/** Returns the add-on as it is, with the annotations that make its controller and the API server warn of what would fail upstream. */
+/**
+ * Returns the add-on's manifest with only annotations added. They make its controller and the API server warn about mistakes that would
+ * fail with the upstream manifest.
+ */
 function tolerantManifest(addon: string, version: string, needsClass: boolean): string {
   const warning = mistakeWarning("the Ingress has no ingressClassName, and ingress-nginx's manifest sets no default class");
   const annotations = [`upstream-version: ${version}`, ...(needsClass ? [`default-class-warning: "${warning}"`] : [])];
@@ -33,7 +37,7 @@ export function ingressNginxManifest(addon: string, { hostname, pathname }: URL,
   const provider = hostname.startsWith('kind.') ? 'kind' : /provider\/([^/]+)/.exec(pathname)?.[1];
   const ownVersion = /controller:(v\S+)/.exec(addon)![1]!;
   const version = /controller-v?(\d+\.\d+\.\d+)/.exec(pathname)?.[1]?.replace(/^/, 'v') ?? ownVersion;
-  // Before 1.0, every provider's controller served an Ingress without a class.
+  // Before ingress-nginx 1.0, the controller served an Ingress without a class on every provider.
   const isBeforeClasses = version.startsWith('v0.');
   const needsClass = provider !== 'kind' && !isBeforeClasses;
   if (toleratesMistakes) return tolerantManifest(addon, version, needsClass);

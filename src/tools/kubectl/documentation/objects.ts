@@ -1,4 +1,4 @@
-/** Builds the objects of an example from its facts. Fields that stay undefined don't appear in the manifest. */
+/** Builds the objects of a documentation example from its rows in facts.txt. Undefined fields don't appear in the manifest. */
 import { listOf, mapOf, numberOf, pairsOf, portsOf, rareFields, unlessEmpty, type Fields, type Row } from './facts.ts';
 import { podSpec } from './pod-spec.ts';
 
@@ -24,7 +24,7 @@ const service: SpecBuilder = (row) => ({
   ports: portsOf(row)?.map((port) => ({ ...port, protocol: row.protocol })),
 });
 
-/** A route is [HOST]/PATH=SERVICE:PORT. */
+/** Builds an Ingress spec. Each route is written as [HOST]/PATH=SERVICE:PORT. */
 const ingress: SpecBuilder = (row) => {
   const hosts = new Map<string | undefined, Fields[]>();
   for (const route of listOf(row.routes)!) {
@@ -35,7 +35,9 @@ const ingress: SpecBuilder = (row) => {
   return { rules: [...hosts].map(([host, paths]) => ({ host, http: { paths } })) };
 };
 
-/** The allowed traffic is `all`, or a list of pod:LABEL, namespace:LABEL, range:CIDR[:EXCEPTION] and port:NUMBER. */
+/**
+ * Builds a NetworkPolicy rule from a cell that is `all`, or a list of pod:LABEL, namespace:LABEL, range:CIDR[:EXCEPTION] and port:NUMBER.
+ */
 function policyRule(direction: 'from' | 'to', cell: string): Fields {
   if (cell === 'all') return {};
   const peers: Fields[] = [];

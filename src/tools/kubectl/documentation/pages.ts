@@ -1,14 +1,16 @@
-/** The built-in manifests, by their URLs. A machine loads them on first use. */
+/** Serves the lab's built-in copies of well-known manifests under their Internet URLs. A machine loads the manifests on first use. */
 import type { Process } from '#host';
 import { DownloadError } from '#shell';
 
-/** The lab also holds a Helm chart repository. Its URL is here so that curl can recognize it without loading Helm. */
+/** The URL of the lab's Helm chart repository. It's defined here so that curl can recognize it without loading Helm. */
 export const CHART_REPOSITORY_URL = 'https://charts.tabernetes.example';
 
 const USE_FLANNEL =
   "the lab doesn't simulate Cilium or Calico. Use flannel as the pod network: kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml";
 
-/** These URLs install Cilium or Calico. Their sample applications can be downloaded like any other file. */
+/**
+ * The URLs that install Cilium or Calico, which the lab refuses. The patterns leave out their sample applications, which can be downloaded.
+ */
 const OTHER_POD_NETWORKS: readonly RegExp[] = [
   /^helm\.cilium\.io\//,
   /^github\.com\/(?:cilium|projectcalico)\/[^/]+\/releases\//,
@@ -29,23 +31,25 @@ const METRICS_SERVER =
   /^https:\/\/github\.com\/kubernetes-sigs\/metrics-server\/releases\/(?:latest\/download|download\/v0\.[678]\.\d+)\/components\.yaml$/;
 const METRICS_SERVER_PATH = 'addons/metrics-server.yaml';
 /**
- * Matches each "Added for the lab" comment and the line after it. The upstream URL serves the add-on without them, because tutorials have
- * the learner add `--kubelet-insecure-tls`.
+ * Matches each "Added for the lab" comment in an add-on, and the line after it. They're removed when the add-on is served under its
+ * upstream URL, because tutorials expect the learner to add `--kubelet-insecure-tls`.
  */
 const ADDED_FOR_LAB = /^ *# Added for the lab:.*\n(?: *#.*\n)*.*\n/gm;
 
-/** ingress-nginx publishes a manifest for each provider. */
+/** The URLs of ingress-nginx's manifests, one for each provider. */
 const INGRESS_NGINX =
   /^https:\/\/(?:raw\.githubusercontent\.com\/kubernetes\/ingress-nginx\/.+\/deploy\/static\/provider\/.+\/deploy|kind\.sigs\.k8s\.io\/examples\/ingress\/deploy-ingress-nginx)\.yaml$/;
-/** The Gateway API publishes its standard CRDs with each release. All of these URLs serve the lab's own CRDs. */
+/** The URLs of the Gateway API's standard CRDs. The lab serves its own CRDs for every release. */
 const GATEWAY_API =
   /^https:\/\/github\.com\/kubernetes-sigs\/gateway-api\/releases\/(?:latest\/download|download\/v1\.\d+\.\d+)\/standard-install\.yaml$/;
-/** These kustomizations, of the Gateway API and of NGINX Gateway Fabric, install the same CRDs. */
+/** The URLs of the Gateway API and NGINX Gateway Fabric kustomizations that install the Gateway API's CRDs. */
 const GATEWAY_BASES =
   /^https:\/\/raw\.githubusercontent\.com\/(?:kubernetes-sigs\/gateway-api\/(?!v0\.)[^/]+\/config\/crd|nginx(?:inc)?\/nginx-gateway-fabric\/[^/]+\/config\/crd\/gateway-api\/standard)\/kustomization\.yaml$/;
 const GATEWAY_KUSTOMIZATION =
   'resources:\n- https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml\n';
-/** A quick filter for the hosts above. Every curl request is checked here, and nearly all go to the cluster instead. */
+/**
+ * Matches every host that has built-in manifests. It's a fast first check, because all curl requests pass here and most go to the cluster.
+ */
 const PUBLISHERS = /\.(?:io|com)$/;
 
 const loadIngressNginx = () => import('./ingress-nginx.ts');

@@ -1,9 +1,9 @@
-/** Builds the pod of an example from its facts. Fields that stay undefined don't appear in the manifest. */
+/** Builds the pod spec of a documentation example from its rows in facts.txt. Undefined fields don't appear in the manifest. */
 import { readYaml } from '#stdlib/yaml';
 import { listOf, mapOf, numberOf, pairsOf, portsOf, rareFields, unlessEmpty, type Fields, type Row } from './facts.ts';
 import { scriptCommand } from './scripts.ts';
 
-/** A source is written as its type and its arguments, joined by colons. */
+/** Builders for volume or variable sources, by type. In facts.txt, a source is written as TYPE:ARG:ARG. */
 type Sources = Readonly<Record<string, (...args: string[]) => Fields>>;
 
 const VARIABLE_SOURCES: Sources = {
@@ -29,13 +29,13 @@ function sourceOf(text: string, sources: Sources): Fields {
   return build(...args);
 }
 
-/** A variable is NAME=VALUE or NAME=SOURCE. */
+/** Builds a container's environment variables. Each is written as NAME=VALUE or NAME=SOURCE. */
 const variablesOf = (row: Row): Fields[] | undefined =>
   pairsOf(row.env)?.map(([name, value = '']) =>
     value.includes(':') ? { name, valueFrom: sourceOf(value, VARIABLE_SOURCES) } : { name, value },
   );
 
-/** A mount is VOLUME[/SUBPATH]=PATH[:ro][,SOURCE]. */
+/** Builds a container's mounts and their volumes. Each is written as VOLUME[/SUBPATH]=PATH[:ro][,SOURCE]. */
 function mountsOf(row: Row): { name: string; mount: Fields; volume: Fields }[] {
   return (listOf(row.mounts) ?? []).map((word) => {
     const [, name = '', subPath, mountPath, readOnly, source = 'empty'] = /^([\w-]+)(?:\/(.+))?=([^:,]+)(:ro)?(?:,(.+))?$/.exec(word)!;
@@ -46,7 +46,7 @@ function mountsOf(row: Row): { name: string; mount: Fields; volume: Fields }[] {
 
 const namedValues = (cell: string | undefined): Fields[] | undefined => pairsOf(cell)?.map(([name, value]) => ({ name, value }));
 
-/** A probe is `exec COMMAND…`, `tcpSocket PORT`, `grpc PORT` or `httpGet PORT PATH [HEADER=VALUE]`. */
+/** Builds a probe from `exec COMMAND…`, `tcpSocket PORT`, `grpc PORT` or `httpGet PORT PATH [HEADER=VALUE]`. */
 function probeOf(cell: string, row: Row): Fields {
   const [type = '', ...args] = listOf(cell)!;
   const [port, path, header] = args;
@@ -96,7 +96,7 @@ function affinityOf({ requiresNode, prefersNode, avoidsPods }: Row): Fields | un
 export function podSpec(row: Row, others: readonly Row[]): Fields {
   const containers = [row, ...others];
   const volumes = new Map(containers.flatMap(mountsOf).map(({ name, volume }) => [name, volume]));
-  // The StatefulSet controller adds the volumes for its claims.
+  // Leave out the volumes for claim templates, because the StatefulSet controller adds them.
   for (const [name] of pairsOf(row.claims) ?? []) volumes.delete(name);
   return {
     ...rareFields(row, 'pod'),

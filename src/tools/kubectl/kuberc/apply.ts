@@ -21,7 +21,7 @@ function earlyValue(argv: readonly string[], flag: RegExp): string | undefined {
   return at < 0 || argv[at] === '--' ? undefined : (argv[at]!.split('=')[1] ?? argv[at + 1] ?? '');
 }
 
-/** A problem with the default file is only a warning. The real kubectl ends these warnings without a newline. */
+/** Loads the kuberc file. A problem with the default file is only added to `warnings`, without a final newline, as in the real kubectl. */
 function loadPreferences(process: Process, argv: readonly string[], flag: string, warnings: string[]): Preferences {
   const file = findKuberc(process, flag);
   if (!file) return {};
@@ -51,7 +51,10 @@ function validate({ aliases = [], defaults = [] }: Preferences): void {
   if (dashed) throw new CommandError(`flag name ${dashed.name!} should be in long form without dashes`);
 }
 
-/** Like kubectl, this only searches the text, so it takes `-nfoo` for a group of shorthands that includes `-o`. */
+/**
+ * Whether an argument sets a flag. Like kubectl, it only searches the text, so it mistakes `-nfoo` for a group of shorthands that includes
+ * `-o`.
+ */
 function setsFlag(word: string, { name, short }: FlagSpec): boolean {
   if (word.split('=')[0] === `--${name}`) return true;
   return short !== undefined && (word.startsWith(`-${short}`) || (/^-[a-zA-Z]+$/.test(word) && word.includes(short)));
@@ -62,7 +65,7 @@ function flagsToAdd(entry: Entry, specs: readonly FlagSpec[], argv: readonly str
   const command = `command ${entry.command ?? ''}`;
   return (entry.options ?? []).flatMap(({ name = '', default: value = '' }) => {
     const spec = specs.find((one) => one.name === name);
-    // The real messages name the program where they mean to name the alias.
+    // The message says "alias kubectl" instead of the alias's name, as the real one does.
     if (!spec) throw new CommandError(entry.name ? `invalid alias flag ${name} in alias kubectl` : `invalid flag ${name} for ${command}`);
     if (argv.some((word) => setsFlag(word, spec))) return [];
     const words = [`--${name}=${value}`];

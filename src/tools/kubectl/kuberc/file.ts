@@ -21,7 +21,7 @@ export interface Preferences {
 
 export const PREFERENCE_TYPE = { apiVersion: 'kubectl.config.k8s.io/v1beta1', kind: 'Preference' } as const;
 
-/** Each API version has its own names for the fields `defaults` and `options`. */
+/** For each kuberc API version, the names that it uses instead of `defaults` and `options`. */
 const FIELD_NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   [PREFERENCE_TYPE.apiVersion]: {},
   'kubectl.config.k8s.io/v1alpha1': { defaults: 'overrides', options: 'flags' },
@@ -36,7 +36,7 @@ function preferenceShape(release: Release): Shape {
     kind: 'string',
     defaults: [{ command: 'string', options }],
     aliases: [{ name: 'string', command: 'string', prependArgs: ['string'], appendArgs: ['string'], options }],
-    // The lab runs no credential plugins, so it meets every policy.
+    // These fields are accepted but have no effect, because the lab never runs credential plugins.
     ...(release.has('kubercPluginPolicy') && { credentialPluginPolicy: 'string', credentialPluginAllowlist: [{ name: 'string' }] }),
   };
 }

@@ -21,7 +21,7 @@ export function findKuberc(process: Process, flag: string): KubercFile | undefin
   return { name, path: resolvePath(process.cwd, name), isExplicit: chosen !== '' };
 }
 
-/** Returns false if kubectl has neither a file to apply nor a problem with one to report. */
+/** Whether a kuberc file may have to be applied or reported. If not, kubectl can skip loading that code. */
 export function mayHavePreferences(process: Process): boolean {
   if (process.argv.some((word) => word.startsWith('--kuberc'))) return true;
   const file = findKuberc(process, '');

@@ -61,7 +61,7 @@ function checked(value: unknown): JsonObject[] {
 const loadKustomization = async (process: Process, root: string): Promise<Kustomization> =>
   parseKustomization(process, root, isUrl(root) ? await downloadKustomization(process, root) : readKustomization(process, root));
 
-/** One kustomization's place in the tree, and the resources that it works on. */
+/** One kustomization in the tree of bases and components, and the resources that it works on. */
 interface Layer {
   readonly process: Process;
   /** An absolute path or a URL. */
@@ -84,7 +84,7 @@ async function resourcesOfFile(process: Process, root: string, path: string): Pr
   }
 }
 
-/** Follows a layer's reference to another directory. A component works on its parent's list of resources, and a base on a new one. */
+/** Builds a base or component that a kustomization refers to. A component changes its parent's resources, while a base starts with none. */
 async function include(parent: Layer, directory: string, role: 'base' | 'component'): Promise<void> {
   const { process } = parent;
   const ancestors = [...parent.ancestors, parent.directory];
@@ -133,7 +133,7 @@ function locateComponent({ process, directory }: Layer, entry: string): string {
   throw new CommandError(`accumulating components: loader.New "${reason}"`);
 }
 
-/** Applies a kustomization to its layer's resources. The order matters: for example, `patches` see names without their prefix. */
+/** Applies a kustomization's fields in kustomize's order. The order matters: for example, `patches` run before `namePrefix` is added. */
 async function applyFields(layer: Layer, kustomization: Kustomization): Promise<void> {
   const { process, resources } = layer;
   for (const entry of [...(kustomization.resources ?? []), ...(kustomization.bases ?? [])])

@@ -3,7 +3,7 @@ import type { Process } from '#host';
 import { directoryName, resolvePath } from '#shell';
 import { CommandError } from '../errors.ts';
 
-/** A kustomization's directory, and its remote files by the paths that it gives them. */
+/** A kustomization's directory, and the content of its downloaded files, keyed by their paths in the kustomization. */
 export interface Root {
   readonly directory: string;
   readonly downloaded: ReadonlyMap<string, Uint8Array>;

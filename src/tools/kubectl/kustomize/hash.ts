@@ -1,5 +1,6 @@
 /**
- * A generated name's suffix is the first ten hex digits of the content's SHA-256. Some digits are replaced, so that it can't spell a word.
+ * Computes the hash suffix of a generated ConfigMap or Secret: the first ten hex digits of the content's SHA-256, with some digits replaced
+ * so that it can't spell a word.
  */
 import { toJson } from '../printers/json.ts';
 import type { Process } from '#host';

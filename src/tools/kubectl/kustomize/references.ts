@@ -168,7 +168,7 @@ function renamed(resources: readonly Resource[], referrer: Resource, kind: strin
 /** Updates every reference. Throws CommandError if a name matches several resources. */
 export function fixReferences(resources: readonly Resource[]): void {
   for (const referrer of resources) {
-    // References are resolved by their old value, so each field is rewritten at most once per kind.
+    // Track the rewritten fields, so that a new name isn't mistaken for an old one and rewritten again.
     const done = new Set<string>();
     for (const { kind, fields } of REFERENCES) {
       if (!resources.some(({ object }) => object['kind'] === kind)) continue;

@@ -12,7 +12,7 @@ import { FILE_NAMES, type Kustomization } from './kustomization.ts';
 
 const GITHUB = /^(?:git::)?(?:https?:\/\/|ssh:\/\/)?(?:git@)?github\.com[/:]([\w-]+\/[\w.-]+?)(?:\.git)?(\/[^?]*)?(?:\?(.*))?$/;
 const MANIFEST = /\.(?:ya?ml|json)$/;
-/** It matches the host, the owner, the repository and the first part of the ref. */
+/** Matches the start of a remote URL: the host, the owner, the repository and the first segment of the Git ref. */
 const REPOSITORY = /^https:\/\/(?:[^/]+\/){4}/;
 
 export const isUrl = (path: string): boolean => /^https?:\/\//.test(path);
@@ -29,7 +29,10 @@ export function fileUrl(root: string, path: string): string | undefined {
   return urlIn(root, path);
 }
 
-/** Returns the URL of a remote directory. A repository can't be listed, so the ending of a name decides whether it's a file. */
+/**
+ * Returns the URL of a remote directory, or undefined if the path isn't one. The lab can't list a repository, so it tells files from
+ * directories by their extension.
+ */
 export function directoryUrl(root: string, path: string): string | undefined {
   const [, repository, directory = '', query] = GITHUB.exec(path) ?? [];
   if (repository) {

@@ -12,7 +12,7 @@ export interface Identity {
   readonly namespace: string;
 }
 
-/** The build owns `object` and changes it in place. */
+/** An object in the build. The build changes `object` in place. */
 export interface Resource {
   object: JsonObject & { metadata: Metadata };
   /** Its previous identities, oldest first. The current name is in the object. */

@@ -11,7 +11,7 @@ interface Column {
   readonly template: string;
 }
 
-/** Every comma starts a new column, even inside brackets. */
+/** Parses a custom-columns spec. As in kubectl, every comma starts a new column, even inside brackets. */
 export function parseColumns(spec: string): Column[] {
   return spec.split(',').map((column) => {
     const colon = column.indexOf(':');
@@ -20,7 +20,7 @@ export function parseColumns(spec: string): Column[] {
   });
 }
 
-/** The file has a line of headers and a line of paths. */
+/** Parses a custom-columns file, which has a line of headers and a line of paths. */
 export function parseColumnsFile(text: string): Column[] {
   const [headers, paths] = (text.match(/[^\n]*\n|[^\n]+/g) ?? []).map((line): string[] => line.match(/\S+/g) ?? []);
   if (!headers || !paths)
@@ -32,7 +32,10 @@ export function parseColumnsFile(text: string): Column[] {
   return headers.map((header, at) => ({ header, template: relaxedJsonPath(paths[at]!) }));
 }
 
-/** A watch calls the writer many times. Its rows share one header, and the columns never shrink. */
+/**
+ * Returns a function that formats objects as rows. A watch calls it repeatedly, so it prints the header only once and never shrinks a
+ * column.
+ */
 export function columnsWriter(columns: readonly Column[], hasHeader: boolean): (objects: readonly unknown[]) => string {
   const widths: number[] = [];
   const pending = hasHeader ? [columns.map(({ header }) => header)] : [];

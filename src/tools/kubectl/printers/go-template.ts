@@ -44,14 +44,14 @@ const FUNCTIONS: GoFunctions = {
   base64decode: goFunction(['string'], base64decode),
 };
 
-/** Throws an Error with Go's text. */
+/** Parses a template. Throws an Error with Go's message if it's invalid. */
 export const parseOutputTemplate = (source: string): Template => parseTemplate('output', source, FUNCTIONS);
 
-/** Throws TemplateError. */
+/** Executes a template. Throws TemplateError. */
 export const runOutputTemplate = (template: Template, data: unknown, allowMissingKeys: boolean): string =>
   executeTemplate(template, data, { functions: FUNCTIONS, missingKey: allowMissingKeys ? 'invalid' : 'error' });
 
-/** If the template fails halfway, the error carries the output so far and the data. Throws CommandError. */
+/** Returns a function that renders data with a template. If rendering fails, the CommandError includes the data and the output so far. */
 export function templateWriter(source: string, allowMissingKeys: boolean): (data: unknown, order?: KeyOrder) => string {
   let template: Template;
   try {

@@ -5,11 +5,11 @@
 import { layoutOf, schemaNamed, type SchemaNode } from '#api';
 import { fixedOrder, keysInOrder, parseGroupVersion, type KeyOrder, type KubeObject } from '#apimachinery';
 
-/** These commands hold their objects in Go's structs. All others hold them in maps. */
+/** Matches the commands that use Go structs in the real kubectl, and so print fields in struct order. Other commands sort their keys. */
 const TYPED_COMMANDS =
   /^kubectl (?:create \w|(?:run|expose|autoscale|set|rollout|taint|auth|events|config|cluster-info|api-resources)\b)|kuberc/;
 
-/** These kinds aren't resources of the API. One list gives the order for all of a kind's structs. */
+/** The field order of the kinds that aren't API resources, such as a kubeconfig. One list covers all the nested structs of a kind. */
 const CLIENT_FIELDS: Readonly<Record<string, string>> = {
   Config: `kind command args env apiVersion preferences clusters users contexts current-context name cluster user context namespace server
     tls-server-name insecure-skip-tls-verify certificate-authority certificate-authority-data proxy-url client-certificate
@@ -39,7 +39,7 @@ function typedOrder(apiVersion: string, kind: string): KeyOrder {
 }
 
 const NEEDS_ESCAPE = /["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu;
-/** Each character of the first string is escaped with the letter at the same place in the second. */
+/** The characters that have a short YAML escape, and their escape letters at the same indexes. */
 const [NAMED_CHARACTERS, ESCAPE_LETTERS] = ['"\\\x07\b\f\n\r\t\v\0\x1b\x85\xa0\u2028\u2029', '"\\abfnrtv0eN_LP'];
 
 function escapeCharacter(character: string): string {
@@ -48,7 +48,7 @@ function escapeCharacter(character: string): string {
   return `\\${ESCAPE_LETTERS[NAMED_CHARACTERS.indexOf(character)] ?? prefix + code.toString(16).padStart(width, '0')}`;
 }
 
-/** A text with several lines is folded at its line ends. A backslash protects the white space that a line starts with. */
+/** Quotes a string. A multiline string is split at its newlines, and a backslash preserves any whitespace at the start of a line. */
 function stringText(text: string, indent: string): string {
   const escape = (part: string): string => part.replace(NEEDS_ESCAPE, (one) => (one === '\t' ? one : escapeCharacter(one)));
   if (!text.includes('\n')) return `"${escape(text)}"`;
@@ -59,7 +59,7 @@ function stringText(text: string, indent: string): string {
 const PLAIN_KEY = /^(?![-./])[\p{L}\p{N}_./-]+(?<![-./])$/u;
 const KEYWORD_OR_DATE = /^(?:null|true|false|yes|no|on|off|[tfyn]|\d{4}-(?:0?[1-9]|1[0-2])-(?:0?[1-9]|[12]\d|3[01]))$/i;
 
-/** A key needs quotes if a YAML parser could read it as anything but a string. */
+/** Formats a key, and quotes it if a YAML parser could read it as anything but a string. */
 function keyText(key: string): string {
   const digits = key.replaceAll('_', '');
   const isNumber = /^(?:inf|infinity|nan)$/i.test(digits) || (digits !== '' && Number.isFinite(Number(digits)));

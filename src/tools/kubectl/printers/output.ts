@@ -14,7 +14,7 @@ import { columnsWriter, parseColumns, parseColumnsFile } from './custom-columns.
 /** Prints objects one at a time; `text` gives what one object adds to the output. */
 export interface ObjectPrinter {
   text(object: KubeObject): string;
-  /** Custom columns have this, to align the rows of several objects. */
+  /** Formats several objects with aligned columns. Only the custom-columns printer has this method. */
   rows?(objects: readonly unknown[]): string;
 }
 
@@ -41,10 +41,10 @@ function withoutManagedFields(object: KubeObject): KubeObject {
   return { ...object, metadata };
 }
 
-/** `get --output-watch-events` wraps each object in an event, which has no kind. */
+/** Whether a value is a watch event from `get --output-watch-events`, which wraps an object and has no kind. */
 const isWatchEvent = (value: object): value is { type: string; object: KubeObject } => !('kind' in value) && 'object' in value;
 
-/** `pod/web`, `deployment.apps/web`. */
+/** Returns an object's name for `-o name`, such as `pod/web` or `deployment.apps/web`. */
 function nameOf(object: KubeObject): string {
   const { group } = parseGroupVersion(object.apiVersion);
   const kind = object.kind.toLowerCase();
@@ -86,7 +86,7 @@ function readTemplateFile({ process }: Session, path: string, what: string): str
   );
 }
 
-/** These formats take no argument, and their names may be in any case. */
+/** Returns the printer for a format that takes no argument, such as `json` or `name`. The format's name is case-insensitive. */
 function plainPrinter({ writeKyaml, keyOrder }: Session, flags: Flags, format: string): ObjectPrinter | undefined {
   const clean = flags.on('show-managed-fields') ? (object: KubeObject): KubeObject => object : withoutManagedFields;
   let count = 0;
@@ -128,7 +128,7 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
   if (format.startsWith('custom-columns')) {
     if (argument === '') throw new CommandError('custom-columns format specified but no custom columns given');
     const columns = isFile ? parseColumnsFile(readTemplateFile(session, argument, 'template')) : parseColumns(argument);
-    // The real kubectl always prints the headers from a file.
+    // Ignore --no-headers for columns from a file, as the real kubectl does.
     const rows = columnsWriter(columns, isFile || !flags.on('no-headers'));
     return { rows, text: (object) => rows(itemsIn(object)) };
   }
@@ -139,7 +139,7 @@ export function objectPrinter(session: Session, flags: Flags, forGet: boolean): 
   return { text: (object) => write(object, session.keyOrder?.(object)) };
 }
 
-/** The real `wait`, `events` and `auth reconcile` succeed even if their template fails on an object. They print what it wrote until then. */
+/** Returns a printer that ignores template errors and prints the partial output. The real `wait`, `events` and `auth reconcile` do that. */
 export function lenientPrinter(session: Session, flags: Flags): ObjectPrinter | undefined {
   const printer = objectPrinter(session, flags, false);
   if (!printer) return undefined;

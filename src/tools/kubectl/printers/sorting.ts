@@ -4,12 +4,12 @@ import { quoteGo } from '#stdlib';
 import { typeName } from '#stdlib/template';
 import { CommandError } from '../errors.ts';
 
-/** The field holds something other than numbers or strings. */
+/** The error for a --sort-by field that is neither a number nor a string. */
 export class UnsortableError extends CommandError {}
 
 const isNumber = (value: unknown): boolean => typeof value === 'number' || typeof value === 'bigint';
 
-/** Strings are compared by character, so `web-10` comes before `web-9`, unless both are quantities. */
+/** Compares two sort values. Strings are compared by character, so `web-10` comes before `web-9`, unless both are quantities. */
 function compareValues(a: unknown, b: unknown): number {
   if (a === null || b === null) return Number(a !== null) - Number(b !== null);
   if (isNumber(a) && isNumber(b)) return Number(a) - Number(b);
@@ -19,7 +19,9 @@ function compareValues(a: unknown, b: unknown): number {
   return left && right ? compareQuantity(left, right) : Number(a > b) - Number(a < b);
 }
 
-/** Items without the field come first, in reverse order. Throws if the path is invalid or no item has the field. */
+/**
+ * Sorts items by a JSONPath. Items without the field come first, in reverse order. Throws if the path is invalid or no item has the field.
+ */
 export function sortByField<T>(items: readonly T[], objectOf: (item: T) => unknown, expression: string): T[] {
   if (items.length === 0 || expression === '') return [...items];
   const field = relaxedJsonPath(expression);

@@ -17,7 +17,7 @@ export interface TableOptions {
   readonly withEvents: boolean;
 }
 
-/** Keeps a value from moving the terminal's cursor. */
+/** Escapes the ESC and carriage return characters, so that a value can't move the terminal's cursor. */
 export const escapeControls = (text: string): string => text.replaceAll('\x1b', '^[').replaceAll('\r', '\\r');
 
 /** A cell as it is printed: one line, no control characters. */
@@ -36,7 +36,7 @@ function formatLabels(labels: Readonly<Record<string, string>> | undefined): str
 
 const labelHeader = (label: string): string => label.slice(label.lastIndexOf('/') + 1).toUpperCase();
 
-/** Keeps its column widths between calls, so that the rows of a watch line up. */
+/** Prints a Table. It keeps its column widths between calls, so that the rows of a watch line up. */
 export class TablePrinter {
   private readonly widths: number[] = [];
   private columns: Table['columnDefinitions'] = null;

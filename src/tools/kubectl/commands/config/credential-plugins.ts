@@ -42,7 +42,7 @@ function changedExec(flags: Flags, before: CredentialPlugins['exec']): Credentia
     args: null,
     provideClusterInfo: false,
     ...before,
-    // A new command starts without the arguments of the old one.
+    // Changing the command clears the old command's arguments.
     ...(flags.given('exec-command') && { command: flags.text('exec-command'), args: null }),
     ...(flags.given('exec-arg') && { args: flags.list('exec-arg') }),
     ...(flags.given('exec-api-version') && { apiVersion: flags.text('exec-api-version') }),

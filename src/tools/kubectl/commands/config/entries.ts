@@ -33,13 +33,13 @@ function setFields(config: Kubeconfig, section: Section, name: string, fields: E
   else (config as Entry)[section] = [...list, { name, [BODY[section]]: body }];
 }
 
-/** A file outside the kubeconfig's directory keeps its absolute path. */
+/** Makes a path relative to the kubeconfig's directory. A file outside that directory keeps its absolute path. */
 function relativePath(directory: string, absolute: string): string {
   const prefix = directory === '/' ? directory : `${directory}/`;
   return absolute.startsWith(prefix) ? absolute.slice(prefix.length) : absolute;
 }
 
-/** The fields a file flag sets: its path relative to the kubeconfig, or with --embed-certs its content. */
+/** Returns the kubeconfig fields for a file flag: the file's path relative to the kubeconfig, or its content with --embed-certs. */
 function fileFields(invocation: Invocation, flag: string, entry: EntryName): Entry {
   const { session, flags } = invocation;
   if (!flags.given(flag)) return {};
@@ -155,8 +155,8 @@ const FIELDS: Readonly<Record<Section, readonly string[]>> = {
 const BOOLEAN_FIELDS: readonly string[] = ['insecure-skip-tls-verify', 'disable-compression'];
 
 /**
- * Parses `section.name.field`. The name may contain dots, so only a known field ends it. `users` has no name, and `users.` has an empty
- * one.
+ * Parses a property such as `users.admin.token`. The entry's name may contain dots, so only a known field name ends it. For `users` the
+ * name is undefined, and for `users.` it's empty.
  */
 function propertyOf(property: string): { section: Section; name: string | undefined; field: string | undefined } {
   const [first = '', ...rest] = property.split('.');

@@ -150,7 +150,7 @@ function buildRegistrySecret(invocation: Invocation): KubeObject {
   return secret(name, data, 'kubernetes.io/dockerconfigjson');
 }
 
-/** Refuses what Go's tls.X509KeyPair refuses. */
+/** Rejects a certificate and key that Go's tls.X509KeyPair would reject. */
 function checkKeyPair(crypto: Crypto, cert: string, key: string): void {
   for (const [text, what] of [
     [cert, 'certificate'],

@@ -21,7 +21,7 @@ export const generatorFlags: readonly FlagSpec[] = [
   defineFlag('save-config', 'bool', 'Also write the last-applied-configuration annotation, which a later kubectl apply compares with.'),
 ];
 
-/** `expose` and `autoscale` take these flags, because they generate an object from one that exists. */
+/** The flags of `expose` and `autoscale`, which generate an object from an existing one. */
 export const derivingFlags = (manager: string): FlagSpec[] => [
   ...filenameFlags,
   ...flagsExcept(generatorFlags, 'validate', 'field-manager'),
@@ -115,7 +115,7 @@ export function generator(
   };
 }
 
-/** The metadata of a generated object; Go prints its empty creation time. */
+/** Returns the metadata for a generated object. It has `creationTimestamp: null`, as in the real kubectl's output. */
 export function generatedMetadata(name: string, more: Record<string, unknown> = {}): KubeObject['metadata'] {
   return { creationTimestamp: null, name, ...more } as unknown as KubeObject['metadata'];
 }

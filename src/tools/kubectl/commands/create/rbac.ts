@@ -20,7 +20,7 @@ const STANDARD_VERBS = '* bind create delete deletecollection escalate get imper
 
 const URL_VERBS = '* get post put delete patch head options'.split(' ');
 const ROLES = ['roles.rbac.authorization.k8s.io', 'clusterroles.rbac.authorization.k8s.io'];
-/** These verbs apply only to the listed resources, which the server doesn't have to serve. */
+/** The RBAC verbs that apply only to certain resources. Those resources are accepted even if the API server doesn't serve them. */
 const RESTRICTED_VERBS: ReadonlyMap<string, readonly string[]> = new Map([
   ['bind', ROLES],
   ['escalate', ROLES],

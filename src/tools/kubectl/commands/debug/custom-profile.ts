@@ -8,7 +8,7 @@ import { CommandError } from '../../errors.ts';
 
 const FIXED_FIELDS = ['name', 'command', 'image', 'lifecycle', 'volumeDevices'];
 
-/** Returns undefined without --custom. Throws CommandError for a file that is missing or sets a field that it may not. */
+/** Reads the --custom file, or returns undefined without the flag. Throws CommandError if the file is missing or sets a forbidden field. */
 export function readCustomProfile({ session, flags }: Invocation): object | undefined {
   const path = flags.text('custom');
   if (path === '') return undefined;

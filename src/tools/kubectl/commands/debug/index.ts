@@ -95,7 +95,7 @@ async function addEphemeral(invocation: Invocation, pod: Pod): Promise<Debugged>
 /** Creates a copy of the pod with a different command, different images or an extra container. */
 async function copyPod(invocation: Invocation, pod: Pod): Promise<Debugged> {
   const { session, flags } = invocation;
-  // The legacy profile reads none of the --keep flags for labels, annotations and probes.
+  // The legacy profile ignores these --keep flags: it always keeps annotations and probes, and never labels.
   const keeps = (flag: string): boolean => (flags.text('profile') === 'legacy' ? flag !== 'keep-labels' : flags.on(flag));
   const { labels, annotations } = pod.metadata;
   const { nodeName, ephemeralContainers: _ephemeral, ...spec } = deepCopy(pod.spec!);
