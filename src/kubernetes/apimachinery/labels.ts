@@ -92,7 +92,7 @@ export function selectorFromLabelSelector(selector: LabelSelector | undefined | 
   return selectorOf(list);
 }
 
-/** Selector of exact pairs (Service spec.selector, matchLabels). */
+/** Builds a selector from exact key-value pairs, such as a Service's `spec.selector`. */
 export function selectorFromMap(labels: Readonly<Record<string, string>>): Selector {
   return selectorOf(Object.entries(labels).map(([key, value]) => ({ key, operator: '=', values: [value] })));
 }

@@ -1,5 +1,5 @@
-// Lets kubectl move from client-side to server-side apply, like upstream's lastAppliedManager and lastAppliedUpdater. It can take over the
-// fields in the last-applied annotation without a conflict, and the annotation is kept up to date.
+// Lets kubectl move from client-side to server-side apply, like upstream's lastAppliedManager and lastAppliedUpdater. Its server-side apply
+// takes over the fields in the last-applied annotation without a conflict, and keeps the annotation up to date.
 import type { FieldSchema } from './field-schema.ts';
 import { differenceOf, type FieldSet } from './field-set.ts';
 import { formatJson, parseJson } from './json.ts';

@@ -1,5 +1,5 @@
-// Field ownership (field managers, KEP-555): metadata.managedFields after updates and server-side applies.
-// One entry per manager, operation, apiVersion and subresource. Sets that do not change keep their encoding.
+// Tracks field ownership (KEP-555) by updating metadata.managedFields after updates and server-side applies. There is one entry per
+// manager, operation, apiVersion and subresource. Unchanged field sets aren't encoded again.
 import { quoteGo } from '#stdlib';
 import type { FieldSchema } from './field-schema.ts';
 import {
@@ -35,7 +35,7 @@ export interface FieldWrite {
   subresource: string;
   /** Wall time, milliseconds. */
   nowMs: number;
-  /** Fields this endpoint resets (["status"] on the main resource of a kind with status, ["spec"] on status); they are not owned. */
+  /** The fields that this endpoint ignores, and that the manager therefore never owns. For example, ["spec"] on the status subresource. */
   resetFields?: readonly (readonly string[])[];
 }
 
@@ -151,7 +151,7 @@ function ignoredSet(write: FieldWrite): FieldSet {
   return setOf((write.resetFields ?? []).map((path) => path.map((name) => `f:${name}`)));
 }
 
-/** Sets metadata.managedFields of `updated` (in place) after a create (`live` undefined) or an update. Entries whose set does not change keep their encoding. */
+/** Updates `updated.metadata.managedFields` in place after a create or an update. `live` is undefined for a create. */
 export function recordUpdate(live: KubeObject | undefined, updated: KubeObject, schema: FieldSchema, write: FieldWrite): void {
   const isReset =
     updated.metadata.managedFields?.length === 0 ||
@@ -210,7 +210,10 @@ function checkApplied(applied: KubeObject, schema: FieldSchema): void {
   if (applied.metadata.managedFields?.length) throw badRequest('metadata.managedFields must be nil');
 }
 
-/** Server-side apply: the merged object with its managedFields; neither argument is touched. Throws StatusError Conflict unless `force`, and failure 500 for a configuration that does not fit the type. */
+/**
+ * Performs a server-side apply, and returns the merged object with its managedFields. Neither argument is modified. Throws a Conflict
+ * unless `force` is set, and a 500 for a configuration that doesn't fit the schema.
+ */
 export function applyConfiguration(
   live: KubeObject | undefined,
   applied: KubeObject,

@@ -27,7 +27,7 @@ export interface OwnerReference {
   blockOwnerDeletion?: boolean;
 }
 
-/** Metadata of one object. `name` is the empty text (or absent in a body not yet created) until the server has generated it from `generateName`. */
+/** An object's metadata. `name` is empty or absent until the server has generated it from `generateName`. */
 export interface ObjectMeta {
   name: string;
   generateName?: string;

@@ -1,4 +1,4 @@
-/** The rules for an object's metadata and for label selectors. Each table lists fields in the order of the API server's errors. */
+/** Validates an object's metadata and label selectors. Each rule table lists its fields in the order that the API server reports errors. */
 import { deepEqual } from './equality.ts';
 import {
   type FieldPath,
@@ -149,7 +149,7 @@ export const validateObjectMeta = (meta: ObjectMeta, isNamespaced: boolean, name
 export const validateObjectMetaUpdate = (meta: ObjectMeta, old: ObjectMeta, at: FieldPath): FieldError[] =>
   flatten([check(ON_UPDATE, meta, at, old), check(ON_EVERY_WRITE, meta, at, undefined)]);
 
-/** On a built-in kind, only Kubernetes' own finalizers may lack a domain. */
+/** Validates a built-in kind's finalizers. Only Kubernetes' own finalizers may lack a domain prefix. */
 export function validateKubernetesFinalizers(names: readonly string[] | undefined, at: FieldPath): FieldError[] {
   const isAllowed = (name: string): boolean => /\/|^kubernetes$/.test(name) || DELETION_FINALIZERS.includes(name);
   const detail = 'name is neither a standard finalizer name nor is it fully qualified';

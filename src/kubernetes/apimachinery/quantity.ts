@@ -12,7 +12,10 @@ export interface Quantity {
 
 const formatWrong = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
 const suffixWrong = "unable to parse quantity's suffix";
-/** The look-ahead keeps the number's digits out of the exponent; without it, refusing a long number takes quadratic time. */
+/**
+ * Splits a quantity into sign, whole part, fraction and suffix. The look-ahead keeps the number's digits out of the suffix. Without it,
+ * rejecting a long number takes quadratic time.
+ */
 const shape = /^([+-]?)(\d*)(?:\.(\d*))?(?!\d)([eEinumkKMGTP]*[-+]?\d*)$/;
 const decimalExponents: Readonly<Record<string, number>> = Object.freeze({
   n: -9,
@@ -52,7 +55,7 @@ export function parseQuantity(text: string | Int64): Quantity {
   const [, sign = '', whole = '', fraction = '', suffix = ''] = match;
   if (whole === '' && fraction === '') throw new Error(formatWrong);
   const { format, base, exponent } = scaleOfSuffix(suffix);
-  // Beyond these bounds every value is capped or rounded alike, so huge exponents need no huge numbers.
+  // Clamp the exponent to avoid huge bigints. Beyond these bounds, every value is capped or rounded to the same result anyway.
   const bounded = Math.max(-60, Math.min(60, exponent));
   let nanos = BigInt(whole + fraction) * nano;
   let divisor = 10n ** BigInt(fraction.length);
@@ -105,7 +108,7 @@ export function canonicalQuantity(text: string | Int64): string {
   return formatQuantity(parseQuantity(text));
 }
 
-/** -1, 0 or 1. */
+/** Returns -1 if `a` is less than `b`, 0 if they're equal, and 1 otherwise. */
 export function compareQuantity(a: Quantity, b: Quantity): number {
   return a.nanos < b.nanos ? -1 : a.nanos > b.nanos ? 1 : 0;
 }

@@ -1,4 +1,4 @@
-/** Decides whether a container restarts. Its rules come first, then its own policy, and then its pod's policy. */
+/** Decides whether a container restarts. Its `restartPolicyRules` come first, then its own `restartPolicy`, and then its pod's. */
 
 interface Container {
   readonly name: string;
@@ -9,7 +9,7 @@ interface Container {
   }[];
 }
 
-/** The kubelet, the page and the lessons each have their own type for a pod. These are the fields that matter here. */
+/** The pod fields that restart decisions need. It's a subset because the kubelet, the page and the lessons each have their own pod type. */
 export interface RestartingPod {
   readonly metadata: { readonly deletionTimestamp?: string };
   readonly spec?: {
@@ -40,13 +40,13 @@ export function restartsAfter(pod: RestartingPod, container: Container, exitCode
   return rule?.action === 'Restart' || policy === 'Always' || (policy === 'OnFailure' && exitCode !== 0);
 }
 
-/** Whether a container has ended again and is waiting for its restart. Its status says `CrashLoopBackOff` for only part of that time. */
+/** Whether a container has exited again and is waiting for a restart. Its status says `CrashLoopBackOff` for only part of that time. */
 export function isCrashLooping(pod: RestartingPod, { name, restartCount, state }: RestartingStatus): boolean {
   if (state?.waiting?.reason === 'CrashLoopBackOff') return true;
   if (!restartCount || pod.metadata.deletionTimestamp || ['Succeeded', 'Failed'].includes(pod.status?.phase ?? '')) return false;
   const exit = state?.terminated;
   if (!exit) return ['RunContainerError', 'PostStartHookError'].includes(state?.waiting?.reason ?? '');
-  // A reboot of the node ends its containers with this reason.
+  // Don't count the reason `Unknown`, which containers get when their node reboots.
   if (exit.reason === 'Unknown') return false;
   const init = pod.spec?.initContainers?.find((container) => container.name === name);
   if (init && init.restartPolicy !== 'Always' && exit.exitCode === 0) return false;

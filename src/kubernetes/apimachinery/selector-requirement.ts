@@ -5,6 +5,6 @@ export type SelectorOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'exists' | '
 export interface Requirement {
   readonly key: string;
   readonly operator: SelectorOperator;
-  /** Sorted. */
+  /** The values, in sorted order. */
   readonly values: readonly string[];
 }

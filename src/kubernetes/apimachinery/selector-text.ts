@@ -4,18 +4,18 @@ import { formatFieldErrors, invalid, path, type FieldError, type FieldPath } fro
 import type { Requirement, SelectorOperator } from './selector-requirement.ts';
 import { isQualifiedName, isValidLabelValue } from './validation.ts';
 
-/** The last token is empty and stands for the end of the text. */
+/** Matches a selector's tokens. The last match is empty, and marks the end of the text. */
 const TOKENS = /(?<comparison>[=!]?=|[<>])|[!(),]|(?<word>[^ \t\r\n=!(),<>]+)|$/g;
 const BAD_REQUIREMENT = 'unable to parse requirement: ';
 
-/** Each state is named after what was read last. */
+/** The parser's states, each named after the token that was read last. */
 type State =
   'nothing' | 'separator' | 'not' | 'key' | 'comparison' | 'setOperator' | 'open' | 'item' | 'oddComma' | 'evenComma' | 'requirement';
 
 interface Rule {
   /** Maps a kind of token to the next state. */
   readonly next: Readonly<Record<string, State>>;
-  /** Any other token is refused with this text. */
+  /** The error message for any token that `next` doesn't list. */
   readonly expected: string;
 }
 

@@ -1,9 +1,15 @@
-/** The lab's own pod condition, which names the containers in which a stand-in runs. The kubelet writes it, and kubectl and the page read it. */
+/**
+ * A pod condition that only the lab has. It lists the containers that run a generic substitute instead of their real image. The kubelet
+ * writes it, and kubectl and the page read it.
+ */
 
 /** The condition's type. */
 export const SIMULATED_CONDITION = 'tabernetes.dev/Simulated';
 
-/** `checked` means that the lab has facts about the real image, such as its ports and binaries. `unchecked` means that it trusts the manifest. */
+/**
+ * How well a substitute matches its image. With `checked`, the lab knows facts about the real image, such as its ports and binaries. With
+ * `unchecked`, it trusts the pod's manifest.
+ */
 export type Simulation = 'checked' | 'unchecked';
 
 const LABELS: readonly (readonly [Simulation, string])[] = [

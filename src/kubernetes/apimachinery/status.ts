@@ -11,7 +11,7 @@ export interface StatusCause {
   message?: string;
   field?: string;
 }
-/** As in Kubernetes, `kind` holds the resource name for most errors, and the kind for Invalid. */
+/** A Status's details. As in Kubernetes, `kind` holds the resource name (`pods`) for most errors, and the kind (`Pod`) for Invalid. */
 export interface StatusDetails {
   name?: string;
   group?: string;
@@ -54,7 +54,7 @@ export interface Status {
   code?: number;
 }
 
-/** The one error thrown for API failures; crosses threads as its `status` data. */
+/** The error for every API failure. Only its `status` is sent between threads. */
 export class StatusError extends Error {
   readonly status: Status;
   constructor(status: Status) {
@@ -64,7 +64,7 @@ export class StatusError extends Error {
   }
 }
 
-/** A failure Status made by hand, for texts that no constructor below covers. `reason` '' is left out, as Kubernetes does. */
+/** Builds a StatusError for a message that no constructor below covers. An empty `reason` is omitted, as in Kubernetes. */
 export function failure(code: number, reason: StatusReason, message: string, details?: StatusDetails): StatusError {
   const status: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message };
   if (reason) status.reason = reason;
@@ -102,17 +102,17 @@ export function alreadyExists(resource: GroupResource, name: string, isTerminati
   const prefix = isTerminating ? 'object is being deleted: ' : '';
   return failure(409, 'AlreadyExists', `${prefix}${about(resource, name)} already exists`, detailsOf(resource, name));
 }
-/** 409 for a generated name that was taken after all tries. */
+/** 409 when every attempt to generate a name hit an existing one. */
 export function generateNameConflict(resource: GroupResource, name: string, retryAfterSeconds: number): StatusError {
   const message = `${about(resource, name)} already exists, the server was not able to generate a unique name for the object`;
   return failure(409, 'AlreadyExists', message, { ...detailsOf(resource, name), retryAfterSeconds });
 }
 const optimisticLockMessage = 'the object has been modified; please apply your changes to the latest version and try again';
-/** 409: 'Operation cannot be fulfilled on pods "x": detail'; without detail the optimistic-lock text. */
+/** 409: 'Operation cannot be fulfilled on pods "x": detail'. By default, the detail says that the object has been modified. */
 export function conflict(resource: GroupResource, name: string, detail = optimisticLockMessage): StatusError {
   return failure(409, 'Conflict', `Operation cannot be fulfilled on ${about(resource, name)}: ${detail}`, detailsOf(resource, name));
 }
-/** 409 of a server-side apply; causes carry the fields. */
+/** 409 for a server-side apply conflict. `causes` lists the conflicting fields. */
 export function applyConflict(causes: StatusCause[], message: string): StatusError {
   return failure(409, 'Conflict', message, { causes });
 }
@@ -134,15 +134,15 @@ export function forbidden(resource: GroupResource, name: string, detail: string)
   if (!name) message = resource.resource ? `${formatGroupResource(resource)} is forbidden: ${detail}` : `forbidden: ${detail}`;
   return failure(403, 'Forbidden', message, detailsOf(resource, name));
 }
-/** 400 with the text as it is. */
+/** 400 Bad Request with the given message. */
 export function badRequest(message: string): StatusError {
   return failure(400, 'BadRequest', message);
 }
-/** 401: "Unauthorized" unless told otherwise. */
+/** 401 Unauthorized. */
 export function unauthorized(message = 'Unauthorized'): StatusError {
   return failure(401, 'Unauthorized', message);
 }
-/** 405 of a path that exists but not with this method. */
+/** 405 for a path that exists but doesn't support the method. */
 export function methodNotSupported(resource?: GroupResource, action = ''): StatusError {
   if (!resource) return failure(405, 'MethodNotAllowed', 'the server does not allow this method on the requested resource', {});
   const message = `${action} is not supported on resources of kind "${formatGroupResource(resource)}"`;
@@ -158,13 +158,13 @@ export function timeout(detail: string, retryAfterSeconds = 0): StatusError {
   const details: StatusDetails = retryAfterSeconds > 0 ? { retryAfterSeconds } : {};
   return failure(504, 'Timeout', `Timeout: ${detail}`, details);
 }
-/** 504 of a list or watch from a resource version the server has not reached. */
+/** 504 for a list or watch from a resource version that the server hasn't reached yet. */
 export function resourceVersionTooLarge(requested: string | number, current: string | number): StatusError {
   const causes = [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }];
   const message = `Timeout: Too large resource version: ${requested}, current: ${current}`;
   return failure(504, 'Timeout', message, { causes, retryAfterSeconds: 1 });
 }
-/** 410: the resource version or continue token is compacted away. */
+/** 410 when the requested resource version or continue token has been compacted. */
 export function expired(message = 'The resourceVersion for the provided list is too old.'): StatusError {
   return failure(410, 'Expired', message);
 }
@@ -172,11 +172,11 @@ export function expired(message = 'The resourceVersion for the provided list is 
 export function internalError(detail: string): StatusError {
   return failure(500, 'InternalError', `Internal error occurred: ${detail}`, { causes: [{ message: detail }] });
 }
-/** 415 with the text as it is. */
+/** 415 Unsupported Media Type with the given message. */
 export function unsupportedMediaType(message = '415: Unsupported Media Type', details?: StatusDetails): StatusError {
   return failure(415, 'UnsupportedMediaType', message, details);
 }
-/** 406: which representations are available. */
+/** 406 Not Acceptable, listing the available media types. */
 export function notAcceptable(available: readonly string[]): StatusError {
   const message = `406: Not Acceptable\n\nAvailable representations: ${available.join(', ')}`;
   return failure(406, 'NotAcceptable', message, {});
@@ -185,7 +185,7 @@ export function notAcceptable(available: readonly string[]): StatusError {
 export function requestEntityTooLarge(detail: string): StatusError {
   return failure(413, 'RequestEntityTooLarge', `Request entity too large: ${detail}`);
 }
-/** 503 with the text as it is. */
+/** 503 Service Unavailable with the given message. */
 export function serviceUnavailable(message: string): StatusError {
   return failure(503, 'ServiceUnavailable', message);
 }
@@ -206,25 +206,25 @@ export function reasonOf(error: unknown): StatusReason {
 export function isNotFound(error: unknown): boolean {
   return reasonOf(error) === 'NotFound';
 }
-/** 409 because the name is taken. */
+/** Whether the error is a 409 because the name is taken. */
 export function isAlreadyExists(error: unknown): boolean {
   return reasonOf(error) === 'AlreadyExists';
 }
-/** 409 because the object changed meanwhile. */
+/** Whether the error is a 409 because the object changed in the meantime. */
 export function isConflict(error: unknown): boolean {
   return reasonOf(error) === 'Conflict';
 }
 export function isMethodNotSupported(error: unknown): boolean {
   return reasonOf(error) === 'MethodNotAllowed';
 }
-/** 410 Expired or Gone: list again. */
+/** Whether the error is a 410 Expired or Gone, after which the client must list again. */
 export function isExpired(error: unknown): boolean {
   return reasonOf(error) === 'Expired' || reasonOf(error) === 'Gone';
 }
 export function isTooManyRequests(error: unknown): boolean {
   return reasonOf(error) === 'TooManyRequests';
 }
-/** 504 because the asked resource version is in the future. */
+/** Whether the error is a 504 because the server hasn't reached the requested resource version yet. */
 export function isResourceVersionTooLarge(error: unknown): boolean {
   return error instanceof StatusError && (error.status.details?.causes ?? []).some((cause) => cause.reason === 'ResourceVersionTooLarge');
 }

@@ -1,17 +1,14 @@
 // Strict decoding: unknown and duplicate fields, and Go's texts for malformed JSON.
 import { maybeParseInt64, type Int64 } from './int64.ts';
 
-/** `unknown field "spec.foo"`. */
 export function unknownFieldText(path: string): string {
   return `unknown field "${path}"`;
 }
 
-/** `duplicate field "data.a"`. */
 export function duplicateFieldText(path: string): string {
   return `duplicate field "${path}"`;
 }
 
-/** `strict decoding error: unknown field "spec.foo", …`. */
 export function strictDecodingError(texts: readonly string[]): string {
   return `strict decoding error: ${texts.join(', ')}`;
 }
@@ -91,7 +88,7 @@ class JsonReader {
     }
     this.at += found[0].length;
     const value = Number(found[0]);
-    // Go also falls back to a double beyond 64 bits.
+    // Use a double for an integer that exceeds 64 bits, as Go does.
     return Number.isSafeInteger(value) || found[2] || found[3] ? value : (maybeParseInt64(found[0]) ?? value);
   }
 

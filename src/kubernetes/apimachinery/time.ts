@@ -6,7 +6,7 @@ export function formatTime(ms: number): string {
   return `${new Date(ms).toISOString().slice(0, 19)}Z`;
 }
 
-/** 2006-01-02T15:04:05.000000Z; fractions of a millisecond are kept. */
+/** Formats epoch milliseconds as 2006-01-02T15:04:05.000000Z, keeping fractions of a millisecond. */
 export function formatMicroTime(ms: number): string {
   const micros = Math.floor((ms - Math.floor(ms / 1000) * 1000) * 1000);
   return `${new Date(ms).toISOString().slice(0, 19)}.${String(micros).padStart(6, '0')}Z`;

@@ -25,7 +25,7 @@ function scalarError(value: unknown, scalar: string): string | undefined {
   return `expected string, got &value.valueUnstructured{Value:${shown}}`;
 }
 
-/** Returns why an item of a set, or of a list with keys, has no identity. */
+/** Returns why an item of a `set` or `map` list can't be identified, such as a missing key, or undefined if it can. */
 function identityError(item: unknown, { listType, mapKeys, items }: FieldSchema): string | undefined {
   if (listType === 'set') {
     if (Array.isArray(item)) return 'not supported: associative list with lists as elements';

@@ -81,11 +81,13 @@ export function compareTyped(before: unknown, after: unknown, schema: FieldSchem
 const hasChildren = (value: unknown, schema: FieldSchema): boolean =>
   typeof value === 'object' && value !== null && !isLeaf(schema) && Array.isArray(value) === (schema.type === 'list');
 
-/** `path` is used as a stack, and is restored before returning. */
+/**
+ * Compares two values recursively, and records the differing paths in `out`. `path` is used as a stack, and is restored before returning.
+ */
 function compareAt(before: unknown, after: unknown, schema: FieldSchema, path: string[], out: Comparison): void {
   if (before === undefined) insertPath(out.added, path);
   else if (after === undefined) insertPath(out.removed, path);
-  // Most of an object stays the same in most writes: comparing plainly is far cheaper than walking by the schema.
+  // Skip equal subtrees. Most writes change little, and deepEqual is far cheaper than walking the schema.
   else if (deepEqual(before, after)) return;
   const had = hasChildren(before, schema);
   const has = hasChildren(after, schema);
@@ -121,7 +123,7 @@ function compareFields(before: JsonObject, after: JsonObject, schema: FieldSchem
   }
 }
 
-/** The live value with a configuration merged over it; neither is touched. */
+/** Merges a configuration into the live value, without modifying either. */
 export function mergeTyped(live: unknown, config: unknown, schema: FieldSchema): unknown {
   if (config === undefined) return deepCopy(live);
   if (live === undefined || live === null || isLeaf(schema)) return deepCopy(config);
@@ -138,7 +140,9 @@ export function mergeTyped(live: unknown, config: unknown, schema: FieldSchema):
   return merged;
 }
 
-/** Merges in the configuration's order. A live-only item is emitted as soon as all live items before it have been. */
+/**
+ * Merges two lists in the configuration's order. An item that's only in the live list follows once all the live items before it are placed.
+ */
 function mergeLists(live: readonly unknown[], config: readonly unknown[], schema: FieldSchema): unknown[] {
   const items = schema.items ?? untypedSchema;
   const liveElements = live.map((item) => elementOf(item, schema));

@@ -24,7 +24,7 @@ const atMost =
     text.length > length && `must be no more than ${length} characters`;
 const whole = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
 
-/** A rule whose message ends by quoting a pattern. The API server's lists of examples do have two spaces before each "or". */
+/** Builds a rule whose message ends by quoting its pattern. The two spaces before each "or" in the examples are the real API server's. */
 const spelled = (pattern: string, explanation: string, quoted = pattern): Rule =>
   needs(whole(pattern), `${explanation}, regex used for validation is '${quoted}')`);
 
@@ -42,7 +42,7 @@ const oneWord = spelled(WORD, `must ${ANY_CASE}, ${BOTH_ENDS} (e.g. 'MyName',  o
 export const isDns1123Label = format(
   atMost(63),
   bans(whole(`${LABEL}(\\.${LABEL})+`), 'must not contain dots'),
-  // This rule lets a domain pass, because the one above has a better message for it.
+  // Match DOMAIN instead of LABEL, so that a name with dots gets only the more specific message above.
   spelled(DOMAIN, `a lowercase RFC 1123 label ${LOWER_CASE} or '-', ${BOTH_ENDS} (e.g. 'my-name',  or '123-abc'`, LABEL),
 );
 
@@ -77,7 +77,7 @@ export const isRelaxedEnvVarName = format(
   bans(/[^ -~]|=/, "a valid environment variable name must consist only of printable ASCII characters other than '='"),
 );
 
-/** Secrets have the same keys. */
+/** Checks a key in a ConfigMap or a Secret. */
 export const isConfigMapKey = format(
   atMost(253),
   spelled('[-._a-zA-Z0-9]+', `a valid config key must ${ANY_CASE} (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name'`),

@@ -4,7 +4,7 @@ import type { Random } from '#host';
 export interface BackOffOptions {
   readonly initialMs: number;
   readonly maxMs: number;
-  /** Default 2. */
+  /** The multiplier from one delay to the next. Defaults to 2. */
   readonly factor?: number;
   /** Each delay is multiplied by a random factor from 1 to 1 + jitter. Defaults to 0. */
   readonly jitter?: number;

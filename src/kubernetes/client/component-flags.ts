@@ -35,7 +35,7 @@ export const LEADER_FLAGS: FlagNames = Object.freeze({
     leader-elect-resource-name leader-elect-resource-namespace master`,
 });
 
-/** Only some releases have these flags, so the components' own tables leave them out. */
+/** The flags that only some releases have. The components' own flag tables leave them out. */
 const CHANGED_FLAGS: readonly (Availability & { readonly components: readonly string[]; readonly flags: FlagNames })[] = [
   { components: ['kubelet'], until: 'kubeletLegacyFlagsRemoved', flags: { bool: 'register-schedulable', string: 'cloud-config' } },
   { components: ['kubelet'], until: 'podInfraImageFlagRemoved', flags: { string: 'pod-infra-container-image' } },
@@ -74,7 +74,10 @@ export function removedFlagWarnings(component: string, release: Release, { names
   return removed.map(({ name, until }) => removalWarning(`The flag --${name}`, until!));
 }
 
-/** Drops the program's own name from the start of its arguments: the real images run whatever a container's `args` begin with. */
+/**
+ * Drops the program's own name if it's the first argument. Manifests may start `args` with it, because the real images run whatever comes
+ * first.
+ */
 export const withoutProgramName = (name: string, argv: readonly string[]): readonly string[] =>
   argv[0]?.split('/').at(-1) === name ? argv.slice(1) : argv;
 

@@ -4,7 +4,7 @@ import { gatesOf, switchGates, type Release } from '#releases';
 import { errorMessage, parseGoBool, type Flags } from '#stdlib';
 import { removedFlagWarnings } from './component-flags.ts';
 
-/** A malformed pair only gets a warning, because a stored cluster that has one must still start. */
+/** Parses one `name=value` pair. A malformed one only gets a warning, because a stored cluster that has one must still start. */
 function parseGate(pair: string, warn: (message: string) => void): [string, boolean][] {
   const [name = '', value] = pair.split(/=(.*)/).map((part) => part.trim());
   try {
@@ -18,8 +18,8 @@ function parseGate(pair: string, warn: (message: string) => void): [string, bool
 }
 
 /**
- * Returns the release as a component runs it. `--feature-gates` overrides the gates of its configuration file.
- * It also warns about removed flags that still work. Throws an Error with the components' text for a gate of another release.
+ * Returns the release with this component's feature gates applied. `--feature-gates` overrides the gates in its configuration file. It also
+ * warns about removed flags that still work. Throws the real component's error for a gate that only another release has.
  */
 export function configuredRelease(
   component: string,

@@ -13,7 +13,7 @@ export interface ComponentManual {
   readonly printsUsage?: boolean;
 }
 
-/** Cobra prints an empty value for a flag that has none. */
+/** Formats a flag's help line as cobra does, split into the name with its type and the description with its default. */
 function flagLine(line: string): { head: string; text: string } {
   const [name = '', type = '', preset = '', about = ''] = line.split('|');
   const head = name === 'v' ? `  -v, --v ${type}` : `      --${name}${type ? ` ${type}` : ''}`;

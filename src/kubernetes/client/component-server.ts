@@ -33,7 +33,7 @@ export interface ComponentServerOptions extends Trust {
   readonly network: Network;
   readonly telemetry: Telemetry;
   readonly port: number;
-  /** `--bind-address`; 0.0.0.0 binds all. */
+  /** The `--bind-address` to listen on. 0.0.0.0 means all addresses. */
   readonly address?: string;
   /** If set, the port serves TLS. */
   readonly identity?: Identity;
@@ -169,8 +169,8 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
 }
 
 /**
- * The serving identity of a component: the files of `--tls-cert-file` and `--tls-private-key-file`, or a certificate it
- * signs itself at each start (`name@time`), which is why kubeadm's probes do not verify it.
+ * Returns a component's serving certificate and key, from `--tls-cert-file` and `--tls-private-key-file`. Without those, it creates a
+ * self-signed one (`name@time`) at each start, which is why kubeadm's probes don't verify it.
  */
 export function servingIdentity(
   crypto: Crypto,

@@ -28,16 +28,16 @@ export interface LeadingContext {
   readonly throttled: Throttled;
 }
 
-/** A component: names, default port, and what it does while it leads. */
+/** Describes a leader-elected component: its name, its default port, and what it does as the leader. */
 export interface LeaderComponent {
-  /** Also the name of its Lease: `kube-scheduler`. */
+  /** The component's name, such as `kube-scheduler`. Its Lease has the same name. */
   readonly name: string;
   readonly port: number;
   /** Supplies the missing value if only one of --kube-api-qps and --kube-api-burst is given. */
   readonly defaultRate: RateLimit;
   /** Starts the work; returns when everything is started. A rejection ends the process with code 1. */
   readonly lead: (context: LeadingContext) => Promise<void>;
-  /** The scheduler gives its Lease up after SIGTERM, and the controller managers don't. */
+  /** Whether to release the Lease after SIGTERM. The scheduler does, and the controller managers don't. */
   readonly releasesLease?: boolean;
   readonly checks?: ComponentServerOptions['checks'];
 }
@@ -64,7 +64,7 @@ function kubeconfigsOf(process: Process): ConfigAt {
 const masterConfig = (process: Process, path: string | undefined, server: string): RestConfig =>
   path ? readKubeconfig(process, path, { server }) : restConfigOf({}, process.files, '', process.crypto, { server });
 
-/** A resumed component serves the certificate that it had made for itself, unless that has expired. */
+/** Returns the self-signed certificate from the checkpoint after a resume, or creates one if it's missing or has expired. */
 function checkpointedIdentity({ checkpoint, crypto, clock }: Process, create: () => Identity): Identity {
   const saved = checkpoint.keep(
     'serving',
@@ -85,7 +85,7 @@ async function serve(
   release: Release,
 ): Promise<void> {
   const { files, crypto, network, clock } = process;
-  // Both files must load. One client then serves for token reviews and access reviews.
+  // Load both kubeconfigs, so that either one's errors are reported. Only the first is used, for both token reviews and access reviews.
   const configs: RestConfig[] = [];
   for (const path of [flags.get('authorization-kubeconfig'), flags.get('authentication-kubeconfig')])
     if (path) configs.push(configAt(path));

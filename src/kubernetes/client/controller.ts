@@ -29,7 +29,7 @@ export interface ControllerContext<Settings = unknown> {
   readonly signal: AbortSignal;
 }
 
-/** One source of keys. */
+/** Connects an informer to a controller's work queue. */
 export interface Watch {
   readonly informer: Pick<Informer<KubeObject>, 'synced'>;
   /** Connects the informer with the queue; called once before the informers start. */
@@ -51,9 +51,9 @@ export interface ControllerBody {
   readonly backOff?: { readonly baseDelayMs: number; readonly maxDelayMs: number };
 }
 
-/** The definition of a controller: what the registry lists. */
+/** A controller's definition, as listed in a controller manager's registry. */
 export interface Controller<Settings = unknown> extends Availability {
-  /** As `--controllers` names it: `replicaset-controller`. */
+  /** The name used in `--controllers`, such as `replicaset-controller`. */
   readonly name: string;
   /** The ServiceAccount's name, which defaults to `name`. With '', the controller uses the process's own credentials. */
   readonly account?: string;

@@ -29,7 +29,10 @@ const STREAK_GAP_MS = 10 * 60_000;
 const COMBINED_PREFIX = '(combined from similar events): ';
 const ENTRIES_MAX = 4096;
 
-/** The Event object that repeats are counted in. Snapshots store these under `tallyKey`, so both formats must stay readable. */
+/**
+ * Tracks the Event object that counts an event's repeats. Snapshots store tallies by `tallyKey`, so this type and that key's format must
+ * stay compatible.
+ */
 interface Tally {
   readonly count: number;
   readonly firstTimestamp: Event['firstTimestamp'];
@@ -37,7 +40,7 @@ interface Tally {
   readonly resourceVersion: string | undefined;
 }
 
-/** The distinct messages of similar events that came without a long gap. */
+/** A run of similar events without a long gap between them, and its distinct messages. */
 interface Streak {
   readonly messages: readonly Event['message'][];
   readonly lastMs: number;
@@ -51,13 +54,13 @@ function keyOf({ source, involvedObject: object }: Event, ...details: (string | 
 
 const streakKey = (event: Event): string => keyOf(event, event.type, event.reason, event.reportingComponent, event.reportingInstance);
 
-/** All combined events of a streak share one tally, whatever their messages are. */
+/** Returns the key under which an event's repeats are counted. Combined events share one key, whatever their messages are. */
 const tallyKey = (event: Event): string =>
   event.message?.startsWith(COMBINED_PREFIX)
     ? streakKey(event)
     : keyOf(event, event.involvedObject.fieldPath, event.type, event.reason, event.message);
 
-/** Replaces an entry and returns the new value. A full map forgets the entry that was replaced longest ago. */
+/** Updates an entry and returns the new value. If the map is full, the least recently updated entry is evicted. */
 function renew<T>(map: Map<string, T>, key: string, next: (previous: T | undefined) => T): T {
   const value = next(map.get(key));
   map.delete(key);
@@ -84,7 +87,7 @@ function repeatOf(event: Event, { count, firstTimestamp, name, resourceVersion }
   };
 }
 
-/** With a checkpoint, the counts survive a snapshot. Streaks and rate limits start over. */
+/** Creates a correlator. With a checkpoint, the counts survive a snapshot, but aggregation and rate limits start over. */
 export function eventCorrelator(clock: Clock, checkpoint?: Checkpoint): EventCorrelator {
   const tallies = checkpoint?.map<Tally>('known') ?? new Map<string, Tally>();
   const streaks = new Map<string, Streak>();

@@ -45,12 +45,15 @@ export function referenceOf(object: KubeObject): ObjectReference {
 
 const subjectOf = (subject: EventSubject): ObjectReference => ('reference' in subject ? subject.reference : referenceOf(subject));
 
-/** `web-1.17f3a…`: the subject's name and the time in hexadecimal nanoseconds. */
+/** Builds an Event's name, such as `web-1.17f3a…`, from the subject's name and the time in hexadecimal nanoseconds. */
 function eventName(reference: ObjectReference, nowMs: number, serial: number): string {
   return `${reference.name}.${(BigInt(Math.floor(nowMs * 1000)) * 1000n + BigInt(serial % 1000)).toString(16)}`;
 }
 
-/** The scheduler and the kubelet can report on one pod at the same lab instant, and their Events must not get the same name. */
+/**
+ * Shifts the time in a core/v1 Event's name. Otherwise the kubelet's and the scheduler's Events could get the same name when both report on
+ * one pod at the same instant.
+ */
 const NAME_OFFSET_MS = 0.5;
 
 /** A recorder of core/v1 Events with aggregation, counting and the spam filter. */
@@ -97,7 +100,7 @@ export function eventRecorder(options: EventRecorderOptions): EventRecorder {
         reportingComponent: component,
         reportingInstance: host ?? '',
       };
-      // Sent in the order they were correlated, so that a patch finds the event its predecessor created.
+      // Send events in the order that they're correlated, so that a patch never overtakes the create that it depends on.
       const correlation = correlator.correlate(event);
       if (correlation.action !== 'drop') send(correlation.event.metadata.name, () => write(correlation));
     },
@@ -136,18 +139,18 @@ async function createSeriesEvent(client: RestClient, event: EventsV1Event): Prom
   }
 }
 
-/** The API server refuses a longer note. */
+/** The longest `note` that the API server accepts. */
 const NOTE_BYTES_MAX = 1024;
 
 function truncatedNote(note: string): string {
   const bytes = new TextEncoder().encode(note);
   if (bytes.length <= NOTE_BYTES_MAX) return note;
   const suffix = ' ...';
-  // A character that was cut in the middle decodes as a replacement character.
+  // Drop a trailing replacement character, which appears if the cut splits a multibyte character.
   return new TextDecoder().decode(bytes.subarray(0, NOTE_BYTES_MAX - suffix.length)).replace(/\uFFFD$/, '') + suffix;
 }
 
-/** A recorder of events.k8s.io/v1 Events; `host` is the machine's name. Repeats count into the series of the first. */
+/** Creates a recorder of events.k8s.io/v1 Events. `host` is the machine's name. Repeats increase the first Event's `series.count`. */
 export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventRecorder {
   const { client, clock, component } = options;
   const send = eventSender(clock, options.telemetry);

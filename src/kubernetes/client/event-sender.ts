@@ -6,7 +6,7 @@ import { errorMessage } from '#stdlib';
 const MAX_QUEUED = 5_000;
 const MAX_TRIES = 12;
 const RETRY_MS = 10_000;
-/** A backlog drains at the kubelet's eventRecordQPS of 50. Sending in groups lets etcd batch the writes. */
+/** How many events are sent together, and how often. This matches the kubelet's eventRecordQPS of 50, and lets etcd batch the writes. */
 const GROUP = { size: 25, everyMs: 500 } as const;
 
 interface Queued {

@@ -13,7 +13,7 @@ export interface FrontProxyRules {
   readonly extraPrefixes: readonly string[];
 }
 
-/** Reads the rules from flags. Only the API server has no default headers. */
+/** Reads the rules from the `--requestheader-*` flags. Every component except the API server has default header names (`hasDefaults`). */
 export function frontProxyRules(flags: Flags, { hasDefaults }: { readonly hasDefaults: boolean }): FrontProxyRules {
   const list = (name: string, usual: string): readonly string[] => (hasDefaults && !flags.given(name) ? [usual] : flags.list(name));
   return {

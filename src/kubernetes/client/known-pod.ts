@@ -1,4 +1,7 @@
-/** During an upgrade, the API server accepts pods with fields that an older kubelet, scheduler or controller doesn't act on. */
+/**
+ * Hides the pod fields that a component's release doesn't know. During an upgrade, the API server accepts fields that an older kubelet,
+ * scheduler or controller doesn't act on.
+ */
 import type { Container, Pod } from '#api';
 import type { Change, Release } from '#releases';
 
@@ -10,7 +13,7 @@ const containersOf = ({ initContainers, containers, ephemeralContainers }: Spec)
   ...((ephemeralContainers ?? []) as Container[]),
 ];
 
-/** Every release knows sidecars, which are init containers with the policy Always. */
+/** Lists a pod's containers except sidecars (init containers with restartPolicy Always), whose `restartPolicy` every release knows. */
 const withoutSidecars = ({ initContainers, containers }: Spec): Container[] => [
   ...(initContainers ?? []).filter(({ restartPolicy }) => restartPolicy !== 'Always'),
   ...containers,
@@ -42,5 +45,5 @@ export function podKnownTo(release: Release, pod: Pod): Pod {
 export const observedGenerationOf = (release: Release, { metadata: { generation } }: Pod): { observedGeneration?: number } =>
   generation && release.has('PodObservedGenerationTracking') ? { observedGeneration: generation } : {};
 
-/** The scheduler records this as a LabLimitation, and so does the kubelet for a pod that names its node. */
+/** The message of the LabLimitation event that the scheduler records, or the kubelet if the pod already names its node. */
 export const NO_DEVICES_NOTICE = "A pod with resourceClaims can't start, because nothing allocates devices in this lab.";

@@ -44,7 +44,7 @@ export interface Kubeconfig {
 export interface RestConfig {
   /** A URL such as `https://10.0.0.10:6443`, optionally with a path prefix. */
   readonly server: string;
-  /** Name the server's certificate must carry, where it is not the host of `server`. */
+  /** The name that the server's certificate must have, if it differs from the host in `server`. */
   readonly serverName?: string;
   /** CAs that sign the server's certificate. */
   readonly rootCas?: readonly Certificate[];
@@ -115,7 +115,7 @@ export function parseKubeconfig(text: string, path: string): Kubeconfig {
   }
 }
 
-/** Data given inline or by file; a relative path starts at the kubeconfig's directory. */
+/** Reads a certificate or key that's either inline or in a file. A relative path starts at the kubeconfig's directory. */
 function readPart(
   files: Files,
   directory: string,

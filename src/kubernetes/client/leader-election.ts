@@ -29,12 +29,12 @@ export interface LeaderElectionOptions {
   readonly name: string;
   /** Default `kube-system`. */
   readonly namespace?: string;
-  /** `<host name>_<uuid>`. */
+  /** The candidate's unique name, in the form `<host name>_<uuid>`. */
   readonly identity: string;
   readonly leaseDurationMs?: number;
   readonly renewDeadlineMs?: number;
   readonly retryPeriodMs?: number;
-  /** Gives the Lease up when `signal` aborts, so that a standby needn't wait for it to expire. */
+  /** Releases the Lease when `signal` aborts, so that a standby doesn't have to wait for it to expire. */
   readonly releasesOnCancel?: boolean | undefined;
   /** Records the `LeaderElection` event "x became leader". */
   readonly events?: EventRecorder;
@@ -107,7 +107,7 @@ export function leaderElect(options: LeaderElectionOptions, signal: AbortSignal)
       input,
       resumeFrom,
     });
-    // A leader that was frozen past its deadline is about to lose the Lease.
+    // Resume leading only if the renew deadline hasn't passed. A leader that was frozen past it is about to lose the Lease.
     if (resumeFrom && actor.describe().delay?.remainingMs) options.onStartedLeading();
     actor.send({ type: 'RETRY' });
   });

@@ -40,11 +40,11 @@ export function planLease(
   return { ...fresh, leaseTransitions: (old.leaseTransitions ?? 0) + 1 };
 }
 
-/** The methods reject with the client's errors. */
+/** One candidate's access to the Lease. Its methods reject with the REST client's errors. */
 export class LeaseLock {
   /** The Lease as it was last read or written. */
   lease: Lease | undefined;
-  /** Any change to the spec restarts the lease duration, which is measured on this process's own clock. */
+  /** When this process last saw the spec change, on its own clock. The lease duration counts from then. */
   #changedMs = 0;
   #reportedLeader = '';
   /** False until this process has seen the Lease itself. A copy from a checkpoint may be stale. */
@@ -80,7 +80,7 @@ export class LeaseLock {
     return true;
   }
 
-  /** The holder writes without reading first. It reads the Lease only if that fails. */
+  /** Renews the Lease. The holder first tries to write without reading, and reads the Lease only if that fails. */
   async renew(): Promise<boolean> {
     const { identity, telemetry, requestLimits } = this.options;
     if (this.#isObserved && this.lease?.spec?.holderIdentity === identity) {
@@ -94,7 +94,7 @@ export class LeaseLock {
     return (await this.isAvailable()) && this.write();
   }
 
-  /** Empties the Lease if this candidate still holds it. It reads first, because a canceled renewal may have arrived. */
+  /** Clears the holder if it's still this candidate. It reads the Lease first, because a canceled renewal may still have been applied. */
   async release(): Promise<void> {
     const { client, name, namespace, identity, clock, requestLimits } = this.options;
     if (this.lease?.spec?.holderIdentity !== identity) return;

@@ -1,10 +1,12 @@
-/** Client-side throttling, for `--kube-api-qps` and `--kube-api-burst`. Unlike a real component, one that is given neither has no limit. */
+/**
+ * Client-side throttling, for `--kube-api-qps` and `--kube-api-burst`. Unlike in Kubernetes, a component without either flag has no limit.
+ */
 import type { Clock, Telemetry } from '#host';
 import { formatDuration } from '#stdlib';
 import { tokenBucket } from './back-off.ts';
 import { clientOver, type RawRequest, type RestClient } from './rest-client.ts';
 
-/** A longer wait than this is logged, but only one in each period. */
+/** Waits longer than this are logged, at most once per LOG_PERIOD_MS. */
 const LOGGED_WAIT_MS = 1_000;
 const LOG_PERIOD_MS = 10_000;
 
@@ -13,7 +15,10 @@ export interface RateLimit {
   readonly burst: number;
 }
 
-/** Zero means that a value isn't set, as in kubeadm's files, and a negative rate turns the limit off. Throws for an invalid value. */
+/**
+ * Builds a rate limit, or returns undefined for none. Zero means unset, as in kubeadm's files, and a negative rate turns the limit off.
+ * Throws for an invalid value.
+ */
 export function rateLimitOf(qps: unknown, burst: unknown, defaults: RateLimit): RateLimit | undefined {
   const given = { qps: qps ?? 0, burst: burst ?? 0 };
   if (typeof given.qps !== 'number') throw new Error(`clientConnection.qps: Invalid value: ${JSON.stringify(qps)}: must be a number`);
@@ -40,7 +45,7 @@ export function throttling(limit: RateLimit | undefined, clock: Clock, telemetry
       telemetry.log('info', `"Waited before sending request" ${why} verb="${method}" URL="${client.config.server}${path}"`);
     }
     async function request(raw: RawRequest): ReturnType<RestClient['request']> {
-      // A watch counts only when it's retried.
+      // Don't throttle a watch's first attempt, only its retries.
       if (!/[?&]watch=true/.test(raw.path)) await throttle(raw);
       return client.request({ ...raw, beforeRetry: () => throttle(raw) });
     }

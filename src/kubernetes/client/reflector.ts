@@ -34,11 +34,14 @@ export interface ReflectorOptions<T extends KubeObject> {
 const LIST_PAGE_SIZE = 500;
 const MIN_WATCH_SECONDS = 300;
 const BACK_OFF = { initialMs: 800, maxMs: 30_000, factor: 2, jitter: 1 } as const;
-/** A watch that ends at once without an event counts as a failure. */
+/** A watch that ends within this time without an event counts as a failure. */
 const SHORT_WATCH_MS = 1000;
 
 class Reflector<T extends KubeObject> {
-  /** '0' accepts any cached state. '' requests the latest state, and is used after a version has expired. */
+  /**
+   * The resource version for the next list. '0' accepts any cached state. '' requests the latest state, and is used after a version has
+   * expired.
+   */
   private listVersion = '0';
   /** The last resource version seen. Undefined means that a list is needed. */
   private lastVersion: string | undefined;
@@ -69,7 +72,7 @@ class Reflector<T extends KubeObject> {
       page = await client.list(resource, { ...this.selectors, limit: LIST_PAGE_SIZE, continue: page.metadata.continue, signal });
       objects.push(...page.items);
     }
-    // Items of a list carry no apiVersion and kind on a real server.
+    // Fill in apiVersion and kind, which a real server omits from a list's items.
     for (const object of objects) {
       object.apiVersion ??= apiVersionOf(resource);
       object.kind ??= resource.kind;
@@ -112,8 +115,8 @@ class Reflector<T extends KubeObject> {
       return false;
     }
     if (error instanceof StatusError && error.status.code !== 429) {
-      // A rejected watch needs a new list that is no older than the last version seen, whereas a broken one just resumes. The server is
-      // responding again, so reset the back-off.
+      // The server rejected the watch, so list again from the last version seen. (After a broken connection, the watch would just resume.)
+      // The server is responding, so also reset the back-off.
       this.delay.reset();
       this.listVersion = this.lastVersion || '0';
       this.lastVersion = undefined;

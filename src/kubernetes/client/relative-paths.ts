@@ -1,7 +1,7 @@
 /** A component that runs outside a pod may be given paths that start in its working directory, as in `--kubeconfig=admin.conf`. */
 import type { Process } from '#host';
 
-/** Returns the process with files that accept relative paths. */
+/** Returns a copy of the process whose file system accepts relative paths. */
 export function withRelativePaths(process: Process): Process {
   const { files, cwd } = process;
   if (cwd === '/') return process;

@@ -1,6 +1,6 @@
 /**
- * Failures below HTTP as client-go reports them: Go's url.Error with the method, the URL and the cause in net's words
- * (`Get "https://10.0.0.10:6443/api": dial tcp 10.0.0.10:6443: connect: connection refused`).
+ * Connection errors as client-go reports them, in the format of Go's url.Error: `Get "https://10.0.0.10:6443/api": dial tcp 10.0.0.10:6443:
+ * connect: connection refused`.
  */
 import { NetworkError, type NetworkErrorCode } from '#host';
 

@@ -4,7 +4,10 @@ import { isPathSegmentName } from '#apimachinery';
 import { encodePercent, quoteGo } from '#stdlib';
 import type { Resource } from './resource.ts';
 
-/** A name as one segment of a path. Throws client-go's error for a name that would address something else, such as the whole collection. */
+/**
+ * Validates a name for use as a path segment. Throws client-go's error for a name that would address something else, such as the whole
+ * collection.
+ */
 function pathSegment(what: 'namespace' | 'resource name', name: string): string {
   if (name === '') throw new Error(`${what} may not be empty`);
   const problems = isPathSegmentName(name);

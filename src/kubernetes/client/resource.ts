@@ -38,7 +38,10 @@ import type {
 } from '#api';
 import type { KubeObject } from '#apimachinery';
 
-/** The optional `strategy` exists only to carry the type, so that requests for a `Resource<Pod>` return Pods. */
+/**
+ * A REST resource with its object type. The optional `strategy` exists only to carry that type, so that requests for a `Resource<Pod>`
+ * return Pods.
+ */
 export type Resource<T extends KubeObject = KubeObject> = Pick<Kind<T>, 'group' | 'version' | 'kind' | 'plural' | 'scope'> &
   Partial<Pick<Kind<T>, 'strategy'>>;
 
@@ -53,7 +56,7 @@ function split(apiVersion: string): { group: string; version: string } {
   return slash < 0 ? { group: '', version: apiVersion } : { group: apiVersion.slice(0, slash), version: apiVersion.slice(slash + 1) };
 }
 
-/** The resources that components work with, typed, by plural. Others come from #api's registry. */
+/** Typed resources for the kinds that components use, keyed by plural. For other kinds, use #api's registry. */
 export const resources = Object.freeze({
   namespaces: clusterScoped<Namespace>('v1', 'Namespace', 'namespaces'),
   nodes: clusterScoped<Node>('v1', 'Node', 'nodes'),

@@ -34,7 +34,7 @@ export interface RestClientOptions {
   readonly config: RestConfig;
   /** For example, `kube-scheduler/v1.33.0 (linux/amd64) kubernetes/60a317e/leader-election`. */
   readonly userAgent: string;
-  /** Each request waits for this, for example until there is a token. */
+  /** Awaited before each request, for example to wait until a token is available. */
   readonly beforeRequest?: () => Promise<void>;
 }
 
@@ -59,7 +59,7 @@ export interface RequestOptions {
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
   readonly traceparent?: string;
-  /** Objects may come without their managed fields. */
+  /** Allows the returned objects to omit `managedFields`. */
   readonly isTrimmed?: boolean;
 }
 export interface ListOptions extends RequestOptions {
@@ -106,13 +106,15 @@ export interface RestClient {
     options?: RequestOptions & { resourceVersion?: string; subresource?: string },
   ): Promise<T>;
   list<T extends KubeObject>(resource: Resource<T>, options?: ListOptions): Promise<KubeList<T>>;
-  /** Resolves when the server has answered 200; the events then come until the server ends the watch or `stop` is called. */
+  /**
+   * Starts a watch, and resolves once the server responds with 200. Events then arrive until the server ends the watch or `stop` is called.
+   */
   watch<T extends KubeObject>(resource: Resource<T>, options?: WatchOptions): Promise<WatchStream<T>>;
-  /** Creates in the object's namespace; with `subresource` below the object's name (pods/x/binding). */
+  /** Creates the object in its namespace. With `subresource`, it posts to a path below the object's name, such as pods/x/binding. */
   create<T extends KubeObject, R extends KubeObject = T>(resource: Resource<T>, object: R, options?: WriteOptions): Promise<R>;
   update<T extends KubeObject>(resource: Resource<T>, object: T, options?: WriteOptions): Promise<T>;
   updateStatus<T extends KubeObject>(resource: Resource<T>, object: T, options?: WriteOptions): Promise<T>;
-  /** `force` only for apply. */
+  /** Patches an object. `force` applies only to server-side apply. */
   patch<T extends KubeObject>(
     resource: Resource<T>,
     name: string,
@@ -136,13 +138,13 @@ const PATCH_MEDIA_TYPES: Readonly<Record<PatchType, string>> = {
 };
 const DEFAULT_TIMEOUT_MS = 60_000;
 
-/** These requests write nothing, although they aren't GET requests. */
+/** Matches the paths of requests that change nothing, although they aren't GET requests. */
 const WITHOUT_EFFECT = /reviews(?:\?|$)|\/(?:token|exec|attach|portforward)(?:\?|$)|[?&]dryRun=/;
 
 /** Records that a user's request changed the cluster. A request without a response counts too, because it may have been applied. */
 function noteChange({ noteChange }: Network, { method, path, body }: RawRequest, status = 0): void {
   if (!noteChange || method === 'GET' || method === 'HEAD' || (status >= 400 && status < 500) || WITHOUT_EFFECT.test(path)) return;
-  // A deletion and an eviction carry their options in the body.
+  // Check the body for a dry run too, because deletions and evictions send their options there.
   const options = body as { dryRun?: unknown; deleteOptions?: { dryRun?: unknown } } | undefined;
   if (!options?.dryRun && !options?.deleteOptions?.dryRun) noteChange();
 }
@@ -152,7 +154,7 @@ function encodeBody(body: unknown): BodyChunk | undefined {
   return typeof body === 'string' || body instanceof Uint8Array ? body : formatJson(body);
 }
 
-/** A client that is configured with a timeout passes it to the server, which then queues the request for less time. */
+/** Adds the configured timeout as a query parameter, so that the server limits how long it queues the request. */
 export function pathWithTimeout({ path, timeoutMs }: RawRequest, config: RestConfig): string {
   if (!config.timeoutMs || timeoutMs === Infinity || /[?&]timeout=/.test(path)) return path;
   return `${path}${path.includes('?') ? '&' : '?'}timeout=${formatDuration(config.timeoutMs)}`;
@@ -237,7 +239,7 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
     async request(request) {
       if (options.beforeRequest) await options.beforeRequest();
       const timeoutMs = request.timeoutMs ?? config.timeoutMs;
-      // Without a timeout of the caller's, each attempt has the default one.
+      // A timeout from the caller covers all attempts together. Without one, each attempt gets the default timeout.
       const attempt = (leftMs?: number): Promise<HttpResponse> =>
         send(request, timeoutMs === undefined ? DEFAULT_TIMEOUT_MS : (leftMs ?? timeoutMs));
       const response = await (request.repeats === false ? attempt() : sendWithRetries(clock, timeoutMs ?? Infinity, request, attempt));

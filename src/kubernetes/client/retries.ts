@@ -14,7 +14,10 @@ function retryAfterMs({ status, headers }: HttpResponse): number | undefined {
   return text !== undefined && /^\d+$/.test(text) ? Number(text) * 1000 : undefined;
 }
 
-/** `timeoutMs` covers all attempts, and `send` gets what is left of it. Returns undefined if it ends between two attempts. */
+/**
+ * Sends a request, and retries it after each Retry-After. `timeoutMs` covers all attempts, and `send` gets the remaining time. Returns
+ * undefined if the time runs out between two attempts.
+ */
 export async function sendWithRetries(
   clock: Clock,
   timeoutMs: number,

@@ -14,7 +14,7 @@ export interface ServerAddress {
   address(): string;
 }
 
-/** Throws unless the URL uses http or https. */
+/** Parses a server URL. Throws unless it uses http or https. */
 export function resolveServer(server: string, files: Files | undefined): ServerAddress {
   const url = new URL(server);
   const protocol = url.protocol === 'http:' ? 'http' : url.protocol === 'https:' ? 'https' : undefined;

@@ -17,7 +17,7 @@ const GENERIC: Readonly<Record<number, readonly [StatusReason, string]>> = {
   504: ['Timeout', 'the server was unable to return a response in the time allotted, but may still be processing the request'],
 };
 
-/** For responses with status 400 and up. */
+/** Builds the error for a response with status 400 or higher. */
 export function statusErrorOf(code: number, text: string, method: string, path: string): StatusError {
   const body = maybeJson(text);
   if (isStatus(body)) return new StatusError(body);

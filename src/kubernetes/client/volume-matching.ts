@@ -4,7 +4,7 @@ import { compareQuantity, parseQuantity, quantityValue, selectorFromLabelSelecto
 
 /** Marks a claim or volume that the controller bound, as opposed to one that a user pre-bound. */
 const BOUND_BY_CONTROLLER = 'pv.kubernetes.io/bound-by-controller';
-/** On a claim whose binding is complete. */
+/** Marks a claim whose binding is complete. */
 export const BIND_COMPLETED = 'pv.kubernetes.io/bind-completed';
 /** The scheduler's choice of a node, for claims that wait for their first consumer. */
 export const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
@@ -22,7 +22,9 @@ const betaClass = 'volume.beta.kubernetes.io/storage-class';
 export const classOf = ({ metadata, spec }: PersistentVolumeClaim | PersistentVolume): string =>
   metadata.annotations?.[betaClass] ?? spec?.storageClassName ?? '';
 
-/** A claim that was created from an exported manifest counts as bound too, because it keeps the annotation. */
+/**
+ * Whether a claim has the bind-completed annotation. A claim that was created from an exported manifest has it too, and so counts as bound.
+ */
 export const wasBound = (claim: PersistentVolumeClaim): boolean => claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
 
 /** Whether a volume is reserved for a claim. */
@@ -38,7 +40,7 @@ export function isFor({ spec }: PersistentVolume, claim: PersistentVolumeClaim):
 const sizeOf = (volume: PersistentVolume): ReturnType<typeof parseQuantity> =>
   parseQuantity(String(volume.spec?.capacity?.['storage'] ?? '0'));
 
-/** Why a volume can't serve a claim, in the controller's words. */
+/** Returns the PV controller's message for why a volume doesn't match a claim, or undefined if it matches. */
 export function volumeMismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (volume.metadata.deletionTimestamp) return `the volume is marked for deletion "${volume.metadata.name}"`;
   if (storageBytes(volume.spec?.capacity) < storageBytes(claim.spec?.resources?.requests)) return 'requested PV is too small';

@@ -7,7 +7,7 @@ export interface WatchStream<T extends KubeObject = KubeObject> extends AsyncIte
   stop(): void;
 }
 
-/** `explain` converts a NetworkError into the error to throw. */
+/** Decodes a watch response into events. `explain` converts a NetworkError into the error to throw. */
 export function decodeWatch<T extends KubeObject>(
   response: HttpResponse,
   explain: (error: NetworkError) => unknown,

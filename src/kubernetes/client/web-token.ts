@@ -10,7 +10,7 @@ export function webKeyOf(crypto: Crypto, publicKey: Uint8Array): Readonly<Record
     const [x, y] = [encodeBase64Url(publicKey.slice(1, 33)), encodeBase64Url(publicKey.slice(33, 65))];
     return { use: 'sig', kty: 'EC', kid, crv: 'P-256', alg: 'ES256', x, y };
   }
-  // DER puts a zero before a number whose first bit is set.
+  // Strip the leading zero byte that DER adds to an integer whose first bit is set.
   const [n, e] = readDer(readDer(publicKey)[0]!.content).map(({ content }) => encodeBase64Url(content.slice(content[0] === 0 ? 1 : 0)));
   return { use: 'sig', kty: 'RSA', kid, alg: 'RS256', n: n!, e: e! };
 }

@@ -7,7 +7,7 @@ import { tokenBucket } from './back-off.ts';
 
 export interface WorkQueue {
   add(key: string): void;
-  /** If the key is already waiting for a delay, the earlier time wins. */
+  /** Adds the key after a delay. If it's already waiting, the earlier time wins. */
   addAfter(key: string, ms: number): void;
   /**
    * Adds the key after its back-off, which by default doubles from 5 ms up to 1,000 s. All keys share a limit of 10 retries per second,
@@ -31,9 +31,9 @@ export interface WorkQueueOptions {
   readonly name: string;
   readonly clock: Clock;
   readonly telemetry?: Telemetry;
-  /** Default 5 ms. */
+  /** The first retry delay. Defaults to 5 ms. */
   readonly baseDelayMs?: number;
-  /** Default 1,000,000 ms. */
+  /** The longest retry delay. Defaults to 1,000 s. */
   readonly maxDelayMs?: number;
 }
 

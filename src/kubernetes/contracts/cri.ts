@@ -6,7 +6,7 @@
  * Streaming: `Runtime/GetContainerEvents`, `Runtime/Exec`, `Runtime/Attach`, `Runtime/PortForward`.
  */
 
-/** The loopback port that stands for the runtime's socket. */
+/** The loopback port that the lab uses in place of the runtime's Unix socket. */
 export type Port = 10010;
 
 /** A sandbox is ready as long as its pause container runs. */
@@ -23,7 +23,7 @@ export interface PodSandboxMetadata {
 
 export interface PodSandboxConfig {
   readonly metadata: PodSandboxMetadata;
-  /** Kernel parameters of its namespaces, by name. */
+  /** The kernel parameters to set in the sandbox's namespaces, by name. */
   readonly sysctls?: Readonly<Record<string, string>>;
   readonly hostname: string;
   readonly labels: Readonly<Record<string, string>>;
@@ -33,19 +33,19 @@ export interface PodSandboxConfig {
   /** The pod's cgroup as a path, from a kubelet with the cgroupfs driver. Without it, the pod is in a systemd slice. */
   readonly cgroupParent?: string;
   readonly portMappings?: readonly PortMapping[];
-  /** The limit of the pod's control group. It has one only if every container has one. */
+  /** The memory limit of the pod's cgroup. Set only if every container has a memory limit. */
   readonly memoryLimitBytes?: number;
   /** All containers together have to stay within these pod-level limits. */
   readonly sharedLimits?: Limits;
   readonly sharedCpuRequestMillis?: number;
-  /** It decides which slice holds the pod's control group. */
+  /** The pod's QoS class, which decides the systemd slice that holds its cgroup. */
   readonly qosClass?: string;
   readonly dnsServers: readonly string[];
   readonly dnsSearches: readonly string[];
   readonly dnsOptions: readonly string[];
 }
 
-/** A limit of 0 means none. */
+/** CPU and memory limits. 0 means no limit. */
 export interface Limits {
   readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
@@ -60,19 +60,19 @@ export interface PortMapping {
   readonly hostIp: string;
 }
 
-/** A sandbox as lists show it. */
+/** A sandbox as `ListPodSandbox` returns it. */
 export interface PodSandbox {
   readonly id: string;
   readonly metadata: PodSandboxMetadata;
   readonly state: PodSandboxState;
-  /** Wall milliseconds. */
+  /** The wall-clock time in epoch milliseconds. */
   readonly createdAt: number;
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
 }
 
 export interface PodSandboxStatus extends PodSandbox {
-  /** Empty for host network. */
+  /** The pod's IP address. Empty with host networking. */
   readonly ip: string;
   readonly hostNetwork: boolean;
 }
@@ -88,13 +88,13 @@ export interface CriMount {
   /** Path on the machine. */
   readonly hostPath: string;
   readonly readOnly: boolean;
-  /** On a tmpfs. */
+  /** Whether the mount is backed by a tmpfs. */
   readonly isInMemory?: boolean;
-  /** An image volume has this instead of a path on the machine. */
+  /** The image to mount for an image volume, which has no `hostPath`. */
   readonly image?: { readonly reference: string; readonly subPath: string };
 }
 
-/** CPU is in millicores and memory in bytes. A limit of 0 means none. */
+/** The settings for creating a container. CPU is in millicores and memory in bytes. A limit of 0 means none. */
 export interface ContainerConfig {
   readonly metadata: ContainerMetadata;
   /** Image reference as resolved by PullImage. */
@@ -119,7 +119,7 @@ export interface ContainerConfig {
   readonly oomScoreAdj?: number;
   readonly cpuLimitMillis: number;
   readonly memoryLimitBytes: number;
-  /** The lab's addition: plain data for the image. Neither the kubelet nor the runtime reads it. */
+  /** Not in the real CRI: data that's passed through to the image's simulated program. Neither the kubelet nor the runtime reads it. */
   readonly imageData?: unknown;
 }
 
@@ -156,7 +156,7 @@ export interface ContainerSecurity {
 }
 
 export interface SecurityProfile {
-  /** It's `RuntimeDefault`, `Unconfined` or `Localhost`. */
+  /** `RuntimeDefault`, `Unconfined` or `Localhost`. */
   readonly profileType: string;
   /** An AppArmor profile's name, or a seccomp profile's path. */
   readonly localhostRef?: string;
@@ -169,7 +169,7 @@ export interface ContainerUser {
   readonly supplementalGroups: readonly number[];
 }
 
-/** A container as lists show it; times in wall milliseconds. */
+/** A container as `ListContainers` returns it. Times are in epoch milliseconds. */
 export interface Container {
   readonly id: string;
   readonly podSandboxId: string;
@@ -194,7 +194,7 @@ export interface ContainerStatus extends Container {
   readonly mounts: readonly CriMount[];
   /** Path of the log file on the machine. */
   readonly logPath: string;
-  /** Undefined until it has been started. */
+  /** The user that the container runs as. Undefined until it has started. */
   readonly user?: ContainerUser;
 }
 
@@ -222,13 +222,16 @@ export interface Image {
   readonly sizeBytes: number;
   /** The user ID that the image runs as. 0 is root. */
   readonly uid: number;
-  /** The name in its `USER`. It's empty if that is a number or missing, and absent if the lab doesn't know the real image's user. */
+  /**
+   * The user name in the image's `USER`. Empty if `USER` is numeric or missing, and undefined if the lab doesn't know the real image's
+   * user.
+   */
   readonly username?: string;
   /** The image spec's annotations. */
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
-/** How often and how long a CPU limit has held a container back. */
+/** How often and for how long a CPU limit has throttled a container. */
 export interface CpuThrottling {
   readonly periods: number;
   readonly throttledPeriods: number;
@@ -242,7 +245,7 @@ export interface ContainerStats {
   readonly labels: Readonly<Record<string, string>>;
   readonly timestampMs: number;
   readonly cpuUsageNanoseconds: number;
-  /** Only a container with a CPU limit has this. */
+  /** Set only for a container with a CPU limit. */
   readonly throttling?: CpuThrottling;
   readonly memoryWorkingSetBytes: number;
   readonly rootFsUsedBytes: number;
@@ -269,7 +272,7 @@ export type ExecMessage =
   | { readonly stderr: Uint8Array }
   | { readonly exitCode: number };
 
-/** `Runtime/Version`. */
+/** The response to `Runtime/Version`. */
 export interface VersionResponse {
   readonly version: string;
   readonly runtimeName: string;
@@ -290,7 +293,7 @@ export interface StatusResponse {
   readonly conditions: readonly RuntimeCondition[];
 }
 
-/** `Runtime/RunPodSandbox`. */
+/** The request for `Runtime/RunPodSandbox`. */
 export interface RunPodSandboxRequest {
   readonly config: PodSandboxConfig;
 }
@@ -310,7 +313,7 @@ export interface PodSandboxFilter {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** `Runtime/CreateContainer`. */
+/** The request for `Runtime/CreateContainer`. */
 export interface CreateContainerRequest {
   readonly podSandboxId: string;
   readonly config: ContainerConfig;
@@ -358,7 +361,7 @@ export interface ExecSyncResponse {
  */
 export interface ImageRequest {
   readonly image: string;
-  /** The lab's addition, for a pull from lab.local: the data of the image's ConfigMap. */
+  /** Not in the real CRI: for a pull from lab.local, the data of the ConfigMap that defines the image. */
   readonly definition?: Readonly<Record<string, string>>;
 }
 

@@ -1,21 +1,24 @@
-/** Components record these decisions for the lab's scenes. The API server and the scheduler put them into a span, as JSON. */
+/**
+ * The authorization, admission and scheduling decisions that the lab's UI explains. The API server and the scheduler record them in a span
+ * attribute, as JSON.
+ */
 
-/** One RBAC rule has to match a request in all of these. */
+/** The parts of a request that an RBAC rule must all match. */
 export type RulePart = 'verb' | 'resource' | 'group' | 'name' | 'namespace';
 
 export interface NamedBinding {
-  /** It's `namespace/name`, or `/name` for a ClusterRoleBinding. */
+  /** The binding's `namespace/name`, or `/name` for a ClusterRoleBinding. */
   readonly key: string;
   readonly binding: string;
   readonly role: string;
 }
 
 export interface ConsideredRule extends NamedBinding {
-  /** Every cluster has this role. */
+  /** Whether the role is one of Kubernetes' default roles. */
   readonly isBuiltIn: boolean;
-  /** Every cluster has this binding. */
+  /** Whether the binding is one of Kubernetes' default bindings. */
   readonly isDefault: boolean;
-  /** An empty `namespace` means the whole cluster, and an empty `name` any name. */
+  /** What the rule allows. An empty `namespace` means the whole cluster, and an empty `name` means any name. */
   readonly grants: Readonly<Record<RulePart, readonly string[]>>;
   readonly misses: readonly RulePart[];
 }
@@ -24,9 +27,9 @@ export interface Authorization {
   readonly user: string;
   readonly asked: Readonly<Record<RulePart, string>>;
   readonly isAllowed: boolean;
-  /** These bindings would apply to a refused request, but their roles don't exist. */
+  /** The bindings that would apply to a denied request, but whose roles don't exist. */
   readonly dangling: readonly NamedBinding[];
-  /** The closest match comes first. Empty if RBAC didn't make the decision. */
+  /** The rules that RBAC considered, closest match first. Empty if RBAC didn't make the decision. */
   readonly rules: readonly ConsideredRule[];
 }
 
@@ -40,13 +43,13 @@ export interface Access {
   refusedAt?: string | undefined;
   /** The admission plugin that ran last. */
   plugin?: string | undefined;
-  /** Each mutating plugin has its changes here, as `field: value`. */
+  /** The changes that each mutating admission plugin made, as `field: value`. */
   readonly changes: Record<string, readonly string[]>;
   readonly isDryRun: boolean;
   message?: string;
 }
 
-/** CPU is in thousandths, and memory in bytes. */
+/** A resource that a node has too little of. CPU is in millicores, and memory in bytes. */
 export interface Shortage {
   readonly resource: string;
   readonly wanted: number;
@@ -59,12 +62,12 @@ type Amounts = readonly [milliCpu: number, memoryBytes: number];
 /** A node as the scheduler saw it. */
 export interface SeenNode {
   readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[] | undefined;
-  /** It has only the labels that the pod's placement rules name. */
+  /** The node's labels, limited to those that the pod's selectors and affinities mention. */
   readonly labels: Readonly<Record<string, string | undefined>>;
   readonly allocatable: Amounts;
-  /** Excludes the pod that is being scheduled. */
+  /** The total requests of the node's pods, excluding the pod that is being scheduled. */
   readonly requested: Amounts;
-  /** This includes the pod, and the defaults that scoring assumes for containers without requests. */
+  /** The requests used for scoring. They include this pod, and the defaults that scoring assumes for containers without requests. */
   readonly scored: Amounts;
 }
 
@@ -73,7 +76,7 @@ export interface Scheduling {
   readonly node?: string;
   readonly wanted: Amounts;
   readonly nodes: Readonly<Record<string, SeenNode>>;
-  /** These plugins ran in this order, unless a pre-filter had decided already. */
+  /** The filter plugins, in the order that they ran. They're skipped if a pre-filter has already decided. */
   readonly filters?: readonly string[];
   readonly scores?: readonly { readonly name: string; readonly total: number; readonly byPlugin: Readonly<Record<string, number>> }[];
   readonly rejected: Readonly<
@@ -83,8 +86,8 @@ export interface Scheduling {
 
 /** The state of a pod's port, as reported by its node's kernel. */
 export interface PortState {
-  /** These ports accept connections from other pods. */
+  /** The ports that accept connections from other pods. */
   readonly listening: readonly number[];
-  /** These NetworkPolicies let only some clients reach the port, or none. */
+  /** The NetworkPolicies that restrict the port, and whether they allow some clients or none. */
   readonly policies?: { readonly names: readonly string[]; readonly allows: 'some' | 'none' };
 }

@@ -1,4 +1,4 @@
-// The kinds of dynamic resource allocation share this warning.
+// The warning, shared by the dynamic resource allocation kinds, that the lab doesn't allocate devices.
 
 export const NO_DEVICES_WARNING = 'Nothing allocates devices in this lab, so a pod that needs a ResourceClaim stays Pending.';
 

@@ -20,8 +20,8 @@ export const takesPattern = (name: string, isMethod: boolean): boolean =>
   name === 'matches' || (isMethod && Object.hasOwn(FUNCTIONS, name));
 
 /**
- * Calls `matches`, `find` or `findAll`. Throws CelError. A literal pattern that Go would reject still runs, because validation now refuses
- * those, so it must have been stored by an earlier lab version.
+ * Calls `matches`, `find` or `findAll`. Throws CelError. A literal pattern may use Perl syntax that Go rejects. Validation refuses such a
+ * pattern today, but one that an earlier lab version stored must keep working.
  */
 export function callWithPattern(
   name: string,

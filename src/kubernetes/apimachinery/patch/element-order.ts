@@ -3,10 +3,10 @@ import { deepEqual } from '../equality.ts';
 import { goMapText } from '../field-errors.ts';
 import type { JsonObject } from '../meta.ts';
 
-/** A well-formed patch has a list that can't be merged. The API server reports this with code 500. */
+/** Thrown when a patch is well-formed, but has a list that can't be merged. The API server reports this with code 500. */
 export class ListMergeError extends Error {}
 
-/** Whether two list elements are the same one: equal merge keys, or equal scalars for a list without key. */
+/** Whether two list elements have the same identity: equal merge keys, or equal values if the list has no merge key. */
 function sameElement(a: unknown, b: unknown, mergeKey: string): boolean {
   if (!mergeKey) return deepEqual(a, b);
   return deepEqual((a as JsonObject | null)?.[mergeKey], (b as JsonObject | null)?.[mergeKey]);
@@ -44,7 +44,7 @@ export function inElementOrder(
   return [...result, ...own.slice(next)];
 }
 
-/** Throws an Error in Kubernetes' words for an element without its merge key. */
+/** Throws a ListMergeError with Kubernetes' message if an element lacks its merge key. */
 export function requireKey(item: JsonObject, mergeKey: string): void {
   if (mergeKey && item[mergeKey] === undefined)
     throw new ListMergeError(`map: ${goMapText(item)} does not contain declared merge key: ${mergeKey}`);

@@ -12,9 +12,9 @@ export interface JsonPatchOperation {
 
 /** The API server refuses longer patches. */
 const maxOperations = 10_000;
-/** How much the copy operations of one patch may add, as in the API server: each one can double the document. */
+/** The most bytes that one patch's `copy` operations may add, as in the API server. Without a limit, each could double the document. */
 const maxCopiedLength = 3 * 1024 * 1024;
-/** The managed fields of an object repeat its shape a few levels further down. */
+/** The extra nesting depth to allow for `managedFields`, which mirrors the object's structure a few levels deeper. */
 const managedFieldsDepth = 8;
 
 /** Checks a decoded body. Throws badRequest with the API server's text for anything but a list of operations. */
@@ -111,7 +111,7 @@ function applied(document: unknown, operation: JsonPatchOperation): unknown {
   }
 }
 
-/** A missing field tests equal to null, as in Kubernetes' patch library. */
+/** Looks up the value for a `test` operation. A missing field counts as null, as in Kubernetes' patch library. */
 function maybeValueAt(document: unknown, tokens: readonly string[]): unknown {
   const parent = valueAt(document, tokens.slice(0, -1));
   const last = tokens[tokens.length - 1];
@@ -139,7 +139,7 @@ function checkDepth(value: unknown): unknown {
   }
 }
 
-/** The document after all operations (the given one is untouched). Throws StatusError 422 when an operation cannot be done. */
+/** Returns a patched copy of the document. Throws a StatusError with code 422 if an operation fails. */
 export function applyJsonPatch(document: unknown, operations: readonly JsonPatchOperation[]): unknown {
   let patched = deepCopy(document);
   let copiedLength = 0;

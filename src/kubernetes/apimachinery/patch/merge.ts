@@ -4,7 +4,7 @@ import type { JsonObject } from '../meta.ts';
 
 const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The target after the patch; null deletes. The given values are untouched. */
+/** Applies a merge patch without modifying its arguments. A null in the patch deletes the field. */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {
   if (!isObject(patch)) return deepCopy(patch);
   const result: JsonObject = isObject(target) ? { ...target } : {};

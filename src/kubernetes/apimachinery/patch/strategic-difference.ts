@@ -1,11 +1,11 @@
-// Creates strategic merge patches in one walk over the wanted object, with its last applied and live counterparts alongside.
-// The live value decides what is sent, and the last applied value decides what is removed, so what other clients added stays.
+// Creates strategic merge patches by walking the wanted object together with its last applied and live versions. A field is sent if it
+// differs from the live value, and removed only if it was last applied. Fields that other clients added therefore stay.
 import { deepCopy, deepEqual } from '../equality.ts';
 import { untypedSchema, type FieldSchema } from '../field-schema.ts';
 import type { JsonObject } from '../meta.ts';
 import { requireKey } from './element-order.ts';
 
-/** Three versions of one value. A counterpart may be absent or have another type. */
+/** The last applied, wanted and live versions of one value. `applied` and `live` may be absent or have another type. */
 interface Versions<T> {
   readonly applied: unknown;
   readonly wanted: T;
@@ -13,7 +13,7 @@ interface Versions<T> {
   readonly isThreeWay: boolean;
 }
 
-/** Fields of a patch. Some directives depend on whether they remove something, at any depth. */
+/** A part of a patch. `removes` says whether it deletes anything at any depth, which decides whether some directives are needed. */
 interface Fragment {
   readonly fields: JsonObject;
   readonly removes: boolean;
@@ -25,7 +25,7 @@ const asList = (value: unknown): unknown[] => (Array.isArray(value) ? value : []
 const hasFields = (object: JsonObject): boolean => Object.keys(object).length > 0;
 const nonNullNames = (object: JsonObject): string[] => Object.keys(object).filter((name) => (object[name] ?? null) !== null);
 
-/** Returns undefined if the live object needs no change. For a list item, `strategies` are those of the list. */
+/** Returns the patch for one object, or undefined if it needs no change. For a list item, `strategies` are the list's patch strategies. */
 function objectFragment(versions: Versions<JsonObject>, schema: FieldSchema, strategies: readonly string[]): Fragment | undefined {
   const [applied, wanted, live] = [asObject(versions.applied), versions.wanted, asObject(versions.live)];
   const fields: JsonObject = {};
@@ -84,7 +84,10 @@ function listFragment(name: string, versions: Versions<unknown[]>, schema: Field
   return { fields, removes };
 }
 
-/** Items can share a key, as port 53 does for TCP and UDP. They're paired from the end, so each group lists its last item first. */
+/**
+ * Groups list items by merge key. Items can share a key, as port 53 does for TCP and UDP. Those are paired from the end, so each group
+ * lists its last item first.
+ */
 function groupByKey(list: readonly unknown[], mergeKey: string): Map<string, JsonObject[]> {
   const groups = new Map<string, JsonObject[]>();
   for (const item of list.map(asObject)) {
@@ -95,7 +98,7 @@ function groupByKey(list: readonly unknown[], mergeKey: string): Map<string, Jso
   return groups;
 }
 
-/** The entries for a list of objects: new and changed items, then deletions. */
+/** Returns the patch entries for a list of objects: new and changed items first, and then deletions. */
 function itemFragments(versions: Versions<unknown[]>, schema: FieldSchema): Fragment[] {
   const [applied, wanted, live] = [asList(versions.applied), versions.wanted, asList(versions.live)];
   const { mergeKey, items = untypedSchema, patchStrategies } = schema;
@@ -118,8 +121,9 @@ function itemFragments(versions: Versions<unknown[]>, schema: FieldSchema): Frag
 }
 
 /**
- * When `kubectl apply` removes anything from a list, it sends all new values for a key in one entry, preferably one that removes.
- * That's why dropping one of two environment variables with the same name deletes both.
+ * Combines the patch entries that share a merge key, as `kubectl apply` does when it removes anything from a list. All new values go into
+ * one entry, preferably one that also removes something. That's why dropping one of two environment variables with the same name deletes
+ * both.
  */
 function poolByKey(items: readonly Fragment[], mergeKey: string): JsonObject[] {
   const entries = new Map<Fragment, JsonObject>();

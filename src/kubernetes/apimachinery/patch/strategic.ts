@@ -28,7 +28,7 @@ function mergesLists(schema: FieldSchema): boolean {
   return schema.patchStrategies.includes('merge');
 }
 
-/** The object after the patch (the given ones are untouched). Throws an Error with Kubernetes' text for a malformed patch. */
+/** Returns a patched copy of the object. Throws an Error with Kubernetes' message for a malformed patch. */
 export function applyStrategicMergePatch(original: JsonObject, patch: JsonObject, schema: FieldSchema): JsonObject {
   return mergedObject(deepCopy(original), patch, schema) as JsonObject;
 }
