@@ -1,14 +1,14 @@
-/** haproxy.cfg and keepalived.conf both split a line into words much as a shell does. */
+/** Splits lines into words for haproxy.cfg and keepalived.conf, which both quote much as a shell does. */
 
 const PART = /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/g;
-/** Each matches a word or a comment. The key has the characters that start a comment. */
+/** Patterns that match a word or a comment, keyed by the characters that start a comment. */
 const TOKENS = {
   '#': /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s#])+|#.*/g,
   '#!': /(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s#!])+|[#!].*/g,
 } as const;
 const ESCAPES: Readonly<Record<string, string>> = { r: '\r', n: '\n', t: '\t' };
 
-/** Returns the words before the comment. `expand` gets the text between double quotes. */
+/** Splits a line into unquoted words, and drops its comment. `expand` transforms text that was in double quotes. */
 export function tokenize(line: string, commentStarts: keyof typeof TOKENS, expand: (text: string) => string = (text) => text): string[] {
   const unquote = (_: string, double?: string, single?: string, escaped = ''): string =>
     double === undefined

@@ -5,7 +5,7 @@ export class Base64Error extends Error {
   override readonly name = 'Base64Error';
 }
 
-/** This many bytes fit safely into the arguments of one call. */
+/** How many bytes can safely be passed as the arguments of one `String.fromCharCode` call. */
 const CHUNK_BYTES = 8_192;
 
 /** Returns a string that has one character for each byte, or for each UTF-16 unit. */

@@ -6,7 +6,7 @@ export interface Edit {
   readonly line: string;
 }
 
-/** Above this many differing lines the script is no longer minimal: everything between the equal ends is replaced. */
+/** The most edits to search for. Beyond that, everything between the common prefix and suffix is reported as replaced. */
 const MAX_EDITS = 4_000;
 
 function withoutEnds(a: readonly string[], b: readonly string[]): { head: number; tail: number } {
@@ -17,7 +17,7 @@ function withoutEnds(a: readonly string[], b: readonly string[]): { head: number
   return { head, tail };
 }
 
-/** Returns whether a round reaches its entry `at` by adding a line instead of removing one. */
+/** Whether the best path to entry `at` of this round comes from adding a line (moving down in the edit graph) instead of removing one. */
 const goesDown = (before: Int32Array, at: number, depth: number): boolean => at === 0 || (at !== depth && before[at - 1]! < before[at]!);
 
 /** Myers' forward pass. Returns the furthest point on each diagonal for every round, or undefined after MAX_EDITS rounds. */
@@ -76,7 +76,7 @@ function diffLines(a: readonly string[], b: readonly string[]): Edit[] {
   ];
 }
 
-/** A run of an edit script with its context. */
+/** A group of nearby edits, with the unchanged lines around them. */
 export interface Hunk {
   /** 1-based first lines (0 for an empty side) and counts. */
   readonly fromLine: number;
@@ -115,7 +115,7 @@ export function hunksOf(edits: readonly Edit[], context: number): Hunk[] {
   return hunks;
 }
 
-/** The lines of a text; a last line without its newline is marked. */
+/** Splits a text into lines. If the last one has no newline, it gets diff's "No newline at end of file" marker. */
 function linesOf(text: string): string[] {
   if (text === '') return [];
   const lines = text.split('\n');

@@ -10,7 +10,7 @@ const SECOND_MS = 1_000;
 const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** Go counts nanoseconds in 64 bits, which is about 292 years. */
+/** The longest Go duration. Go counts nanoseconds in 64 bits, which is about 292 years. */
 const DURATION_MAX_MS = 2 ** 63 / 1e6;
 
 type Units = readonly (readonly [ms: number, ...names: string[]])[];

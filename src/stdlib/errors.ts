@@ -5,7 +5,7 @@ export function errorMessage(error: unknown): string {
   return isError(error) ? error.message : String(error);
 }
 
-/** Unlike `instanceof`, it also recognizes an error from another frame. */
+/** Whether a value is an Error. Unlike `instanceof`, it also recognizes one from another frame. */
 export const isError = (error: unknown): error is Error =>
   error instanceof Error || ['[object Error]', '[object DOMException]'].includes(Object.prototype.toString.call(error));
 

@@ -47,7 +47,7 @@ export interface Flags {
   list(name: string): readonly string[];
   /** The long names of the flags that were given. */
   readonly names: readonly string[];
-  /** The long names of the flags that were given and that the program hasn't asked for so far. */
+  /** The long names of the flags that were given, but that the program hasn't read yet. */
   unread(): readonly string[];
   /** Each flag on the command line, in order, by its long name and with its value as it was typed. */
   readonly entries: readonly (readonly [name: string, value: string])[];
@@ -78,7 +78,7 @@ interface Reading {
   readonly args: readonly string[];
   readonly specs: readonly FlagSpec[];
   readonly options: FlagOptions;
-  /** The plain values by long name. */
+  /** The normalized values, by the flag's long name. */
   readonly values: Map<string, string[]>;
   readonly entries: [name: string, value: string][];
   /** The index of the next word. */
@@ -132,7 +132,7 @@ function readNamed(reading: Reading, word: string): void {
   set(reading, spec, value, name);
 }
 
-/** pflag reads shorthands byte by byte, and quotes the byte as if it were a character. */
+/** Quotes an unknown shorthand for an error message. Like pflag, it quotes only the first byte, as if that were a character. */
 function quoteShorthand(letters: string): string {
   const [byte = 0] = new TextEncoder().encode(letters.slice(0, 2));
   return `'${byte === 0x22 ? '"' : quoteGo(String.fromCharCode(byte)).slice(1, -1).replace("'", "\\'")}'`;

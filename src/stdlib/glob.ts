@@ -32,7 +32,7 @@ const CLASSES: Readonly<Record<string, RegExp>> = {
   xdigit: /[0-9A-Fa-f]/,
 };
 
-/** `shell` has extended groups, `fnmatch` (find, tar, apt) has none, and `redis` also negates a bracket only with `^`. */
+/** `shell` supports extended groups, and `fnmatch` (find, tar, apt) doesn't. `redis` is like `fnmatch`, but only `^` negates a bracket. */
 export type GlobDialect = 'shell' | 'fnmatch' | 'redis';
 
 /** A wildcard pattern. Its methods throw a PatternError when matching takes too long. */
@@ -58,7 +58,7 @@ class Budget {
 
 class GlobReader {
   private at = 0;
-  /** A bracket was never closed, so no later one is either. */
+  /** Whether an unclosed `[` was found. No later `[` can be closed either, so the reader skips searching for their ends. */
   private hasOpenBracket = false;
   private readonly budget = new Budget(STEPS_MAX);
 
@@ -146,7 +146,10 @@ class GlobReader {
   }
 }
 
-/** Moves through a text from its start or from its end. A position is the distance from there; lists of positions are ascending. */
+/**
+ * Matches a pattern against a text, forward or backward. A position is the distance from where the walk starts, and lists of positions are
+ * sorted.
+ */
 class Walk {
   constructor(
     private readonly text: string,
@@ -191,7 +194,7 @@ class Walk {
     return [...ends].sort((a, b) => a - b);
   }
 
-  /** The positions at which the parts can end when they begin at any of `starts`. */
+  /** Returns every position at which `parts` can end, if they begin at any of `starts`. */
   advance(parts: readonly Part[], starts: readonly number[]): readonly number[] {
     const { text, isBackward } = this;
     let positions = starts;

@@ -9,7 +9,7 @@ export interface TextFormat {
   readonly hasByteOrderMark: boolean;
 }
 
-/** A file is UTF-16 only if its mark says so. The text doesn't include the mark. */
+/** Decodes a file and strips its byte order mark. It's read as UTF-16 only if the mark says so, and otherwise as UTF-8. */
 export function decodeMarked(bytes: Uint8Array): TextFormat & { readonly text: string } {
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   const mark = bytes.length > 0 && bytes.length % 2 === 0 ? view.getUint16(0) : 0;

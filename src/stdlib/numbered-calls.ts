@@ -3,7 +3,7 @@
 type Abortable<Request, Reply> = (request: Request, signal: AbortSignal) => Promise<Reply>;
 type Numbered<Request, Reply> = (id: number, request?: Request) => Promise<Reply | undefined>;
 
-/** The caller's side. `send` must not reject. */
+/** Wraps `send` for the caller's side, adding an ID to each request and canceling it when its signal aborts. `send` must not reject. */
 export function sendNumbered<Request, Reply>(send: Numbered<Request, Reply>) {
   let nextId = 1;
   return (request: Request, signal?: AbortSignal): Promise<Reply | undefined> => {
@@ -14,7 +14,7 @@ export function sendNumbered<Request, Reply>(send: Numbered<Request, Reply>) {
   };
 }
 
-/** The receiver's side. Call `abortAll` if the caller disconnects. */
+/** Wraps a handler for the receiver's side, giving each request an AbortSignal. Call `abortAll` if the caller disconnects. */
 export function serveNumbered<Request, Reply>(
   handle: Abortable<Request, Reply>,
 ): {

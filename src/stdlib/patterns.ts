@@ -22,17 +22,17 @@ export interface PatternOptions {
   readonly dotAll?: boolean;
   /** Perl's `x` flag: white space and comments in the pattern are skipped. */
   readonly freeSpacing?: boolean;
-  /** The longest match wins in a dialect that prefers the first. */
+  /** Prefers the longest match, in a dialect that would otherwise take the first alternative that matches. */
   readonly longest?: boolean;
   /** The match must begin the text, be all of it, or have no word character on either side. */
   readonly anchor?: 'start' | 'whole' | 'word' | undefined;
-  /** A pattern that Go's syntax refuses is read as PCRE. Earlier versions stored such patterns, and they must keep working. */
+  /** Falls back to PCRE for a pattern that Go's syntax rejects. Earlier lab versions stored such patterns, and they must keep working. */
   readonly acceptsPerl?: boolean;
   /** `grep` tolerates stray operators. `sed` reads escapes such as `\n` and `\x41`, also inside brackets. */
   readonly program?: 'grep' | 'sed';
   /** `\d` is a digit in a POSIX dialect, as in musl, Alpine's C library. */
   readonly isMusl?: boolean;
-  /** In sed and grep, no class matches a byte that isn't UTF-8. */
+  /** For sed and grep: `.` and negated classes don't match a byte that isn't valid UTF-8. */
   readonly isUtf8?: boolean;
 }
 

@@ -15,7 +15,7 @@ export function quoteGo(text: string): string {
     else if (code === 12) out += '\\f';
     else if (code < 0x20 || code === 0x7f) out += `\\x${code.toString(16).padStart(2, '0')}`;
     else if (code < 0x80 || /[\p{L}\p{M}\p{N}\p{P}\p{S}]/u.test(char)) out += char;
-    // A template's string holds a byte that isn't UTF-8 as a lone surrogate.
+    // Print a lone surrogate as the invalid UTF-8 byte that it represents (see raw-text.ts).
     else if (code >= 0xdc80 && code <= 0xdcff) out += `\\x${(code & 0xff).toString(16)}`;
     else out += code > 0xffff ? `\\U${code.toString(16).padStart(8, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
   }

@@ -21,7 +21,7 @@ export function bytesOf(text: string | Uint8Array): Uint8Array {
   if (typeof text !== 'string') return text;
   const bytes = ENCODER.encode(text);
   if (!hasRawBytes(text)) return bytes;
-  // The encoder has written three bytes for each raw one, so the result is compacted in place.
+  // Replace the three bytes that the encoder wrote for each raw byte with the original byte, compacting the array in place.
   let [from, to] = [0, 0];
   for (let at = 0; at < text.length; at++) {
     const code = text.codePointAt(at)!;

@@ -6,7 +6,7 @@ export interface TabLayout {
   readonly padding: number;
 }
 
-/** Cells that line up share one of these, so a long cell also widens the cells above it. */
+/** A column's width. The cells that line up share one object, so a long cell also widens the cells above it. */
 interface Column {
   width: number;
 }
@@ -14,8 +14,8 @@ interface Column {
 const codePointCount = (text: string): number => (/[\ud800-\udbff]/.test(text) ? [...text].length : text.length);
 
 /**
- * Replaces each tab with spaces. A cell is the text that a tab ends, and a column ends at the first line that has no cell for it.
- * With `remembered`, columns never shrink: the array holds their widths, and is updated for the next call.
+ * Aligns text by replacing each tab with spaces. Each tab ends a cell, and a column spans consecutive lines that have a cell for it. With
+ * `remembered`, columns never shrink: the array holds their widths, and is updated for the next call.
  */
 export function alignTabs(text: string, { minWidth, padding }: TabLayout, remembered?: number[]): string {
   let above: readonly { readonly column: Column }[] = [];

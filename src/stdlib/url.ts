@@ -3,12 +3,12 @@ import { quoteGo } from './quote.ts';
 
 const URL_PARTS = /^(?:([a-z][a-z\d+.-]*):)?(?:\/\/([^/?#]*))?([^?#]*)(?:\?([^#]*))?(?:#(.*))?$/is;
 
-/** The parts keep their escapes. */
+/** A URL's parts, with their percent escapes intact. */
 export type UrlParts = Readonly<
   Record<'scheme' | 'userinfo' | 'host' | 'hostname' | 'port' | 'path' | 'opaque' | 'query' | 'fragment', string>
 >;
 
-/** Calls `refuse` with Go's reason if the URL is invalid. */
+/** Splits a URL into its parts. Calls `refuse` with Go's reason if it's invalid. */
 export function splitUrl(url: string, refuse: (reason: string) => never): UrlParts {
   if ([...url].some((char) => char < ' ' || char === '\x7f')) refuse('net/url: invalid control character in URL');
   if (url.startsWith(':')) refuse('missing protocol scheme');

@@ -10,14 +10,14 @@ const METHOD = { stored: 0, deflate: 8 } as const;
 const UNIX = { host: 3, typeMask: 0o170000, link: 0o120000 } as const;
 const END_BYTES = 22;
 const COMMENT_BYTES_MAX = 0xffff;
-/** A field with this value is in the Zip64 extra field. */
+/** The placeholder in a field whose real value is in the Zip64 extra field. */
 const IN_ZIP64 = 0xffffffff;
-/** Deflate expands data about 1,000 times at most, so a slice this large can't exhaust the memory. */
+/** How much compressed data to inflate at a time. Deflate expands it about 1,000 times at most, so one slice can't exhaust the memory. */
 const SLICE_BYTES = 16 * 1024;
 /** Names that aren't UTF-8 use IBM's code page 437. This is its upper half. */
 const CP437 =
   'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
-/** The Finder adds these. kubectl would take `._web.yaml` for a manifest. */
+/** The metadata files that macOS's Finder adds. They're skipped, because kubectl would take `._web.yaml` for a manifest. */
 const MACOS_METADATA = /^__MACOSX\/|(?:^|\/)\.DS_Store$/;
 
 const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
@@ -48,7 +48,7 @@ export interface ZipEntry {
   readonly sizeBytes: number;
   readonly isLink: boolean;
   readonly isExecutable: boolean;
-  /** Call it once, and check `sizeBytes` first, because it allocates that much. Throws ZipError. */
+  /** Unpacks the entry. Call it only once, and check `sizeBytes` first, because it allocates that much. Throws ZipError. */
   read(): Uint8Array;
 }
 
@@ -61,7 +61,7 @@ interface Header {
   readonly packedBytes: number;
   readonly sizeBytes: number;
   readonly offset: number;
-  /** 0 unless the archive was made on Unix. */
+  /** The Unix file mode, or 0 if the archive wasn't made on Unix. */
   readonly mode: number;
 }
 
@@ -74,7 +74,10 @@ function extraField(extra: Uint8Array, id: number): Uint8Array | undefined {
   return undefined;
 }
 
-/** macOS writes UTF-8 without setting the flag for it, and Windows PowerShell writes backslashes. */
+/**
+ * Decodes an entry's path. It tries UTF-8 first, because macOS doesn't set the flag for it, and converts the backslashes that Windows
+ * PowerShell writes.
+ */
 function pathOf(name: Uint8Array, extra: Uint8Array): string {
   const text = new TextDecoder().decode(extraField(extra, EXTRA.unicodePath)?.subarray(5) ?? name);
   const decoded = text.includes('\ufffd') ? Array.from(name, (byte) => CP437[byte - 128] ?? String.fromCharCode(byte)).join('') : text;
@@ -111,7 +114,7 @@ function* headersOf(archive: Uint8Array): Generator<Header> {
   }
 }
 
-/** Throws as soon as the output is longer than `sizeBytes`. */
+/** Inflates data one slice at a time. Throws as soon as the output exceeds `sizeBytes`. */
 function inflateSlices(packed: Uint8Array, sizeBytes: number): Uint8Array {
   const data = new Uint8Array(sizeBytes);
   let length = 0;
@@ -127,7 +130,7 @@ function inflateSlices(packed: Uint8Array, sizeBytes: number): Uint8Array {
 function inflate(packed: Uint8Array, sizeBytes: number): Uint8Array {
   try {
     if (sizeBytes === 0 || packed.length > SLICE_BYTES) return inflateSlices(packed, sizeBytes);
-    // A stream's buffers cost more than unpacking a small file. The extra byte reveals an output that is too long.
+    // Inflate a small file in one call, because a stream's buffers would cost more. The extra byte reveals an output that is too long.
     return inflateSync(packed, { out: new Uint8Array(sizeBytes + 1) });
   } catch (cause) {
     throw new RangeError('invalid Deflate data', { cause });

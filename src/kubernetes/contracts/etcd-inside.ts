@@ -1,6 +1,6 @@
 /** An etcd member's internal state, read over the management channel for the lab's etcd view. A real etcd doesn't expose this much. */
 
-/** The indexes of the log entries to return. */
+/** A query for a member's state. `indexes` selects the log entries to return. */
 export interface Question {
   readonly indexes?: readonly number[];
 }
@@ -27,7 +27,7 @@ export interface Client {
 export interface Lease {
   readonly id: string;
   readonly ttlSeconds: number;
-  /** Only the leader tracks the remaining time. */
+  /** The remaining time. Undefined except on the leader, which alone tracks it. */
   readonly remainingSeconds: number | undefined;
   readonly keys: number;
   readonly firstKey: string | undefined;
@@ -39,7 +39,7 @@ export interface Member {
   readonly term: number;
   readonly commit: number;
   readonly applied: number;
-  /** Earlier entries have been compacted into the snapshot. */
+  /** The first index in the member's log. Earlier entries have been compacted into the snapshot. */
   readonly firstIndex: number;
   readonly lastIndex: number;
   /** The requested entries that are in the member's log. */
@@ -52,7 +52,7 @@ export interface Member {
   readonly sizeBytes: number;
   readonly sizeInUseBytes: number;
   readonly revision: number;
-  /** Older revisions have been compacted. It's 0 or less before the first compaction. */
+  /** The revision up to which history has been compacted. 0 or less before the first compaction. */
   readonly compactRevision: number;
   /** The first key of each watcher's range. */
   readonly watched: readonly string[];

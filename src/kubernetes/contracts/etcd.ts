@@ -8,7 +8,7 @@
  * Keys and values are text; sizes count their UTF-8 bytes. A range end of '\0' means "from the key on", as in etcd.
  */
 
-/** On every response. Ids are lower-case hexadecimal. */
+/** The header of every response. IDs are lowercase hexadecimal. */
 export interface ResponseHeader {
   readonly clusterId: string;
   readonly memberId: string;
@@ -32,13 +32,13 @@ export interface KeyValue {
 export interface RangeRequest {
   readonly key: string;
   readonly rangeEnd?: string;
-  /** 0 or left out: no limit. */
+  /** The most keys to return. 0 or omitted means no limit. */
   readonly limit?: number;
-  /** 0 or left out: the newest. */
+  /** The revision to read at. 0 or omitted means the newest. */
   readonly revision?: number;
   readonly sortOrder?: 'NONE' | 'ASCEND' | 'DESCEND';
   readonly sortTarget?: 'KEY' | 'VERSION' | 'CREATE' | 'MOD' | 'VALUE';
-  /** A local read of this member, possibly stale. */
+  /** Reads this member's own data without asking the leader, so the result may be stale. */
   readonly serializable?: boolean;
   readonly keysOnly?: boolean;
   readonly countOnly?: boolean;
@@ -53,7 +53,7 @@ export interface RangeResponse {
   readonly kvs: readonly KeyValue[];
   /** Whether the limit truncated the result. */
   readonly more: boolean;
-  /** Keys in the range, whatever the limit. */
+  /** The total number of keys in the range, regardless of `limit`. */
   readonly count: number;
 }
 
@@ -116,7 +116,7 @@ export interface TxnRequest {
   readonly compare: readonly Compare[];
   readonly success: readonly RequestOp[];
   readonly failure: readonly RequestOp[];
-  /** Raises the store's revision first. Only the lab has this: a real etcd does it offline, with `--bump-revision`. */
+  /** Not in the real API: raises the store's revision before the transaction. A real etcd does this offline, with `--bump-revision`. */
   readonly skipToRevision?: number;
 }
 
@@ -130,7 +130,7 @@ export interface TxnResponse {
 /** `KV/Compact`: revisions below `revision` may no longer be read. */
 export interface CompactionRequest {
   readonly revision: number;
-  /** Wait until it is physically done on this member. */
+  /** Waits until this member has physically removed the compacted revisions. */
   readonly physical?: boolean;
 }
 
@@ -148,12 +148,12 @@ export type WatchRequest =
 export interface WatchCreateRequest {
   readonly key: string;
   readonly rangeEnd?: string;
-  /** First revision wanted; 0 or left out: from now on. */
+  /** The first revision to report. 0 or omitted reports only future changes. */
   readonly startRevision?: number;
   readonly progressNotify?: boolean;
   readonly filters?: readonly ('NOPUT' | 'NODELETE')[];
   readonly prevKv?: boolean;
-  /** 0 or left out: the server chooses. */
+  /** The ID for the watch. If it's 0 or omitted, the server chooses one. */
   readonly watchId?: number;
   readonly fragment?: boolean;
 }
@@ -161,7 +161,7 @@ export interface WatchCreateRequest {
 /** One change of one key. */
 export interface WatchEvent {
   readonly type: 'PUT' | 'DELETE';
-  /** For a DELETE only key and modRevision count. */
+  /** The changed key. For a DELETE, only `key` and `modRevision` are meaningful. */
   readonly kv: KeyValue;
   readonly prevKv?: KeyValue;
 }
@@ -201,7 +201,7 @@ export interface LeaseKeepAliveRequest {
 export interface LeaseKeepAliveResponse {
   readonly header: ResponseHeader;
   readonly id: string;
-  /** 0: the lease is gone. */
+  /** 0 if the lease no longer exists. */
   readonly ttl: number;
 }
 
@@ -214,7 +214,7 @@ export interface LeaseTimeToLiveRequest {
 export interface LeaseTimeToLiveResponse {
   readonly header: ResponseHeader;
   readonly id: string;
-  /** Seconds left; -1: no such lease. */
+  /** The seconds left, or -1 if the lease doesn't exist. */
   readonly ttl: number;
   readonly grantedTtl: number;
   readonly keys: readonly string[];
@@ -235,7 +235,7 @@ export interface MemberListResponse {
   readonly members: readonly Member[];
 }
 
-/** An alarm that a member has raised: no space left, or data that differ from the others'. */
+/** An alarm that a member has raised: it's out of space, or its data differs from the other members'. */
 export interface AlarmMember {
   readonly memberId: string;
   readonly alarm: 'NOSPACE' | 'CORRUPT';
@@ -254,7 +254,7 @@ export interface StatusResponse {
   readonly raftAppliedIndex: number;
   readonly errors: readonly string[];
   readonly isLearner: boolean;
-  /** etcd 3.5 reports neither of these. */
+  /** This field and `dbSizeQuota` are reported only by etcd 3.6 and later. */
   readonly storageVersion?: string;
   readonly dbSizeQuota?: number;
 }

@@ -1,6 +1,6 @@
 /**
- * An API server's load, as it gives it to `telemetry.onLoad`. The counts run from the start of its process, so a reader gets rates from the difference
- * between two answers that have the same `startedMs`.
+ * The load counters that API servers and etcd members report through `telemetry.onLoad`. They count from the start of the process, so rates
+ * come from the difference between two readings with the same `startedMs`.
  */
 
 export interface RequestCounts {
@@ -9,7 +9,7 @@ export interface RequestCounts {
   readonly rejected: number;
   /** The total queue time of the requests that have left their queues. */
   readonly waitedMs: number;
-  /** The requests that got a seat or stopped waiting for one. */
+  /** The requests that left their queue, because they got a seat (a concurrency slot) or stopped waiting. */
   readonly dequeued: number;
   readonly finished: number;
   /** The sum of the time for which the finished requests held their seats. */
@@ -19,7 +19,7 @@ export interface RequestCounts {
 /** The requests of one user at one priority level. */
 export interface ClientLoad extends RequestCounts {
   readonly user: string;
-  /** This is empty if API Priority and Fairness is off. */
+  /** The priority level's name. Empty if API Priority and Fairness is off. */
   readonly level: string;
   readonly flowSchema: string;
   /** The pods whose tokens were used in the last minute, as `namespace/name`. */
@@ -45,12 +45,12 @@ export interface LevelLoad extends RequestCounts {
 }
 
 export interface ApiLoad {
-  /** Both times are on the machine's monotonic clock. */
+  /** When the process started. Like `atMs`, it's on the machine's monotonic clock. */
   readonly startedMs: number;
   readonly atMs: number;
-  /** The list is bounded: a new client replaces the one that has been quiet for longest. */
+  /** The load by client. When the list is full, a new client replaces the one that has been idle the longest. */
   readonly clients: readonly ClientLoad[];
-  /** This is empty if API Priority and Fairness is off. */
+  /** The load by priority level. Empty if API Priority and Fairness is off. */
   readonly levels: readonly LevelLoad[];
 }
 
@@ -58,10 +58,10 @@ export interface ApiLoad {
 export interface EtcdLoad {
   readonly startedMs: number;
   readonly atMs: number;
-  /** The entries that it has written to its log. */
+  /** The number of entries written to the member's log. */
   readonly writes: number;
   readonly fsyncs: number;
-  /** The total duration of those fsyncs. */
+  /** The total duration of all fsyncs. */
   readonly fsyncMs: number;
   /** How long the current fsync has been running, or 0. */
   readonly pendingFsyncMs: number;

@@ -11,7 +11,10 @@ export interface AuthorityFiles {
   readonly key: string;
 }
 
-/** `renew` reissues certificates that need renewal. `expire` injects the expiry fault and `heal` ends it; both also renew the others. */
+/**
+ * `renew` reissues the certificates that are due. `expire` injects the certificate expiry fault, and `heal` ends it. Both also renew any
+ * other certificates that are due.
+ */
 export type CertificateAction = 'renew' | 'expire' | 'heal';
 
 /** Asks a machine to change the cluster certificates on its disk. The machine doesn't store the CA keys. */
@@ -32,15 +35,15 @@ export interface BootMessage {
   readonly seed: string;
   /** How many times this machine was powered on; raised by the lab at each power-on. */
   readonly incarnation: number;
-  /** Wall clock at power-on, lab milliseconds. */
+  /** The lab's wall-clock time at power-on, in milliseconds. */
   readonly wallMs: number;
-  /** `memory` where storage is denied or the lab is ephemeral. */
+  /** Where the disk is stored. It's `memory` if the browser denies storage or the lab is ephemeral. */
   readonly storage: 'indexeddb' | 'memory';
   /** The input for the first boot (cloud-init), such as role settings and the kubeadm configuration. Plain data, read by `cluster/`. */
   readonly provisioning: Readonly<Record<string, unknown>>;
-  /** Carried out before any program starts. */
+  /** A certificate change to apply before any program starts. */
   readonly certificates?: CertificateOrder;
-  /** The machine continues from a snapshot, whose disk it has. It runs nothing until it's released. */
+  /** The memory to resume from, if the machine's disk comes from a snapshot. The machine then runs nothing until `release` is called. */
   readonly resume?: MachineMemory | undefined;
   /** For stored clusters. `save` keeps a copy of the machine's memory on disk, `resume` also starts from it, and `discard` deletes it. */
   readonly memory?: 'resume' | 'save' | 'discard' | undefined;
@@ -75,7 +78,7 @@ export interface ComponentStatus {
   readonly facts?: Readonly<Record<string, unknown>>;
 }
 
-/** A machine sends at most about 20 batches per second. */
+/** The telemetry that a machine has collected since its last batch. It sends at most about 20 batches per second. */
 export interface TelemetryBatch {
   readonly machine: string;
   readonly incarnation: number;
@@ -141,7 +144,7 @@ export interface LogRecord {
   readonly attributes?: Readonly<Record<string, string | number | boolean>>;
 }
 
-/** Resource counts, for checking that a dead process leaks nothing. */
+/** Counts of a machine's open resources, for checking that an exited process leaks nothing. */
 export interface MachineCounts {
   readonly processes: number;
   readonly timers: number;
@@ -171,7 +174,7 @@ export interface DiskImage {
   readonly records: readonly { readonly set: string; readonly key: string; readonly value: string }[];
 }
 
-/** A piece of a machine's memory or files in a snapshot. Only the machine knows what it means. */
+/** One entry of a machine's memory or files in a snapshot. It's opaque to everything but the machine. */
 export type ImageEntry = readonly [key: string, text: string];
 
 /** The state that a machine needs to resume, apart from its disk. */
@@ -180,7 +183,7 @@ export interface MachineMemory {
   readonly entries: readonly ImageEntry[];
 }
 
-/** A machine's files are either among the records of `disk`, or in `files`. */
+/** A snapshot of a machine's disk. Its files are stored either among the records of `disk`, or separately in `files`. */
 export interface DiskContents {
   readonly disk: DiskImage;
   readonly files: readonly ImageEntry[];
@@ -209,15 +212,15 @@ export interface HeldMachine {
   /** The size of its files. */
   readonly usedBytes: number;
   readonly changeCount: number;
-  /** Whether it runs a command or a container that would start over at a resume. The cluster's own components don't count. */
+  /** Whether the machine runs a command or a container that a resume would restart. The cluster's own components don't count. */
   readonly hasWork: boolean;
-  /** Whether a user's command is part of that work. */
+  /** Whether the machine runs a user's command that a resume would restart. */
   readonly hasCommands: boolean;
 }
 
 /** The lab's calls to a machine. The lab enforces its own timeout on them. */
 export interface MachineManagement {
-  /** Applies at this machine's network card, to frames that arrive from the machine at `peerAddress`. Resolves when in force. */
+  /** Sets a fault on the frames that this machine receives from `peerAddress`. Resolves once it's in effect. */
   linkFault(peerAddress: string, fault: LinkFault): Promise<void>;
   diskFault(fault: 'full' | 'read-only' | 'corrupt-tail' | 'none', latencyMs: number): Promise<void>;
   clockSkew(skewMs: number): Promise<void>;
@@ -232,19 +235,19 @@ export interface MachineManagement {
   counts(): Promise<MachineCounts>;
   /** The lifecycles that run on the machine. They are sent only on request, never with telemetry. */
   lifecycles(): Promise<readonly Lifecycle[]>;
-  /** All its files as they are now, and the batches that wait to be written back. */
+  /** Returns the machine's current files, including unsynced changes, and the log batches that haven't been written to disk yet. */
   pageCache(): Promise<DiskImage>;
-  /** Notes the machine's state for a snapshot, and stops it until `release`. With `isWhole`, everything counts as changed. */
+  /** Captures the machine's state for a snapshot, and pauses it until `release`. With `isWhole`, everything counts as changed. */
   hold(isWhole: boolean): Promise<HeldMachine>;
   release(): Promise<void>;
   origin(): Promise<MachineOrigin>;
-  /** From now on, the machine keeps its memory on its disk. Resolves when it could resume from there. */
+  /** Starts saving the machine's memory to its disk continuously. Resolves once it could resume from that disk. */
   startSaving(): Promise<void>;
-  /** Returns what had changed at the last `hold`. */
+  /** Returns the changes that the last `hold` captured. */
   collect(): Promise<MachineChanges>;
   /** Returns a running component's internal state, or undefined if it exposes none. */
   inspect(component: string, question?: unknown): Promise<unknown>;
-  /** Asks for a log of a component (journalctl, crictl logs) as recorded on this machine. */
+  /** Returns the last lines of a component's log on this machine, like journalctl or crictl logs. */
   logs(component: string, tailLines: number): Promise<readonly string[]>;
 }
 
@@ -284,7 +287,7 @@ export interface Lifecycle {
 export interface MachineFailure {
   readonly machine: string;
   readonly message: string;
-  /** The browser's quota refused a write. A disk fault never sets this. */
+  /** Whether the browser's storage quota rejected a write. An injected disk fault never sets this. */
   readonly isStorageFull?: boolean;
 }
 
@@ -309,7 +312,7 @@ export interface DataCentre {
   readonly time: {
     setRate(rate: number): Promise<void>;
     setFastForward(fastForward: boolean): Promise<void>;
-    /** Stops time whatever the rate is. */
+    /** Pauses or resumes lab time, without changing the rate. */
     setHeld(isHeld: boolean): Promise<void>;
     step(ms: number): Promise<void>;
     status(): TimeStatus;

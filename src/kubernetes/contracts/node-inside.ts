@@ -1,6 +1,8 @@
 /** A node's internal state, read over the management channel for the Node scene. Reading it causes no request, span or log line. */
 
-/** One attempt of a container. Its state comes from the process table, so it's true even if containerd hasn't noticed a change. */
+/**
+ * One run (attempt) of a container. Its state comes from the process table, so it's accurate even if containerd hasn't noticed a change.
+ */
 export interface Container {
   readonly id: string;
   readonly name: string;
@@ -8,7 +10,7 @@ export interface Container {
   /** How many attempts came before this one. */
   readonly attempt: number;
   readonly state: 'created' | 'running' | 'frozen' | 'exited';
-  /** It's missing until containerd has recorded the exit. */
+  /** How the container exited. Undefined until containerd has recorded the exit. */
   readonly exit?: { readonly code: number; readonly reason: string };
 }
 
@@ -18,7 +20,7 @@ export interface Sandbox {
   readonly name: string;
   readonly isRunning: boolean;
   readonly isOnHostNetwork: boolean;
-  /** It's empty on the host's network. */
+  /** The pod's IP address. Empty with host networking. */
   readonly ip: string;
   readonly containers: readonly Container[];
 }
@@ -40,7 +42,7 @@ export interface Probe {
 
 /** The result of `inspect(node, 'kubelet')`. */
 export interface Kubelet<Pod> {
-  /** Its pods, including static ones, each with the status that the kubelet has computed. The API server may not have it yet. */
+  /** The kubelet's pods, including static ones, each with its locally computed status. The API server may not have that status yet. */
   readonly pods: readonly Pod[];
   readonly probes: readonly Probe[];
 }

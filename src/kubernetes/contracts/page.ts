@@ -5,11 +5,11 @@
 
 /** The state of a file that a program reads and writes for the editor, with its own user's permissions. */
 export interface EditedFile {
-  /** It's the same in every request of one program. */
+  /** Identifies the editing session. It's the same in every request from one program. */
   readonly id: string;
   readonly machine: string;
   readonly path: string;
-  /** It's undefined if the file doesn't exist. */
+  /** The file's contents, or undefined if it doesn't exist. */
   readonly content: Uint8Array | undefined;
 }
 
@@ -24,9 +24,9 @@ export type Request =
   | { readonly kind: 'changed'; readonly file: EditedFile }
   | { readonly kind: 'download'; readonly name: string; readonly data: Uint8Array };
 
-/** An empty reply means that the page is done. */
+/** The page's reply to a request. An empty one means that the page has finished with it. */
 export interface Reply {
-  /** Why the page didn't do it. The program prints this and fails. */
+  /** Why the page couldn't handle the request. The program prints this and fails. */
   readonly error?: string;
   /** The user has saved this content. */
   readonly save?: Uint8Array;

@@ -1,6 +1,6 @@
 /** The types of etcd's peer protocol (port 2380). `Raft/Message` streams Raft messages one way, and `Raft/Members` lists the members. */
 
-/** One batch of Raft messages, in order. A receiver that is not `to`, or of another cluster, refuses it. */
+/** One batch of Raft messages, in order. The receiver rejects it if `to` or `clusterId` isn't its own. */
 export interface PeerEnvelope {
   readonly clusterId: string;
   readonly from: string;

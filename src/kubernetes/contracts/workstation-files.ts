@@ -1,16 +1,18 @@
-/** The requests behind `lab.files`. A refusal crosses threads as data, because an Error would lose its code. */
+/**
+ * The types of the file requests behind `lab.files`. Failures are returned as data, because an Error would lose its code between threads.
+ */
 
 /** A file, directory or symbolic link. */
 export interface FileEntry {
   readonly name: string;
   readonly type: 'file' | 'directory' | 'symlink';
-  /** In bytes. It's 0 for a directory. */
+  /** The size in bytes, or 0 for a directory. */
   readonly size: number;
-  /** On the workstation's clock. */
+  /** The modification time, on the workstation's clock. */
   readonly modifiedMs: number;
 }
 
-/** Why a request changed nothing. */
+/** The error for a rejected request, which has changed nothing. */
 export interface FileRefusal {
   /** A POSIX code such as `ENOENT`, or one of the lab's own: `EFBIG`, `TOO_MANY`, `OUTSIDE`, `LINK`, `DUPLICATE` or `ZIP_…`. */
   readonly code: string;

@@ -36,7 +36,7 @@ export interface LabMachine {
 /** An author's course, as `course` in the workstation's provisioning. */
 export interface Course {
   readonly id: string;
-  /** It changes with the files. */
+  /** A value that changes whenever the course's files do. */
   readonly version: string;
   readonly repository: { readonly url: string; readonly folder: string } | undefined;
   readonly servicesOnLocalhost: boolean;
@@ -48,7 +48,7 @@ export interface CourseFiles {
   readonly executables: readonly string[];
 }
 
-/** The course has new versions of these files, but the learner's were kept. The course's are in `folder`. */
+/** The files that a course update didn't overwrite, because the learner had changed them. The course's new versions are in `folder`. */
 export interface KeptFiles {
   readonly paths: readonly string[];
   readonly folder: string;
@@ -56,7 +56,7 @@ export interface KeptFiles {
 
 export interface LabAnswer {
   readonly course?: CourseFiles | undefined;
-  /** These machines were listed or added. */
+  /** The machines that were listed or added. */
   readonly machines?: readonly LabMachine[];
   /** The dashboard's URL, if it has one. */
   readonly url?: string | undefined;
@@ -72,7 +72,7 @@ export interface TerminalTab {
 
 export interface TabChoice {
   readonly tab: TerminalTab;
-  /** The screen is empty, so it first gets the tab's output from before the resume. */
+  /** Whether to replay the tab's output from before the resume, because the terminal's screen is empty. */
   readonly showsEarlierOutput: boolean;
   /** A new shell starts with the directory and variables of the tab with this number. */
   readonly copyOf?: number | undefined;
@@ -80,9 +80,11 @@ export interface TabChoice {
 
 /** The page's calls to the workstation. */
 export interface WorkstationManagement {
-  /** Tells the workstation where its programs' requests go. The lab calls it before the first shell of each boot. */
+  /**
+   * Gives the workstation the functions through which its programs call the lab. The lab calls this before the first shell of each boot.
+   */
   connectLab(askLab: AskLab, uplink: NumberedUplink): Promise<void>;
-  /** Updates the course's files in the home directory. Later lines, terminals and file operations wait for it. */
+  /** Updates the course's files in the home directory. Later commands, terminals and file operations wait until it's done. */
   copyCourse(): Promise<KeptFiles | undefined>;
   /** Runs a line in the session's shell, which is created on first use. Resolves after every `onOutput` call has been awaited, in order. */
   run(
@@ -91,11 +93,14 @@ export interface WorkstationManagement {
     options: { readonly stdin?: string; readonly session?: string },
     onOutput: (fd: 1 | 2, text: string) => Promise<void>,
   ): Promise<RunResult>;
-  /** Ctrl-C for a run. */
+  /** Interrupts a `run`, as Ctrl-C would. */
   interrupt(id: string): Promise<void>;
-  /** Lists the tabs that are open, or were open before a resume. The one that was used last comes last. */
+  /** Lists the tabs that are open, or were open before a resume. The most recently used tab is last. */
   terminalTabs(): Promise<readonly TerminalTab[]>;
-  /** Opens an interactive shell. Output is what a terminal shows; `onExit` comes once. `hasMarks` adds OSC 133 marks to it. */
+  /**
+   * Opens an interactive shell. `onOutput` receives the terminal's output, and `onExit` is called once. `hasMarks` adds OSC 133 prompt
+   * marks.
+   */
   openTerminal(
     id: string,
     options: { readonly size: { readonly columns: number; readonly rows: number }; readonly hasMarks: boolean } & Partial<TabChoice>,
@@ -108,9 +113,9 @@ export interface WorkstationManagement {
   terminalDirectory(id: string): Promise<string | undefined>;
   closeTerminal(id: string): Promise<void>;
   /**
-   * Sends a request to the control-plane endpoint (path begins with `/`) as kubernetes-admin unless it carries an authorization header.
-   * `onHead` comes once, then chunks, awaited. Rejects with the text of the network failure.
-   * A request with an `upgrade` header that is answered with 101 becomes a stream: chunks are messages, and `sendMessage` goes the other way.
+   * Sends a request to the control plane endpoint, as kubernetes-admin unless it has an Authorization header. The path starts with `/`.
+   * `onHead` is called once, and then each body chunk is delivered and awaited. Rejects with the network error's message. If a request with
+   * an `upgrade` header gets a 101, it becomes a stream: each chunk is a message, and `sendMessage` sends to the server.
    */
   fetch(
     id: string,
@@ -123,7 +128,7 @@ export interface WorkstationManagement {
     onHead: (head: FetchHead) => void,
     onChunk: (chunk: string | Uint8Array) => Promise<void>,
   ): Promise<void>;
-  /** Sends a message on an upgraded request; resolves when it was taken. */
+  /** Sends a message on an upgraded request. Resolves once the connection has accepted it. */
   sendMessage(id: string, message: Uint8Array): Promise<void>;
   /** Closes the sending side of an upgraded request. */
   endMessages(id: string): Promise<void>;
@@ -133,7 +138,7 @@ export interface WorkstationManagement {
    * renewed and containers started since `sinceWallMs` count. A rejection names the cluster's state.
    */
   awaitReady(expected: ExpectedCluster): Promise<void>;
-  /** Resolves to whether the API server answers within this much lab time. */
+  /** Resolves to whether the API server responds within `withinMs` of lab time, but no sooner than after `atLeastMs`. */
   awaitAnswer(withinMs: number, atLeastMs: number): Promise<boolean>;
   /** Creates the add-ons that were never installed, and waits for their pods. Needs a ready cluster. Failures are reported, not thrown. */
   startAddons(names: readonly string[], expected: ExpectedCluster): Promise<AddonReport>;
@@ -141,7 +146,7 @@ export interface WorkstationManagement {
   renewObjectCertificates(authorities: readonly { readonly certificate: string; readonly key: string }[]): Promise<boolean>;
   /** Runs an operation of `lab.files`. */
   fileOperation(name: keyof FileOperations, args: readonly unknown[]): Promise<FileResponse>;
-  /** One unary call to the service behind a port of the cluster, as the workstation, without a certificate. Rejects with its error's text. */
+  /** Makes one unary RPC from the workstation to a port in the cluster, without a client certificate. Rejects with the error's message. */
   dialCall(address: string, port: number, method: string, request: unknown): Promise<unknown>;
 }
 
@@ -164,13 +169,16 @@ export interface BridgeUser {
 
 /** A bridge client's identity, sent as percent-encoded JSON in the `x-bridge-identity` header. */
 export interface BridgeIdentity {
-  /** The client showed a credential that the bridge issued for this user. */
+  /** The user, if the client presented a credential that the bridge issued. */
   readonly user?: BridgeUser | undefined;
-  /** The client holds the key of this certificate chain, in base64 DER with the leaf first. The bridge hasn't checked its issuer. */
+  /**
+   * The client's certificate chain, as base64 DER with the leaf first. The client has proved that it holds the key, but the bridge hasn't
+   * checked the issuer.
+   */
   readonly chain?: readonly string[] | undefined;
-  /** The client's Authorization header, which counts only if the certificate doesn't. */
+  /** The client's Authorization header. It's used only if the certificate doesn't authenticate the client. */
   readonly authorization?: string | undefined;
-  /** A TokenReview asks about this token of the bridge. */
+  /** For a TokenReview of a token that the bridge issued: that token and its user. */
   readonly reviewed?: { readonly token: string; readonly user: BridgeUser } | undefined;
 }
 

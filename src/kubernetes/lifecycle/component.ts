@@ -9,7 +9,7 @@ import { assign, setup, type SnapshotFrom } from 'xstate';
 
 /** The effects and settings of the systemd unit that runs a component. */
 export interface ComponentUnit {
-  /** `restartCount` is the number of automatic restarts since the unit was last started on request. */
+  /** Starts the process. `restartCount` is the number of automatic restarts since the unit was last started on request. */
   spawn(restartCount: number): void;
   terminate(): void;
   /** Applies the unit's `Restart=` setting. */
@@ -26,14 +26,14 @@ export type ComponentEvent =
   | { type: 'FREEZE' }
   | { type: 'THAW' }
   | { type: 'EXITED'; detail: { exitCode: number } }
-  // The last two events come from the container's machine. It stops waiting when its pod is deleted or its kubelet exits.
+  // The back-off events come from the container's state machine. A back-off is canceled when the pod is deleted or the kubelet exits.
   | { type: 'BACK_OFF'; detail: { delayMs: number } }
   | { type: 'BACK_OFF_CANCELED' };
 
 type LiveState = 'starting' | 'running' | 'unready' | 'stopping';
 
 interface ComponentContext {
-  /** A component in a pod has no unit. */
+  /** The systemd unit. Undefined for a component in a pod. */
   readonly unit: ComponentUnit | undefined;
   readonly restartCount: number;
   readonly containerDelayMs: number;
@@ -46,7 +46,7 @@ const stop = { target: 'stopping', actions: 'terminate' } as const;
 const backOff = { target: 'back-off', actions: 'followContainerDelay' } as const;
 const freeze = (state: LiveState) => ({ target: 'frozen', actions: { type: 'resumeIn', params: state } }) as const;
 const thaw = (state: LiveState) => ({ target: state, guard: { type: 'resumesIn', params: state } }) as const;
-/** These transitions handle a process that exits although systemd didn't stop it. */
+/** The transitions for a process that exits without systemd having stopped it. */
 const exit = [
   { target: 'back-off', guard: 'shouldRestart' },
   { target: 'exited', guard: 'isInPod' },
@@ -54,7 +54,10 @@ const exit = [
   { target: 'failed' },
 ] as const;
 
-/** `stopped` and `failed` belong to units. A component in a pod is `exited` whenever it has no process and isn't in `back-off`. */
+/**
+ * The component's state machine. Only units use `stopped` and `failed`. A component in a pod is `exited` whenever it has no process and
+ * isn't in `back-off`.
+ */
 export const componentMachine = setup({
   types: { context: {} as ComponentContext, input: {} as { readonly unit?: ComponentUnit }, events: {} as ComponentEvent },
   delays: { restartDelay: ({ context }) => context.unit?.restartDelayMs() ?? context.containerDelayMs },
@@ -103,7 +106,7 @@ export const componentMachine = setup({
     exited: { on: { START: start, STOP: 'stopped', BACK_OFF: backOff } },
     failed: { on: { START: start, STOP: 'stopped' } },
     'back-off': {
-      // In a pod the delay only counts down, because the kubelet starts the next container.
+      // Only a unit restarts after the delay. In a pod, the delay is just displayed, because the kubelet starts the next container.
       after: { restartDelay: { target: 'starting', guard: 'isUnit', actions: ['countRestart', 'spawn'] } },
       on: { START: start, STOP: 'stopped', BACK_OFF: { ...backOff, reenter: true }, BACK_OFF_CANCELED: 'exited' },
     },

@@ -18,7 +18,8 @@ export type ContainerEvent = { readonly detail?: management.TransitionDetail } &
   | { readonly type: 'STOP' }
   | { readonly type: 'STOP_FAILED' }
   | { readonly type: 'EXITED'; readonly containerId: string; readonly ranMs: number }
-  // After a failed probe, the known exit is the one before the kill. If there is none, the time is infinite and no back-off begins.
+  // `sinceKnownExitMs` is for a container killed after a failed probe: its back-off counts from the exit before that kill. It's Infinity if
+  // there was no earlier exit, and then no back-off begins.
   | { readonly type: 'RESTART'; readonly sinceExitMs: number; readonly sinceKnownExitMs?: number }
   | { readonly type: 'REMOVED' } // The runtime no longer has the latest attempt, as after `crictl rm`.
   | { readonly type: 'POD_ENDED' } // The pod has finished or is terminating, so nothing restarts.
@@ -28,7 +29,7 @@ interface ContainerInput {
   readonly image: string;
   /** Requests a sync of the container's pod. */
   readonly requestSync: () => void;
-  /** The kubelet's configuration can shorten the crash back-off. */
+  /** The longest crash back-off, if the kubelet's configuration shortens it. */
   readonly maxRestartDelayMs?: number | undefined;
 }
 
@@ -37,7 +38,7 @@ interface ContainerContext extends ContainerInput {
   readonly containerId: string | undefined;
   /** How long after an exit the next restart is due. It is 0 at first, so the first restart happens at once. */
   readonly restartDelayMs: number;
-  /** How much of that delay had already passed when the kubelet noticed the exit. */
+  /** How much of `restartDelayMs` had already passed when the kubelet noticed the exit. */
   readonly sinceExitMs: number;
   readonly failedPull: { readonly atMs: number; readonly message: string; readonly delayMs: number } | undefined;
 }
@@ -62,7 +63,7 @@ const CREATED = { target: 'created', actions: 'rememberAttempt' } as const;
 const STARTED = { target: 'running', actions: 'rememberAttempt' } as const;
 const EXITED = { target: 'exited', actions: 'rememberExit' } as const;
 
-/** The container's machine. Its delays are `crashBackOff` (CrashLoopBackOff) and `pullBackOff` (ImagePullBackOff). */
+/** The container's state machine. Its delays are `crashBackOff` (CrashLoopBackOff) and `pullBackOff` (ImagePullBackOff). */
 export const containerMachine = setup({
   types: { events: {} as ContainerEvent, input: {} as ContainerInput, context: {} as ContainerContext },
   delays: {
@@ -103,7 +104,7 @@ export const containerMachine = setup({
   context: ({ input }) => ({ ...input, containerId: undefined, restartDelayMs: 0, sinceExitMs: 0, failedPull: undefined }),
   initial: 'waiting',
   states: {
-    // A kubelet that has just started finds containers in the runtime, so it can skip from here to their state.
+    // CREATED, STARTED and EXITED skip ahead, because a kubelet that has just started may find the container already in the runtime.
     waiting: { on: { PULL: 'pulling', CREATED, STARTED, EXITED } },
     pulling: {
       on: { CREATED, PULL_FAILED: { target: 'pull-back-off', actions: 'doublePullDelay' }, CREATE_FAILED: 'waiting' },
@@ -140,6 +141,6 @@ export const containerMachine = setup({
       },
     },
   },
-  // In the other states, these events change only the context.
+  // States that don't handle these events themselves only update the context.
   on: { IMAGE_CHANGED: { actions: 'resetBackOffs' }, REMOVED: { actions: 'forgetAttempt' } },
 });

@@ -1,6 +1,7 @@
 /**
  * The lifecycle of an etcd member: recovery from its disk, its Raft role, and the ways it exits. The roles are figure 4 of the Raft paper,
- * with the dissertation's pre-candidate and learner. The Raft core reports what happened, and takes the role that this machine chooses.
+ * with the dissertation's pre-candidate and learner. The Raft core reports events to this state machine, and adopts the role that it
+ * chooses.
  */
 import { setup, stateIn } from 'xstate';
 
@@ -43,14 +44,15 @@ function roleStates(prefix: string) {
     string,
     string,
   ];
-  // A pre-vote asks whether the member could win, so one that is cut off doesn't raise its term and depose a healthy leader later.
+  // Run a pre-vote first if it's enabled. It asks whether the member could win, so that an isolated member doesn't raise its term and
+  // depose a healthy leader later.
   const campaign = [{ guard: 'hasPreVote', target: preCandidate }, { target: candidate }] as const;
   const defeats = { MAJORITY_REFUSED: follower, LEADER_FOUND: follower, NEWER_TERM: follower };
   return {
     initial: follower,
     states: {
       [learner]: { on: { PROMOTED: follower } },
-      // A transfer skips the pre-vote, which the others would ignore while their leader is alive.
+      // A leadership transfer (TIMEOUT_NOW) skips the pre-vote, which other members would ignore while their leader is alive.
       [follower]: { on: { ELECTION_TIMEOUT: campaign, TIMEOUT_NOW: candidate, ADDED_AS_LEARNER: learner } },
       [preCandidate]: { on: { MAJORITY_GRANTED: candidate, ELECTION_TIMEOUT: preCandidate, ...defeats } },
       [candidate]: { on: { MAJORITY_GRANTED: leader, ELECTION_TIMEOUT: campaign, ...defeats } },
@@ -62,7 +64,7 @@ function roleStates(prefix: string) {
 const keepRole = (from: string, to: string) => ROLES.map((role) => ({ guard: stateIn(from + role), target: to + role }));
 const exits = { REMOVED: 'removed', EXITED: 'stopped' } as const;
 
-/** The member has no process in `removed`, `corrupt` and `stopped`. */
+/** The etcd member's state machine. In `removed`, `corrupt` and `stopped`, the member has no process. */
 export const etcdMemberMachine = member.createMachine({
   id: 'etcd-member',
   context: ({ input }) => input,

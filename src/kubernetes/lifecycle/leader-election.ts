@@ -4,7 +4,7 @@
  */
 import { assign, raise, setup } from 'xstate';
 
-/** The effects and settings of a candidate. Each of its three requests ends with an event. */
+/** The effects and settings of an election candidate. `check`, `acquire` and `renew` each report their result by sending an event. */
 export interface LeaseCandidate {
   /** Reads the Lease, then sends `LEASE_FREE` or `LEASE_UNAVAILABLE`. */
   check(): void;
@@ -30,7 +30,7 @@ interface ElectionContext {
   readonly renewedMs: number;
 }
 
-/** Losing the Lease is final for a process. It exits, and the next process starts as a standby. */
+/** The election's state machine. A process that loses the Lease exits, and the next process starts as a standby. */
 export const leaderElectionMachine = setup({
   types: { context: {} as ElectionContext, input: {} as LeaseCandidate, events: {} as LeaderElectionEvent },
   delays: {
@@ -39,7 +39,8 @@ export const leaderElectionMachine = setup({
     renewDeadline: ({ context }) => context.candidate.renewDeadlineMs,
   },
   guards: {
-    // After a freeze, an overdue retry or response arrives before the overdue deadline does. It must not extend the leadership.
+    // Check the clock directly. After a freeze, an overdue retry or response arrives before the overdue deadline event, and it must not
+    // extend the leadership.
     isWithinDeadline: ({ context: { candidate, renewedMs } }) => candidate.monotonicMs() - renewedMs < candidate.renewDeadlineMs,
   },
   actions: {

@@ -1,4 +1,6 @@
-/** The lifecycle of a lesson session. Its regions change independently: steps are also played while the lesson is being prepared. */
+/**
+ * The lifecycle of a lesson session. Its parallel regions change independently, so steps can run while the lesson is still being prepared.
+ */
 import { setup, stateIn } from 'xstate';
 
 type LessonEvent =
@@ -10,7 +12,10 @@ type LessonEvent =
   | { type: 'BEGIN_TASK' | 'TASK_PREPARED' | 'TASK_PASSED' | 'TASK_FAILED' }
   | { type: 'CLOSE' };
 
-/** The tag `acting` means that the step's button is doing its work, and `acted` that it has finished at least once. */
+/**
+ * The lesson's state machine. The tag `acting` means that the step's action button is running, and `acted` that it has finished at least
+ * once.
+ */
 export const lessonMachine = setup({
   types: { events: {} as LessonEvent, tags: {} as 'acting' | 'acted' },
   guards: { isOpen: stateIn({ session: 'open' }) },

@@ -19,11 +19,14 @@ export interface LifecycleClock {
 }
 
 export interface LifecycleOptions<Machine extends AnyStateMachine> {
-  /** A lesson runs on no machine, so `lab.machines.lifecycles` never lists that kind. */
+  /**
+   * The kind of thing that the lifecycle describes. `lab.machines.lifecycles` never lists `lesson`, because a lesson doesn't run on a
+   * machine.
+   */
   readonly kind: management.LifecycleKind | 'lesson';
   readonly name: string;
   readonly clock: LifecycleClock;
-  /** Pass effects and settings here. `machine.provide` would rebuild the whole machine for each actor. */
+  /** The actor's input. Pass effects and settings here, because `machine.provide` would rebuild the whole state machine for each actor. */
   readonly input?: InputFrom<Machine>;
   /** Receives each state in which the actor comes to rest, including the first, as dotted text such as `running.ready`. */
   readonly onState?: (state: string) => void;
@@ -31,7 +34,9 @@ export interface LifecycleOptions<Machine extends AnyStateMachine> {
   readonly describeTransition?: (transition: management.LifecycleTransition) => management.LifecycleTransition;
   /** A process's telemetry. It lists the lifecycle in `lab.machines.lifecycles` until the lifecycle stops or the process exits. */
   readonly telemetry?: { trackLifecycle(describe: () => management.Lifecycle): () => void };
-  /** The actor starts in this lifecycle's state, without its entry actions, and continues its history and its delay. */
+  /**
+   * A saved lifecycle to resume. The actor starts in its state without running entry actions, and continues its history and pending delay.
+   */
   readonly resumeFrom?: SavedLifecycle | undefined;
 }
 
@@ -52,11 +57,11 @@ interface PendingDelay {
 export interface LifecycleActor<Machine extends AnyStateMachine> {
   /** The current state as dotted text. */
   readonly state: string;
-  /** The current state ignores events that it has no transition for. */
+  /** Sends an event. It's ignored if the current state has no transition for it. */
   send(event: EventFromLogic<Machine>): void;
   getSnapshot(): SnapshotFrom<Machine>;
   describe(): management.Lifecycle;
-  /** Returns what `resumeFrom` takes. The named fields of the context have to be plain data. */
+  /** Returns a snapshot for `resumeFrom`, including the named context fields, which must be plain data. */
   save(...fields: (keyof SnapshotFrom<Machine>['context'])[]): SavedLifecycle;
   stop(): void;
 }
@@ -96,7 +101,10 @@ class RunningLifecycle<Machine extends AnyStateMachine> implements LifecycleActo
   readonly #untrack: (() => void) | undefined;
   readonly #transitions: management.LifecycleTransition[];
   readonly #delays = new Set<PendingDelay>();
-  /** The actor processes its events in order and notifies its subscriber once for each, and once when it starts. */
+  /**
+   * The events that were sent but not yet recorded, oldest first. The actor notifies its subscriber once at the start and once per event,
+   * so each notification takes the next entry.
+   */
   readonly #unprocessed: RecordedEvent[] = [{ type: 'STARTED' }];
   #state: string;
 
@@ -117,7 +125,7 @@ class RunningLifecycle<Machine extends AnyStateMachine> implements LifecycleActo
     this.#untrack = options.telemetry?.trackLifecycle(() => this.describe());
     let published: string | undefined;
     const { onState } = options;
-    // XState's inspection would name the event too, but it makes starting a pod measurably slower.
+    // Take the event from our own queue. XState's inspection API would supply it too, but makes starting a pod measurably slower.
     this.#actor.subscribe(({ value }: AnyMachineSnapshot) => {
       this.#record(stateText(value), this.#unprocessed.shift()!);
       if (this.#state !== published) onState?.((published = this.#state));
@@ -131,7 +139,7 @@ class RunningLifecycle<Machine extends AnyStateMachine> implements LifecycleActo
   }
 
   send(event: EventFromLogic<Machine>): void {
-    // XState warns on the console about events for an actor that has finished.
+    // Drop events for a finished actor, because XState would warn about them on the console.
     if (this.#actor.getSnapshot().status !== 'active') return;
     this.#unprocessed.push(event as RecordedEvent);
     this.#actor.send(event);
@@ -165,12 +173,15 @@ class RunningLifecycle<Machine extends AnyStateMachine> implements LifecycleActo
     this.#actor.stop();
   }
 
-  /** A retry can be pending beside a deadline. The state is waiting for the later one. */
+  /** Returns the pending delay that ends last. If both a retry and a deadline are pending, the state is waiting for the later one. */
   #pending(): PendingDelay | undefined {
     return [...this.#delays].sort((one, other) => other.endsMs - one.endsMs)[0];
   }
 
-  /** XState starts no delay for a state that an actor is restored in. Under the transition's own ID, leaving the state cancels this one. */
+  /**
+   * Schedules the rest of a saved delay, because XState starts no timers in a restored state. Using the transition's own ID makes XState
+   * cancel it when the state is left.
+   */
   #continueDelay(machine: AnyStateMachine, { ms, endsMs }: PendingDelay): void {
     const type = machine.getStateNodeById(`${machine.id}.${this.#state}`).after[0]?.eventType;
     if (type === undefined) return;

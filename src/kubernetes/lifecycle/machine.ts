@@ -1,9 +1,11 @@
-/** The lifecycle of a machine, which is a host in its own worker. It decides on power, boot, freeze, crash and the watchdog's reports. */
+/**
+ * The lifecycle of a lab machine, which is a host in its own worker. It handles power, boot, freezes, crashes and the watchdog's reports.
+ */
 import { assertEvent, setup } from 'xstate';
 
 /** One boot of a machine. */
 export interface BootRequest {
-  /** The fencing number of this boot. It is higher than that of every earlier boot. */
+  /** This boot's number, which is higher than that of every earlier boot. It fences off leftovers from those boots. */
   readonly incarnation: number;
   /** The worker must not start before this resolves, because the incarnation has to be stored first. */
   readonly mayStart: Promise<unknown>;
@@ -23,23 +25,23 @@ export interface MachineEffects {
   /** Terminates the worker, if there is one, and cancels its boot. Nothing is flushed. */
   terminateWorker(): void;
   setFrozen(isFrozen: boolean): void;
-  /** Ends the calls that are waiting for the worker. */
+  /** Rejects the management calls that are still waiting for the worker. */
   abandonCalls(): void;
 }
 
-/** Every state that has a worker can lose it in these ways. */
+/** The transitions that end a worker, shared by every state that has one. */
 const powered = {
   POWER_OFF: '#machine.off',
   CRASHED: '#machine.down',
   RESTART: { target: '#machine.booting', reenter: true, actions: 'terminateWorker' },
 } as const;
 
-/** In the states tagged `booted`, the worker has finished its boot and accepts management calls. */
+/** The lab machine's state machine. In the states tagged `booted`, the worker has finished its boot and accepts management calls. */
 export const machineMachine = setup({
   types: { events: {} as MachineEvent, context: {} as MachineEffects, input: {} as MachineEffects, tags: {} as 'booted' },
   actions: {
     startWorker: ({ context, event }) => {
-      // A worker that was stuck continues the boot that it had begun.
+      // Don't start a second worker when a stuck one responds again, because it continues the boot that it had begun.
       if (event.type === 'RESPONSIVE') return;
       assertEvent(event, ['POWER_ON', 'RESTART']);
       context.startWorker(event.boot);
@@ -58,7 +60,7 @@ export const machineMachine = setup({
     booting: { entry: 'startWorker', on: { BOOTED: 'running', BOOT_FAILED: 'down', UNRESPONSIVE: 'stuck.booting', ...powered } },
     running: { tags: 'booted', on: { FREEZE: { target: 'frozen', actions: 'freeze' }, UNRESPONSIVE: 'stuck.running', ...powered } },
     frozen: { tags: 'booted', on: { THAW: { target: 'running', actions: 'thaw' }, UNRESPONSIVE: 'stuck.frozen', ...powered } },
-    // Each child remembers the state that the machine returns to.
+    // The child states record which state to return to once the worker responds again.
     stuck: {
       entry: 'abandonCalls',
       initial: 'running',

@@ -46,7 +46,7 @@ const ENDINGS = {
   TERMINATE: 'terminating',
 } as const;
 
-/** The pod's machine. The kubelet stops its actor when a terminating pod has been cleaned up. */
+/** The pod's state machine. The kubelet stops its actor when a terminating pod has been cleaned up. */
 export const podMachine = setup({
   types: { events: {} as PodEvent, input: {} as PodInput, context: {} as PodContext },
   guards: { hasInitContainers: ({ context }) => context.hasInitContainers },
@@ -71,7 +71,7 @@ export const podMachine = setup({
         initializing: { on: { INITIALIZED: 'starting', SANDBOX_LOST: 'sandbox' } },
         starting: { on: { SANDBOX_LOST: 'sandbox' } },
       },
-      // A kubelet that has just started can find running containers at any of these steps.
+      // Accept STARTED in any of these child states, because a kubelet that has just started may find the containers already running.
       on: { STARTED: 'running', ...ENDINGS },
     },
     running: {

@@ -1,4 +1,7 @@
-/** A table of flags or commands serves every release. An entry that only some releases have names the change that added or removed it. */
+/**
+ * Filters tables of flags or commands by release. An entry that only some releases have names the change that added it (`since`) or removed
+ * it (`until`).
+ */
 import type { Change, Release } from './release.ts';
 
 export interface Availability {
@@ -6,7 +9,10 @@ export interface Availability {
   readonly until?: Change | undefined;
 }
 
-/** Whether the real release lacks the entry. If `keepsRemoved` keeps it, the program hides it in its help and warns when it's used. */
+/**
+ * Whether the real release has removed the entry. With `keepsRemoved`, the entry still works, but is hidden from the help and causes a
+ * warning.
+ */
 export const isRemovedIn = (release: Release, { until }: Availability): boolean => until !== undefined && release.has(until);
 
 /** Returns the entries that a program of this release accepts. */

@@ -9,9 +9,9 @@ interface Gate {
   readonly isOn: boolean;
 }
 
-/** These gates set every gate of a stage that isn't named itself. */
+/** The catch-all gates by stage. Each switches all gates of its stage that aren't set explicitly. */
 const STAGE_GATES: Readonly<Record<string, string>> = { ALPHA: 'AllAlpha', BETA: 'AllBeta' };
-/** Before they became stable, these features had beta API versions, which the lab doesn't serve. */
+/** The features that need a beta API version until they're stable. The lab doesn't serve those versions. */
 const NEEDS_BETA_API: readonly string[] = ['DynamicResourceAllocation', 'VolumeAttributesClass'];
 
 const tableRows = () =>
@@ -30,7 +30,10 @@ export function gatesOf(release: Release): Map<string, Gate> {
   return gates;
 }
 
-/** Throws the components' error for a gate that only other releases have, unless a stored cluster may rely on it. */
+/**
+ * Returns the warning for a gate that this release lacks. If another release has the gate, it throws the real component's error instead,
+ * unless a stored cluster may rely on the gate.
+ */
 function missingGateWarning(release: Release, name: string): string {
   const rows = tableRows().filter(({ names }) => names.includes(name));
   if (rows.length > 0 && !release.keepsRemoved && release.minor !== UNVERSIONED) throw new Error(`unrecognized feature gate: ${name}`);

@@ -29,23 +29,27 @@ export interface Release extends ReleaseRow {
   /** The program's own version, such as `v1.34.3`. */
   readonly version: string;
   readonly minor: Minor;
-  /** The cluster names no version, so features that this release removed still work, with a warning. */
+  /** Whether features that this release removed still work, with a warning. True if the cluster has no `kubernetesVersion`. */
   readonly keepsRemoved: boolean;
   /**
-   * The cluster names no version, or an earlier version of the lab created it. A wrong manifest that the lab used to accept then still
-   * works, with a `mistakeWarning`.
+   * Whether a wrong manifest that the lab used to accept still works, with a `mistakeWarning`. True if the cluster has no
+   * `kubernetesVersion`, or if an earlier version of the lab created it.
    */
   readonly toleratesMistakes?: boolean | undefined;
-  /** A component has set these feature gates to something other than their default. */
+  /** The feature gates that a component has set to something other than their default. */
   readonly switchedGates?: ReadonlyMap<string, boolean>;
   has(change: Change): boolean;
-  /** Use this only for data that records its own first release, such as the schema. */
+  /**
+   * Whether this release is `minor` or later. Use it only for data that records its own first release, such as the schema. Prefer `has`.
+   */
   includes(minor: Minor): boolean;
 }
 
 const numberOf = (version: string): number => Number(version.split('.')[1]);
 
-/** Takes a minor such as `1.34`, or a whole version. A version outside the table behaves like the nearest release. */
+/**
+ * Returns the release for a minor version such as `1.34`, or for a full version. An unsupported version behaves like the nearest release.
+ */
 export function releaseNamed(name: string = UNVERSIONED, keepsRemoved = false): Release {
   const minor = MINORS.findLast((each) => numberOf(each) <= numberOf(name)) ?? UNVERSIONED;
   const row = RELEASES[minor];
@@ -69,7 +73,7 @@ interface Running {
   };
 }
 
-/** A program without an image or package of its own has the release that its machine was installed with. */
+/** Returns a process's release: the one that its image or package sets, or else the one that its machine was installed with. */
 export const releaseOf = ({ env, installation }: Running): Release => ({
   ...releaseNamed(env[RELEASE_VARIABLE] ?? installation?.kubernetesVersion, installation?.keepsRemoved),
   toleratesMistakes: installation?.toleratesMistakes,
@@ -81,7 +85,7 @@ export function etcdVersionOf({ images }: Release): { version: string; minor: st
   return { version, minor: version.replace(/\.\d+$/, '') };
 }
 
-/** A program prints this when it does something only because of `keepsRemoved`. */
+/** The warning for a feature that works only because of `keepsRemoved`. */
 export const removalWarning = (what: string, change: Change | Minor): string =>
   `${what} was removed with Kubernetes ${change in RELEASES ? change : CHANGES[change as Change]}. It still works here because this cluster names no kubernetesVersion.`;
 
@@ -93,7 +97,10 @@ export const refusalWarning = (problem: string, change: Change): string =>
 export const mistakeWarning = (problem: string): string =>
   `This fails on a real cluster: ${problem}. It still works here, but not in a new cluster that names a kubernetesVersion.`;
 
-/** If `text` of a failed command mentions a release older than the one that the page picked, returns a line that says how to get it. */
+/**
+ * If a failed command's output mentions an older release than the cluster's default one, returns a note on how to open the lab with that
+ * release. Otherwise returns ''.
+ */
 export function olderReleaseNote({ installation }: Running, text: string): string {
   if (!installation?.keepsRemoved) return '';
   const { minor } = releaseNamed(installation.kubernetesVersion);
@@ -104,7 +111,7 @@ export function olderReleaseNote({ installation }: Running, text: string): strin
     : '';
 }
 
-/** The lab's programs aren't built from a commit of Kubernetes, so they name none. */
+/** Returns a program's build information. The commit is all zeros, because the lab's programs aren't built from Kubernetes' source. */
 export const buildOf = ({ version, go }: Release) => ({
   gitVersion: version,
   gitCommit: '0000000000000000000000000000000000000000',

@@ -1,20 +1,20 @@
 /** The supported Kubernetes releases, oldest first. `changes/` lists their differences. */
 
 export interface ReleaseRow {
-  /** A new cluster runs this patch. */
+  /** The patch version that a new cluster runs. */
   readonly patch: number;
-  /** Packages and images exist up to this patch, so that a new cluster can be upgraded. */
+  /** The newest patch version that has packages and images, so that a new cluster can be upgraded. */
   readonly newestPatch: number;
   readonly go: string;
-  /** The package repository has this version of kubernetes-cni. */
+  /** The version of kubernetes-cni in the package repository. */
   readonly cniPlugins: string;
-  /** CoreDNS prints this Go version and commit. */
+  /** The Go version and commit that CoreDNS prints. */
   readonly coreDnsBuild: string;
-  /** kubectl includes this version of Kustomize. */
+  /** The version of Kustomize that kubectl includes. */
   readonly kustomize: string;
-  /** `helm template` assumes this version. Helm 3.19 was built for 1.34, so it never assumes an older one. */
+  /** The Kubernetes version that `helm template` assumes. Helm 3.19 was built for 1.34, so it's never older than that. */
   readonly helmKubeVersion: string;
-  /** kubeadm deploys these tags. */
+  /** The image tags that kubeadm deploys. */
   readonly images: { readonly etcd: string; readonly coredns: string; readonly pause: string };
   readonly etcdBuild: { readonly commit: string; readonly go: string };
 }

@@ -1,4 +1,4 @@
-/** apt and kubeadm compare versions that a user names, which needn't be in the table. */
+/** Compares the version strings that users give to apt and kubeadm, which don't have to be supported releases. */
 import type { Release } from './release.ts';
 
 const numbersOf = (version: string): number[] =>

@@ -1,4 +1,4 @@
-/** Decides when a backend counts as up or down, and whose turn it is. */
+/** Tracks whether each backend is up or down, and picks the next one by round robin. */
 import type { Address, ComponentFacts } from '#host';
 
 interface Health {
@@ -13,7 +13,10 @@ export interface Backend extends Health {
   readonly port: number;
 }
 
-/** It takes `rise` good checks in a row to come up, and `fall` bad ones to go down. Returns whether that has just happened. */
+/**
+ * Records a check's result, and returns whether the backend just went up or down. It takes `rise` good checks in a row to come up, and
+ * `fall` bad ones to go down.
+ */
 export function recordCheck(health: Health, isGood: boolean, { rise, fall }: { readonly rise: number; readonly fall: number }): boolean {
   const wasHealthy = health.isHealthy;
   health.failures = isGood ? 0 : health.failures + 1;
@@ -22,14 +25,14 @@ export function recordCheck(health: Health, isGood: boolean, { rise, fall }: { r
   return health.isHealthy !== wasHealthy;
 }
 
-/** Weighted round robin. A cycle has several rounds, and a candidate takes part in as many of them as its weight says. */
+/** Picks a candidate by weighted round robin. A cycle has several rounds, and a candidate with weight N takes part in the first N. */
 export function inTurn<T>(candidates: readonly T[], turn: number, weightOf: (candidate: T) => number = () => 1): T | undefined {
   const rounds = Math.max(0, ...candidates.map(weightOf));
   const cycle = Array.from({ length: rounds }, (_, round) => candidates.filter((each) => weightOf(each) > round)).flat();
   return cycle[turn % cycle.length];
 }
 
-/** Returns the facts for the cluster map. An address with several backends is healthy if one of them is. */
+/** Returns the backends' health as telemetry for the cluster map. An address with several backends is healthy if one of them is. */
 export function backendFacts(backends: readonly Backend[]): ComponentFacts {
   const healthy = backends.filter(({ isHealthy }) => isHealthy);
   return {

@@ -19,7 +19,7 @@ export interface ServerSettings {
   caFile?: string;
 }
 
-/** A server's port is 0 if it's the one that the client connected to. */
+/** A host and port in the configuration. For a server, port 0 means the port that the client connected to. */
 export interface Endpoint {
   readonly place: string;
   readonly host: string;
@@ -49,7 +49,10 @@ export interface StatisticsPage {
   readonly hidesVersion?: boolean;
 }
 
-/** A section starts as a shallow copy of the defaults, so its fields are replaced and never changed in place. */
+/**
+ * A `defaults`, `frontend`, `backend` or `listen` section. It starts as a shallow copy of the defaults, so replace its fields instead of
+ * mutating them.
+ */
 export interface Proxy {
   readonly kind: 'defaults' | 'frontend' | 'backend' | 'listen';
   readonly name: string;
@@ -63,7 +66,7 @@ export interface Proxy {
   retries: number;
   check: HealthCheck;
   timeoutsMs: Readonly<Record<string, number>>;
-  /** The place where each option was switched on. */
+  /** The enabled options, each with the file and line that enabled it. */
   options: Readonly<Record<string, string | undefined>>;
   forwardedExcept?: string | undefined;
   logs: readonly LogTarget[];
@@ -73,7 +76,7 @@ export interface Proxy {
 
 export interface LogTarget {
   readonly to: string;
-  /** Connections are logged at the level `info`. */
+  /** Whether the target receives messages at level `info`, which is the level of connection logs. */
   readonly includesInfo: boolean;
 }
 

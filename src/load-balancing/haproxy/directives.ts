@@ -126,7 +126,7 @@ function missingCapability({ kind }: Proxy, { keyword, args }: Line): string | u
     : undefined;
 }
 
-/** Throws DirectiveError. */
+/** Applies one directive to its section. Throws DirectiveError. */
 export function applyDirective(proxy: Proxy, line: Line): void {
   const { keyword, configuration, place } = line;
   const missing = missingCapability(proxy, line);

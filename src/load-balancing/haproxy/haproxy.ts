@@ -51,7 +51,7 @@ function readSources(process: Process, flags: Flags): Source[] | undefined {
   return sources;
 }
 
-/** Prints what is wrong with the configuration, and returns undefined if it can't be used. */
+/** Loads the configuration and prints its problems. Returns undefined if it can't be used. */
 async function load(process: Process, flags: Flags, saved?: Saved): Promise<Loaded | undefined> {
   const sources = saved?.sources ?? readSources(process, flags);
   if (!sources) return undefined;
@@ -125,7 +125,7 @@ async function serve(process: Process, flags: Flags, exit: (code: number) => voi
   process.telemetry.report({ type: 'readiness', isReady: true });
 }
 
-/** `asDaemon` wraps the part that keeps running, so that `haproxy -c` doesn't count as a component. */
+/** Builds the haproxy program. `asDaemon` wraps only the long-running part, so that `haproxy -c` doesn't register as a component. */
 export const haproxy =
   (asDaemon: (program: Program) => Program): Program =>
   async (process) => {

@@ -45,7 +45,7 @@ function logChange(process: Process, proxy: RunningProxy, { settings, state }: R
 
 const isChanging = ({ state }: RunningServer): boolean => Boolean(state.isHealthy ? state.failures : state.successes);
 
-/** Returns whether the server has gone up or down. */
+/** Records a check's result, and returns whether the server has gone up or down. */
 function record(process: Process, proxy: RunningProxy, server: RunningServer, result: CheckResult, durationMs: number): boolean {
   const { settings, state } = server;
   const isGood = hasPassed(result);

@@ -1,4 +1,6 @@
-/** In HTTP mode, HAProxy serves its own pages and forwards each other request. It has no rules, and doesn't upgrade connections. */
+/**
+ * HAProxy's HTTP mode, which serves HAProxy's own pages and forwards all other requests. It supports neither rules nor connection upgrades.
+ */
 import { createHttpClient, HTTP_REASONS, NetworkError, relayBody, type HeaderPairs, type HttpAnswer, type IncomingRequest } from '#host';
 import { cidrContains } from '#stdlib';
 import { startSession, type Arrival, type EndSession } from './sessions.ts';

@@ -1,8 +1,11 @@
-/** HAProxy's keywords that the lab doesn't act on. Tuning gets one notice, the others get a warning each, and any other word is a typo. */
+/**
+ * The HAProxy keywords that the lab accepts but ignores. Tuning keywords share one notice, and the others get a warning each. A keyword
+ * that's neither listed nor implemented is an error.
+ */
 
 export const OTHER_SECTIONS = 'userlist peers resolvers mailers cache program http-errors ring log-forward fcgi-app crt-store';
 
-/** Images before 2.5 may still have these. */
+/** Keywords that HAProxy 2.5 no longer has. With an older image, they get a warning instead of an error. */
 export const REMOVED_KEYWORDS = /^(nbproc|debug|block|redispatch|monitor-net|(con|cli|srv)timeout|(req|rsp)i?(add|allow|del|deny|rep))$/;
 
 export const GLOBAL_TUNING = `chroot user group uid gid pidfile maxconn nbthread cpu-map ca-base crt-base ulimit-n spread-checks node

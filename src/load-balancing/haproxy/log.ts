@@ -5,7 +5,7 @@ import type { Diagnostic, Proxy } from './configuration.ts';
 
 const UNREAD = 'A proxy keeps running when its output is closed.';
 
-/** The official image names its version in the environment. */
+/** Returns HAProxy's version, which the official image sets in the environment. */
 export const versionOf = ({ env }: Process): string => env['HAPROXY_VERSION'] ?? '2.6.12';
 
 export const printMessage = ({ stderr, pid }: Process, level: Diagnostic['level'], text: string): void =>
@@ -13,7 +13,7 @@ export const printMessage = ({ stderr, pid }: Process, level: Diagnostic['level'
 
 export function logFor(process: Process, { logs }: Proxy, level: 'info' | 'warning', text: string): void {
   const targets = new Set(logs.filter(({ includesInfo }) => includesInfo || level !== 'info').map(({ to }) => to));
-  // A unit's standard error leads to the journal, as syslog does. A container has no syslog socket.
+  // Simulate syslog with standard error, because on a host both end up in the journal. A container has no syslog socket.
   if (targets.has('/dev/log') && !process.peers) targets.add('stderr');
   for (const stream of ['stdout', 'stderr'] as const)
     if (targets.has(stream)) void ignoreFailure(process[stream].write(`${text}\n`), UNREAD);

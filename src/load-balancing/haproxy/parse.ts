@@ -65,7 +65,7 @@ function applyLine(cursor: Cursor, line: Line): void {
   const { keyword, configuration, place } = line;
   if (keyword === 'global') cursor.section = keyword;
   else if (keyword === 'defaults' || keyword === 'frontend' || keyword === 'backend' || keyword === 'listen') {
-    // The lines below a wrong heading don't belong to the section before it.
+    // Leave the previous section first, so that if this heading is invalid, the lines below it are ignored.
     cursor.section = 'ignored';
     cursor.section = startProxy(cursor, keyword, line);
   } else if (isListed(OTHER_SECTIONS, keyword)) {
@@ -81,7 +81,7 @@ function errorPrefix({ section }: Cursor, { keyword, place, args }: Line): strin
   return `parsing [${place}] : ${keyword === 'bind' ? "'bind' : " : ''}`;
 }
 
-/** The result can be run unless it has alerts. */
+/** Parses the configuration files. The result is usable only if it has no alerts. */
 export function parseConfiguration(sources: readonly Source[], env: Readonly<Record<string, string>>): Configuration {
   const configuration: Configuration = {
     proxies: [],

@@ -1,4 +1,4 @@
-/** The ports that HAProxy listens on. A port that a reload leaves as it is stays open, and so do its connections. */
+/** The ports that HAProxy listens on. A port that's unchanged by a reload stays open, along with its connections. */
 import { costingCpu, listenHttp, NetworkError, type Address, type Listener, type Peer, type Process } from '#host';
 import { addressesOf } from '#shell';
 import { typeOf, type Endpoint } from './configuration.ts';

@@ -4,7 +4,7 @@ import { DirectiveError, warnUnsupported, type Line, type ServerSettings } from 
 import { OTHER_SERVER_FLAGS, OTHER_SERVER_VALUES, SERVER_TUNING } from './keywords.ts';
 import { durationMs, integer, required, suggestion } from './values.ts';
 
-/** More frequent checks would keep the page busy. */
+/** The shortest health check interval. More frequent checks would slow down the browser tab. */
 const INTERVAL_MIN_MS = 100;
 
 export const SERVER_DEFAULTS: Readonly<ServerSettings> = {

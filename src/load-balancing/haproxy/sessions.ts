@@ -1,9 +1,9 @@
-/** Counts a session and logs it. In TCP mode no bytes pass through the proxy, so their number is logged as 0. */
+/** Counts and logs sessions. In TCP mode no bytes pass through the proxy, so the byte count is logged as 0. */
 import type { Peer } from '#host';
 import { logFor } from './log.ts';
 import type { RunningProxy, RunningServer, Worker } from './worker.ts';
 
-/** A client at one of a frontend's ports. */
+/** A client connection that has arrived at one of a frontend's ports. */
 export interface Arrival {
   readonly worker: Worker;
   readonly frontend: RunningProxy;
@@ -17,7 +17,10 @@ interface Exchange {
   readonly requestLine: string;
 }
 
-/** `termination` is HAProxy's code for how it ended, such as `--` for normally and `SC` for no connection to the server. */
+/**
+ * Ends and logs a session. `termination` is HAProxy's termination code, such as `--` for a normal end or `SC` for a failed server
+ * connection.
+ */
 export type EndSession = (termination: string, exchange?: Exchange) => void;
 
 function timestamp(wallMs: number): string {

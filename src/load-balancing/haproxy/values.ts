@@ -33,7 +33,7 @@ export function logTargetOf({ args, configuration }: Line): LogTarget {
   return { to, includesInfo: !args.some((word) => /^(emerg|alert|crit|err|warning|notice)$/.test(word)) };
 }
 
-/** Returns the end of the message about an unknown keyword. */
+/** Returns a "did you mean" suffix for an unknown keyword's error, or '' if no known keyword is similar. */
 export function suggestion(word: string, known: readonly string[]): string {
   const [nearest = ''] = known.toSorted((one, other) => editDistance(word, one) - editDistance(word, other));
   return editDistance(word, nearest) <= 2 ? `; did you mean '${nearest}' maybe ?` : '';

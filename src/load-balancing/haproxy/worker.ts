@@ -43,7 +43,7 @@ export interface SavedWorker {
   readonly proxies: readonly (RunningProxy['state'] & { readonly servers: readonly ServerState[] })[];
 }
 
-/** No connection survives a resume. */
+/** Restores the saved session counters. `current` starts at 0, because no connection survives a resume. */
 const sessionsFrom = (saved?: Sessions): Sessions => ({ most: 0, total: 0, ...saved, current: 0 });
 
 function tlsOptions({ files, crypto, cwd }: Process, { verifiesServers }: Configuration, server: Server): DialOptions | undefined {
@@ -105,7 +105,10 @@ export function usableServers({ servers }: RunningProxy): Record<'active' | 'bac
   return { active: usable.filter(({ settings }) => !settings.isBackup), backup: usable.filter(({ settings }) => settings.isBackup) };
 }
 
-/** `failed` is the server that this client has just failed to reach. Only `option redispatch` moves on from it. */
+/**
+ * Picks a server for a client. `failed` is the one that the client just failed to reach. Another is then tried only with `option
+ * redispatch`.
+ */
 export function chooseServer({ random }: Process, proxy: RunningProxy, client: Address, failed?: RunningServer): RunningServer | undefined {
   const { options, balance, retries } = proxy.settings;
   if (failed && (retries === 0 || !options['redispatch'])) return undefined;

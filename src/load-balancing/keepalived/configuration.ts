@@ -4,7 +4,7 @@ import { isIpv4 } from '#stdlib';
 import { isListed } from '../tokens.ts';
 import { readStatements, type Statement } from './blocks.ts';
 
-/** The owner of an address has this priority, and no script changes it. */
+/** VRRP's priority for the owner of an address. Track scripts never change it. */
 export const OWNER_PRIORITY = 255;
 const PASSWORD_LENGTH = 8;
 const INTERVAL_MIN_SECONDS = 0.1;
@@ -29,7 +29,7 @@ export interface Instance {
   readonly name: string;
   device: string;
   routerId: number;
-  /** It's 0 only while the instance is being read. */
+  /** The configured priority. It's 0 only while the instance is being parsed. */
   priority: number;
   startsAsMaster: boolean;
   intervalMs: number;

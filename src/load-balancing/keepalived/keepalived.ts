@@ -137,7 +137,10 @@ async function serve(context: Context, path: string): Promise<number> {
   }
 }
 
-/** `asDaemon` wraps the part that keeps running. Scripts run with an image's `programs`, or else with the machine's. */
+/**
+ * Builds the keepalived program. `asDaemon` wraps only the long-running part. Scripts can run `programs`, or by default the machine's
+ * programs.
+ */
 export const keepalived = (asDaemon: (program: Program) => Program, programs?: Programs): Program =>
   withFlags(FLAGS, { keepsUnknown: true }, async (process, flags) => {
     const context: Context = {

@@ -55,7 +55,10 @@ export function vetScripts(context: Context, configuration: Configuration): void
   if (configuration.scripts.length + notifications.length > 0 && !configuration.hasScriptSecurity) problems.push(SECURITY_VIOLATION);
 }
 
-/** Runs a script at its interval until the signal aborts. Its first result counts at once, and later ones by `rise` and `fall`. */
+/**
+ * Runs a script periodically until the signal aborts. The first result takes effect immediately, and later changes need `rise` or `fall`
+ * results in a row.
+ */
 export async function trackScript(
   context: Context,
   script: Script,

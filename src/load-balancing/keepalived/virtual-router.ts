@@ -45,7 +45,7 @@ export class VirtualRouter {
   readonly state: RouterState;
   #stopTimer: Stop | undefined;
 
-  /** With `saved`, it continues after a resume. Otherwise it removes the addresses that a killed keepalived has left behind. */
+  /** Resumes from `saved` if it's given. Otherwise, removes any addresses that a killed keepalived left behind. */
   constructor(
     private readonly context: RouterContext,
     public instance: Instance,
@@ -144,7 +144,7 @@ export class VirtualRouter {
     this.#wait(this.instance.intervalMs);
   }
 
-  /** A higher priority waits a little less, so the best backup is the first to take over. */
+  /** Starts a backup's takeover timer. A higher priority waits a little less, so the best backup takes over first. */
   #awaitMaster(intervals: number): void {
     this.#wait(intervals * this.instance.intervalMs + Math.round((1_000 * (256 - this.state.priority)) / 256));
   }

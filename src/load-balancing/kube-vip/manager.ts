@@ -27,7 +27,10 @@ export function log({ clock, stderr }: Process, level: 'INFO' | 'WARN' | 'ERROR'
   void ignoreFailure(stderr.write(`${time} ${level} ${message}\n`), 'A daemon keeps running when its output is closed.');
 }
 
-/** The kubeconfig names the virtual IP, which isn't up yet. So a static pod calls its own node, through the host alias `kubernetes`. */
+/**
+ * Creates the API client. The kubeconfig points to the virtual IP, which isn't up yet, so a static pod instead calls its own node through
+ * the host alias `kubernetes`.
+ */
 function connect(process: Process, settings: Settings): RestClient {
   const { files, env, crypto, network, clock } = process;
   const host = env['kubernetes_addr'] ?? (isOn(settings.cp_enable) ? `kubernetes:${settings.port}` : undefined);
@@ -63,7 +66,9 @@ async function release({ process, client, settings }: Manager, name: string, ide
   }
 }
 
-/** Resolves to the exit code. The end of one election ends the other too. */
+/**
+ * Runs one leader election, and resolves to the exit code. If either the control plane's or the Services' election ends, so does the other.
+ */
 async function elect(manager: Manager, name: string, isMain: boolean, onStartedLeading: () => void): Promise<number> {
   const { process, settings, client, ending } = manager;
   const { clock, random, telemetry, checkpoint } = process;
@@ -106,7 +111,7 @@ function checkSettings(settings: Settings): void {
   if (Number(deadline) <= 1.2 * Number(retry)) throw new Error('renewDeadline must be greater than retryPeriod*JitterFactor');
 }
 
-/** Rejects if it can't start. */
+/** Runs `kube-vip manager`, and resolves to the exit code. Rejects if it can't start. */
 export async function runManager(started: Process, settings: Settings): Promise<number> {
   const process: Process = { ...started, telemetry: klogTelemetry(started) };
   const { kernel, checkpoint, clock } = process;
@@ -128,7 +133,7 @@ export async function runManager(started: Process, settings: Settings): Promise<
     const name = settings.address || settings.vip_address;
     const [address] = name ? await addressesOf(process, name) : [];
     if (!address) throw new Error(`could not resolve the address '${name}'`);
-    // A kube-vip that was killed has left the address behind.
+    // Remove the address in case a killed kube-vip left it behind.
     if (!checkpoint.isResumed) kernel.addresses.remove(address);
     elections.push(elect(manager, settings.vip_leasename, true, () => hold(manager, settings.vip_leasename, [address])));
   }

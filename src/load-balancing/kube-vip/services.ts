@@ -1,4 +1,7 @@
-/** The leader for Services holds the address that each LoadBalancer Service asks for. As in kube-vip, nothing here allocates one. */
+/**
+ * kube-vip's support for LoadBalancer Services: the elected leader takes the address that each one requests. As in the real kube-vip,
+ * nothing here allocates addresses.
+ */
 import type { Service } from '#api';
 import { informerFactory, resources, type RestClient } from '#client';
 import type { Address, Process } from '#host';

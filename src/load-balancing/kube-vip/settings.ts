@@ -1,4 +1,7 @@
-/** kube-vip takes each setting from a variable or a flag. `manifest` turns the flags into the variables that `manager` then reads. */
+/**
+ * kube-vip's settings, each of which comes from an environment variable or a flag. `kube-vip manifest` turns flags into the variables that
+ * `kube-vip manager` reads.
+ */
 import type { Process } from '#host';
 import type { FlagNames, Flags } from '#stdlib';
 
@@ -11,7 +14,7 @@ interface Setting {
   readonly needs?: string;
 }
 
-/** Listed in the order of a generated manifest. */
+/** The settings by environment variable, in the order that a generated manifest lists them. */
 const SETTINGS = {
   vip_arp: { flag: 'arp', initial: 'false' },
   port: { flag: 'port', initial: '6443' },
@@ -36,14 +39,14 @@ const SETTINGS = {
   vip_address: { flag: 'vip', initial: '' },
 } as const satisfies Record<string, Setting>;
 
-/** Version 1.1 changed these defaults to those of client-go. */
+/** The leader election defaults since kube-vip 1.1, which match client-go's. */
 const SLOWER_LEASE: Readonly<Record<string, string>> = { vip_leaseduration: '15', vip_renewdeadline: '10', vip_retryperiod: '2' };
 
 export type Settings = Readonly<Record<keyof typeof SETTINGS, string>>;
 
 const allSettings = (): [keyof Settings, Setting][] => Object.entries(SETTINGS) as [keyof Settings, Setting][];
 
-/** The lab's image names its version in the environment. */
+/** Returns kube-vip's version, which the lab's image sets in the environment. */
 export const versionOf = ({ env }: Process): string => env['KUBE_VIP_VERSION'] ?? 'latest';
 export const isOn = (value: string): boolean => /^(1|t|true)$/i.test(value);
 
@@ -63,7 +66,10 @@ export const variablesOf = (settings: Settings): { name: string; value: string }
     .filter(([name, { needs }]) => settings[name] !== '' && (!needs || isOn(settings[needs as keyof Settings])))
     .map(([name]) => ({ name, value: settings[name] }));
 
-/** Returns the variables that switch on something that the lab doesn't simulate. kube-vip's are all in lower case. */
+/**
+ * Returns the environment variables that enable a feature that the lab doesn't simulate. kube-vip's variables are recognized by their
+ * lowercase names.
+ */
 export const unusedVariables = ({ env }: Process): string[] =>
   Object.keys(env)
     .filter((name) => /^[a-z]/.test(name) && !['', 'false'].includes(env[name]!))

@@ -12,9 +12,9 @@ export type Instruction =
   | { readonly op: 'jump'; to: number }
   /** Stores the position in a register. */
   | { readonly op: 'save'; readonly register: number }
-  /** Ends a group, whose other edge is in `register`. */
+  /** Records a capture group, from the position saved in `register` to the current one. */
   | { readonly op: 'capture'; readonly index: number; readonly register: number }
-  /** Leaves a loop whose round, started at the position in `register`, consumed nothing. */
+  /** Exits a loop if its current iteration consumed nothing. `register` holds the position where that iteration began. */
   | { readonly op: 'leaveIfEmpty'; readonly register: number; to: number }
   | { readonly op: 'reference'; readonly index: number; readonly ignoreCase: boolean; readonly step: 1 | -1 }
   /** Runs the following instructions up to their `match` once, then continues at `to`. */
@@ -23,14 +23,14 @@ export type Instruction =
 
 export interface Program {
   readonly instructions: readonly Instruction[];
-  /** The first registers hold the start and end of each group. */
+  /** The number of registers. The first ones hold the start and end of each group. */
   readonly registerCount: number;
 }
 
 /** The cache size for a class's results on non-ASCII characters. */
 const REMEMBERED_MAX = 4_096;
 
-/** RE2 decides what belongs to a class, so both engines agree on case folding and Unicode. */
+/** Returns a test for a character class. It uses RE2, so that both engines agree on case folding and Unicode. */
 function classTest(source: string): (code: number) => boolean {
   const compiled = compileRe2(source);
   const known = new Map<number, boolean>();

@@ -6,7 +6,7 @@ import { contains, isWordCode, NEWLINE, type Assertion, type Node } from './tree
 
 /** The maximum length of the backtracking stack. */
 const STACK_MAX = 8_000_000;
-/** A search that has taken this many steps starts to remember where it failed, if that fits into `VISITED_BITS_MAX`. */
+/** After this many steps, a search starts memoizing its failures, provided that the table fits in `VISITED_BITS_MAX`. */
 const STEPS_BEFORE_REMEMBERING = 2_000;
 const VISITED_BITS_MAX = 2 ** 27;
 
@@ -50,7 +50,7 @@ interface Compiled extends Program {
 class Backtracker {
   private stepsLeft: number;
   private readonly registers: number[];
-  /** Pairs: an instruction and a position to go back to, or the complement of a register and the value to restore. */
+  /** The backtracking stack, in pairs. A pair is either an instruction and a position to retry, or `~register` and the value to restore. */
   private readonly stack: number[] = [];
   /** One bit for each instruction and position that the current search has tried. */
   private visited: Uint8Array | undefined;
@@ -100,7 +100,7 @@ class Backtracker {
     this.registers[register] = value;
   }
 
-  /** The position after one character, or -1. */
+  /** Matches one character. Returns the position after it, or -1. */
   private character({ test, step }: Extract<Instruction, { op: 'character' }>, at: number): number {
     const { text } = this;
     const start = step === 1 ? at : at - ((text.codePointAt(at - 2) ?? 0) > 0xffff ? 2 : 1);
@@ -108,7 +108,7 @@ class Backtracker {
     return code !== undefined && test(code) ? at + step * (code > 0xffff ? 2 : 1) : -1;
   }
 
-  /** The position after the text of a group, or -1. */
+  /** Matches a back-reference. Returns the position after it, or -1. */
   private reference({ index, ignoreCase, step }: Extract<Instruction, { op: 'reference' }>, at: number): number {
     const { text } = this;
     const start = this.registers[2 * index]!;
@@ -122,12 +122,14 @@ class Backtracker {
     return end;
   }
 
-  /** The position after a look-around or an atomic group, or -1. The recursion is as deep as the pattern's nesting. */
+  /**
+   * Matches a look-around or an atomic group. Returns the position after it, or -1. The recursion is only as deep as the pattern's nesting.
+   */
   private nested(kind: 'look' | 'negatedLook' | 'atomic', counter: number, at: number): number {
     const { stack } = this;
     const base = stack.length;
     const end = this.run(counter + 1, at, false);
-    // The choices inside are final now, but registers must still be restored later.
+    // Drop the group's backtracking choices from the stack, but keep its entries that restore registers.
     let kept = base;
     for (let entry = base; entry < stack.length; entry += 2, this.stepsLeft--)
       if (stack[entry]! < 0) {
@@ -143,7 +145,7 @@ class Backtracker {
   private record(at: number): boolean {
     if (!this.best || at > this.best[1]!) {
       this.best = this.registers.slice(0, 2 * this.program.groupCount);
-      // A `\K` inside a look-ahead could move the start past the end.
+      // Clamp the start, because a `\K` inside a look-ahead could move it past the end.
       this.best.splice(0, 2, Math.min(this.best[0]!, at), at);
       this.stepsLeft -= this.best.length;
     }

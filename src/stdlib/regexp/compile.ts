@@ -10,7 +10,7 @@ import { compileRe2, re2Matcher, type Matcher } from './re2.ts';
 import { fitsRe2, re2Source } from './re2-source.ts';
 import { assertion, childrenOf, choice, contains, sequence, type Collected, type Node } from './tree.ts';
 
-/** Each level of parentheses can add a repeat, a group, a choice and a sequence to the tree. */
+/** The deepest allowed syntax tree. Each level of parentheses can add four nodes: a repeat, a group, a choice and a sequence. */
 const HEIGHT_MAX = 4 * NESTING_MAX;
 
 function compileGo(source: string, { anchor }: PatternOptions): Pattern {
@@ -64,7 +64,7 @@ function matcherOf(trees: readonly Node[], groupCount: number, isLongest: boolea
   const compiled = compileRe2(re2Source(tree), isLongest, sizeMax);
   const linear = re2Matcher(compiled, isPlain ? literals.reduce((most, { length }) => Math.max(most, length), 1) : undefined);
   if (!contains(tree, (node) => node.type === 'assertion' && node.kind === 'lastLineEnd')) return linear;
-  // RE2 can't match before a final newline without consuming it.
+  // Use the backtracking matcher if the text ends with a newline, because RE2 can't match Perl's `$` before it.
   let exact: Matcher | undefined;
   return (text) => (text.endsWith('\n') ? (exact ??= backtrackingMatcher(tree, groupCount, isLongest)) : linear)(text);
 }
@@ -93,7 +93,7 @@ export function compilePattern(source: string | readonly string[], options: Patt
   try {
     return patternOf(matcherOf(trees, collected.names.length, isLongest, options), collected, isPerl);
   } catch (error) {
-    // RE2's text would quote the translation, which the user never wrote.
+    // Replace RE2's size error, because it would quote the translated pattern, which the user never wrote.
     throw error instanceof PatternError && error.kind === 'size' ? tooBig() : error;
   }
 }

@@ -1,6 +1,6 @@
 /**
- * A text in the form that re2js's engines read, which counts the characters they take. One search takes time in proportion to the text
- * times the pattern, and finding all matches of a pattern like `a|a*b` reads the text once per match.
+ * Wraps a text for re2js, and counts the characters that it reads so that a slow match can be stopped. One search takes time proportional
+ * to the text times the pattern, and finding all matches of a pattern like `a|a*b` rereads the text for each match.
  */
 import { tooManySteps } from './limits.ts';
 import { isWordCode, NEWLINE } from './tree.ts';

@@ -3,10 +3,10 @@ import type { Match, Pattern } from '../patterns.ts';
 import type { Matcher } from './re2.ts';
 import type { Collected } from './tree.ts';
 
-/** `keepsAdjacentEmpty`: an empty match right after another match counts, as in Perl. */
+/** Builds a Pattern from a matcher. With `keepsAdjacentEmpty`, an empty match right after another match counts, as in Perl. */
 export function patternOf(matcher: Matcher, { names, warnings }: Collected, keepsAdjacentEmpty: boolean): Pattern {
   function matchOf(text: string, found: readonly number[]): Match {
-    // RE2 leaves out the groups that it has optimized away.
+    // Pad the offsets with -1, because RE2 omits the groups that it has optimized away.
     const offsets = found.length < 2 * names.length ? Array.from({ length: 2 * names.length }, (_, at) => found[at] ?? -1) : found;
     const groups = names.map((_, group) => (offsets[2 * group]! < 0 ? undefined : text.slice(offsets[2 * group], offsets[2 * group + 1])));
     return { start: offsets[0]!, end: offsets[1]!, groups, offsets };

@@ -22,7 +22,7 @@ const UNICODE_CLASSES: Readonly<Record<string, string>> = {
 
 const isClassName = (name: string): boolean => CLASS_NAMES.includes(name) || name === 'word' || name === 'ascii';
 
-/** A class that can also be a member of a bracket expression. */
+/** A named class in RE2's syntax, both on its own (`alone`) and inside a bracket expression (`member`). */
 interface NamedClass {
   readonly alone: string;
   readonly member: string;
@@ -198,7 +198,7 @@ class PerlReader extends Cursor {
 
   private namedClass(name: string, isNegated: boolean): NamedClass {
     const members = (this.isPcre ? undefined : UNICODE_CLASSES[name]) ?? `[:${name}:]`;
-    // RE2 can't complement a union inside brackets, so such a member is the complement of the ASCII class.
+    // Inside brackets, a negated class falls back to its ASCII form, because RE2 can't negate a union of Unicode classes there.
     return isNegated ? { alone: `[^${members}]`, member: `[:^${name}:]` } : { alone: `[${members}]`, member: members };
   }
 

@@ -36,7 +36,7 @@ class PosixReader extends Cursor {
   private readonly ignoreCase: boolean;
   /** The prefix that makes `(`, `)`, `|` and `{` operators: a backslash, or nothing in extended syntax. */
   private readonly prefix: string;
-  /** How many groups the earlier patterns of the list have. */
+  /** The number of groups in the earlier patterns, when a list of patterns is compiled together. */
   private readonly groupOffset: number;
   private readonly closedGroups = new Set<number>();
 

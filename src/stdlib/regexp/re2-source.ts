@@ -7,19 +7,19 @@ const RE2_REPEAT_MAX = 1_000;
 const ASSERTIONS: Readonly<Record<Assertion, string>> = {
   start: '\\A',
   end: '\\z',
-  // This is exact unless the text ends with a newline.
+  // `\z` is equivalent unless the text ends with a newline.
   lastLineEnd: '\\z',
   lineStart: '(?m:^)',
   lineEnd: '(?m:$)',
   boundary: '\\b',
   noBoundary: '\\B',
-  // These four are exact next to a word character, which `fitsRe2` checks.
+  // `\b` is equivalent to these four when they're next to a word character, which `fitsRe2` checks.
   wordStart: '\\b',
   wordEnd: '\\b',
   noWordBefore: '\\b',
   noWordAfter: '\\b',
 };
-/** On which side an assertion needs a word character to be the same as `\b`. */
+/** The side on which each assertion needs a word character to be equivalent to `\b`: 1 for after it, and -1 for before it. */
 const WORD_SIDES: Readonly<Partial<Record<Assertion, 1 | -1>>> = { wordStart: 1, noWordBefore: 1, wordEnd: -1, noWordAfter: -1 };
 
 /** Whether every match of a node begins (`side` 1) or ends (-1) with a word character. */
@@ -64,7 +64,7 @@ function repeatSource(repeat: Repeat, captures: boolean): string {
   const counted = (source: string, from: number, to: number): string => `(?:${source}){${from},${to === Infinity ? '' : to}}${lazy}`;
   const chunk = Math.max(1, Math.floor(RE2_REPEAT_MAX / productOf(body)));
   if (countOf(repeat) <= chunk) return counted(re2Source(body, captures), min, max);
-  // Several smaller repeats replace a large one. Only the last round keeps its groups, so their numbers don't change.
+  // Split a count above RE2's limit into several smaller repeats. Only the last iteration captures, so the group numbers don't change.
   const plain = re2Source(body, false);
   let source = '';
   for (let left = min - 1; left > 0; left -= chunk) source += counted(plain, Math.min(left, chunk), Math.min(left, chunk));
@@ -73,7 +73,7 @@ function repeatSource(repeat: Repeat, captures: boolean): string {
   return counted(source + re2Source(body, captures), Math.min(min, 1), 1);
 }
 
-/** The source of a tree that `fitsRe2`. */
+/** Writes a tree in RE2's syntax. The tree must pass `fitsRe2`. */
 export function re2Source(node: Node, captures = true): string {
   switch (node.type) {
     case 'character':

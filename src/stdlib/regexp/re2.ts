@@ -6,10 +6,10 @@ import { MeteredText } from './metered-text.ts';
 
 /** Searches one text from a position. Returns the offsets of the match and its groups, which may be left out unless `wantsOffsets`. */
 export type Search = (from: number, wantsOffsets: boolean) => readonly number[] | undefined;
-/** Starts the searches in one text. They share one budget. */
+/** Returns a search function for one text. All of its searches share one work budget. */
 export type Matcher = (text: string) => Search;
 
-/** How often a small pattern may read a long text. */
+/** The most passes that a small pattern may make over a long text. */
 const PASSES_MAX = 16;
 /** Copying the offsets of this many groups takes as long as one instruction. */
 const GROUPS_PER_INSTRUCTION = 16;
@@ -34,7 +34,7 @@ function estimateSize(source: string): number {
       last = size;
       size += outer.pop() ?? 0;
     } else if (from !== undefined) {
-      // re2js has its own error for a count above 1,000.
+      // Count a repeat above 1,000 as 1, so that re2js reports its own error for it.
       const count = Number(to || from) > 1_000 ? 1 : Math.max(1, Number(to || from));
       size += last * (count - 1);
       last *= count;

@@ -1,4 +1,4 @@
-/** The syntax tree that every dialect except Go's is read into, and what the readers share. */
+/** The syntax tree for every dialect except Go's, and helpers that the dialects' parsers share. */
 
 export type Assertion =
   | 'start'
@@ -55,7 +55,7 @@ export const CONTROL_ESCAPES: Readonly<Record<string, number>> = { a: 7, f: 12, 
 export const isWordCode = (code: number): boolean =>
   (code >= 97 && code <= 122) || (code >= 65 && code <= 90) || (code >= 48 && code <= 57) || code === 95;
 
-/** A character as RE2 reads it literally, inside and outside of a class. */
+/** Escapes a character for RE2, so that it's literal both inside and outside of a class. */
 export const quoteCode = (code: number): string => (isWordCode(code) ? String.fromCharCode(code) : `\\x{${code.toString(16)}}`);
 
 export const assertion = (kind: Assertion): Node => ({ type: 'assertion', kind });
@@ -89,7 +89,7 @@ export class Cursor {
     return isThere;
   }
 
-  /** Skips what a sticky expression matches here. */
+  /** Consumes and returns a sticky regular expression's match at the current position, if any. */
   match(sticky: RegExp): RegExpExecArray | undefined {
     sticky.lastIndex = this.at;
     const found = sticky.exec(this.source) ?? undefined;

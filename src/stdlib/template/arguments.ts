@@ -32,7 +32,7 @@ export function constantArgument(operand: Extract<Operand, { type: 'constant' | 
   }
 }
 
-/** Converts any other argument, which must already have the parameter's type. */
+/** Converts an argument that isn't a constant. It must already have the parameter's type. */
 export function computedArgument(value: unknown, type: string): unknown {
   if (type === 'value' || (type === 'string' && typeof value === 'string')) return value;
   if (type === 'any') return value ?? null;

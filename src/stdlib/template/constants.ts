@@ -26,7 +26,7 @@ export function stringValue(text: string, refuse: Refuse): string {
     const code = escapedCode(escape, '"', refuse);
     return /u/i.test(escape) ? String.fromCodePoint(code) : byteCharacter(code);
   });
-  // The round trip joins escaped bytes that form a UTF-8 character.
+  // Encode and decode again, so that escaped bytes that form a UTF-8 sequence become one character.
   return /\\[x23]/.test(content) ? textOf(bytesOf(decoded)) : decoded;
 }
 

@@ -28,19 +28,21 @@ export class TemplateError extends Error {
   }
 }
 
-/** A template that ran into one of the lab's limits. The templates around it pass the error on unchanged. */
+/** Thrown when a template exceeds one of the lab's limits. Enclosing templates rethrow it unchanged. */
 export class TemplateLimitError extends TemplateError {}
 
-/** A template runs synchronously, so its steps are limited. Templates that call each other through functions share one budget. */
+/**
+ * The step budget that keeps a synchronous template from blocking its thread. Templates that call each other through functions share one.
+ */
 export interface Budget {
-  /** A step is a node, a round of `range`, or a share of the data that a function handles. */
+  /** The steps used so far. Each node and each `range` iteration costs one, and functions cost more for larger data. */
   steps: number;
   readonly stepsMax: number;
 }
 
 export interface TemplateOptions {
   readonly functions: GoFunctions;
-  /** Go's option `missingkey`: a key that a map doesn't have gives no value, nil or an error. */
+  /** Go's `missingkey` option, which decides whether a missing map key gives no value (`invalid`), nil (`zero`) or an error. */
   readonly missingKey: 'invalid' | 'zero' | 'error';
   /** Finds the template that `{{template}}` names. By default, only the definitions of the same file count. */
   readonly find?: (name: string) => Definition | undefined;
@@ -88,7 +90,7 @@ class Execution {
   private place: Place = { at: 0, type: 'dot' };
   private variables: Variable[];
   private depth = 0;
-  /** The current item of each `range`. Go knows these only as `interface {}`, and says so in its errors. */
+  /** The current item of each enclosing `range`. Go's errors give the type of these as `interface {}`. */
   private readonly items: unknown[] = [];
   constructor(
     private definition: Definition,
@@ -222,7 +224,7 @@ class Execution {
   private pipeline(pipe: Pipe, dot: unknown): unknown {
     this.place = pipe;
     let value: unknown = NONE;
-    // A nil loses its type in a pipeline, which is why `(.a).b` works where `.a.b` fails.
+    // Turn a nil result into "no value", as Go does. That's why `(.a).b` works where `.a.b` fails on a nil.
     for (const call of pipe.calls) value = this.command(call, dot, value) ?? undefined;
     for (const name of pipe.declared) {
       if (pipe.isAssignment) this.assign(name, value);
@@ -311,7 +313,7 @@ class Execution {
     return value;
   }
 
-  /** `isNested`: the receiver came out of a map, where its static type is `interface {}`. */
+  /** Looks up a field or map key. `isNested` means that the receiver came out of a map, so its static type is `interface {}`. */
   private field(receiver: unknown, name: string, hasArguments: boolean, isNested: boolean): unknown {
     const { missingKey } = this.options;
     if (receiver === null) return this.fail(`nil pointer evaluating interface {}.${name}`);

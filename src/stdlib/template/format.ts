@@ -3,7 +3,7 @@ import { quoteGo } from '../quote.ts';
 import { bytesOf, hexOf, textOf } from './strings.ts';
 import { floatOf, GoFloat, isNil, isWhole, itemsOf, sortedEntries, treeGuard, typeName, typeOf } from './values.ts';
 
-/** From this exponent on, and below 1e-4, Go writes 1e+06. */
+/** Go prints floats in exponent form (1e+06) from this exponent up, and also below 1e-4. */
 const EXPONENT_FROM = 6;
 
 const withGoExponent = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10$2');
@@ -52,7 +52,7 @@ function wholeText(value: bigint | number, { verb, flags }: Directive): string |
   }
 }
 
-/** Go rounds a tie to the even digit, and writes even the largest numbers without an exponent. */
+/** Formats a float like Go's %f, which rounds ties to even and never uses an exponent. */
 function fixedText(value: number, places: number): string {
   if (Math.abs(value) >= 1e21) return `${BigInt(value)}${(0).toFixed(places).slice(1)}`;
   const isTie = (Math.abs(value) * 2 ** (places + 1)) % 2 === 1;
@@ -79,7 +79,7 @@ function formatString(value: string, { verb, precision, flags }: Directive): str
   return verb === 'X' ? hexOf(bytesOf(cut)).toUpperCase() : undefined;
 }
 
-/** Returns undefined for a verb that the value doesn't have. */
+/** Formats a string, boolean or number. Returns undefined if the verb doesn't apply to its type. */
 function scalarText(value: unknown, directive: Directive): string | undefined {
   if (typeof value === 'string') return formatString(value, directive);
   if (typeof value === 'boolean') return 'vt'.includes(directive.verb) ? String(value) : undefined;

@@ -81,7 +81,9 @@ export const queryEscape = (text: string): string =>
     char === ' ' ? '+' : Array.from(bytesOf(char), (byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join(''),
   );
 
-/** `and` and `or` stop at the argument that decides, so the executor evaluates them itself. */
+/**
+ * Go's built-in template functions. `and` and `or` are placeholders, because they short-circuit and so the executor evaluates them itself.
+ */
 export const BUILTINS: GoFunctions = {
   and: goFunction(['value', '...value'], () => undefined),
   or: goFunction(['value', '...value'], () => undefined),

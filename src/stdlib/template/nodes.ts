@@ -19,7 +19,7 @@ export interface Call {
   readonly operands: readonly Operand[];
 }
 
-/** `$a, $b := x | y`. */
+/** A pipeline with the variables that it sets, such as `$a, $b := x | y`. */
 export interface Pipe {
   readonly at: number;
   readonly declared: readonly string[];

@@ -28,7 +28,7 @@ interface Section {
   /** The next node is added here. */
   nodes: Node[];
   canBreak: boolean;
-  /** An `{{else}}` would belong to this node. */
+  /** The node that an `{{else}}` would attach to. */
   branch?: { other: Block['other'] } | undefined;
   /** The name of the template that the section defines. */
   readonly name?: string;
@@ -36,12 +36,12 @@ interface Section {
 
 const hasContent = ({ nodes }: Definition): boolean => nodes.some((node) => node.type !== 'text' || node.text.trim() !== '');
 
-/** Stores a definition by its name. A blank one never replaces another. */
+/** Stores a definition by its name. An empty definition never replaces an existing one. */
 export function addDefinition(set: Map<string, Definition>, definition: Definition): void {
   if (!set.has(definition.name) || hasContent(definition)) set.set(definition.name, definition);
 }
 
-/** Each method for an action stops at the action's `}}`, because most errors point there. */
+/** Builds a template's tree from its tokens. Each method that reads an action stops at its `}}`, because most errors point there. */
 class Outline {
   readonly #defined = new Map<string, Definition>();
   readonly #outer: Section[] = [];
@@ -117,7 +117,7 @@ class Outline {
     section.branch = branch;
   }
 
-  /** An `{{else}}` stays in its section, so one `{{end}}` closes a whole chain of `{{else if}}`. */
+  /** Handles `{{else}}`. It reuses the open section, so that one `{{end}}` closes a whole chain of `{{else if}}`. */
   #switchBranch(): void {
     const { tokens } = this;
     const section = this.#section;

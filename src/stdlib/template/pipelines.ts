@@ -52,7 +52,7 @@ function currentValue(tokens: TokenReader, scope: Scope): Operand | undefined {
   return value === undefined ? undefined : { type: 'constant', at, value, text };
 }
 
-/** Extends a value by the fields that touch it. Errors at run time then point to the first of them. */
+/** Reads the field accesses that directly follow a value, as in `(x).a.b`. Runtime errors then point to the first field. */
 function withFields(tokens: TokenReader, value: Operand): Operand {
   if (isLiteral(value)) tokens.refuse(`unexpected . after term ${JSON.stringify(operandText(value))}`);
   const { at } = tokens.current;

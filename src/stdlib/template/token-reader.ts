@@ -28,7 +28,7 @@ export class TokenReader {
     return this.#tokens[this.#index + 1];
   }
 
-  /** Whether the current token touches the one before it. */
+  /** Whether the current token directly follows the previous one, without a space. */
   get isAttached(): boolean {
     const { at, text } = this.#tokens[this.#index - 1]!;
     return at + text.length === this.current.at;
@@ -43,11 +43,13 @@ export class TokenReader {
     throw new Error(`template: ${this.#locate(this.current)}: ${message}`);
   };
 
-  /** Throws because the current token doesn't fit in this part of an action. A lexical error never fits, and has its own message. */
+  /**
+   * Throws an "unexpected … in `context`" error for the current token. If the token is a lexer error, its own message is thrown instead.
+   */
   refuseIn(context: string): never {
     const { kind, text } = this.current;
     if (kind !== 'error') return this.refuse(`unexpected ${describe(this.current)} in ${context}`);
-    // An error is the last token, so it belongs to the last action.
+    // Find where the action started. Lexing stops at an error, so it's always the last action.
     const start = this.#locate(this.#tokens.findLast((token) => token.kind === 'left')!);
     if (start === this.#locate(this.current)) return this.refuse(text);
     return this.refuse(`${text}${text === 'unclosed action' ? '' : ' in action'} started at ${start}`);

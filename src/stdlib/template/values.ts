@@ -31,7 +31,7 @@ export interface GoType {
   /** The value that a map returns for a missing key. */
   readonly zero?: unknown;
   readonly methods?: GoFunctions;
-  /** Gives a copy this type, if the methods have to work on the copy. */
+  /** Applies this type to a copy of the map. It's needed if the type's methods must be bound to the copy. */
   readonly retype?: (copy: GoMap) => GoMap;
   /** The result of the type's `String` method. */
   readonly text?: string;
@@ -100,7 +100,7 @@ export function isTrue(value: unknown): boolean {
   return typeOf(value)?.kind !== undefined || Object.keys(value).length > 0;
 }
 
-/** Returns a function that recursive code calls for each value. It throws once the tree has proved too large or too deep. */
+/** Returns a size and depth check for recursive code to call on each value. It throws once the tree is too large or too deep. */
 export function treeGuard(): (depth: number, value?: unknown) => void {
   let size = 0;
   return (depth, value) => {
@@ -130,8 +130,8 @@ type Arguments<Params> = Params extends readonly [infer First, ...infer Others]
 const FULL_NAMES: Readonly<Record<string, string>> = { map: 'map[string]interface {}', list: '[]interface {}' };
 
 /**
- * Declares a function, as in `goFunction(['string', '...int'], …)`. `map` and `list` are short for the default types. `any` is
- * `interface {}`, and `value` is `reflect.Value`, which also tells nil from no value.
+ * Declares a template function, as in `goFunction(['string', '...int'], …)`. `map` is short for `map[string]interface {}`, and `list` for
+ * `[]interface {}`. `any` is `interface {}`, and `value` is `reflect.Value`, which also distinguishes nil from no value.
  */
 export function goFunction<const Params extends readonly string[]>(
   params: Params,

@@ -8,7 +8,7 @@ import { YamlError } from './error.ts';
 
 const COPIED_NODES_MAX = 400_000;
 const COPIED_CHARACTERS_MAX = 16 * 1024 ** 2;
-/** A document may grow to this many times its written nodes, and always to SMALL_DOCUMENT_NODES. */
+/** Aliases may expand a document to this many times its written nodes, or to SMALL_DOCUMENT_NODES if that's more. */
 const GROWTH_MAX = 100;
 const SMALL_DOCUMENT_NODES = 1_000;
 
@@ -19,7 +19,7 @@ interface Size {
   levels: number;
 }
 
-/** The value is undefined until the node ends. */
+/** An anchor's value with its size. `value` is undefined until the whole node has been read. */
 interface SizedValue extends Size {
   value: unknown;
 }
@@ -30,7 +30,7 @@ function deepCopy(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, deepCopy(item)]));
 }
 
-/** Expects every node of one document, in text order. Its methods throw YamlError. */
+/** Tracks one document's anchors and size. It must see every node, in text order. Its methods throw YamlError. */
 export class Anchors {
   readonly #byName = new Map<string, SizedValue>();
   /** The nodes that have started but not ended, outermost first. */

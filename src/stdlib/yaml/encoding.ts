@@ -2,7 +2,7 @@
 import { byteLength } from '../bytes.ts';
 import { YamlError } from './error.ts';
 
-/** This matches the first such byte, and what could belong to its sequence. */
+/** Matches the first invalid byte, and up to three following characters that could belong to its sequence. */
 const BROKEN_SEQUENCE = /[\udc80-\udcff].{0,3}/su;
 
 function problemOf(sequence: string): string {

@@ -1,4 +1,4 @@
-/** Reads one YAML document for an editor: every node has its position, and a text with a syntax error still gives what can be read. */
+/** Parses one YAML document for an editor. Every node has its position, and a text with syntax errors still yields a partial tree. */
 import { isAlias, isMap, isNode, isScalar, type ErrorCode } from 'yaml';
 import { YamlError } from './error.ts';
 import { composeFirstDocument, composeReindented, syntaxErrorOf, type ParsedYaml } from './parse.ts';
@@ -68,7 +68,7 @@ export function outlineYaml(text: string): YamlOutline {
   const parsed = attempt(() => composeFirstDocument(text));
   if (parsed instanceof YamlError) return { refusal: parsed.message, errors: [] };
   if (!parsed) return { errors: [] };
-  // Kubernetes accepts such a text, but the parser's tree for it is wrong.
+  // If only indentation that Go allows caused the errors, report none. Return no tree either, because the parser got it wrong.
   const repaired = parsed.document.errors.length > 0 && attempt(() => composeReindented(text));
   if (repaired && !(repaired instanceof YamlError)) return { errors: [] };
   return {

@@ -5,11 +5,11 @@ import { YamlError } from './error.ts';
 import { reindent } from './reindent.ts';
 import { describeSyntaxError } from './syntax-errors.ts';
 
-/** The largest public CRDs have about a tenth of this. Each token costs a few hundred bytes of memory. */
+/** The most tokens in a document, since each costs a few hundred bytes of memory. The largest public CRDs have about a tenth of this. */
 const TOKENS_MAX = 1_000_000;
-/** The parser's stack also holds the document and the scalar that it's reading. */
+/** The deepest allowed parser stack. Besides the nested collections, it holds the document and the current scalar. */
 const STACK_MAX = NESTING_MAX + 2;
-/** Go stops at the first error, and the few that follow are enough to tell which one that is. */
+/** How many of the parser's errors to examine. Go reports only one, and the first few are enough to work out which. */
 const ERRORS_READ = 20;
 /** YAML allows no control characters except tabs and line breaks. */
 const CONTROL = /(?![\t\n\r\u0085])\p{Cc}/u;
@@ -59,7 +59,7 @@ export function composeFirstDocument(text: string): ParsedYaml | undefined {
   // The failsafe schema leaves every scalar as text, so that values.ts can resolve it by Go's rules.
   const [document] = new Composer({ version: '1.1', schema: 'failsafe', uniqueKeys: false }).compose(syntaxTokens(text, lines));
   if (!document) return undefined;
-  // Go needs no blank between a closing quote or bracket and a comment.
+  // Ignore this error, because Go doesn't require a space between a closing quote or bracket and a comment.
   document.errors = document.errors.filter(({ message }) => !message.startsWith('Comments must be separated'));
   acceptEscapedApostrophes(document, text);
   return { document, lines, source: text };
@@ -74,7 +74,7 @@ export function syntaxErrorOf({ document, lines }: ParsedYaml, text: string): Ya
   return problem === undefined ? undefined : new YamlError(problem);
 }
 
-/** Parses a text with syntax errors again, if they all come from indentation that Go allows. Columns change, but lines don't. */
+/** Parses a text again after reindenting it. Returns undefined unless that fixes all its syntax errors. Columns change, but lines don't. */
 export function composeReindented(text: string): ParsedYaml | undefined {
   const indented = reindent(text);
   const parsed = indented === text ? undefined : composeFirstDocument(indented);

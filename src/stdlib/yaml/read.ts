@@ -6,7 +6,7 @@ import { parseFirstDocument } from './parse.ts';
 import { readSimpleYaml } from './simple.ts';
 import { documentValue, type YamlValue } from './values.ts';
 
-/** YAML 1.1 also ends lines as Windows, old Macs and Unicode do. */
+/** The line endings that YAML 1.1 accepts besides `\n`: those of Windows, old Macs and Unicode. */
 const OTHER_LINE_ENDS = /\r\n|[\r\u0085\u2028\u2029]/g;
 
 /** Returns the value of the first document, or null, together with a message for each key that appears twice. The last value counts. */

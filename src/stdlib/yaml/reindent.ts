@@ -1,10 +1,10 @@
 /**
- * Go's parser doesn't care how the later lines of a `[…]`, a `{…}` or a quoted text are indented, or a `|` on a line of its own. Public
- * manifests and charts rely on that, while the `yaml` package follows the specification. This file indents such lines for it.
+ * Reindents YAML that Go accepts but the `yaml` package rejects. Go ignores the indentation of continuation lines in `[…]`, `{…}` and
+ * quoted strings, and of a `|` on its own line. Public manifests and charts rely on that, but the `yaml` package follows the specification.
  */
 import { CST, Lexer } from 'yaml';
 
-/** Each repair reads the text again from its start. This limits the characters that all of them read together. */
+/** The most characters to read over all repairs together. Each repair reads the text again from its start. */
 const CHARACTERS_MAX = 4_000_000;
 
 /** A quoted text, a comment, a bracket, or a plain word, which may contain quotes. */
@@ -34,7 +34,7 @@ function indentFlow(text: string, start: number): string | undefined {
   return text.slice(0, start) + lines.join(`\n${' '.repeat(padding)}`) + text.slice(end);
 }
 
-/** Repairs the first place that needs it. Returns undefined if there is none, or if it has another mistake. */
+/** Fixes the first indentation problem. Returns undefined if there is none, or if the text has a different mistake there. */
 function repairFirst(text: string): string | undefined {
   let [at, depth, flowStart, keyColumn] = [0, 0, 0, -1];
   let [lineStart, contentStart, isScalar] = [0, 0, false];

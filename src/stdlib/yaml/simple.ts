@@ -6,13 +6,16 @@
 const DEPTH_MAX = 32;
 /** Longer texts go to the full reader, which has the limit on size. */
 const LENGTH_MAX = 100_000;
-/** Indentation, a list's dash, a key, a scalar. */
+/** Splits a line into its indentation, list dash, key and scalar. */
 const LINE = /^( *)(?! )(- )?(?:([A-Za-z][\w./-]{0,255}):(?: |$))?([ -~]*)$/;
 const PLAIN = /^(?:--?)?[\w/][ -~]*$/;
 const ENDS_PLAIN = /: | #|[ :]$/;
 const QUOTED = /^"[^"\\]*"$/;
 const INTEGER = /^(?:0|-?[1-9]\d{0,14})$/;
-/** Matches every PLAIN scalar that YAML 1.1 reads as a boolean, null or number. Matching too much only costs the fast path. */
+/**
+ * Matches every unquoted scalar that YAML 1.1 reads as a boolean, null or number. A false match is safe, because the full reader takes
+ * over.
+ */
 const MAYBE_NOT_STRING = /^(?:y|n|yes|no|true|false|on|off|null|-?_*0_*[box][\da-f_]+|-?[\d_]*(?:\.[\d_]*)?(?:e_*[-+]?[\d_]+)?)$/i;
 
 const isPlainText = (text: string): boolean => PLAIN.test(text) && !ENDS_PLAIN.test(text) && !MAYBE_NOT_STRING.test(text);
@@ -31,7 +34,7 @@ function scalarOf(text: string): unknown {
   return QUOTED.test(text) ? text.slice(1, -1) : literalOf(text);
 }
 
-/** Once a line's dash is consumed, it counts as two more columns of indentation. */
+/** A parsed line. Once its list dash is consumed, the dash counts as two more columns of `indent`. */
 interface Line {
   indent: number;
   hasDash: boolean;

@@ -15,7 +15,10 @@ export interface SyntaxProblem {
   readonly end: Position;
 }
 
-/** Go's scanner errors name the actual line, and its parser errors the line before. An error on line 1 has no line number. */
+/**
+ * An error as Go reports it. Its scanner names the actual line, but its parser names the line before. An error on line 1 has no line
+ * number.
+ */
 interface GoYamlMessage {
   readonly text: string;
   readonly byScanner: boolean;
@@ -59,7 +62,7 @@ function badTab(lines: readonly string[]): number | undefined {
     const beginsBlock = blockIndent === Infinity && spaces > indentOf(above) && /(?:^| )[|>][-+\d]{0,2}(?: +#.*| *)$/.test(above);
     blockIndent = beginsBlock ? spaces : Infinity;
     if (/^ *\t/.test(line) && indentOf(line) <= contentColumn(above) && endsInPlainScalar(above)) return at + 1;
-    // Only the end and the indentation of the line matter, and a very long one would be scanned again for each line of tabs.
+    // Keep only the start and end of a very long line. Nothing else matters, and it would be scanned again for each following line of tabs.
     if (line.trim() !== '') above = line.length > LINE_READ ? line.slice(0, LINE_READ / 2) + line.slice(-LINE_READ / 2) : line;
   }
   return undefined;
@@ -74,7 +77,7 @@ function messageForKey(lines: readonly string[], at: number, column: number, end
     : scanner("could not find expected ':'", Math.max(endLine, at + 1));
 }
 
-/** `running` is the last line of a multi-line key, where Go's scanner stops. */
+/** Translates one error into Go's message. `running` is the last line of a multi-line key, which is where Go's scanner stops. */
 function messageFor({ code, message, start, end }: SyntaxProblem, lines: readonly string[], running: number | undefined): GoYamlMessage {
   const [at, column] = [start.line, start.col - 1];
   const line = lines[at - 1] ?? '';
@@ -114,7 +117,7 @@ function messageFor({ code, message, start, end }: SyntaxProblem, lines: readonl
 /** Returns the first error that Go's parser would report, or undefined if the text is valid. */
 export function describeSyntaxError(errors: readonly SyntaxProblem[], text: string): string | undefined {
   const lines = text.split('\n');
-  // Go's scanner stops at a character such as ` or @ before its parser sees the structure around it.
+  // Prefer an error about a character such as ` or @, because Go's scanner stops there before its parser sees the surrounding structure.
   const first = errors.find(({ code, start }) => code === 'BAD_SCALAR_START' && start.line <= errors[0]!.start.line) ?? errors[0];
   const tab = badTab(lines);
   const at = first?.start.line ?? 1;

@@ -20,7 +20,7 @@ const fail = (message: string): never => {
 /** No int64 is longer than this, even in binary. */
 const DIGITS_MAX = 100;
 
-/** Larger integers are read as floats. */
+/** Whether an integer fits in an int64. Larger ones are read as floats. */
 const fitsInt64 = (value: bigint): boolean => value >= -(2n ** 63n) && value < 2n ** 63n;
 
 /** Returns undefined if the text isn't a number. */
@@ -58,7 +58,7 @@ function binaryValue(text: string): string {
   }
 }
 
-/** Throws a YamlError for what JSON cannot hold. */
+/** Converts a scalar by its tag and quoting style. Throws a YamlError for a value that JSON can't represent. */
 export function scalarValue(node: Scalar): unknown {
   const text = String(node.value ?? '');
   const isPlain = node.type === undefined || node.type === Scalar.PLAIN;

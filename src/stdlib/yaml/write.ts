@@ -10,10 +10,10 @@ const TIMESTAMP =
 
 /** The characters that libyaml escapes, including everything beyond U+FFFF, such as emoji. */
 export const UNPRINTABLE: RegExp = /[^\n -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
-/** A longer key is written after `? `, on a line of its own. */
+/** The longest ordinary key. A longer one is written after `? `, on a line of its own. */
 const SIMPLE_KEY_LENGTH_MAX = 128;
 
-/** A float that overflows, such as the commit hash `1234e567`, is text to Go. */
+/** Whether Go would read the text as a number. A float that overflows, such as the commit hash `1234e567`, stays a string. */
 const isNumber = (text: string): boolean => NUMBER.test(text) && Math.abs(Number(text)) !== Infinity;
 
 export function plainAllowed(text: string): boolean {
@@ -104,7 +104,10 @@ function textScalar(text: string, indent: string, column?: number, isPretty = fa
   return `'${place ? folded(parts, { ...place, column: place.column + 1 }, 'single') : parts.join('')}'`;
 }
 
-/** A whole number that has passed through JSON is an integer to Go. Any other has an exponent from 1e+06 on, and below 0.0001. */
+/**
+ * Formats a number as Go does. A whole number is written as an integer unless `isPretty` is set. Other numbers get an exponent if they're
+ * at least 1e+06 or below 0.0001.
+ */
 export function numberScalar(value: number, isPretty: boolean): string {
   const size = Math.abs(value);
   const isInteger = Number.isInteger(value) && !isPretty && value < 2 ** 64 && value >= -(2 ** 63);
@@ -123,7 +126,7 @@ function scalar(value: unknown, indent: string, column: number, isPretty: boolea
 
 const LETTER = /\p{L}/u;
 
-/** Returns the number that a key has at a position, with its digits on both sides. A letter outranks every number. */
+/** Returns a key's sort rank at a position: the value and width of the run of digits there. A letter sorts after every number. */
 function rankAt(key: string, at: number): { readonly value: bigint | number; readonly width: number } {
   if (LETTER.test(key[at]!)) return { value: Infinity, width: 0 };
   const around = /(?<=(\d*))\d*/y;

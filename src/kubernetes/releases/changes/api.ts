@@ -17,7 +17,10 @@ export const API_CHANGES = {
   warnsOfHeadlessServiceFields: '1.34',
   warnsOfUnknownFormats: '1.34',
   podSecurityChecksProbeHosts: '1.34',
-  /** A list's seats follow its bytes instead of its objects, and a watch with sendInitialEvents counts as a list. */
+  /**
+   * API Priority and Fairness estimates a list's cost from its bytes instead of its object count. A watch with sendInitialEvents counts as
+   * a list.
+   */
   estimatesListsBySize: '1.34',
   /**
    * API Priority and Fairness charges a watch that first sends the existing objects as much as a list, even without `sendInitialEvents`.

@@ -24,7 +24,7 @@ export const FEATURE_GATES = {
   HostnameOverride: '1.35',
   HPAConfigurableTolerance: '1.35',
   ImageVolume: '1.35',
-  /** This also stands for MutableSchedulingDirectivesForSuspendedJobs. */
+  /** Also covers the gate MutableSchedulingDirectivesForSuspendedJobs. */
   MutablePodResourcesForSuspendedJobs: '1.36',
   RelaxedServiceNameValidation: '1.36',
   ComponentFlagz: '1.36',

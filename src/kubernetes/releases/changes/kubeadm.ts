@@ -3,9 +3,9 @@ import type { Changes } from '../table.ts';
 
 export const KUBEADM_CHANGES = {
   kubeadmErrorPrefix: '1.34',
-  /** `init phase wait-control-plane` and `join phase etcd-join` are commands. */
+  /** kubeadm has the commands `init phase wait-control-plane` and `join phase etcd-join`. */
   kubeadmEtcdJoinPhase: '1.34',
-  /** Only `--v` and `--vmodule` remain. */
+  /** Of kubeadm's logging flags, only `--v` and `--vmodule` remain. */
   kubeadmFewerLogFlags: '1.34',
   /** The runtime's socket is in instance-config.yaml instead of a kubelet flag and a Node annotation. */
   kubeadmInstanceConfig: '1.34',

@@ -2,7 +2,10 @@
 import type { Changes } from '../table.ts';
 
 export const KUBECTL_CHANGES = {
-  /** The workstation's kubectl has the cluster's patch version, and not that of the recorded sessions. */
+  /**
+   * `kubectl version` reports the cluster's patch version. Before, it reports the real kubectl build that the lab's output was compared
+   * with.
+   */
   kubectlMatchesCluster: '1.34',
   /** kubectl writes neither `creationTimestamp: null` nor `preferences: {}`. */
   kubectlOmitsZeroFields: '1.34',
