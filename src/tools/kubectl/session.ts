@@ -29,15 +29,17 @@ export interface Session {
   readonly process: Process;
   /** kubectl's own release, which can differ from the server's. */
   readonly release: Release;
-  /** kubectl loads this before it runs a command with `-o kyaml`, if it has that format. */
+  /** The `-o kyaml` formatter. It's loaded only before a command that uses that format. */
   writeKyaml?: (object: KubeObject) => string;
-  /** kubectl loads this for JSON and Go templates, except in `get`, which always sorts the keys. */
+  /**
+   * Returns an object's key order for JSON and Go templates. It's loaded only for those formats, and never for `get`, which sorts the keys.
+   */
   keyOrder?: (object: KubeObject) => KeyOrder;
-  /** kubectl loads this before it runs a command with a Go template. */
+  /** Creates a Go template printer. It's loaded only before a command that uses a Go template. */
   templateWriter?: (source: string, allowMissingKeys: boolean) => (object: KubeObject, order?: KeyOrder) => string;
-  /** A command that prints all of its objects with one printer keeps it here, so that `---` separates them in YAML. */
+  /** The printer that a command shares among all its objects, so that `---` separates them in YAML output. */
   printer?: { text(object: KubeObject): string } | undefined;
-  /** kubectl itself, for an editor that calls it. Completion starts no editor and has none. */
+  /** The kubectl program itself, so that an editor started by `kubectl edit` can call it. It's undefined during completion. */
   readonly program?: Program | undefined;
   readonly config: RestConfig;
   readonly client: RestClient;
@@ -48,7 +50,7 @@ export interface Session {
   readonly discovery: Discovery;
   /** --cache-dir; empty where it is not given. */
   readonly cacheDirectory: string;
-  /** Sends a request, prints its warnings, and rejects with StatusError for a refusal. */
+  /** Sends a request and prints its warnings. Rejects with StatusError for an error response. */
   send(request: ApiRequest): Promise<HttpResponse>;
   /** Like `send`, but returns the decoded JSON body. */
   json<T>(request: ApiRequest): Promise<T>;
@@ -103,7 +105,7 @@ function warningText(value: string): string {
   return match ? match[1]!.replace(/\\(.)/g, '$1') : value;
 }
 
-/** The StatusError of a refused request. */
+/** Converts an error response to a StatusError. */
 export async function refusalOf(response: HttpResponse, request?: Pick<RawRequest, 'method' | 'path'>): Promise<StatusError> {
   const text = await response.text();
   try {

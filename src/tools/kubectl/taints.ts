@@ -67,7 +67,7 @@ export function changeTaints(
   { added, removed }: TaintChanges,
   overwrite: boolean,
 ): { taints: Taint[]; done: 'tainted' | 'untainted' | 'modified' } {
-  // The first change that matches an old taint displaces it.
+  // For each existing taint, find the first change that replaces or removes it.
   const changes = [...added, ...removed];
   const displacedBy = old.map((taint) => changes.find((change) => matches(change, taint)));
 

@@ -63,7 +63,9 @@ export function namespaceOfObject(session: Session, resource: ApiResource, objec
   return own || session.namespace;
 }
 
-/** The name of a file's object. A missing name is an empty one, which no request accepts; it never means the collection. */
+/**
+ * Returns the name of an object from a file, or '' if it has none. Requests reject an empty name, so it can't address the whole collection.
+ */
 export const nameInFile = ({ metadata }: { readonly metadata: { readonly name?: string | number | null } }): string =>
   String(metadata.name ?? '');
 
@@ -220,7 +222,7 @@ export async function getObject(session: Session, target: Target, subresource = 
   return session.json<KubeObject>({ method: 'GET', path }).catch((error: unknown) => rethrowCheckingNamespace(session, target, error));
 }
 
-/** Rethrows the error, unless the object wasn't found because its namespace is missing. Then it throws the namespace's NotFound. */
+/** Rethrows `error`. If the object wasn't found because its namespace doesn't exist, throws the namespace's NotFound instead. */
 export async function rethrowCheckingNamespace(session: Session, { namespace }: Target, error: unknown): Promise<never> {
   if (isNotFound(error) && namespace && namespace !== 'default')
     await session.json({ method: 'GET', path: `/api/v1/namespaces/${encodePercent(namespace)}` });

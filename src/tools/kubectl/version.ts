@@ -1,4 +1,4 @@
-/** kubectl reports this version. It comes from the image or package, or else from the release that the machine was installed with. */
+/** The version that kubectl reports. It comes from its image or package, or else from the release that the machine was installed with. */
 import type { Process } from '#host';
 import { buildOf, RELEASE_VARIABLE, releaseOf } from '#releases';
 

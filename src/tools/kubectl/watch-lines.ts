@@ -2,7 +2,7 @@
 import { jsonLines } from '#apimachinery';
 import { NetworkError, type HttpResponse } from '#host';
 
-/** A connection that is reset or falls silent merely ends the watch, as in client-go. */
+/** Yields a watch's events. As in client-go, a connection that is reset or times out ends the watch without an error. */
 export async function* watchLines(response: Pick<HttpResponse, 'chunks'>): AsyncGenerator {
   try {
     yield* jsonLines(response.chunks());

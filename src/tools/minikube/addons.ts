@@ -8,7 +8,7 @@ const ALIASES: ReadonlyMap<string, string> = new Map([
   ['csi-hostpath-driver', 'storage'],
   ['volumesnapshots', 'storage'],
 ]);
-/** Every cluster has the StorageClass `standard` and its provisioner. */
+/** The add-ons that are always enabled, because every lab cluster has the StorageClass `standard` and its provisioner. */
 const BUILT_IN: readonly string[] = ['default-storageclass', 'storage-provisioner'];
 
 const manifestOf = ({ process }: Invocation, addon: string): string => `${process.env['HOME'] ?? '/root'}/addons/${addon}.yaml`;
@@ -36,7 +36,7 @@ export async function enableAddon(invocation: Invocation, name: string): Promise
       '-o',
       'jsonpath={range .items[*]}{.kind} {.metadata.namespace} {.metadata.name}{"\\n"}{end}',
     );
-    // minikube waits for the ingress too, because courses use it in their next command.
+    // Wait for the ingress controller, as the real minikube does, because courses use it in their next command.
     if (addon === 'ingress')
       for (const [, namespace, deployment] of applied.matchAll(/^Deployment (\S+) (\S+)$/gm))
         await kubectl(invocation, admin, 'rollout', 'status', `deployment/${deployment}`, `--namespace=${namespace}`, '--timeout=2m');

@@ -12,7 +12,7 @@ const WAIT_MS = 2 * 60_000;
 const POLL_MS = 1_000;
 
 const NO_MACHINE = 'the nodes are simulated';
-/** The flags that courses pass and that change nothing here, with the reason. */
+/** The flags that courses commonly pass but that have no effect in the lab, each with the reason. */
 const INEFFECTIVE: Readonly<Record<string, string>> = {
   driver: NO_MACHINE,
   'vm-driver': NO_MACHINE,
@@ -110,7 +110,7 @@ function statusOf({ name, role, state, components }: LabNode, kubeconfig: string
   };
 }
 
-/** As in minikube, the exit code has one bit each for the host, the components and the kubeconfig. */
+/** Runs `minikube status`. As in minikube, the exit code has one bit each for the host, the components and the kubeconfig. */
 async function status(invocation: Invocation): Promise<number> {
   const { flags, print } = invocation;
   const isJson = wantsJson(invocation, 'text');

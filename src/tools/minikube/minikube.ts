@@ -28,7 +28,7 @@ const COMMANDS: readonly Command[] = [
 ];
 
 const OWN_IMAGES = 'The lab builds no images. A ConfigMap can define one: see the examples in ~/images.';
-/** The real minikube's other commands, with what to do instead. */
+/** The real minikube's commands that the lab doesn't have, each with advice on what to do instead. */
 const ELSEWHERE: ReadonlyMap<string, string> = new Map([
   ...['image', 'cache', 'docker-env', 'podman-env'].map((name) => [name, OWN_IMAGES] as const),
   ...['pause', 'unpause'].map((name) => [name, "Pause and resume the cluster in the page's time bar."] as const),

@@ -13,7 +13,7 @@ export async function listNodes(invocation: Invocation): Promise<LabNode[]> {
   return ['control-plane', 'worker'].flatMap((wanted) => machines.filter(({ role }) => role === wanted));
 }
 
-/** The node that stands for minikube's single machine. */
+/** Returns the node that represents minikube's single machine: the first running node, or else the first node. */
 export function mainNodeOf(nodes: readonly LabNode[]): LabNode {
   const node = nodes.find(({ state }) => state === 'running') ?? nodes[0];
   if (!node) throw new MinikubeError('The cluster has no nodes.');
@@ -45,7 +45,8 @@ export async function setPower({ askLab, print }: Invocation, { name, state }: L
 
 async function switchNode(invocation: Invocation, isOn: boolean): Promise<void> {
   const name = invocation.args[0]!;
-  // An etcd host isn't a node, but `poweroff` works there too, and an exam has no other power switch.
+  // Allow starting any machine, such as an etcd host that isn't a node. `poweroff` works there too, and in an exam this is the only way to
+  // turn it back on.
   const machine = isOn ? (await listMachines(invocation)).find((each) => each.name === name) : undefined;
   const node = machine ?? (await namedNode(invocation, name));
   await setPower(invocation, node, isOn);
@@ -62,7 +63,9 @@ async function deleteNode(invocation: Invocation): Promise<void> {
   await invocation.print(`* Node ${name} was successfully deleted.`);
 }
 
-/** Courses reach an Ingress at `$(minikube ip)`, so it's the address of the controller's node if there is one. */
+/**
+ * Runs `minikube ip`. It prints the address of the ingress controller's node if there is one, because courses reach an Ingress at that IP.
+ */
 async function ip(invocation: Invocation): Promise<void> {
   const name = invocation.flags.get('node');
   if (name !== undefined) return invocation.print((await namedNode(invocation, name)).address);

@@ -13,7 +13,7 @@ export function currentProfile(process: Process): string {
   return (process.files.stat(path)?.kind === 'file' && process.files.readText(path).trim()) || DEFAULT_PROFILE;
 }
 
-/** The default profile exists from the start, because the cluster does. */
+/** Lists the profiles. The default profile is always included, because the cluster already exists. */
 function listProfiles(process: Process): string[] {
   const folder = `${folderOf(process)}/profiles`;
   return [...new Set([DEFAULT_PROFILE, ...(process.files.stat(folder)?.kind === 'directory' ? process.files.list(folder) : [])])].sort();

@@ -14,7 +14,7 @@ export interface Finished {
 
 export async function tryKubectl({ process, programs }: Invocation, ...argv: string[]): Promise<Finished> {
   const [out, err] = [createPipe(), createPipe()];
-  // The user's default flags would change the output that minikube reads.
+  // Turn off kuberc, because the user's default flags could change the output that minikube parses.
   const env = { ...process.env, KUBERC: 'off' };
   const streams = { stdin: emptyReader, stdout: out.writer, stderr: err.writer };
   const child = process.spawn(programs.get('kubectl')!, { name: 'kubectl', argv, env, cwd: process.cwd, ...streams });
@@ -54,7 +54,9 @@ export function adminContextOf({ contexts }: Kubeconfig, profile: string): NonNu
 export const asAdmin = async (invocation: Invocation): Promise<string> =>
   `--context=${adminContextOf(await readKubeconfig(invocation), invocation.profile).name}`;
 
-/** Throws unless a person at a terminal answers yes. A pasted command that happens to begin with y isn't an answer. */
+/**
+ * Asks for confirmation, and throws unless the user answers yes at a terminal. A pasted command that happens to begin with y doesn't count.
+ */
 export async function confirm({ process }: Invocation, warning: string): Promise<void> {
   if (!process.terminal) throw new MinikubeError(`${warning}\nNothing was deleted, because minikube can ask only in a terminal.`);
   await process.stderr.write(`${warning}\nDo you want to continue? [y/N] `);

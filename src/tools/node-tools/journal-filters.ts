@@ -33,7 +33,7 @@ function timeFilter(options: GivenOptions, nowMs: number): Filter {
   return ({ wallMs }) => wallMs >= since && wallMs <= until;
 }
 
-/** A single level also stands for all that are more urgent. */
+/** Returns the filter for -p. A single level also includes all more urgent levels. */
 function priorityFilter(text = 'debug'): Filter {
   const ends = text.split('..').map((name) => (/^[0-7]$/.test(name) ? Number(name) : PRIORITIES.indexOf(name)));
   if (ends.includes(-1) || ends.length > 2)
@@ -42,7 +42,7 @@ function priorityFilter(text = 'debug'): Filter {
   return ({ priority }) => priority >= low && priority <= high;
 }
 
-/** A pattern without capitals ignores case. */
+/** Returns the filter for --grep. By default, a pattern without capital letters ignores case. */
 async function patternFilter(process: Process, options: GivenOptions): Promise<Filter> {
   const source = options.value('g');
   if (source === undefined) return () => true;
@@ -56,7 +56,7 @@ async function patternFilter(process: Process, options: GivenOptions): Promise<F
   }
 }
 
-/** The operands: `FIELD=value`, the path of a program, and `+` between alternatives. */
+/** Returns the filter for the operands: `FIELD=value`, a program's path, and `+` between alternatives. */
 function matchFilter(hostname: string, operands: readonly string[]): Filter {
   if (operands.length === 0) return () => true;
   const groups: (readonly [field: string, value: string])[][] = [[]];
@@ -73,7 +73,7 @@ function matchFilter(hostname: string, operands: readonly string[]): Filter {
   };
 }
 
-/** A unit's entries include systemd's lines about it. */
+/** Returns the filter for -u. A unit's entries include systemd's own lines about that unit. */
 function unitFilter(patterns: readonly string[]): Filter {
   const globs = patterns.map((pattern) => compileGlob(pattern));
   return ({ unit }) => globs.length === 0 || globs.some((glob) => glob.matches(unit) || glob.matches(`${unit}.service`));

@@ -8,7 +8,7 @@ const fractionOf = (wallMs: number): string => `${isoOf(wallMs).slice(19, 23)}00
 const fullTime = (wallMs: number): string =>
   `${new Date(wallMs).toUTCString().slice(0, 3)} ${isoOf(wallMs).slice(0, 19).replace('T', ' ')} UTC`;
 
-/** `Nov 21 00:22:22`. */
+/** Formats a time as in `Nov 21 00:22:22`. */
 export function journalTime(wallMs: number): string {
   const iso = isoOf(wallMs);
   return `${MONTHS[Number(iso.slice(5, 7)) - 1]!} ${iso.slice(8, 10)} ${iso.slice(11, 19)}`;

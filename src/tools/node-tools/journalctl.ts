@@ -23,7 +23,10 @@ const VACUUM: Readonly<Record<string, (value: string) => boolean>> = {
   'vacuum-time': (value) => parseTimeSpan(value) !== undefined,
 };
 
-/** -a, -l, -m, -x, --no-pager, --system and --utc ask for what happens anyway: one journal, whole lines, no catalog, no pager, and UTC. */
+/**
+ * journalctl's options. -a, -l, -m, -x, --no-pager, --system and --utc are accepted but change nothing, because the lab has one journal,
+ * prints whole lines in UTC, and has no catalog or pager.
+ */
 const OPTIONS: OptionSpec = {
   flags: `aefhklmqrx${UNSUPPORTED_LETTERS}`,
   values: 'goSUptu',
@@ -59,7 +62,7 @@ Show what this machine's services have logged since it booted.
   -o --output=FORMAT      ${FORMATS.join(', ')}
 `;
 
-/** -n and -b take the next word only if it looks like their value. */
+/** Attaches the next word to -n or -b if it looks like their optional value. */
 function withAttachedValues(argv: readonly string[]): string[] {
   const attached: string[] = [];
   for (const word of argv) {
@@ -117,7 +120,7 @@ async function showEntries(process: Process, options: GivenOptions, { journal }:
   return 0;
 }
 
-/** The journal has no files, so this measures its entries with all their fields. */
+/** Returns the output of --disk-usage. The journal has no files, so it reports the size of its entries as JSON. */
 function diskUsage({ hostname }: Process, { journal }: NodeServices): string {
   const text = journal
     .entries()

@@ -76,7 +76,7 @@ export async function requestShutdown(
   return 0;
 }
 
-/** reboot, poweroff or halt. */
+/** Creates the reboot, poweroff or halt program. */
 export const powerCommand = (shutdown: Shutdown, usual: Action): Program =>
   applet(POWER_OPTIONS, async (process, options) => {
     if (options.has('help')) return process.stdout.write(`${process.name} ${POWER_HELP}\n${powerOnHint(shutdown)}`).then(() => 0);

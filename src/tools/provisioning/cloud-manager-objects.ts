@@ -8,7 +8,10 @@ export const CLOUD_MANAGER_REPOSITORY = `registry.k8s.io/cloud-provider-lab/${na
 
 const rule = (verbs: string, resource: string, group = '') => ({ apiGroups: [group], resources: [resource], verbs: verbs.split(' ') });
 
-/** The pod has to run before any node is initialized, so it tolerates every taint and needs neither the pod network nor kube-proxy. */
+/**
+ * Returns the cloud-controller-manager's pod spec. It must run before any node is initialized, so it tolerates every taint and needs
+ * neither the pod network nor kube-proxy.
+ */
 const podSpec = ({ kubernetesVersion, podSubnet }: ClusterConfiguration, cloudAddress: string) => ({
   serviceAccountName: name,
   hostNetwork: true,
@@ -40,7 +43,7 @@ const podSpec = ({ kubernetesVersion, podSubnet }: ClusterConfiguration, cloudAd
   ],
 });
 
-/** `cloudAddress` is the address of the cloud provider's API. */
+/** Returns the cloud-controller-manager's API objects. `cloudAddress` is the address of the cloud provider's API. */
 export function cloudManagerObjects(cluster: ClusterConfiguration, cloudAddress: string): ApiObject[] {
   const own = { name, namespace: 'kube-system' };
   const role = { name: `system:${name}` };

@@ -1,4 +1,4 @@
-/** A new machine gets these files, and a new cluster gets these API objects. Later boots and resumes don't load this code. */
+/** The files for a new machine and the API objects for a new cluster. Later boots and resumes don't load this code. */
 import type { management } from '#contracts';
 import type { Crypto, Process } from '#host';
 import {
@@ -74,7 +74,8 @@ export function roleFiles(
 }
 
 /**
- * Each machine gets one certificate from a shared SSH CA. It serves both as sshd's host certificate and for logging in to other machines.
+ * Returns a machine's ssh files. It gets one certificate from a shared SSH CA, used both as sshd's host certificate and to log in to other
+ * machines.
  */
 export function sshFiles(boot: management.BootMessage, createdWallMs: number, cryptoOf: CryptoOf): GeneratedFile[] {
   const authority = createAuthority(cryptoOf('ssh'), createdWallMs, 'ssh-ca');

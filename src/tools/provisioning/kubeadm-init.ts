@@ -12,7 +12,8 @@ import { loadFirstBoot } from './provisioning.ts';
 
 const MARKER = '/var/lib/kubeadm/init-finished';
 /**
- * The marker's content. In a cluster saved with just `done`, the pod network can't read NetworkPolicies, so the next boot updates its RBAC.
+ * The marker file's content. Clusters saved by earlier lab versions have just `done`, and their pod network can't read NetworkPolicies, so
+ * the next boot updates its RBAC.
  */
 const FINISHED = 'done, network policies included\n';
 const CREDENTIALS = '/etc/kubernetes/super-admin.conf';
@@ -32,7 +33,7 @@ async function until(process: Process, act: () => Promise<unknown>): Promise<voi
   }
 }
 
-/** The program exits with 0 once everything exists. */
+/** Creates the program that finishes `kubeadm init`. It exits with 0 once all objects exist. */
 export const kubeadmInit =
   (cluster: PlannedCluster, cloudAddress?: string): Program =>
   async (process) => {

@@ -129,7 +129,10 @@ const writeMissing = (files: Files, texts: Readonly<Record<string, string>>): vo
     generated(texts).filter(({ path }) => !files.stat(path, { follow: false })),
   );
 
-/** Runs once per node. Nodes saved by older lab versions always had forwarding and br_netfilter on, so their files may need these lines. */
+/**
+ * Writes a node's standard files, once per node. Older lab versions always had IP forwarding and br_netfilter on, so their nodes may need
+ * those settings added.
+ */
 function installNode(files: Files): void {
   writeMissing(files, onNodes);
   if (!files.readText(MODULES_FILE).includes('br_netfilter')) files.append(MODULES_FILE, '\nbr_netfilter\n');
@@ -139,7 +142,7 @@ function installNode(files: Files): void {
 
 const PRODUCT_UUID = '/sys/class/dmi/id/product_uuid';
 
-/** This also runs at a resume, because a machine that an earlier version stored lacks these files. */
+/** Writes the machine's files that its tools read. It also runs on a resume, because machines saved by earlier lab versions lack them. */
 export function provideToolFiles(files: Files, role: management.BootMessage['role'], facts: MachineFacts): void {
   if (files.stat(PRODUCT_UUID)) return;
   try {
@@ -152,17 +155,17 @@ export function provideToolFiles(files: Files, role: management.BootMessage['rol
     if (role === 'workstation') files.makeDirectory('/home/student/.ssh', { recursive: true });
     files.makeDirectory('/root/.ssh', { recursive: true, mode: 0o700 });
   } catch (error) {
-    // The tools have defaults, so the machine starts even if an administrator's file is in the way.
+    // Ignore a file error, such as an administrator's file being in the way. The tools have defaults, so the machine can still start.
     if (!(error instanceof FileError)) throw error;
   }
 }
 
-/** A kernel that an earlier version stored may lack some parameters. */
+/** Adds any missing /proc/sys files, which a machine saved by an earlier lab version may lack. */
 export function completeKernelParameters(files: Files, facts: MachineFacts): void {
   writeMissing(files, Object.fromEntries(Object.entries(kernelFiles(facts)).filter(([path]) => path.startsWith('/proc/sys/'))));
 }
 
-/** Does what a boot does before the services start. An administrator's changes to files stay. */
+/** Sets up /proc, kernel modules, sysctls and swap, as a boot does before services start. It keeps an administrator's changes to files. */
 export function provideMachineFiles(files: Files, role: management.BootMessage['role'], facts: MachineFacts): void {
   const isNode = role === 'control-plane' || role === 'worker' || role === 'etcd';
   writeFiles(files, generated(kernelFiles({ ...facts, hostname: staticHostname(files) ?? facts.hostname })));
@@ -189,6 +192,6 @@ export function provideRootKubeconfig(files: Files): void {
   const original = files.stat(admin);
   if (!original || files.stat(own)) return;
   writeFiles(files, [{ path: own, content: files.readText(admin), mode: 0o600 }]);
-  // A newer file would count as the learner's own.
+  // Give the copy the original's modification time, because a newer file would be mistaken for one that the learner wrote.
   files.changeTime(own, original.modifiedMs);
 }

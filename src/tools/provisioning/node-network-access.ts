@@ -11,7 +11,10 @@ export const NODE_NETWORK_KUBECONFIG = '/etc/cni/net.d/node-network-kubeconfig';
 
 const IMPERSONATOR = `${NODE_NETWORK_USER}:impersonator`;
 
-/** After a CA rotation, a node impersonates this user. That gives it no new access, because the user's key is on its disk anyway. */
+/**
+ * Returns the pod network's RBAC objects. They also let nodes impersonate its user, which they do after a CA rotation. That grants nothing
+ * new, because the user's key is on every node's disk.
+ */
 export const nodeNetworkObjects = (): ApiObject[] =>
   [
     {

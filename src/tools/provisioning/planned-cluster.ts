@@ -11,7 +11,7 @@ import {
 import { releaseNamed } from '#releases';
 import type { Signers } from './certificates/reissue.ts';
 
-/** The part of the lab's cluster spec that provisioning reads; the lab hands it over as plain data. */
+/** The part of the lab's cluster spec that provisioning needs, passed as plain data. */
 export interface ProvisionedSpec {
   readonly kubernetesVersion?: string;
   readonly keepsRemoved?: boolean;
@@ -35,7 +35,7 @@ export interface ProvisionedMachine extends NodeConfiguration {
 /** The `provisioning` field of a boot message. */
 export interface Provisioning {
   readonly spec: ProvisionedSpec;
-  /** The spec's version is a default, because none was named. */
+  /** Whether the spec named no Kubernetes version, so that its version is only the default. */
   readonly isUnversioned?: boolean;
   /** See `Release.toleratesMistakes`. */
   readonly toleratesMistakes?: boolean;
@@ -97,7 +97,7 @@ export function plannedCluster(
         controllerManager: { ...spec.extraArgs['kube-controller-manager'] },
         scheduler: { ...spec.extraArgs['kube-scheduler'] },
         etcd: {
-          // kubeadm writes none of these flags, so they appear only where they differ from etcd's defaults.
+          // Set these flags only if they differ from etcd's defaults, because the real kubeadm writes none of them.
           ...(heartbeatMs !== 100 && { 'heartbeat-interval': `${heartbeatMs}` }),
           ...(electionMs !== 1_000 && { 'election-timeout': `${electionMs}` }),
           ...(quotaBytes !== 2 * 1024 ** 3 && { 'quota-backend-bytes': `${quotaBytes}` }),

@@ -1,6 +1,6 @@
 /**
- * Like cloud-init, this prepares a machine at its first boot. It writes the files that kubeadm would write. Keys come from the cluster's
- * seed, so every machine derives the same CAs without contacting the others. Worker nodes never get the CAs' keys on disk.
+ * Prepares a machine at its first boot, like cloud-init, by writing the files that kubeadm would write. Keys are derived from the cluster's
+ * seed, so every machine gets the same CAs without contacting the others. Worker nodes never get the CAs' keys on disk.
  */
 import type { management } from '#contracts';
 import type { Files, Machine } from '#host';
@@ -15,7 +15,7 @@ export const loadFirstBoot = () => import('./first-boot.ts');
 
 const MARKER = '/var/lib/cloud/instance/boot-finished';
 
-/** The lab manages the part of /etc/hosts between these lines. The rest belongs to the learner. */
+/** The marker lines around the part of /etc/hosts that the lab manages. The rest of the file belongs to the learner. */
 const HOSTS_BEGIN = '# machines of this data centre';
 const HOSTS_END = '# end of machines';
 
@@ -35,7 +35,7 @@ export function writePlan(files: Files, role: ProvisionedMachine['role'], machin
     if (files.stat(path) && files.readText(path) === content) return;
     writeFiles(files, [{ path, content, mode: 0o644 }]);
   };
-  // On machines from older lab versions, the entries have no marker lines around them.
+  // Older lab versions wrote these entries without marker lines. Remove such entries, so that they aren't listed twice.
   const before = files.stat('/etc/hosts') ? files.readText('/etc/hosts') : '';
   const kept = before.includes(HOSTS_BEGIN)
     ? before
@@ -65,10 +65,10 @@ export async function provision(machine: Machine, boot: management.BootMessage, 
     );
   providePrograms(files, releaseNamed(kubernetesVersion), boot.role, tools);
   provideToolFiles(files, boot.role, machine.facts);
-  // A resume isn't a boot, so files that a user has removed stay removed.
+  // On a resume, only renew certificates. It isn't a boot, so files that a user has deleted aren't restored.
   if (machine.origin.isResumed) {
     renew();
-    // The lab records the check, so the new certificates have to survive a power cut.
+    // Sync now: the lab records that it has checked the certificates, so the new ones have to survive a power cut.
     if (boot.certificates) await files.sync();
     return cluster;
   }

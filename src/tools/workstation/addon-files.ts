@@ -10,7 +10,10 @@ import leaking from './home/images/leaking.yaml?raw';
 import slow from './home/images/slow.yaml?raw';
 import { ORIGINALS } from './ordered-addons.ts';
 
-/** Writes missing manifests to `own`, and updates unedited ones. `originals` keeps the copies that are used to detect edits. */
+/**
+ * Writes missing manifests to the learner's folder `own`, and updates unedited ones. The folder `originals` has the copies for detecting
+ * edits.
+ */
 function provide(files: Files, own: string, originals: string, manifests: Readonly<Record<string, string>>): void {
   for (const directory of [own, originals])
     if (!files.stat(directory, { follow: false })) files.makeDirectory(directory, { recursive: true });
@@ -27,7 +30,7 @@ function provide(files: Files, own: string, originals: string, manifests: Readon
   }
 }
 
-/** Updates the three folders at every boot of the workstation. */
+/** Updates ~/addons, ~/applications and ~/images. It runs at every boot of the workstation. */
 export function provideAddonFiles(files: Files, home: string, addonManifests: Readonly<Record<string, string>>): void {
   provide(files, `${home}/addons`, ORIGINALS, addonManifests);
   provide(files, `${home}/applications`, '/usr/share/applications', { shop, 'gateway-demo': gatewayDemo });

@@ -1,19 +1,19 @@
 /**
- * Decides which server and credentials the page, the lessons and the bridge use. They follow the workstation's kubeconfig. But learners
- * also switch to restricted users and break that file, and the page has to keep seeing the cluster. So a configuration that has worked
- * gives way only to one that has an administrator's permissions.
+ * Decides which API server and credentials the page, the lessons and the bridge use. Normally they follow the workstation's kubeconfig. But
+ * learners may switch to a restricted user or break that file, and the page must still see the cluster. So a working configuration is
+ * replaced only by one with an administrator's permissions.
  */
 import { parseKubeconfig, readKubeconfig, restClient, type RestConfig } from '#client';
 import type { Process } from '#host';
 import { isValidAt } from '#provisioning';
 import { ignoreFailure } from '#stdlib';
 
-/** A burst of writes to the file is checked once. */
+/** How long to wait after a write to the kubeconfig, so that a burst of writes is checked only once. */
 const SETTLE_MS = 50;
 const REVIEW_TIMEOUT_MS = 1_000;
-/** While the file differs from what is in use, requests cause another check at most this often. */
+/** The shortest interval between the checks that requests trigger while the kubeconfig differs from the configuration in use. */
 const RECHECK_MS = 2_000;
-/** A server that the file has just named may be about to come up. It's tried again without waiting for a request. */
+/** The interval for retrying a server that was just added to the kubeconfig, because it may be about to start. */
 const RETRY_MS = 250;
 const RETRY_FOR_MS = 60_000;
 
@@ -27,7 +27,10 @@ function fingerprintOf(config: RestConfig): string {
   return JSON.stringify([endpointOf(config), identity?.chain[0]?.der.join(), token?.(), impersonate]);
 }
 
-/** Prefers the context of kubeadm's administrator to the current one: that of the current cluster, or with `any`, that of any cluster. */
+/**
+ * Reads the kubeconfig, preferring a `kubernetes-admin` context for the current cluster to the current context. With `any`, it falls back
+ * to such a context for any cluster.
+ */
 function readAdminConfig(process: Process, path: string, of: 'current' | 'any'): RestConfig {
   const { files } = process;
   const { contexts, 'current-context': currentName } = files.stat(path) ? parseKubeconfig(files.readText(path), path) : {};
@@ -37,7 +40,7 @@ function readAdminConfig(process: Process, path: string, of: 'current' | 'any'):
   return readKubeconfig(process, path, chosen ? { context: chosen.name } : {});
 }
 
-/** Rejects if the server doesn't answer. */
+/** Whether a configuration's user is allowed to do everything. Rejects if the server doesn't answer. */
 async function isAdministrator({ network, clock, files }: Process, config: RestConfig): Promise<boolean> {
   // Use the page's user agent, so that lessons don't mistake this request for the learner's.
   const client = restClient({ network, clock, files, config, userAgent: 'tabernetes-page' });
@@ -58,7 +61,7 @@ async function isAdministrator({ network, clock, files }: Process, config: RestC
 }
 
 export class FollowedKubeconfig {
-  /** A request waits for this, so that it already uses a file that has just been changed. */
+  /** Set while a change to the kubeconfig is being checked. Requests wait for it, so that they use the new configuration. */
   settling: Promise<void> | undefined;
   #used: RestConfig | undefined;
   #hasWorked = false;
@@ -71,7 +74,7 @@ export class FollowedKubeconfig {
   constructor(
     private readonly process: Process,
     private readonly path: string,
-    /** `isOldUsable` is true if requests that use the previous configuration may continue. */
+    /** Called when the configuration changes. `isOldUsable` is true if requests that use the previous one may continue. */
     private readonly onSwitch: (isOldUsable: boolean) => void,
   ) {
     process.files.watch('/home', (changed) => {
@@ -85,7 +88,7 @@ export class FollowedKubeconfig {
     });
   }
 
-  /** Throws if there has never been a valid kubeconfig. */
+  /** Returns the configuration to use. Throws if there has never been a valid kubeconfig. */
   current(): RestConfig {
     const { process, path } = this;
     const hasExpired = ({ identity }: RestConfig): boolean =>
@@ -103,7 +106,10 @@ export class FollowedKubeconfig {
     this.#isServerUntrusted = false;
   }
 
-  /** The certificate files that the kubeconfig names may have changed. A server that isn't trusted may belong to a new cluster. */
+  /**
+   * Records a failed request, so that the kubeconfig is checked again: its certificate files may have changed. An x509 error starts the
+   * check at once, because the server may belong to a new cluster.
+   */
   noteFailure(message: string): void {
     this.#mayDiffer = true;
     this.#isServerUntrusted = message.includes('x509:');
@@ -126,7 +132,7 @@ export class FollowedKubeconfig {
       if (!used || fingerprintOf(fallback) !== fingerprintOf(used)) this.#use(fallback);
       if (fingerprintOf(fallback) === fingerprintOf(wanted)) return;
     } else if (endpointOf(used) === endpointOf(wanted) && (await isAdministrator(this.process, used))) {
-      // The current credentials already have full access, and the learner may revoke the new ones.
+      // Keep the current credentials: they already have full access, and the learner might revoke the new ones.
       if (check === this.#checks) this.#mayDiffer = false;
       return;
     }

@@ -5,10 +5,10 @@ import type { Process } from '#host';
 import { errorMessage } from '#stdlib';
 import { awaitClusterReady, type Expected } from './readiness.ts';
 
-/** This folder holds the unedited manifests, so that the workstation can tell a student's edit from an older version. */
+/** The folder with the unedited add-on manifests. It lets the workstation tell a learner's edit from an outdated version. */
 export const ORIGINALS = '/usr/share/addons';
 
-/** Holds a marker file for each installed add-on, so that one that the learner removes isn't installed again. */
+/** The folder with a marker file for each installed add-on, so that an add-on that the learner removes isn't installed again. */
 const CREATED = '/var/lib/cloud/instance';
 
 interface AddonContext {
@@ -30,7 +30,7 @@ async function kubectlError({ run }: AddonContext, words: string): Promise<strin
   return exitCode === 0 ? undefined : stderr.split('\n').find((line) => !/^$|^Warning:|\(AlreadyExists\)/.test(line));
 }
 
-/** Implements `WorkstationManagement.startAddons`. */
+/** Installs the named add-ons and waits until they're ready. Implements `WorkstationManagement.startAddons`. */
 export async function startAddons(context: AddonContext, names: readonly string[], expected: Expected): Promise<workstation.AddonReport> {
   const { init, client, addonManifests } = context;
   const known = Object.keys(addonManifests);
@@ -49,7 +49,7 @@ export async function startAddons(context: AddonContext, names: readonly string[
   } catch (error) {
     problem ??= errorMessage(error);
   }
-  // An APIService becomes available only some time after its pod is ready.
+  // Also wait for APIServices, which become available only some time after their pod is ready.
   if (manifests.includes('kind: APIService'))
     problem ??= await kubectlError(context, 'wait apiservice --all --for=condition=Available --timeout=60s');
   return { known, problem };

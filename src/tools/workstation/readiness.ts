@@ -34,9 +34,11 @@ const KUBEADM_ADDONS: readonly string[] = ['coredns', 'kube-proxy'];
 /** How long to wait for other workloads in kube-system. After that, a broken one doesn't keep the cluster from being ready. */
 const OTHER_WORKLOADS_MS = 60_000;
 
-/** These components act only while they hold the Lease with their name. */
+/** The components that use leader election. Each works only while it holds the Lease with its name. */
 const LEADERS: readonly string[] = ['kube-controller-manager', 'kube-scheduler'];
-/** How long to wait for leaders: twice the duration of an old Lease. After that, a cluster without working controllers counts as ready. */
+/**
+ * How long to wait for leader election: twice a Lease's duration. After that, the cluster counts as ready even without working controllers.
+ */
 const LEADERS_MS = 30_000;
 
 const isTrue = (conditions: readonly { type: string; status: string }[] | undefined, type: string): boolean =>
@@ -83,7 +85,7 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
   for (const set of daemonSets) {
     const own = placeable.filter((pod) => isOnHere(pod) && belongsTo(pod, set));
     const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
-    // A DaemonSet that isn't kubeadm's may run on only some nodes.
+    // Use the desired count from the status unless the DaemonSet is kubeadm's, because others may run on only some nodes.
     const desired =
       !KUBEADM_ADDONS.includes(set.metadata.name) && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
     const excused = placeable.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;
@@ -193,7 +195,7 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
 
 const ANSWER_RETRY_MS = 100;
 
-/** Resolves to whether an API server has completed a read from etcd within the time. A user may have broken the kubeconfig too. */
+/** Resolves to whether an API server completes a read from etcd within `withinMs`. It can also fail because a user broke the kubeconfig. */
 export async function awaitAnswer({ clock }: Process, client: () => RestClient, withinMs: number): Promise<boolean> {
   const endMs = clock.monotonicMs() + withinMs;
   const ask = async (path: string): Promise<number> => {

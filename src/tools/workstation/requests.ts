@@ -5,16 +5,16 @@ import { header, type Duplex, type HeaderPairs, type Process } from '#host';
 import { decodeBase64Text, errorMessage } from '#stdlib';
 import { FollowedKubeconfig } from './followed-kubeconfig.ts';
 
-/** Identifies an external client's connection. Each maps to its own connection in the lab, so that one failing doesn't affect others. */
+/** The header that identifies an external client's connection. Each gets its own connection in the lab, so that failures stay isolated. */
 const CONNECTION_HEADER = 'x-connection';
 /** An external client's connection is closed after it has been idle this long. */
 const IDLE_CONNECTION_MS = 5_000;
 
 const SETTLING_WAITS_MAX = 3;
 
-/** These clients start a watch over when it ends. */
+/** The user agents that restart a watch when it ends, so their watches can be ended when the kubeconfig changes. */
 const FOLLOWERS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
-/** The workstation obeys Retry-After for these clients. Scripts and real clients get the response as it came. */
+/** The user agents whose requests the workstation retries after a Retry-After. Scripts and real clients get the response unchanged. */
 const OWN_CLIENTS: readonly string[] = [...FOLLOWERS, 'dashboard'];
 
 /** The headers to forward, in addition to Impersonate-*. */
@@ -35,7 +35,7 @@ const PASSED_HEADERS: readonly string[] = [
 
 const isPassedOn = (name: string): boolean => PASSED_HEADERS.includes(name) || name.startsWith('impersonate-');
 
-/** Outside the lab, a header's value has one character per byte. Inside, it's text, so UTF-8 is decoded here. */
+/** Decodes a header value as UTF-8. Outside the lab, header values have one character per byte, but inside they're text. */
 function asText(value: string): string {
   if (!/[\x80-\xff]/.test(value) || /[\u0100-\uffff]/.test(value)) return value;
   const text = decodeBase64Text(btoa(value));
@@ -43,8 +43,8 @@ function asText(value: string): string {
 }
 
 /**
- * Like a proxy, the workstation names the bridge in a `Via` header. It drops the trace headers of the bridge's clients, because the page
- * treats each trace as one command.
+ * Returns the headers to send to the API server. For an external client, connected through the bridge, it adds a `Via` header as a proxy
+ * would, and drops `traceparent`, because the page treats each trace as one command.
  */
 function forwardedHeaders(headers: HeaderPairs): HeaderPairs {
   const passed = headers.filter(([name]) => isPassedOn(name)).map(([name, value]) => [name, asText(value)] as const);
@@ -69,10 +69,13 @@ interface OwnClient {
   stopIdle?: () => void;
 }
 
-/** The clients follow the kubeconfig at `path`. When it changes, the page's and lessons' watches restart, and others continue. */
+/**
+ * Creates API clients that follow the kubeconfig at `path`. When it changes, the page's and lessons' watches restart, and other watches
+ * continue.
+ */
 export function createRequestClients(init: Process, path: string): RequestClients {
   const { files, clock } = init;
-  // The page and outside clients make their requests on a user's behalf.
+  // Count these requests as a user's changes, because the page and external clients send them on a user's behalf.
   const network = { ...init.network, ...(init.kernel && { noteChange: init.kernel.noteChange }) };
   const clients = new Map<string, OwnClient>();
   const watchEnds = new Set<() => void>();
@@ -108,7 +111,7 @@ export function createRequestClients(init: Process, path: string): RequestClient
     kubeconfig,
     kept() {
       const { client } = clientFor('admin', false);
-      // The lab waits for its cluster with this client, so treat its configuration as one that has worked.
+      // Mark the configuration as working, because the lab uses this client to wait until the cluster is ready.
       kubeconfig.noteSuccess();
       return client;
     },
@@ -145,7 +148,7 @@ export function createFetches(
       const { kubeconfig } = clients;
       let taken: ReturnType<RequestClients['take']> | undefined;
       try {
-        // A write during the wait starts another one.
+        // Wait in a loop, because another write to the kubeconfig during the wait starts a new check.
         for (let waits = 0; kubeconfig.settling && waits < SETTLING_WAITS_MAX; waits++) await kubeconfig.settling;
         taken = clients.take(lowered, /[?&]watch=/.test(path) ? () => aborter.abort(new Error('the kubeconfig has changed')) : undefined);
         const response = await taken.client.request({

@@ -1,7 +1,7 @@
 /**
- * Keeps what a terminal has shown as rows of colored text, so that another screen of any size can show it after a resume. Raw output
- * wouldn't do: its cursor movements depend on the old size, and its marks and queries would take effect again. Full-screen programs
- * and the prompt that is waiting are left out.
+ * Saves a terminal's output as rows of colored text, so that a screen of any size can show it after a resume. Raw output wouldn't work: its
+ * cursor movements depend on the old size, and its other escape sequences would take effect again. The output of full-screen programs and
+ * the current prompt aren't saved.
  */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 import { TAB_COLUMNS, type TerminalSize } from '#host';
@@ -18,9 +18,9 @@ const UNFINISHED = /\x1b(?:\[[0-?]*[ -/]*|[\]P^_X][^\x07\x1b]*|[ -/]*)$/;
 const PLAIN = '\x1b[0m';
 
 interface Row {
-  /** The cell after a wide character has an empty text. */
+  /** The row's cells. A wide character takes two, and the second has an empty text. */
   readonly cells: ({ readonly text: string; readonly style: string } | undefined)[];
-  /** The line continues in the next row. */
+  /** Whether the line continues in the next row. */
   wraps?: boolean;
   rendered?: string | undefined;
 }
@@ -44,7 +44,7 @@ export class Scrollback {
   #isFullScreen = false;
   /** The start of the prompt that's currently waiting for input. */
   #prompt: { readonly row: Row; readonly column: number } | undefined;
-  /** Output is interpreted only when it's needed, so that it doesn't slow down the terminal. */
+  /** Output that hasn't been interpreted yet. Interpreting is put off until it's needed, so that it doesn't slow down the terminal. */
   #unread = '';
 
   /** Call `flush` before `size` changes. */
@@ -57,7 +57,7 @@ export class Scrollback {
 
   #skipFlood(): void {
     const lineStart = this.#unread.indexOf('\n', this.#unread.length - LENGTH_MAX) + 1;
-    // A flood of lines pushes everything before it out, but a full-screen program's output doesn't.
+    // Skip the older part of a flood of output, which would scroll away anyway. That isn't safe if a full-screen program is involved.
     if (lineStart === 0 || this.#isFullScreen || this.#unread.includes('\x1b[?1049')) return this.flush();
     this.#reset();
     this.#prompt = undefined;
@@ -81,7 +81,7 @@ export class Scrollback {
     }
   }
 
-  /** Returns whole lines in numbered pieces. A piece keeps its number, so new output changes only the last ones. */
+  /** Returns the saved text as numbered chunks of whole lines. Chunks keep their numbers, so new output changes only the last ones. */
   pieces(): [key: string, text: string][] {
     this.flush();
     const rows = this.#rows.map((row) => (row.rendered ??= render(row.cells)) + (row.wraps ? '' : '\r\n'));
@@ -105,7 +105,7 @@ export class Scrollback {
     [this.#rows, this.#row, this.#column, this.#style, this.#isFullScreen] = [[{ cells: [] }], 0, 0, '', false];
   }
 
-  /** Returns the cursor's row, which the caller is going to change. */
+  /** Returns the cursor's row for modification, and clears its cached rendering. */
   #edit(): Row {
     const row = this.#rows[this.#row]!;
     row.rendered = undefined;
@@ -158,7 +158,7 @@ export class Scrollback {
     this.#style = style.slice(-CELL_LENGTH_MAX).replace(/^[^\x1b]+/, '');
   }
 
-  /** Mode 0 erases after the cursor, 1 before it, and the others everything. */
+  /** Erases in the screen (`J`) or the line (`K`). Mode 0 erases after the cursor, mode 1 before it, and any other mode everything. */
   #erase(command: 'J' | 'K', mode: number): void {
     if (command === 'J' && mode > 1) return this.#reset();
     const row = this.#edit();

@@ -1,4 +1,7 @@
-/** The workstation's terminals. Each continues its shell after a resume, and the page's tabs also keep their titles and recent output. */
+/**
+ * The workstation's terminals. When the lab is resumed, each continues its shell, and the page's tabs also keep their titles and recent
+ * output.
+ */
 import type { workstation } from '#contracts';
 import { createPseudoTerminal, type ByteWriter, type Checkpoint, type Process, type PseudoTerminal } from '#host';
 import {

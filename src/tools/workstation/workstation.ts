@@ -46,8 +46,8 @@ const ENVIRONMENT = {
 };
 
 /**
- * The processes that a user can list and signal. A holder is the process that hosts a shell session. Its commands are included unless
- * `isHidden`, but the holder itself isn't, because killing it would leave its terminal hanging.
+ * Returns the processes that a user can list and signal. Each shell session runs in a "holder" process. The holder's commands are included
+ * unless `isHidden`, but the holder itself isn't, because killing it would leave its terminal hanging.
  */
 function commandsUnder(init: Process, isHidden: (holderPid: number) => boolean): NonNullable<Process['userProcesses']> {
   const kernel = init.kernel!;
@@ -60,7 +60,7 @@ function commandsUnder(init: Process, isHidden: (holderPid: number) => boolean):
   return { processes, signal: (pid, signal) => processes().some((info) => info.pid === pid) && kernel.signal(pid, signal) };
 }
 
-/** Starts a shell in a process that holds it. No other shell sees a private shell's commands. */
+/** Starts a shell in its own host process. A `private` shell's commands aren't visible to other shells. */
 type StartShell = (checkpointKey: string, kind: 'terminal' | 'shared' | 'private') => Promise<HeldShell>;
 
 function createShells(init: Process, outside: Pick<SpawnOptions, 'uplink' | 'loopbackFallback'>, programs: () => Programs): StartShell {
@@ -79,7 +79,7 @@ function createShells(init: Process, outside: Pick<SpawnOptions, 'uplink' | 'loo
   };
 }
 
-/** The most output of one `lab.run`, which collects all of it. */
+/** The output limit for one `lab.run` call, which collects all output in memory. */
 const RUN_OUTPUT_MEBIBYTES_MAX = 64;
 
 type OnOutput = (fd: 1 | 2, text: string) => Promise<void>;
@@ -102,7 +102,7 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
   const sessions = new Map<string, Promise<HeldShell>>();
   const runs = new Map<string, AbortController>();
   const sessionOf = (name: string): Promise<HeldShell> => {
-    // Lessons, add-ons and views run in named sessions, and a learner's `pkill kubectl` must not end their commands.
+    // Make named sessions private. Lessons, add-ons and views use them, and a learner's `pkill kubectl` must not end their commands.
     const known = sessions.get(name) ?? startShell(SESSION + name, name === 'default' ? 'shared' : 'private');
     sessions.set(name, known);
     return known;
@@ -118,7 +118,7 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
       }
       const { shell, end } = await sessionOf(session);
       const input = createPipe();
-      // A background job can print after its line has ended, when the caller no longer listens.
+      // Drop output that arrives after the run has ended, as a background job's can, because the caller no longer listens.
       const output = limitedOutput(
         (fd, text) => (runs.has(id) ? onOutput(fd, text) : Promise.resolve()),
         () => aborter.abort(),
@@ -126,7 +126,7 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
       try {
         const given = stdin === undefined ? undefined : input.reader;
         if (stdin !== undefined) {
-          // The command may exit without reading all of its input.
+          // Ignore a failed write, because the command may exit without reading all of its input.
           input.writer.write(stdin).catch(() => undefined);
           input.writer.close();
         }
@@ -151,7 +151,10 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
 
 /** The delay before a saved file is synced to disk, so that a burst of writes shares one sync. */
 const SAVE_MS = 20;
-/** Each sync stores the whole file, so larger files wait longer. Otherwise a growing file would be stored again every few bytes. */
+/**
+ * The sync delay grows by 1 ms per this many bytes of the file. Each sync stores the whole file, so a large growing file is stored less
+ * often.
+ */
 const SAVED_BYTES_PER_MS = 1_024;
 
 /** Syncs the home directory soon after every change, so that the learner's files survive a crash of the browser tab. */

@@ -29,7 +29,7 @@ const queryOf = ({ flags }: Invocation): Record<string, string | undefined> => (
   fieldSelector: flags.text('field-selector') || undefined,
 });
 
-/** Reports why there are no pod metrics. */
+/** Explains to the user why there are no pod metrics. */
 async function explainNone(invocation: Invocation, root: string): Promise<void> {
   const { session } = invocation;
   const { items } = await session.json<{ items: KubeObject[] }>({ method: 'GET', path: `/api/v1/${root}`, query: queryOf(invocation) });

@@ -37,7 +37,7 @@ const PARSER_OPTIONS = {
   },
 };
 
-/** It has no cache and no warnings, so it always behaves as with -K and -q. */
+/** The apparmor_parser program. It has no cache and no warnings, so it always behaves as if -K and -q were given. */
 export const apparmorParser: Program = applet(PARSER_OPTIONS, async (process, options) => {
   const { files, stdout } = process;
   const given: AppArmorProfile[] = [];

@@ -12,7 +12,7 @@ export class ProfileError extends Error {
 
 const DIRECTORY = '/etc/apparmor.d';
 const INCLUDES_MAX = 100;
-/** One path can take this many steps to expand its variables and alternatives. */
+/** The maximum number of steps for expanding the variables and alternatives in one path. */
 const EXPANSIONS_MAX = 1_000;
 const PATTERN_LENGTH_MAX = 4_096;
 /** Short versions of the includes that container profiles use. A file with the same name takes precedence. */
@@ -31,7 +31,7 @@ interface Token {
 }
 type Variables = Map<string, readonly string[]>;
 
-/** An included file's tokens get the line of the include. */
+/** Splits a profile into tokens, and expands includes. An included file's tokens get the line number of the include statement. */
 function tokensOf(source: string, files: Files, included = new Set<Token>()): Token[] {
   let line = 1;
   return (source.match(TOKEN) ?? []).flatMap((text): Token[] => {
@@ -68,7 +68,7 @@ const syntaxError = (words: readonly string[], line: number): ProfileError =>
 
 function rulesOf(words: readonly string[], variables: Variables, line: number): AppArmorRule[] {
   const rest = words.filter((word, at) => !/^(audit|allow|deny|owner|file|->)$/.test(word) && words[at - 1] !== '->');
-  // A qualifier in the middle means that the rule before it lacks its comma.
+  // Reject `deny` in the middle of a rule, which means that the previous rule is missing its comma.
   if (words.slice(words.findIndex((word) => word !== 'audit') + 1).includes('deny')) throw syntaxError(words, line);
   if (OTHER_RULES.test(rest[0] ?? '')) return [];
   const qualifiers = { isDenial: words.includes('deny'), isForOwner: words.includes('owner') };
@@ -87,7 +87,7 @@ function headerOf(words: readonly string[], line: number): Omit<AppArmorProfile,
   return { name, mode: flags.includes('complain') ? 'complain' : 'enforce' };
 }
 
-/** Throws ProfileError. */
+/** Parses the profiles in a text. Throws ProfileError. */
 export function parseProfiles(source: string, files: Files): AppArmorProfile[] {
   const profiles: AppArmorProfile[] = [];
   const variables: Variables = new Map();

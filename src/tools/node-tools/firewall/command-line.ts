@@ -1,4 +1,4 @@
-/** Splits a command line of iptables. It doesn't follow getopt alone, because of `!` and the commands' optional operands. */
+/** Parses an iptables command line. Plain getopt parsing isn't enough, because of `!` and the commands' optional operands. */
 import { BASIC_OPTIONS, misuse, MODULES, type RuleOption } from './rule-options.ts';
 
 export interface Command {
@@ -24,7 +24,7 @@ const OTHER_TARGETS = /^(LOG|NFLOG|NFQUEUE|MARK|CONNMARK|DNAT|SNAT|MASQUERADE|RE
 
 const dashed = (name: string): string => (name.length > 1 ? `--${name}` : `-${name}`);
 
-/** Takes the next option off `words` and returns its name. What is attached to it, as in `-nvL` or `--dport=22`, stays there. */
+/** Removes the next option from `words` and returns its name. Anything attached to it, as in `-nvL` or `--dport=22`, is left in `words`. */
 function takeName(words: string[]): string {
   const word = words.shift() ?? '!';
   if (!/^-./.test(word)) misuse(`Bad argument \`${word}'`);
@@ -53,7 +53,7 @@ function takeRuleOption(words: string[], name: string, isNegated: boolean): Rule
   return { name, value, isNegated };
 }
 
-/** Throws UsageError. */
+/** Parses the arguments of one iptables command. Throws UsageError. */
 export function readCommand(argv: readonly string[], table = 'filter'): Command {
   const words = [...argv];
   const flags = new Set<string>();
@@ -71,7 +71,7 @@ export function readCommand(argv: readonly string[], table = 'filter'): Command 
       while (operands.length < OPERANDS_MAX[name]! && !/^[-!]/.test(words[0] ?? '-')) operands.push(words.shift()!);
     } else if (FLAGS.includes(name)) flags.add(name);
     else if (name === 't') table = takeValue(words, name);
-    // Changes are atomic, so there is no lock to wait for.
+    // Ignore -w and its optional timeout. Changes are atomic, so there's no lock to wait for.
     else if (name === 'w') words.splice(0, /^\d+$/.test(words[0] ?? '') ? 1 : 0);
     else if (name !== 'm' && options.some((option) => option.name === name)) misuse(`multiple ${dashed(name)} flags not allowed`);
     else options.push(takeRuleOption(words, name, isNegated));

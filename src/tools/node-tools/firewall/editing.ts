@@ -55,7 +55,7 @@ function newName({ chains }: FilterTable, name = ''): string {
   return name;
 }
 
-/** `given` are the rules that the command's options describe. Throws UsageError. */
+/** Returns the table after one iptables command. `given` has the rules that the command's options describe. Throws UsageError. */
 export function editTable(table: FilterTable, command: Command, given: readonly FilterRule[]): FilterTable {
   const { chains, rules } = table;
   const { verb, operands } = command;

@@ -60,7 +60,7 @@ function listLines(table: Table, chain: string, options: Command['flags']): stri
   const isVerbose = options.has('v');
   const counterWidths = options.has('x') ? [8, 8] : [5, 5];
   const anywhere = options.has('n') ? '0.0.0.0/0' : 'anywhere';
-  // The column for `!` is the space before a value.
+  // Each column starts with one extra character: `!` for a negated value, and otherwise a space.
   const column = (value: string, width: number): string => (value.startsWith('! ') ? `!${value.slice(2)}` : ` ${value}`).padEnd(width + 1);
   const row = (
     number: string,

@@ -1,4 +1,4 @@
-/** Reads the output of iptables-save. The rules for single Services in it are skipped, because only kube-proxy can write them in the lab. */
+/** Parses the output of iptables-save. It skips the rules for individual Services, because in the lab only kube-proxy can write those. */
 import type { Process } from '#host';
 import { UsageError } from '#shell';
 import { readCommand } from './command-line.ts';

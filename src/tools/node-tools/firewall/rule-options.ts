@@ -5,7 +5,7 @@ import { isIpv4, netmaskLength, networkAddress } from '#stdlib';
 
 type Option = FilterCondition[0];
 
-/** An option by its shortest name, without dashes. */
+/** One option of a rule. `name` is the option's shortest form, without dashes. */
 export interface RuleOption {
   readonly name: string;
   readonly value: string;
@@ -138,7 +138,7 @@ function checkModule(name: string, protocol: string, options: readonly RuleOptio
 function matchesOf(chain: string, given: readonly RuleOption[]): RuleOption[] {
   const modules = given.filter(({ name }) => name === 'm').map(({ value }) => value);
   const protocol = given.filter(({ name, isNegated }) => name === 'p' && !isNegated).map(readValue)[0] ?? '';
-  // Without its own option, multiport takes --dport as an abbreviation.
+  // With `-m multiport` and no --dports or --sports, --dport and --sport are read as abbreviations of those options.
   const isAbbreviated = modules.includes('multiport') && !given.some(({ name }) => name.endsWith('ports'));
   const options = given.map((option) => (isAbbreviated && option.name.endsWith('port') ? { ...option, name: `${option.name}s` } : option));
   const known = [...BASIC_OPTIONS, ...[protocol, ...modules].flatMap((name) => MODULES.get(name) ?? [])];

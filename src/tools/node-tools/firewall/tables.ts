@@ -55,7 +55,7 @@ function serviceTable(process: Process, name: 'filter' | 'nat'): Table {
   return name === 'filter' ? filterTable(process.crypto, rules) : natTable(process.crypto, rules.some(isTranslated) ? rules : []);
 }
 
-/** Throws UsageError if there is no such table. */
+/** Returns an iptables table by name. Throws UsageError if it doesn't exist. */
 export function tableNamed(process: Process, name: string): Table {
   if (Object.hasOwn(EMPTY_TABLES, name)) return { builtIn: EMPTY_TABLES[name]!, rules: [] };
   if (name === 'nat') return serviceTable(process, name);

@@ -21,7 +21,7 @@ export class Transaction {
     return this.#draft.chains.some((chain) => chain.name === name);
   }
 
-  /** Throws UsageError. */
+  /** Validates a command and adds its changes to the transaction. Throws UsageError. */
   async add(command: Command): Promise<void> {
     if (command.table !== 'filter') return this.#addToOtherTable(command);
     const { verb, options } = command;
@@ -49,14 +49,14 @@ export class Transaction {
     this.#flushesHostPorts ||= !chain;
   }
 
-  /** Exempts the rules for Services from the flushes so far. */
+  /** Keeps kube-proxy's Service rules, even if earlier commands in this transaction flushed their chains. */
   keepServiceRules(): void {
     this.#flushed.length = 0;
   }
 
   commit(): void {
     const kernel = this.process.kernel!;
-    // Another program may have changed the table while this one was looking up a host name.
+    // Replay the edits on the current table, because another program may have changed it while this one was resolving a host name.
     if (this.#edits.length > 0) kernel.firewall.set(this.#edits.reduce((table, edit) => edit(table), kernel.firewall.table()));
     for (const isFlushed of this.#flushed) removeRules(kernel, 'iptables', isFlushed);
     if (!this.#flushesHostPorts) return;

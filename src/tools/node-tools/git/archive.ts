@@ -1,4 +1,4 @@
-/** A repository reaches the lab as a zip or tar archive: from the course, the lab's site or an upload. */
+/** Fetches a Git repository as a zip or tar archive, from the course, the lab's site or an upload. */
 import { INPUT_LENGTH_MAX, PATH_LENGTH_MAX, readerOf, type Process } from '#host';
 import {
   DownloadError,
@@ -42,7 +42,7 @@ async function readArchive(process: Process, bytes: Uint8Array): Promise<Archive
   return entries;
 }
 
-/** GitHub and GitLab put everything into one folder, which isn't part of the repository. */
+/** Returns a repository's files from an archive, without the top-level folder that GitHub and GitLab add. */
 function workTreeOf(archive: readonly ArchiveEntry[]): ArchiveEntry[] {
   const entries = archive.filter(({ kind }) => kind !== 'directory').map((entry) => ({ ...entry, name: entry.name.replace(/^\.\//, '') }));
   const links = new Set(entries.flatMap(({ kind, name }) => (kind === 'link' ? [name] : [])));
@@ -56,7 +56,7 @@ function workTreeOf(archive: readonly ArchiveEntry[]): ArchiveEntry[] {
     : entries;
 }
 
-/** `repository` is `host/owner/name`. Throws DownloadError. */
+/** Fetches the archive of a repository, given as `host/owner/name`. Throws DownloadError. */
 export async function fetchRepository(process: Process, repository: string): Promise<Repository> {
   const url = repositoryArchiveUrl(repository);
   if (!URL.canParse(url)) throw new DownloadError('URL using bad/illegal format');

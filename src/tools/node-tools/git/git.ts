@@ -1,4 +1,4 @@
-/** git can only clone, and only a repository whose files the lab was given. A clone has no history. */
+/** The lab's git supports only `clone`, and only for a repository whose files were supplied to the lab. A clone has no history. */
 import { FileError, parentOf, type Files, type Process, type Program } from '#host';
 import {
   baseName,

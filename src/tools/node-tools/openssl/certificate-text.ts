@@ -5,7 +5,7 @@ import { certificateExtensions, extensionLines } from './extensions.ts';
 
 const MONTHS: readonly string[] = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
-/** `Jan  5 08:55:00 2026 GMT`. */
+/** Formats a time as in `Jan  5 08:55:00 2026 GMT`. */
 export function dateText(ms: number): string {
   const iso = new Date(ms).toISOString();
   return `${MONTHS[Number(iso.slice(5, 7)) - 1]!} ${String(Number(iso.slice(8, 10))).padStart(2)} ${iso.slice(11, 19)} ${iso.slice(0, 4)} GMT`;
@@ -38,7 +38,7 @@ function modulusOf(publicKey: Uint8Array): Uint8Array | undefined {
   return publicKey[0] === 0x30 ? readDer(readDer(publicKey)[0]!.content)[0]!.content : undefined;
 }
 
-/** `Modulus=…`, by which a key and its certificate are compared. */
+/** Returns the `Modulus=…` line, which administrators compare to check that a key belongs to a certificate. */
 export function modulusText(publicKey: Uint8Array): string {
   const modulus = modulusOf(publicKey);
   return modulus ? `Modulus=${pairsOf(modulus).join('').replace(/^00/, '').toUpperCase()}` : 'Modulus=Wrong Algorithm type';
@@ -64,7 +64,7 @@ function keyLines(publicKey: Uint8Array): string[] {
   ];
 }
 
-/** `pkey -text` shows a public key without a certificate's indentation. */
+/** Returns a public key's lines for `pkey -text`, without the indentation that they have inside a certificate. */
 export const publicKeyLines = (publicKey: Uint8Array): string[] =>
   keyLines(publicKey)
     .slice(1)
@@ -85,7 +85,7 @@ const signatureLines = (signed: Uint8Array): string[] => [
   hexLines(readDer(readDer(signed)[0]!.content)[2]!.content.subarray(1), '        ', 18),
 ];
 
-/** `x509 -text`. */
+/** Returns the output of `openssl x509 -text`. */
 export function certificateText(certificate: Certificate, nameStyle: string | undefined, certopt: readonly string[]): string {
   const { serial, issuer, subject, notBeforeMs, notAfterMs, publicKey, der } = certificate;
   const extensions = extensionLines(certificateExtensions(certificate), 12);
@@ -113,7 +113,7 @@ export function certificateText(certificate: Certificate, nameStyle: string | un
   return [...parts.values()].flat().join('\n');
 }
 
-/** `req -text`. */
+/** Returns the output of `openssl req -text`. */
 export function requestText(request: CertificateRequest, der: Uint8Array, extensions: readonly Uint8Array[]): string {
   return [
     'Certificate Request:',

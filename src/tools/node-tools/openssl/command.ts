@@ -2,7 +2,7 @@
 import { FileError, fromPem, SIGNATURE_DIGESTS, toPem, type Process, type SignatureDigest } from '#host';
 import { readBytes, resolvePath } from '#shell';
 
-/** A certificate can't hold a year after 9999. */
+/** The largest value of -days, because a certificate's year can't exceed 9999. */
 const DAYS_MAX = 2_900_000;
 
 /** Ends openssl with a text on standard error. */
@@ -15,7 +15,7 @@ export interface Options {
   readonly operands: readonly string[];
 }
 
-/** Reads `words`; `taking` are the options that take a value. Throws for an option that neither list knows, and for surplus operands. */
+/** Parses a command's options. `taking` lists the options that take a value. Throws for an unknown option or too many operands. */
 export function readOptions(
   command: string,
   words: readonly string[],
@@ -75,7 +75,7 @@ export async function writeOutput(
 export const readInput = async (process: Process, path: string | undefined, what: string): Promise<string> =>
   new TextDecoder().decode(await readInputBytes(process, path, what));
 
-/** Like OpenSSL 3, this recognizes DER whatever -inform says. It returns DER as a PEM block with the given label. */
+/** Reads a PEM or DER input as PEM, giving DER the block label `label`. Like OpenSSL 3, it detects the format and ignores -inform. */
 export async function readPem(process: Process, path: string | undefined, what: string, label: string): Promise<string> {
   const bytes = await readInputBytes(process, path, what);
   const text = new TextDecoder().decode(bytes);

@@ -47,7 +47,7 @@ export function distinguishedName(pairs: readonly (readonly [string, string])[])
   return { commonName: attributes.findLast(([type]) => type === 'CN')?.[1] ?? '', organizations, attributes };
 }
 
-/** `-subj /CN=jane/O=dev`. */
+/** Parses a -subj value such as `/CN=jane/O=dev`. */
 export function parseSubject(text: string): DistinguishedName {
   if (!text.startsWith('/'))
     throw new OpensslError(
@@ -59,6 +59,6 @@ export function parseSubject(text: string): DistinguishedName {
   );
 }
 
-/** `-addext 'subjectAltName=DNS:web.example'`, any number of them. */
+/** Parses the -addext values, such as `subjectAltName=DNS:web.example`. */
 export const addedExtensions = (given: readonly string[]): ReadonlyMap<string, string> =>
   new Map(given.map((text) => [text.slice(0, text.indexOf('=')).trim(), text.slice(text.indexOf('=') + 1).trim()]));

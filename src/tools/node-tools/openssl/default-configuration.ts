@@ -1,4 +1,4 @@
-/** Every machine has this file, which `openssl req` reads unless it gets -config. */
+/** The default configuration file, which every machine has. `openssl req` reads it unless -config is given. */
 export const OPENSSL_CONFIG = '/etc/ssl/openssl.cnf';
 
 export const OPENSSL_CONFIG_TEXT = `[ req ]

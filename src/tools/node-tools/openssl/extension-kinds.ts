@@ -4,10 +4,10 @@ import { isIpv4, isIpv6 } from '#stdlib';
 import { OpensslError } from './command.ts';
 import { bytesOfNumber, hexPairs } from './numbers.ts';
 
-/** An extension's value is a list of items such as `DNS:web` or `serverAuth`. */
+/** One item in an extension's value, such as `DNS:web` or `serverAuth`. */
 export type Item = readonly [name: string, value: string];
 
-/** The key identifiers describe the subject and the issuer. A signing request has no issuer. */
+/** The subject's and issuer's data for the key identifier extensions. A signing request has no issuer. */
 export interface Parties {
   readonly subjectKeyId: Uint8Array;
   readonly issuer?: { readonly keyId: Uint8Array; readonly issuedBy: DistinguishedName; readonly serial: Uint8Array };
@@ -21,7 +21,7 @@ interface ExtensionKind {
   print(content: Uint8Array): string;
 }
 
-/** They're in the order of their bits. */
+/** The key usages with their display names, in the order of their bits. */
 const KEY_USAGES = [
   ['digitalSignature', 'Digital Signature'],
   ['nonRepudiation', 'Non Repudiation'],
@@ -78,7 +78,7 @@ function addressBytes(address: string): number[] {
   return [...head, ...new Uint8Array(16 - head.length - tail.length), ...tail];
 }
 
-/** A name's type can be numbered, as in `DNS.2`. */
+/** Encodes a subject alternative name. Its type may have a number, as in `DNS.2`. */
 function encodeName([key, value]: Item): Uint8Array {
   const type = key.split('.')[0]!;
   if (type === 'IP') return der(IP_ADDRESS, Uint8Array.from(addressBytes(value)));

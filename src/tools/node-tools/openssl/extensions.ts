@@ -21,7 +21,7 @@ const listIn = (holder: DerValue | undefined): Uint8Array[] => childrenOf(childr
 
 export const certificateExtensions = ({ der }: Certificate): Uint8Array[] => listIn(signedFields(der).find(({ tag }) => tag === 0xa3));
 
-/** The text must hold a valid request. */
+/** Returns the extensions in a signing request. `pem` must be a valid request. */
 export function requestedExtensions(pem: string): Uint8Array[] {
   const bytes = decodeBase64(/REQUEST-----([^-]+)/.exec(pem)![1]!.replace(/\s/g, ''));
   const attributes = childrenOf(signedFields(bytes)[3]).map(childrenOf);
@@ -46,7 +46,7 @@ export const extensionLines = (extensions: readonly Uint8Array[], indent: number
     ])
     .map((line) => ' '.repeat(indent) + line);
 
-/** Returns the settings of a section, which has to exist if it's named. */
+/** Returns the settings in an extension section, or none if `name` is undefined. Throws if the section doesn't exist. */
 export function extensionSection(sections: Sections, name: string | undefined): ReadonlyMap<string, string> {
   const section = name === undefined ? new Map<string, string>() : sections.get(name);
   if (!section) throw new OpensslError(`Error checking extension section ${name}`);
@@ -64,11 +64,11 @@ function itemsOf(text: string, sections: Sections): Item[] {
 interface ExtensionPlan {
   readonly settings: ReadonlyMap<string, string>;
   readonly sections: Sections;
-  /** The settings override these extensions from a request. */
+  /** The extensions copied from a signing request. `settings` overrides them. */
   readonly copied?: readonly Uint8Array[];
   readonly subject: DistinguishedName;
   readonly publicKey: Uint8Array;
-  /** A request has no serial number, and a self-signed certificate has no authority. */
+  /** The new certificate's serial number. It's undefined for a signing request. */
   readonly serialNumber?: Uint8Array;
   readonly authority?: Certificate | undefined;
 }

@@ -28,7 +28,7 @@ function labeled(bytes: Uint8Array): string {
   return toPem(`${tag === TAG.integer ? 'RSA ' : tag === TAG.octetString ? 'EC ' : ''}PRIVATE KEY`, bytes);
 }
 
-/** The traditional formats are PKCS #1 and SEC 1. The default is PKCS #8. */
+/** Encodes a private key as PEM: PKCS #8 by default, or with `isTraditional`, PKCS #1 for RSA and SEC 1 for EC. */
 export function privateKeyPem({ crypto }: Process, key: PrivateKey, isTraditional = false): string {
   if (isRsa(key.secret)) return isTraditional ? toPem('RSA PRIVATE KEY', key.secret) : crypto.keyToPem(key);
   if (isTraditional) return crypto.keyToPem(key);
@@ -90,7 +90,10 @@ export async function ecparam(process: Process, words: readonly string[]): Promi
   return 0;
 }
 
-/** rsa, ec and pkey each read both kinds of key, because guides run `openssl rsa` on kubeadm's CA, which is ECDSA in the lab. */
+/**
+ * Creates the `rsa`, `ec` or `pkey` command. Each accepts both key types, because guides run `openssl rsa` on kubeadm's CA key, which is
+ * ECDSA in the lab.
+ */
 export const showKey =
   (name: 'rsa' | 'ec' | 'pkey') =>
   async (process: Process, words: readonly string[]): Promise<number> => {

@@ -1,4 +1,4 @@
-/** openssl writes long numbers in hexadecimal, and takes a certificate's serial number from an option or from the CA's serial file. */
+/** Formats long numbers in hexadecimal, and chooses a certificate's serial number from an option or from the CA's serial file. */
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
 import { OpensslError, readInput, writeOutput, type Options } from './command.ts';

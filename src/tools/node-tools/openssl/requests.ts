@@ -143,7 +143,7 @@ async function readRequest(process: Process, options: Options) {
   }
 }
 
-/** With -x509, the request of -in supplies the subject and the public key. As in OpenSSL, -new and -newkey override it. */
+/** Returns the request from -in, which supplies the subject and public key for -x509. As in OpenSSL, it's ignored with -new or -newkey. */
 async function requestToSign(process: Process, options: Options) {
   if (options.value('in') === undefined || options.has('new') || options.has('newkey')) return undefined;
   const { request } = await readRequest(process, options);

@@ -14,7 +14,7 @@ async function identityOf(process: Process, options: Options): Promise<{ readonl
   return { identity: { chain, key } };
 }
 
-/** OpenSSL's result code and its text. s_client reports a failed verification and continues. */
+/** Returns OpenSSL's verification result code and message. s_client only reports a failure, and then continues. */
 function verificationOf({ crypto, clock }: Process, certificate: Certificate, trusted: readonly Certificate[]): [number, string] {
   if (certificate.notAfterMs < clock.wallMs()) return [10, 'certificate has expired'];
   if (trusted.some((signer) => crypto.isSignedBy(certificate, signer))) return [0, 'ok'];

@@ -34,7 +34,7 @@ function findProblem(
   const isRoot = issuer === certificate;
   if (isRoot && !isTrusted)
     return depth === 0 ? problem(18, 'self-signed certificate') : problem(19, 'self-signed certificate in certificate chain');
-  // A version 1 root has no way to say that it's a CA.
+  // Accept a root without extensions as a CA, because an X.509 version 1 certificate has no way to say that it is one.
   if (depth > 0 && !certificate.isCa && !(isRoot && certificateExtensions(certificate).length === 0))
     return problem(79, 'invalid CA certificate');
   if (certificate.notAfterMs < clock.wallMs()) return problem(10, 'certificate has expired');

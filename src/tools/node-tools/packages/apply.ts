@@ -10,7 +10,7 @@ import { programText } from './program-files.ts';
 /** Unpacking one package takes this much lab time. */
 const INSTALL_MS = 500;
 
-/** As on Debian, a unit that fails prints its error but doesn't fail the installation. */
+/** Runs systemctl and ignores its exit code. As on Debian, a unit that fails prints its error but doesn't fail the installation. */
 async function systemctl(process: Process, ...argv: string[]): Promise<void> {
   const program = process.machineProgram(programText('systemctl'))!;
   await spawnChild(process, { program, name: 'systemctl', argv }, { stdin: undefined, isOneOfMany: true }).exit;
@@ -20,7 +20,7 @@ async function remove(process: Process, known: KnownPackage, isPurge: boolean): 
   const { files, stdout } = process;
   const { name, installed, unit } = known;
   const { version } = installed ?? known;
-  // Another package may have taken a file over, as containerd.io does with containerd's configuration.
+  // Don't delete files that another installed package also owns, as containerd.io does with containerd's configuration.
   const present = installedPackages(files);
   const taken = [...catalogOf(process).values()].filter((other) => other.name !== name && present.has(other.name)).flatMap(contentsOf);
   const contents = contentsOf(known).filter(({ path }) => !taken.some((file) => file.path === path));
@@ -29,7 +29,7 @@ async function remove(process: Process, known: KnownPackage, isPurge: boolean): 
   if (installed && unit) await systemctl(process, 'disable', '--now', '--quiet', unit.name);
   if (isPurge && hasConfiguration) await stdout.write(`Purging configuration files for ${name} (${version}) ...\n`);
   for (const file of contents) if (isConfiguration(file) ? isPurge : installed) removeFile(files, file.path);
-  // Other programs still expect a file where the package put its link.
+  // Replace each of the package's links with an empty file, because other programs still expect a file at that path.
   for (const [path, target] of Object.entries(known.links ?? {}))
     if (files.stat(path, { follow: false })?.kind === 'symlink' && files.readLink(path) === target) unpackFile(files, { path, text: '' });
   writeRecords(files, hasConfiguration && !isPurge ? [{ ...known, version, isRemoved: true }] : [], name);

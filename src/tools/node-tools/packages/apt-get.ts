@@ -113,7 +113,7 @@ async function run(given: Process, options: GivenOptions): Promise<number> {
   if (isSilent && !options.has('y')) return aptProgram(run)({ ...given, argv: ['-y', ...given.argv] });
   const process = isSilent ? { ...given, stdout: discardWriter } : given;
   if (verb === 'update') return update(process);
-  // The lab keeps no downloaded archives.
+  // There's nothing to clean, because the lab doesn't keep downloaded archives.
   if (verb === 'clean' || verb === 'autoclean') return 0;
   return ['install', 'reinstall', ...UPGRADES, ...REMOVALS].includes(verb) ? change(process, options, verb) : query(given, options);
 }

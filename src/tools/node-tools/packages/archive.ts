@@ -1,4 +1,4 @@
-/** apt can install Debian's packages, and what the stored indexes of its other sources list. */
+/** The packages that apt can install: Debian's, and those in the downloaded indexes of its other sources. */
 import type { Process } from '#host';
 import { compareVersions, releaseNamed } from '#releases';
 import { SMALL_MIRROR, UsageError } from '#shell';
@@ -21,7 +21,9 @@ export interface KnownPackage extends Package {
 
 export type Archive = ReadonlyMap<string, KnownPackage>;
 
-/** etcd's packages have the version that goes with the machine's kubectl, or else with the lab's release. */
+/**
+ * Returns the package catalog for the release of the machine's kubectl, or else the lab's release. The release determines etcd's version.
+ */
 export const catalogOf = ({ files, installation }: Process): ReadonlyMap<string, Package> =>
   packageCatalog(releaseNamed(installedPackages(files).get('kubectl')?.version ?? installation?.kubernetesVersion));
 
@@ -49,13 +51,13 @@ export function readArchive(process: Process): Archive {
   return new Map(known.sort((a, b) => (a.name < b.name ? -1 : 1)).map((each) => [each.name, each]));
 }
 
-/** Takes a name, an alias or a pattern such as `kube*`. */
+/** Returns the packages that match a name, an alias or a pattern such as `kube*`. */
 export function packagesMatching(archive: Archive, pattern: string): KnownPackage[] {
   const glob = compileGlob(pattern.replace(/:amd64$|\/(?:bookworm|stable)$/, ''));
   return [...archive.values()].filter(({ name, aliases }) => glob.matches(name) || aliases?.includes(pattern));
 }
 
-/** Guides remove these before they install containerd.io. */
+/** Matches the packages of other container runtimes. The lab doesn't have them, but guides remove them before installing containerd.io. */
 export const OTHER_RUNTIMES = /^(?:docker|podman|cri-o|cri-dockerd)/;
 
 function hintFor(name: string): string {

@@ -9,26 +9,26 @@ export interface Package {
   readonly name: string;
   readonly version: string;
   readonly about: string;
-  /** The default is Debian's repository. */
+  /** The repository that offers the package. The default is Debian's. */
   readonly origin?: 'docker' | 'kubernetes';
-  /** apt installs this package when it's asked for one of these names. */
+  /** Other names under which apt installs this package. */
   readonly aliases?: readonly string[];
   readonly programs?: readonly string[];
-  /** The default is /usr/bin. */
+  /** The directory for the package's programs. The default is /usr/bin. */
   readonly directory?: string;
-  /** The programs carry the package's version after this prefix. */
+  /** If set, the package's programs are versioned, with this prefix before the package's version. */
   readonly versionPrefix?: string;
-  /** Those in /etc are configuration: an upgrade keeps them, and only a purge removes them. */
+  /** The package's other files, by path. Those in /etc are configuration files, which an upgrade keeps and only a purge removes. */
   readonly files?: Readonly<Record<string, string>>;
-  /** The first installation replaces each path with a link to its target. */
+  /** Symbolic links, from path to target, that the first installation creates in place of any existing file. */
   readonly links?: Readonly<Record<string, string>>;
   readonly depends?: readonly string[];
   readonly conflicts?: readonly string[];
   /** The first installation enables this unit, and may start it. */
   readonly unit?: { readonly name: string; readonly starts: boolean };
-  /** apt refuses to remove it. */
+  /** Whether apt refuses to remove the package. */
   readonly isEssential?: boolean;
-  /** apt prints how the package differs from the real one. */
+  /** A note that apt prints about how the package differs from the real one. */
   readonly note?: string;
 }
 
@@ -41,7 +41,7 @@ export const CNI_PLUGINS: readonly string[] =
     .split(' ')
     .map((name) => `cni/${name}`);
 
-/** Each row has the name with its aliases, the version, the programs and the description. */
+/** Parses a table of packages. Each row has the name with its aliases, the version, the programs and the description. */
 const parseRows = (rows: string): Package[] =>
   rows
     .trim()
@@ -121,7 +121,10 @@ sysstat; 12.6.1-1; iostat pidstat; Reports disk activity
 unzip; 6.0-28; unzip; Unpacks ZIP archives
 software-properties-common; 0.99.30-4.1~deb12u1; add-apt-repository apt-add-repository; Adds sources for apt`;
 
-/** Guides install these along with what they need, so apt must not fail on them. Their programs only say that they aren't simulated. */
+/**
+ * Placeholder packages that guides commonly install, so that apt doesn't fail on them. Their programs only print that they aren't
+ * simulated.
+ */
 export const UNSIMULATED: readonly Package[] = parseRows(`
 arptables; 0.0.5-4; arptables; Filters ARP packets
 bridge-utils; 1.7.1-1; brctl; Configures bridges
@@ -136,7 +139,7 @@ tree; 2.1.0-1; tree; Draws a directory tree`).map((each) => ({ ...each, note: `T
 
 const essential = (rows: string): Package[] => parseRows(rows).map((each) => ({ ...each, isEssential: true }));
 
-/** Every machine comes with these. */
+/** The packages that are preinstalled on every machine. */
 export const BASE_PACKAGES: readonly Package[] = [...essential(ESSENTIAL), ...parseRows(STANDARD)];
 
 const ETCD_UNIT = `[Unit]

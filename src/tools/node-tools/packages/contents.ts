@@ -30,7 +30,7 @@ export function removeFile(files: Files, path: string): void {
   if (files.stat(path, { follow: false })) files.remove(path);
 }
 
-/** Like dpkg, this replaces a link instead of writing through it, and restores the mode. */
+/** Writes one file of a package. Like dpkg, it replaces a symbolic link instead of writing through it, and resets the file's mode. */
 export function unpackFile(files: Files, { path, text, mode = 0o644 }: PackageFile): void {
   files.makeDirectory(directoryName(path), { recursive: true });
   const old = files.stat(path, { follow: false });

@@ -9,9 +9,9 @@ export interface PackageRecord {
   readonly version: string;
   readonly about: string;
   readonly isHeld?: boolean;
-  /** It was installed only because another package needs it. */
+  /** Whether the package was installed only as a dependency of another. */
   readonly isAutomatic?: boolean;
-  /** Only its configuration is left. */
+  /** Whether the package has been removed, leaving only its configuration files. */
   readonly isRemoved?: boolean;
 }
 

@@ -8,7 +8,7 @@ import { packageRecords, type PackageRecord } from './database.ts';
 
 const REMOVALS: readonly string[] = ['-r', '--remove', '-P', '--purge'];
 
-/** dpkg doesn't read apt's sources, so it works while they're malformed. */
+/** Returns the packages in dpkg's database. It doesn't read apt's sources, so dpkg works even if they're malformed. */
 function recordedPackages(process: Process): KnownPackage[] {
   const catalog = catalogOf(process);
   return packageRecords(process.files).map((record) => ({

@@ -12,7 +12,7 @@ export function dearmor(text: string): Uint8Array | undefined {
   const begin = lines.findIndex((line) => line.startsWith('-----BEGIN PGP '));
   const end = lines.findIndex((line) => line.startsWith('-----END PGP '));
   if (begin < 0 || end < begin) return undefined;
-  // A header has a colon, and the checksum starts with an equals sign.
+  // Drop the header lines, which contain a colon, and the checksum line, which starts with `=`.
   const body = lines.slice(begin + 1, end).filter((line) => !/^=|:/.test(line));
   try {
     return decodeBase64(body.join(''));
@@ -34,7 +34,7 @@ export const gpg: Program = applet(OPTIONS, async (process, options) => {
   if (output === '-') return process.stdout.write(key).then(() => 0);
   const path = resolvePath(cwd, output);
   if (files.stat(path) && !options.has('yes')) {
-    // The key usually comes through standard input, so the answer has to come from the terminal.
+    // Read the confirmation from the terminal, because standard input usually carries the key.
     const keyboard = options.has('batch') || options.has('no-tty') ? undefined : process.terminal?.input;
     const isAllowed = keyboard && (await createConfirm({ ...process, stdin: keyboard })(`File '${output}' exists. Overwrite? (y/N) `));
     if (!isAllowed) return fail(process, 'dearmoring failed: File exists');

@@ -1,6 +1,6 @@
 /**
- * Installs what a machine comes with. Each package and tool is installed only once, so what an administrator removes stays removed. A
- * machine that an earlier version of the lab stored has no executables, and gets them in the versions that its package list names.
+ * Installs the packages and tools that a machine comes with. Each is installed only once, so anything that an administrator removes stays
+ * removed. A machine saved by an earlier lab version has no executables, and gets them in the versions in its package list.
  */
 import type { management } from '#contracts';
 import type { Files } from '#host';
@@ -14,9 +14,9 @@ type Role = management.BootMessage['role'];
 
 const SOURCE_LIST = '/etc/apt/sources.list.d/kubernetes.list';
 const KEYRING = '/etc/apt/keyrings/kubernetes-apt-keyring.gpg';
-/** Each line is a package or a tool's path that the machine has been given. */
+/** The file that lists, one per line, the packages and tool paths that the lab has already installed on the machine. */
 const PROVIDED = '/var/lib/cloud/instance/programs-installed';
-/** With these files, earlier versions noted that they had set up apt's sources and the CNI plugins. */
+/** Marker files from earlier lab versions, which record that apt's sources and the CNI plugins were already set up. */
 const HAS_SOURCES = '/var/lib/cloud/instance/packages-installed';
 const HAS_PLUGINS = '/var/lib/cloud/instance/node-installed';
 
@@ -52,10 +52,13 @@ function prepareSystem(files: Files, release: Release, role: Role): void {
   if (role !== 'host' && !files.stat(HAS_SOURCES)) unpackMissing(files, sourceFiles(release));
 }
 
-/** The lab configures its own machines, so this neither writes the package's configuration nor enables its unit. */
+/**
+ * Preinstalls a package. It doesn't write the package's configuration or enable its unit, because the lab configures its machines itself.
+ */
 function preinstall(files: Files, offered: Package, old: PackageRecord | undefined, role: Role): PackageRecord {
   const version = (offered.origin === 'kubernetes' && old?.version) || offered.version;
-  // Scripts rely on what the workstation's original kubectl prints, and on 1.33 that's an earlier patch than the package's.
+  // Give the workstation's preinstalled kubectl no version of its own. Scripts rely on the version that it prints by default, which on 1.33
+  // is an earlier patch than the package's.
   const isOriginalClient = role === 'workstation' && offered.name === 'kubectl' && version === offered.version;
   const contents = isOriginalClient ? offered.programs!.map((name) => programFile('/usr/bin/', name)) : contentsOf({ ...offered, version });
   if (offered.name !== 'kubernetes-cni' || !files.stat(HAS_PLUGINS))
@@ -66,7 +69,10 @@ function preinstall(files: Files, offered: Package, old: PackageRecord | undefin
   return { ...offered, version, isHeld: old?.isHeld ?? (role !== 'workstation' && RELEASED_TOGETHER.includes(offered.name)) };
 }
 
-/** `tools` names the programs of the machine's shell. Those that no package owns belong to the base system. */
+/**
+ * Installs any packages and tools that the machine hasn't received yet. `tools` lists its shell's programs, and those that no package owns
+ * are installed as part of the base system.
+ */
 export function providePrograms(files: Files, release: Release, role: Role, tools: readonly string[]): void {
   const provided = new Set(files.stat(PROVIDED)?.kind === 'file' ? files.readText(PROVIDED).match(/\S+/g) : []);
   const isFirst = provided.size === 0;
@@ -84,7 +90,7 @@ export function providePrograms(files: Files, release: Release, role: Role, tool
   if (newTools.length + newPackages.length === 0) return;
   if (isFirst) prepareSystem(files, release, role);
   const installed = installedPackages(files);
-  // In earlier versions, etcd's tools had the release of kubectl.
+  // Match etcd-client to the installed kubectl's release, because that's the version that etcd's tools had in earlier lab versions.
   const etcdClient = packageCatalog(releaseNamed(installed.get('kubectl')?.version || release.version)).get('etcd-client')!;
   const offers = newPackages.map((name) => (name === etcdClient.name ? etcdClient : catalog.get(name)!));
   const records = offers.map((offer) => preinstall(files, offer, installed.get(offer.name), role));

@@ -1,13 +1,16 @@
-/** Guides pin versions that the lab may lack. These functions choose the nearest one that it has. */
+/** Chooses the nearest available version when a guide pins one that the lab doesn't have. */
 import { compareVersions, etcdVersionOf, MINORS, releaseNamed } from '#releases';
 
-/** Takes and returns a version such as `1.32.3`. */
+/** Returns the available Kubernetes version that is nearest to one such as `1.32.3`. */
 export function nearestKubernetes(version: string): string {
   const { minor, patch, newestPatch } = releaseNamed(version);
   return `${minor}.${version.startsWith(`${minor}.`) ? Math.min(parseInt(version.split('.')[2]!) || 0, newestPatch) : patch}`;
 }
 
-/** Returns the next version of the same minor, or else its last. `versions` is sorted, oldest first. */
+/**
+ * Returns the first version that isn't older than `wanted`, or else the newest, preferring the same minor. `versions` is sorted oldest
+ * first.
+ */
 function nearestOf(versions: readonly string[], wanted: string): string {
   const sameMinor = versions.filter((each) => wanted.startsWith(each.replace(/\d+$/, '')));
   const choices = sameMinor.length > 0 ? sameMinor : versions;

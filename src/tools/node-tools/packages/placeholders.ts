@@ -1,4 +1,4 @@
-/** These executables have to exist, but the lab can't do their work from a command line. They say so and fail. */
+/** Placeholders for executables that must exist on a machine but that the lab can't run from a command line. They print that and fail. */
 import type { Program } from '#host';
 import { CNI_PLUGINS, CONTAINERD_VERSION, RUNC_VERSION, UNSIMULATED } from './catalog.ts';
 

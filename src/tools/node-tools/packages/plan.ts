@@ -8,10 +8,10 @@ import { nearestKubernetes, nearestNote } from './nearest.ts';
 import { kubernetesUrl, RELEASED_TOGETHER } from './repository.ts';
 
 export interface Plan {
-  /** Each has the version to install, and comes after its dependencies. */
+  /** The packages to install, each in its chosen version and listed after its dependencies. */
   readonly install: KnownPackage[];
   readonly remove: KnownPackage[];
-  /** The command named these packages. */
+  /** The packages that were named on the command line. */
   readonly named: Set<string>;
   readonly messages: string[];
 }
@@ -69,7 +69,7 @@ function removeConflicts(plan: Plan, archive: Archive): void {
     }
 }
 
-/** Upgrading a cluster also upgrades its etcd, so a newer kubectl brings the etcdctl of its release. */
+/** Adds an upgrade of etcd-client when kubectl is upgraded, so that etcdctl matches the etcd version of the new Kubernetes release. */
 function upgradeEtcdClient({ install }: Plan, archive: Archive): void {
   const [kubectl, client] = [install.find(({ name }) => name === 'kubectl'), archive.get('etcd-client')!];
   if (!kubectl || !client.installed || client.installed.isHeld || install.some(({ name }) => name === client.name)) return;
@@ -77,7 +77,7 @@ function upgradeEtcdClient({ install }: Plan, archive: Archive): void {
   if (compareVersions(matching.version, client.installed.version) > 0) install.push({ ...client, ...matching });
 }
 
-/** Each word is `NAME` or `NAME=VERSION`. Throws UsageError. */
+/** Plans `apt-get install`. Each word is `NAME` or `NAME=VERSION`. Throws UsageError. */
 export function planInstall(archive: Archive, words: readonly string[], has: HasOption): Plan {
   const plan: Plan = { install: [], remove: [], named: new Set(), messages: [] };
   for (const [given = '', pattern] of words.map((word) => word.split('=')))
@@ -88,7 +88,7 @@ export function planInstall(archive: Archive, words: readonly string[], has: Has
       plan.named.add(name);
       if (known.aliases?.includes(given)) plan.messages.push(`Note, selecting '${name}' instead of '${given}'`);
       if (isSame && !has('reinstall')) plan.messages.push(`${name} is already the newest version (${version}).`);
-      // The lab's nodes come with containerd.io, but without Docker's repository.
+      // Docker's packages can always be reinstalled, because the lab's nodes come with containerd.io but without Docker's repository.
       else if (!offers.has(version) && known.origin !== 'docker')
         plan.messages.push(`Reinstallation of ${name} is not possible, it cannot be downloaded.`);
       else if (!installed && has('only-upgrade'))
@@ -102,7 +102,7 @@ export function planInstall(archive: Archive, words: readonly string[], has: Has
   return plan;
 }
 
-/** `leftovers` are removed packages whose configuration the command may purge. Throws UsageError. */
+/** Plans `apt-get remove` or `purge`. `leftovers` are removed packages whose configuration can still be purged. Throws UsageError. */
 export function planRemoval(archive: Archive, words: readonly string[], leftovers: readonly string[]): Plan {
   const plan: Plan = { install: [], remove: [], named: new Set(), messages: [] };
   const skip = (name: string) => plan.messages.push(`Package '${name}' is not installed, so not removed`);

@@ -3,7 +3,10 @@ import type { Files, Program } from '#host';
 import { etcdVersionOf, MINORS, RELEASE_VARIABLE, releaseNamed } from '#releases';
 import { DEFAULT_PATH, executableText, machineExecutable } from '#shell';
 
-/** A program without a version has the release that the lab was created with. */
+/**
+ * Returns the content of an executable file for a built-in program. Without `version`, it runs as the release that the lab was created
+ * with.
+ */
 export const programText = (name: string, version?: string): string => executableText(`machine/${name}${version ? ` ${version}` : ''}`);
 
 /** Runs the program as a version of Kubernetes, such as `v1.35.6`, or of etcd, such as `3.6.6`. Other software has only one version. */
@@ -15,7 +18,7 @@ export function withVersion(version: string | undefined, program: Program): Prog
   return release ? (process) => program({ ...process, env: { ...process.env, [RELEASE_VARIABLE]: release } }) : program;
 }
 
-/** Returns the program of this table that a file's text names. */
+/** Returns the program in `table` that an executable file's content refers to. */
 export function programOfFile(table: ReadonlyMap<string, Program>, text: string): Program | undefined {
   const named = machineExecutable(text);
   const program = named && table.get(named.name);

@@ -1,6 +1,7 @@
 /**
- * The projects' official release URLs return the lab's programs, without any network. A file has the nearest version that the lab has,
- * but names and paths keep the requested one, so a guide's commands work as written. The checksums are those of the lab's files.
+ * Serves the lab's programs under their official release URLs, without any network access. A download contains the nearest version that the
+ * lab has, but its names and paths keep the requested version, so that a guide's commands work as written. The checksums are computed from
+ * the lab's files.
  */
 import type { Process } from '#host';
 import { newestVersion, releaseNamed } from '#releases';
@@ -17,16 +18,16 @@ type Asset = string | readonly PackageFile[];
 
 interface Project {
   readonly name: string;
-  /** In a URL, the version and the asset's name follow one of these. */
+  /** The URL prefixes of the project's releases. The version and the asset's name follow the prefix. */
   readonly sites: readonly string[];
-  /** Returns undefined if the project never had such a version. */
+  /** Returns the nearest version that the lab has, or undefined if the project never had such a version. */
   nearest(wanted: string): string | undefined;
   assets(arch: string, wanted: string, given: string): Readonly<Record<string, Asset>>;
-  /** These endings of an asset's name give its checksum. */
+  /** The suffixes that turn an asset's name into the name of its checksum file. */
   readonly checksums?: readonly string[];
-  /** A checksum file holds no file name. */
+  /** Whether a checksum file contains only the hash, without a file name. */
   readonly hasBareChecksums?: boolean;
-  /** This file has the checksums of all assets. */
+  /** The name of the file that lists the checksums of all assets. */
   readonly checksumList?: string;
 }
 
@@ -39,7 +40,7 @@ const KUBERNETES_SITES = [
   'cdn.dl.k8s.io/release',
   'storage.googleapis.com/kubernetes-release/release',
 ];
-/** Some guides are written for arm64 alone. Their downloads hold the same programs. */
+/** The architectures that downloads are offered for. Both get the same programs, so that guides written for arm64 work too. */
 const ARCHITECTURES = ['amd64', 'arm64'];
 const ARCHIVE_SECONDS = 1_767_225_600;
 

@@ -1,4 +1,4 @@
-/** The lab stands in for Docker's apt repository and for pkgs.k8s.io, which has one repository for each minor version. */
+/** Simulates Docker's apt repository and pkgs.k8s.io, which has one repository for each Kubernetes minor version. */
 import { minorNumber, MINORS, releaseNamed, type Release } from '#releases';
 import type { Page } from '#shell';
 import { encodeBase64 } from '#stdlib';
@@ -12,7 +12,7 @@ export interface SigningKey {
 interface Repository {
   readonly key: SigningKey;
   readonly index: string;
-  /** A flat repository has the suite `/`. */
+  /** Whether this is a flat repository, whose suite in sources.list is `/`. */
   readonly isFlat: boolean;
   readonly note?: string;
 }
@@ -20,22 +20,22 @@ interface Repository {
 export const KUBERNETES_KEY: SigningKey = { id: '234654DA9A296436', host: 'pkgs.k8s.io' };
 export const DOCKER_KEY: SigningKey = { id: '7EA0A9C3F273FCD8', host: 'download.docker.com' };
 export const LISTS_DIRECTORY = '/var/lib/apt/lists';
-/** These packages have every patch release. The lab's nodes hold them, as the Kubernetes docs recommend. */
+/** The packages that are offered in every Kubernetes patch release. The lab's nodes put them on hold, as the Kubernetes docs recommend. */
 export const RELEASED_TOGETHER: readonly string[] = ['kubeadm', 'kubectl', 'kubelet'];
 
 const OLDEST_REPOSITORY = 24;
-/** A minor version that is further ahead of the lab's newest one counts as a typing mistake. */
+/** How many minor versions beyond the lab's newest a repository URL may name. Anything further ahead is treated as a typo. */
 const FUTURE_MINORS_MAX = 6;
 
 export const isPlausibleRelease = (version: string): boolean =>
   /^v?1\./.test(version) && minorNumber(version) <= minorNumber(MINORS.at(-1)!) + FUTURE_MINORS_MAX;
 
-/** This isn't an OpenPGP key. apt trusts a keyring that contains it. */
+/** Returns the content of a simulated signing key. It isn't real OpenPGP data: the lab's apt only looks for this text in a keyring. */
 export const keyText = ({ id, host }: SigningKey): string => `\u0001lab key ${id} for ${host}\n`;
 
 export const kubernetesUrl = (minor: string): string => `https://${KUBERNETES_KEY.host}/core:/stable:/v${minor}/deb`;
 
-/** `apt-get update` stores a repository's index at this path. */
+/** Returns the path at which `apt-get update` stores a repository's index. */
 export const indexPath = (url: string): string => `${LISTS_DIRECTORY}/${url.replace(/^\w+:\/\//, '').replaceAll('/', '_')}_Packages`;
 
 const indexEntry = (name: string, version: string): string => `Package: ${name}\nVersion: ${version}\n`;

@@ -1,4 +1,4 @@
-/** Guides use these three programs to add a repository to apt. */
+/** The programs that guides use to add a repository to apt. */
 import type { Program } from '#host';
 import { applet, readBytes, resolvePath, UsageError } from '#shell';
 import { removeFile, unpackFile } from './contents.ts';

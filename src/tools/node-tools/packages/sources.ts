@@ -3,7 +3,7 @@ import type { Files } from '#host';
 import { UsageError } from '#shell';
 
 export interface Source {
-  /** The URL has no slash at its end. */
+  /** The repository's URL, without a trailing slash. */
   readonly url: string;
   /** `/` for a flat repository, such as those of Kubernetes. */
   readonly suite: string;

@@ -1,4 +1,4 @@
-/** The packages of a node ship these units, and their official URLs return them too. */
+/** The systemd unit files in a node's packages. The same texts are served under their official download URLs. */
 
 export const KUBELET_UNIT = `[Unit]
 Description=kubelet: The Kubernetes Node Agent

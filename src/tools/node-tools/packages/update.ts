@@ -9,7 +9,7 @@ import { filesIn, readSources, type Source } from './sources.ts';
 const FAILED = 100;
 const INCOMPLETE = 'W: Some index files failed to download. They have been ignored, or old ones used instead.';
 
-/** apt goes by the file's name: a key in ASCII armor counts only in an `.asc` file. */
+/** Whether a source's keyrings contain its signing key. As in apt, an ASCII-armored key counts only if the file's name ends in `.asc`. */
 function hasKey(files: Files, { signedBy }: Source, key: SigningKey): boolean {
   const keyrings = signedBy?.split(',') ?? ['/etc/apt/trusted.gpg', ...filesIn(files, '/etc/apt/trusted.gpg.d')];
   return keyrings

@@ -12,7 +12,7 @@ type ChainOf = (kind: Kind, endpoint?: string) => string;
 const LAST_RULE = 'kubernetes service nodeports; NOTE: this must be the last rule in this chain';
 const FROM_NODE: Match = ['-m addrtype --src-type LOCAL', 'ADDRTYPE match src-type LOCAL'];
 
-/** kube-proxy's chain names: a prefix and 16 characters of a hash (pkg/proxy/iptables portProtoHash). */
+/** Returns a chain name as kube-proxy builds it: a prefix and 16 characters of a hash (portProtoHash in pkg/proxy/iptables). */
 export function chainName(
   crypto: Pick<Crypto, 'sha256'>,
   prefix: `KUBE-${Kind}-`,
@@ -44,7 +44,7 @@ function choices({ name, inside }: ServicePort, chainOf: ChainOf, kind: Kind, ba
   const known = (endpoint: string): Rule =>
     to(endpoint, recent(`--rcheck --seconds ${seconds} --reap`, `CHECK seconds: ${seconds} reap`, chainOf('SEP', endpoint)));
   const byChance = (endpoint: string, at: number): Rule => {
-    // The kernel keeps a probability as a fraction of 2^31.
+    // Round the probability as the kernel does, which stores it as a fraction of 2^31.
     const chance = (Math.round(2 ** 31 / (endpoints.length - at)) / 2 ** 31).toFixed(11);
     if (at === endpoints.length - 1) return to(endpoint);
     return to(endpoint, [`-m statistic --mode random --probability ${chance}`, `statistic mode random probability ${chance}`]);
@@ -83,7 +83,10 @@ function entriesFromOutside(rule: ServiceRule, chainOf: ChainOf): Rule[] {
   ];
 }
 
-/** With `externalTrafficPolicy: Cluster`, the source IP is masqueraded, so that replies return through this node. */
+/**
+ * Builds a Service port's KUBE-EXT chain. With `externalTrafficPolicy: Cluster`, it masquerades the source IP, so that replies return
+ * through this node.
+ */
 function externalChain({ comment: name, isLocal, podCidr, backends }: ServiceRule, chainOf: ChainOf): Rule[] {
   const chain = chainOf('EXT');
   const about = (what: string): Match => comment(`${what} traffic for ${name} external destinations`);

@@ -22,7 +22,7 @@ export interface Rule extends PacketCounters {
 export interface Table {
   readonly builtIn: readonly string[];
   readonly rules: readonly Rule[];
-  /** Only the filter table has policies, counters and empty chains. */
+  /** The chains with their policies and counters, including empty ones. Only the filter table has this. */
   readonly chains?: readonly FilterChain[];
 }
 

@@ -1,4 +1,4 @@
-/** kube-proxy's ipvs mode: the virtual servers that ipvsadm lists, and the few rules that stay in iptables, however many Services there are. */
+/** kube-proxy's ipvs mode: the virtual servers that ipvsadm lists, and a few iptables rules whose number doesn't grow with the Services. */
 import type { Program, ServiceRule } from '#host';
 import { readOptions, UsageError } from '#shell';
 import { comment, filterOf, jump, MASQUERADE, natOf, TO_NODE, type Match, type Rule, type Table } from './iptables-rule.ts';

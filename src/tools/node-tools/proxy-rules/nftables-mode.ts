@@ -1,9 +1,9 @@
-/** kube-proxy's nftables mode as nft lists it: one table, whose maps lead from an address to the chain of its Service. */
+/** Prints the rules of kube-proxy's nftables mode as nft lists them: one table, with maps from each address to its Service's chain. */
 import type { Backend, Crypto, Program, ServiceRule } from '#host';
 import { readSaved } from '../firewall/restore.ts';
 import { base32, endpointText, isOutside, removeRules, rulesOf, servicePorts, type ServicePort } from './service-ports.ts';
 
-/** A set, a map or a chain: `chain services`, and its lines. */
+/** A set, map or chain in nft's listing: its heading, such as `chain services`, and its lines. */
 type Part = readonly [head: string, ...lines: string[]];
 
 const TABLE = 'ip kube-proxy';
@@ -129,7 +129,7 @@ export const nft: Program = async (process) => {
   if (!process.kernel) return fail('Operation not permitted (you must be root)');
   const [verb, what = '', table, name] = process.argv.flatMap((word) => word.split(' ')).filter((word) => !/^(ip|-n+)$/.test(word));
   if (verb === 'flush' && what === 'ruleset' && table === undefined) {
-    // iptables keeps its tables in nf_tables too.
+    // Flush the iptables tables too, because iptables also stores them in nf_tables.
     for (const { transaction } of await readSaved(process, '*filter\nCOMMIT\n*nat\nCOMMIT', true)) transaction.commit();
     removeRules(process.kernel, 'nftables');
     return 0;

@@ -1,24 +1,24 @@
-/** Groups the kernel's Service rules by Service port, which the listings of kube-proxy's chains are built from. */
+/** Groups the kernel's Service rules by Service port. The listings of kube-proxy's chains are built from these groups. */
 import type { Backend, Kernel, Process, ServiceRule } from '#host';
 
 /** One port of a Service on this node. */
 export interface ServicePort {
-  /** `namespace/service:port`. */
+  /** The port's name, as `namespace/service:port`. */
   readonly name: string;
-  /** In lower case. */
+  /** The protocol in lowercase, such as `tcp`. */
   readonly protocol: string;
   /** The rule for the cluster IP. */
   readonly inside: ServiceRule;
   /** The rules for the node port and external IPs, which share one traffic policy. */
   readonly outside: readonly ServiceRule[];
-  /** The endpoints under the policies Cluster and Local; empty where no rule has that policy. */
+  /** The endpoints for the traffic policy Cluster (and in `local`, for Local). Each list is empty if no rule has that policy. */
   readonly cluster: readonly Backend[];
   readonly local: readonly Backend[];
   /** The union of `cluster` and `local`. */
   readonly endpoints: readonly Backend[];
 }
 
-/** `address:port`. */
+/** Formats an endpoint as `address:port`. */
 export const endpointText = ({ address, port }: Backend): string => `${address}:${port}`;
 
 /** Whether a rule is for an address other than the cluster IP. */
@@ -26,7 +26,7 @@ export const isOutside = ({ address, kind }: ServiceRule): boolean => address ==
 
 type Mode = 'iptables' | 'ipvs' | 'nftables';
 
-/** Whether a rule is in the nat table. One without endpoints is in the filter table. */
+/** Whether a rule has endpoints, and so is listed in the nat table. A rule without endpoints is listed in the filter table. */
 export const isTranslated = ({ insideBackends, backends }: ServiceRule): boolean => (insideBackends ?? backends).length > 0;
 
 /** Removes kube-proxy's rules of one mode, until its next sync. */

@@ -1,4 +1,4 @@
-/** sshd reads sshd_config when it starts, and decides with it who may log in. There are no passwords. */
+/** Reads sshd_config, and decides who may log in. The lab has no password logins. */
 import type { Files } from '#host';
 import { expandPathname, matchesPattern, resolvePath } from '#shell';
 import { fileLines, findUser, type User } from '../system/accounts.ts';
@@ -41,7 +41,7 @@ export interface ServerConfig {
   readonly isValid: boolean;
 }
 
-/** The first value of a setting counts, but lists of users add up. */
+/** Reads sshd_config and its includes. As in sshd, the first value of a setting wins, except that lists of users are combined. */
 export function readServerConfig(files: Files): ServerConfig {
   const config = { settings: new Map<string, string>(), messages: [] as string[], isValid: true };
   const read = (path: string): void => {
@@ -52,7 +52,7 @@ export function readServerConfig(files: Files): ServerConfig {
       const problem = isValid === false ? `unsupported option "${value}".` : `the lab doesn't simulate ${name}, and skips it`;
       if (!isValid) config.messages.push(`${path} line ${at + 1}: ${problem}\n`);
       if (isValid === false) config.isValid = false;
-      // A Match block lasts to the end of its file.
+      // Stop at a Match block, because everything from there to the end of the file is conditional.
       if (name === 'match') return;
       if (name === 'include' && path === SSHD_CONFIG)
         expandPathname(resolvePath('/etc/ssh', value), files, '/')
@@ -78,7 +78,7 @@ function hasAuthorizedKey(files: Files, paths: string, { home, user }: User, key
     .some((line) => keys.some((key) => keyInLine(key) === (keyInLine(line) ?? '')));
 }
 
-/** Returns the user, or the reason for a refusal as sshd logs it. */
+/** Decides whether a login is allowed. Returns the user, or the reason for the refusal as sshd logs it. */
 export function admit(files: Files, { settings }: ServerConfig, request: OpenRequest, hasCertificate: boolean): User | string {
   const user = findUser(files, request.user);
   const isIn = (list: string): boolean | undefined =>

@@ -1,4 +1,4 @@
-/** An agent has no process here. Its socket is a file that lists its keys, so it survives a snapshot and ends with a reboot. */
+/** Simulates ssh-agent without a process. The agent's socket is a file that lists its keys, so it survives a snapshot but not a reboot. */
 import { parentOf, type FileOwner, type Process } from '#host';
 import { toHex } from '#stdlib';
 import { fileLines } from '../system/accounts.ts';

@@ -1,4 +1,4 @@
-/** OpenSSH's programs print their errors without their own name. */
+/** Shared code for the OpenSSH programs, which print their errors without the usual prefix of the program's name. */
 import { FileError, type Process, type Program } from '#host';
 import { fileErrorText, resolvePath, UsageError } from '#shell';
 

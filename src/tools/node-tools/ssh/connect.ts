@@ -1,4 +1,7 @@
-/** ssh trusts every host that the lab's CA has signed, so it never asks about a new one. An entry in known_hosts must still match. */
+/**
+ * Connects ssh to a host. It trusts every host certificate from the lab's CA, so it never asks about a new host. An existing entry in
+ * known_hosts must still match.
+ */
 import { createRpcClient, localAddressOf, NetworkError, type DialOptions, type Process, type RpcClient } from '#host';
 import { fileLines } from '../system/accounts.ts';
 import { keyInLine } from './access.ts';
@@ -23,7 +26,7 @@ export const isLineOfHost = (line: string, host: string): boolean => line.split(
 
 const dialOptions = ({ files, crypto }: Process, timeoutSeconds: number): DialOptions => ({
   rootCas: files.stat(USER_CA) ? crypto.certificatesFromPem(files.readText(USER_CA)) : [],
-  // Every host certificate has this name, so a machine answers on any of its addresses.
+  // Verify the name `localhost`, which every host certificate has, so that a machine can be reached at any of its addresses.
   serverName: 'localhost',
   timeoutMs: timeoutSeconds * 1_000,
   ignoresDates: true,
@@ -59,7 +62,7 @@ async function checkKnownHosts(process: Process, settings: Settings, host: strin
 
 const offersOnlyNamedKeys = (settings: Settings): boolean => settings('identitiesonly')[0] === 'yes' && settings('identityfile').length > 0;
 
-/** Returns the public halves of the keys that the user holds. */
+/** Returns the public keys that the user can authenticate with, from the agent and from identity files. */
 export async function offeredKeys(process: Process, settings: Settings): Promise<string[]> {
   const keys = offersOnlyNamedKeys(settings) ? [] : (findAgent(process)?.keys ?? []);
   const named = settings('identityfile');
@@ -70,7 +73,7 @@ export async function offeredKeys(process: Process, settings: Settings): Promise
   return keys;
 }
 
-/** Root can read the machine's key and offers its certificate too, so logging in needs no setup. */
+/** Connects to a host's sshd. Root also offers the machine's own certificate, so it can log in without any setup. */
 export async function connect(process: Process, settings: Settings, host: string): Promise<RpcClient> {
   const { files, crypto, network, clock, credentials } = process;
   const [port, timeoutSeconds] = [

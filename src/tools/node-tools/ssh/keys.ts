@@ -36,7 +36,7 @@ export const blobOf = (key: Uint8Array): Uint8Array =>
 
 export const publicKeyLine = (publicKey: Uint8Array): string => lineOf(blobOf(publicKey));
 
-/** Returns undefined if the text holds no private key. */
+/** Returns the public key line for a private key, or undefined if the text isn't a private key. */
 export function publicHalfOf({ crypto }: Process, pem: string): string | undefined {
   try {
     const [bytes] = fromPem(pem, LABEL);

@@ -21,19 +21,19 @@ export interface OpenRequest {
   readonly keys: readonly string[];
   /** The keys of a forwarded agent. */
   readonly agentKeys?: readonly string[] | undefined;
-  /** Identifies an interactive login across a snapshot. */
+  /** An ID with which an interactive login finds its remote shell again after the lab is resumed from a snapshot. */
   readonly login?: string;
   /** The remote command line. Without one, sshd starts a login shell. */
   readonly command?: string;
   readonly terminal?: { readonly columns: number; readonly rows: number; readonly wantsMarks?: boolean; readonly hasPage?: boolean };
-  /** The client can ask the lab for files from outside. */
+  /** Whether the client can download files from outside the lab on the session's behalf. */
   readonly hasUplink: boolean;
-  /** The learner typed the ssh command. */
+  /** Whether the learner typed the ssh command. */
   readonly isTyped: boolean;
   readonly commandLine?: downloads.CommandLine | undefined;
   readonly env: Readonly<Record<string, string>>;
 }
-/** From the client, after the first message. */
+/** A message from the client, after its OpenRequest. */
 export type FromClient =
   | { readonly stdin: Uint8Array; readonly isTyped?: boolean }
   | { readonly download: number; readonly result?: downloads.Result }

@@ -8,16 +8,16 @@ const USAGE = 'usage: scp [-346ABCOpqRrsTv] [-F ssh_config] [-i identity_file] [
 const SSH_OPTIONS: Readonly<Record<string, string>> = { P: '-p', i: '-i', o: '-o', F: '-F', J: '-J' };
 const UMASK = 0o022;
 
-/** A path without a host is on this machine. */
+/** Parses `host:path`, or a path on this machine. */
 function placeOf(word: string): { readonly host: string | undefined; readonly path: string } {
   const [, host, path] = /^([^/:]+):(.*)$/.exec(word) ?? [];
   return { host, path: host === undefined ? word : path || '.' };
 }
 
-/** The remote shell expands `~`, globs and braces, and nothing else. */
+/** Escapes a path for the remote shell, so that it expands only `~`, globs and braces. */
 const remoteWord = (path: string): string => path.replace(/\\.|[^\w/.~*?[\]{},-]/gu, (text) => (/^\\./.test(text) ? text : `\\${text}`));
 
-/** Each source becomes a tree under its base name. A source that can't be copied is reported and left out. */
+/** Packs the sources into archive entries, each under its base name. A source that can't be copied is reported and skipped. */
 async function pack(
   { files, cwd, stderr }: Process,
   options: GivenOptions,
@@ -52,7 +52,7 @@ async function unpack(
 ): Promise<void> {
   const root = resolvePath(cwd, target);
   const areSeveral = options.has('d') || entries.filter(({ name }) => !/\/./.test(name)).length > 1;
-  // OpenSSH 9 creates a remote directory for several files, but no local one.
+  // As in OpenSSH 9, create a missing target directory for several files only on the remote side (-t).
   if (areSeveral && options.has('t') && !files.stat(root)) files.makeDirectory(root);
   const isDirectory = files.stat(root)?.kind === 'directory';
   if (!isDirectory && (areSeveral || options.operands.length > 2)) throw new UsageError(`scp: ${target}: Not a directory`);

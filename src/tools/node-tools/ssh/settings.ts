@@ -5,7 +5,7 @@ import { fileLines } from '../system/accounts.ts';
 import { readSetting } from './access.ts';
 import { SshError, userPath } from './command.ts';
 
-/** Returns all values of a setting, whose name is in lower case. Except for identity files, only the first one counts. */
+/** Returns all values of a setting by its lowercase name. Only the first value applies, except for identity files. */
 export type Settings = (name: string) => string[];
 
 const BY_LETTER: Readonly<Record<string, string>> = {
@@ -19,7 +19,7 @@ const BY_LETTER: Readonly<Record<string, string>> = {
   o: '',
 };
 const APPLIED = 'user port hostname identityfile identitiesonly forwardagent connecttimeout stricthostkeychecking userknownhostsfile';
-/** These concern prompts, notices and the transport, so they change nothing that a user of the lab could see. */
+/** The settings that are silently ignored. They concern prompts, notices and the transport, so they'd have no visible effect in the lab. */
 const MOOT = /^(batchmode|loglevel|passwordauthentication|preferredauthentications|checkhostip|compression|serveralive\w+|control\w+)$/;
 
 function matchesHost(host: string, patterns: string): boolean {
@@ -35,7 +35,7 @@ export async function readSettings(process: Process, options: GivenOptions, host
     if (options.has('F') && !process.files.stat(path)) throw new SshError(`Can't open user config file ${name}: No such file or directory`);
     let applies = true;
     for (const [key, value] of fileLines(process.files, path).map(readSetting)) {
-      // Skipping these could send the command to the wrong host.
+      // Refuse Match and Include, because ignoring them could send the command to the wrong host.
       if (key === 'match' || key === 'include') throw new SshError(`${path}: the lab's ssh doesn't simulate ${key}`);
       if (key === 'host') applies = matchesHost(host, value);
       else if (applies && key !== '') found.push([key, value]);

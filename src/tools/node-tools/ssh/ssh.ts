@@ -24,7 +24,7 @@ import { uplinkForServer } from './uplink.ts';
 const ALIVE_EVERY_MS = 15_000;
 const ALIVE_TIMEOUT_MS = 45_000;
 
-/** Passes a request of `edit` or `download` on to the page, and its reply back. */
+/** Forwards a request from the remote `edit` or `download` command to the lab's page, and sends the reply back. */
 function forwardRequest(
   process: Process,
   stream: RpcStream<FromServer, OpenRequest | FromClient>,
@@ -35,7 +35,7 @@ function forwardRequest(
     await process.yield();
     await stream.send({ id, reply });
   };
-  // The session can end before the user closes the editor, and `session` reports that.
+  // Ignore a failure: the session may end before the user closes the editor, and `session` already reports that.
   forward().catch(() => undefined);
 }
 
@@ -52,7 +52,8 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   });
   const tty = request.terminal !== undefined;
   let stopInput: Stop | undefined;
-  // A remote terminal tracks whether the learner typed a command. Without one, a download inherits the ssh command's provenance.
+  // A download records whether the learner typed the command that started it. With a TTY, the remote side tracks that itself. Without one,
+  // use the ssh command's own value.
   const forwardDownload = uplinkForServer(
     async (wanted, signal) => await process.uplink?.(tty ? wanted : { ...wanted, ...provenanceOf(process, wanted.url) }, signal),
     (message) => stream.send(message),
@@ -62,7 +63,7 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   const startInput = (): void => void (stopInput ??= forwardInput(process, { stdin: withInput, tty }, sendInput));
   try {
     await stream.send(request);
-    // Keys stay here until the command reads, so that `ssh worker-1 sleep 5` doesn't swallow what is typed ahead.
+    // Without a TTY, don't forward typed input until the remote command reads, so that `ssh worker-1 sleep 5` doesn't swallow type-ahead.
     if (tty || !process.stdin.terminal) startInput();
     if (!withInput) await stream.send({ stdinEnd: true });
     for (let message = await stream.receive(); message; message = await stream.receive()) {
@@ -91,7 +92,7 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
 
 const SPEC: OptionSpec = { flags: 'nqtTvAaCfgNxXY46', values: 'lpioFJL', stopAtOperand: true };
 
-/** Options can come before the destination, or between it and the command. */
+/** Parses ssh's options, which can come before the destination or between it and the command. */
 function readSshOptions(argv: readonly string[]): GivenOptions {
   const { operands } = readOptions(argv, SPEC);
   const before = argv.slice(0, argv.length - operands.length);
@@ -125,7 +126,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
     const { columns = 0, rows = 0 } = process.stdin.terminal ?? {};
     if (asksForTerminal && !wantsTerminal && process.terminal && !options.has('q'))
       await process.stderr.write('Pseudo-terminal will not be allocated because stdin is not a terminal.\n');
-    // After a resume, the shell logs in again and finds its remote shell as it was.
+    // Save an interactive login's command line. When the lab is resumed, it's run again and reconnects to the same remote shell.
     const isLogin = wantsTerminal && process.stdin.terminal !== undefined && command === undefined && process.checkpoint.key !== '';
     if (isLogin) process.checkpoint.keep(RESUME_COMMAND, () => [process.name, ...process.argv]);
     const abilities = {
@@ -153,7 +154,7 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
 /** Exits with the remote command's code, or with 255 if ssh itself fails. */
 export const ssh: Program = sshCommand((process) => run(process, readSshOptions(process.argv)), FAILED);
 
-/** A remote command has failed, and has printed why. */
+/** The error for a remote command that failed and has already printed why. */
 export class RemoteError extends UsageError {
   constructor(
     exitCode: number,
@@ -163,7 +164,7 @@ export class RemoteError extends UsageError {
   }
 }
 
-/** Runs a line on the machine that ssh reaches with `args`, and returns its output. Throws RemoteError. */
+/** Runs a command line over ssh and returns its output. `args` are ssh's options and destination. Throws RemoteError. */
 export async function runRemotely(
   process: Process,
   args: readonly string[],

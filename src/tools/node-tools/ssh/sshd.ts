@@ -37,12 +37,12 @@ import {
 import { uplinkToClient } from './uplink.ts';
 
 /**
- * A machine without this file was stored by an earlier version of the lab, whose logins had KUBECONFIG. They keep it, because root's own
- * kubeconfig may be missing or outdated there.
+ * A marker file that means that ssh logins don't set KUBECONFIG. Machines saved by earlier lab versions lack it, and their logins still set
+ * the variable, because root's own kubeconfig may be missing or outdated there.
  */
 export const PLAIN_LOGINS_MARKER = '/var/lib/cloud/instance/plain-logins';
 
-/** Like pam_env, this drops `export`, comments and the quotes around a value, but expands nothing. */
+/** Reads /etc/environment. Like pam_env, it drops `export`, comments and the quotes around a value, but expands nothing. */
 const systemVariables = (files: Files): [name: string, value: string][] =>
   fileLines(files, '/etc/environment').flatMap((line) => {
     const [, name, value = ''] = /^\s*(?:export )?(\w+)=([^#]*)/.exec(line) ?? [];
@@ -70,7 +70,7 @@ function loginEnvironment(
   };
 }
 
-/** Passes the requests of `edit` and `download` to the client, and its replies back. */
+/** Forwards the requests of the `edit` and `download` commands to the ssh client, and passes its replies back. */
 function pageRequests(send: (message: FromServer) => Promise<void>): {
   requestPage: page.RequestHandler;
   onReply(id: number, reply: page.Reply): void;
@@ -92,7 +92,7 @@ function pageRequests(send: (message: FromServer) => Promise<void>): {
   };
 }
 
-/** Throws RpcError, and logs the reason. */
+/** Returns the user for a login. If it's refused, logs the reason and throws RpcError. */
 async function authenticate({ files, stderr }: Process, config: ServerConfig, request: OpenRequest, { peer }: RpcCall): Promise<User> {
   const user = admit(files, config, request, peer.certificate !== undefined);
   if (typeof user === 'string') {
@@ -171,7 +171,7 @@ async function serveSession(
   // If the shell has exited or the client disconnects, just close the input.
   pump().catch(() => input.close());
   const { code } = await child.exit;
-  // Background jobs keep running after a clean logout.
+  // Don't send a hangup after a clean logout, so that background jobs keep running.
   call.signal.removeEventListener('abort', hangUp);
   if (agent) removeAgent(process, agent);
   downloads.close();

@@ -1,11 +1,14 @@
-/** Carries a login's requests for outside files to the ssh client, which passes them on through its own uplink. */
+/**
+ * Forwards downloads from outside the lab over ssh. A remote command's request goes to the ssh client, which passes it to its own uplink
+ * (its channel to the outside).
+ */
 import type { downloads } from '#contracts';
 import { ignoreFailure, sendNumbered, serveNumbered } from '#stdlib';
 import type { FromClient, FromServer } from './protocol.ts';
 
 const CLOSED: downloads.Result = { error: 'the ssh connection that started this command is closed' };
 
-/** sshd's side. `close` fails the requests of the processes that outlive the login. */
+/** Creates sshd's side of the forwarding. After `close`, the requests of processes that outlive the login fail. */
 export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
   const pending = new Map<number, (result: downloads.Result | undefined) => void>();
   let isClosed = false;
@@ -20,7 +23,7 @@ export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
       else send({ download: id, ...(wanted && { wanted }) }).catch(() => onResult(id, CLOSED));
     });
   const request = sendNumbered(ask);
-  // Without a connection, the built-in files still work.
+  // Once the connection is closed, report "no supplied file" instead of an error, so that the lab's built-in files can still be downloaded.
   const uplink: downloads.Uplink = (wanted, signal) =>
     request(wanted, signal).then((result) => (result === CLOSED && wanted.kind === 'supplied' ? undefined : result));
   const close = (): void => {
@@ -30,7 +33,7 @@ export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
   return { uplink, onResult, close };
 }
 
-/** The client's side. */
+/** Creates the ssh client's side of the forwarding, which answers sshd's requests through `uplink`. */
 export function uplinkForServer(uplink: downloads.Uplink, send: (message: FromClient) => Promise<void>) {
   const { receive } = serveNumbered(uplink);
   return (id: number, wanted: downloads.Request | undefined): void => {

@@ -1,7 +1,7 @@
 /** Reads a machine's users and groups. */
 import { ROOT_CREDENTIALS, type Credentials, type Files } from '#host';
 
-/** Every machine has these accounts, whatever its files say. */
+/** The accounts that every machine has, even if they're missing from /etc/passwd or /etc/group. */
 const BUILT_IN = { '/etc/passwd': 'root:x:0:0::/root\nnobody:x:65534:65534::/nonexistent', '/etc/group': 'root:x:0\nnogroup:x:65534' };
 
 export type AccountFile = keyof typeof BUILT_IN;

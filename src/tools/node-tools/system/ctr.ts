@@ -3,7 +3,7 @@ import type { cri } from '#contracts';
 import { createRpcClient, forwardInput, RpcError, withFlags, type Process, type Program, type RpcClient } from '#host';
 import { declareFlags, FlagError, formatTable, parseFlags, type FlagNames, type Flags } from '#stdlib';
 
-/** Loopback stand-in for the runtime's socket (`WellKnownPorts.cri`). */
+/** The loopback port that the lab uses instead of the runtime's Unix socket (`WellKnownPorts.cri`). */
 const CRI_PORT = 10010;
 const KUBERNETES = 'k8s.io';
 const MEDIA_TYPE = 'application/vnd.oci.image.index.v1+json';
@@ -69,7 +69,7 @@ async function runContainer({ process, runtime, namespace, flags }: Invocation):
   if (!flags.on('rm') || !flags.on('net-host'))
     await process.stderr.write("(The lab's ctr always runs a container with --rm and --net-host.)\n");
   const env = Object.fromEntries(flags.list('env').map((pair) => [pair.split('=')[0]!, pair.split('=').slice(1).join('=')]));
-  // Without a terminal of its own, the container would swallow the lines that were pasted after this command.
+  // Connect a terminal's input only with --tty. Otherwise the container would swallow the lines that were pasted after this command.
   const input = { tty: flags.on('tty'), stdin: flags.on('tty') || !process.stdin.terminal };
   const stream = await runtime.stream<cri.ExecMessage, cri.NativeRunRequest | cri.ExecMessage>('Native/Run', { timeoutMs: Infinity });
   await stream.send({ namespace, name, image, argv, env, privileged: flags.on('privileged'), ...input });
@@ -114,7 +114,7 @@ const COMMANDS: readonly Command[] = [
   { words: /^run$/, flags: { bool: 'rm net-host privileged tty,t detach,d', array: 'env' }, run: runContainer },
 ];
 
-/** The socket is this machine's, whatever `--address` names. */
+/** ctr's global flags. `--address` is ignored, because ctr always connects to this machine's runtime. */
 const FLAGS = { bool: 'debug', string: 'address,a namespace,n' } as const;
 
 export const ctr: Program = withFlags(FLAGS, { dialect: 'go', keepsUnknown: true }, async (process, global) => {

@@ -6,7 +6,7 @@ import type { JournalEntry, NodeServices } from '#systemd';
 const FOLLOW_MS = 500;
 const LEVELS: readonly string[] = ['emerg', 'alert', 'crit', 'err', 'warn', 'notice', 'info', 'debug'];
 
-/** -k and -P ask for what happens anyway: only the kernel's messages, and no pager. */
+/** dmesg's options. -k and -P change nothing, because the lab always prints only kernel messages and has no pager. */
 const OPTIONS: OptionSpec = {
   flags: 'TtwWkP',
   values: 'l',

@@ -43,7 +43,7 @@ const SPEC: OptionSpec = {
 function readTarget(process: Process, options: GivenOptions): { user: string; home: string; credentials: Credentials } {
   const [user, group] = [options.value('u') ?? 'root', options.value('g')];
   const account = findUser(process.files, user);
-  // On a machine without /etc/passwd, the user in $USER exists too.
+  // Accept the current user ($USER) even if /etc/passwd doesn't list it, because some machines don't have that file.
   if (!account && user === process.env['USER']) return { user, home: process.env['HOME'] ?? '/', credentials: process.credentials };
   if (!account) throw new UsageError(`unknown user ${user}`);
   if (group === undefined) return account;
@@ -104,7 +104,7 @@ async function run(process: Process, programs: Programs): Promise<number> {
   return (await child.exit).code;
 }
 
-/** sudo looks up its command in `programs`. */
+/** Creates the sudo program, which looks up its command in `programs`. */
 export const sudo =
   (programs: Programs): Program =>
   async (process) => {

@@ -2,7 +2,7 @@
 import type { Files } from '#host';
 
 export const PAGE_BYTES = 4096;
-/** mkswap writes this at the end of the first page. */
+/** The signature that mkswap writes at the end of a swap file's first page. */
 export const SWAP_SIGNATURE = 'SWAPSPACE2';
 const SWAPS = '/proc/swaps';
 const MEMINFO = '/proc/meminfo';

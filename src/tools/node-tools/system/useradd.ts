@@ -17,7 +17,7 @@ const rewrite = (files: Files, path: AccountFile, change: (accounts: string[][])
       .join(''),
   );
 
-/** Returns the only operand, and refuses any text that would break a line of the files. */
+/** Returns the account name, which must be the only operand. Rejects text that would corrupt a line of /etc/passwd or /etc/group. */
 function readName({ operands, sequence }: GivenOptions, kind: string): string {
   const [name = ''] = operands;
   if (operands.length !== 1) throw new UsageError(`give exactly one ${kind} name`, EXIT.usage);
@@ -32,7 +32,9 @@ function existing(files: Files, path: AccountFile, name: string): string[] {
   return account;
 }
 
-/** System accounts count down from 999, and the others follow the highest one from 1000. */
+/**
+ * Chooses a user or group ID. System accounts count down from 999, and other accounts get the next ID after the highest, starting at 1000.
+ */
 function newId(files: Files, path: AccountFile, isSystem: boolean, given?: string): string {
   const used = new Set(accountsIn(files, path).map(([, , id]) => Number(id)));
   if (given !== undefined && !/^\d{1,9}$/.test(given)) throw new UsageError(`invalid ID '${given}'`, EXIT.badValue);

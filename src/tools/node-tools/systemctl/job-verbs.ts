@@ -39,7 +39,7 @@ export async function runJob({ process, services, options }: Call, type: JobType
   if (options.has('no-block')) return 0;
   const result = await job;
   const cause = CAUSES[services.unit(name)?.result ?? 'success'];
-  // The job belongs to systemd. If systemctl was interrupted meanwhile, it doesn't get past this line.
+  // Yield before reporting, so that a systemctl that was interrupted during the job stops here. The job itself continues in systemd.
   await process.yield();
   return result === 'done' ? 0 : refuse(process, failureText(id, result, cause));
 }

@@ -74,7 +74,7 @@ async function runUnitlessVerb(process: Process, { services, shutdown }: NodeSer
   return isList ? listUnits(process, services.units(), options) : undefined;
 }
 
-/** Expands a pattern, and takes the name from the path of a file in one of systemd's directories. */
+/** Returns the unit names for an operand: a glob pattern, a name, or the path of a unit file. */
 function namesFor({ services }: NodeServices, operand: string): string[] {
   if (!/[*?[]/.test(operand)) return [operand.replace(/^\/.*\/systemd\/system\//, '')];
   const glob = compileGlob(operand);
@@ -101,7 +101,7 @@ async function run(process: Process, node: NodeServices, options: GivenOptions):
   const codes: number[] = [];
   const isJob = Object.hasOwn(JOB_VERBS, verb);
   if (isJob && options.has('dry-run')) return 0;
-  // Jobs run side by side, because one unit may be ready only once another runs.
+  // Run the jobs concurrently, because one unit may become ready only once another is running.
   if (isJob || options.has('now')) codes.push(...(await Promise.all(names.map(act))));
   else for (const name of names) codes.push(await act(name));
   return verb.startsWith('is-') && codes.includes(0) ? 0 : (codes.findLast(Boolean) ?? 0);

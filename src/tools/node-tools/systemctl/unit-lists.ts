@@ -9,7 +9,7 @@ import { listText, unitFilesText } from './unit-text.ts';
 
 const TYPES: readonly string[] = 'service mount swap socket target device automount timer path slice scope'.split(' ');
 
-/** The words by which --state selects a loaded unit. One that keeps restarting counts as failed here. */
+/** Returns the states that --state can match for a unit. In the lab, a unit that keeps restarting also counts as failed. */
 const statesOf = ({ definition, state, subState }: UnitStatus): string[] => [
   definition.loadState,
   state,

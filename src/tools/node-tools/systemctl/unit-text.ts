@@ -15,7 +15,7 @@ const SPANS = [
   ['s', 1],
 ] as const;
 
-/** `2min 3s ago`, the two largest units. */
+/** Formats an age with its two largest units, such as `2min 3s ago`. */
 function ago(ms: number): string {
   let left = Math.max(0, Math.floor(ms / 1_000));
   const texts: string[] = [];
@@ -80,7 +80,7 @@ export function statusText(process: Process, unit: UnitStatus, lines: readonly J
   return `${rows.join('\n')}\n\n${lines.map((entry) => journalLine(process.hostname, entry, format)).join('')}`;
 }
 
-/** `systemctl list-units`. */
+/** Returns the output of `systemctl list-units`. */
 export function listText(units: readonly UnitStatus[]): string {
   const width = Math.max(4, ...units.map(({ name }) => name.length + 8));
   const rows = units.map(
@@ -90,7 +90,7 @@ export function listText(units: readonly UnitStatus[]): string {
   return `  ${'UNIT'.padEnd(width)} LOAD   ACTIVE     SUB          DESCRIPTION\n${rows.join('\n')}\n\nLegend: LOAD   → Reflects whether the unit definition was properly loaded.\n        ACTIVE → The high-level unit activation state, i.e. generalization of SUB.\n        SUB    → The low-level unit activation state, values depend on unit type.\n\n${units.length} loaded units listed.\n`;
 }
 
-/** `systemctl list-unit-files`. */
+/** Returns the output of `systemctl list-unit-files`. */
 export function unitFilesText(units: readonly { readonly name: string; readonly state: string }[]): string {
   const width = Math.max(9, ...units.map(({ name }) => name.length + 8));
   const rows = units.map(

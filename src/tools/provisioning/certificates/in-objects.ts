@@ -58,8 +58,9 @@ async function updateAll<T extends KubeObject>(
 }
 
 /**
- * kube-webhook-certgen keeps its CA `NAME-ca` and the serving certificate in the Secret NAME, and discards the CA's key. So this CA alone
- * gets a new key. Returns the Secret's CA, or undefined if the bundle doesn't come from such a Secret.
+ * Renews a webhook CA that kube-webhook-certgen created. That tool stores the CA `NAME-ca` and the serving certificate in the Secret NAME,
+ * but discards the CA's key, so this is the only CA that gets a new key. Returns the Secret's CA, or undefined if the bundle isn't from
+ * such a Secret.
  */
 async function renewGeneratedCa({ process: { crypto }, client, policy, onChanged }: Renewal, trust: Trust): Promise<string | undefined> {
   const [trusted] = certificatesIn(crypto, decoded(trust.caBundle));
@@ -131,7 +132,7 @@ export async function renewObjectCertificates(process: Process, clientOf: () => 
       await renewObjects({ process, client: clientOf(), signers, policy, onChanged: () => void (hasChanged = true) });
       return hasChanged;
     } catch (error) {
-      // While the workstation's own certificate is expired, this waits for the learner to renew it.
+      // Retry Unauthorized without a limit: the workstation's own certificate may be expired until the learner renews it.
       const canRetry =
         error instanceof StatusError ? reasonOf(error) === 'Unauthorized' || ++refusals < REFUSALS_MAX : error instanceof RequestError;
       if (!canRetry) throw error;

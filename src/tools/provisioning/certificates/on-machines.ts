@@ -11,15 +11,15 @@ import { certificatesIn, expiredAt, isValidAt, oneYearFrom, reissue, renewal, ty
 
 interface CertificateFile {
   readonly path: string;
-  /** The component that reads the file only when it starts. */
+  /** The component that reads this file only at startup, and so must be restarted when it changes. */
   readonly reader?: string;
-  /** The fault expires the file only if this one exists too. */
+  /** Another file that must exist for the expired-certificates fault to expire this one. */
   readonly needs?: string;
 }
 
 const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 const KUBELET_CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem';
-/** The kubelet signs this one itself. */
+/** The kubelet's self-signed serving certificate, as a path without the extension. */
 const KUBELET_SERVING = '/var/lib/kubelet/pki/kubelet';
 const STUDENT_KUBECONFIG = '/home/student/.kube/config';
 const ROOT_KUBECONFIG = '/root/.kube/config';
@@ -27,8 +27,8 @@ const PERSONAL_KUBECONFIGS: readonly string[] = [STUDENT_KUBECONFIG, ROOT_KUBECO
 const ETCD_CA_KEY = `${PKI_DIRECTORY}/etcd/ca.key`;
 
 /**
- * The files that the fault expires. They're exactly those that `kubeadm certs renew all`, a copy of admin.conf and a new kubelet.conf
- * replace.
+ * The files that the expired-certificates fault expires. They're exactly the files that a learner replaces by running `kubeadm certs renew
+ * all`, copying admin.conf and generating a new kubelet.conf.
  */
 const EXPIRABLE: readonly CertificateFile[] = [
   { path: `${PKI_DIRECTORY}/apiserver.crt` },
@@ -47,9 +47,9 @@ const EXPIRABLE: readonly CertificateFile[] = [
   { path: STUDENT_KUBECONFIG },
 ];
 
-/** Every file that the cluster keeps certificates in. ssh's are missing because ssh ignores their dates. */
+/** Every file that holds cluster certificates. ssh's certificates aren't listed, because ssh ignores their dates. */
 const ALL_PATHS: readonly string[] = [
-  // If this copy became newer than admin.conf, it would count as the learner's own.
+  // Rewrite root's kubeconfig first. If it were newer than admin.conf, it would be mistaken for a file that the learner wrote.
   ROOT_KUBECONFIG,
   ...EXPIRABLE.map(({ path }) => path),
   `${PKI_DIRECTORY}/ca.crt`,
@@ -59,13 +59,19 @@ const ALL_PATHS: readonly string[] = [
   `${KUBELET_SERVING}.crt`,
   `${HANDED_CREDENTIALS}.crt`,
   NODE_NETWORK_KUBECONFIG,
-  // Earlier releases put this copy on the load balancer.
+  // Earlier lab versions put this copy on the load balancer.
   '/etc/haproxy/ca.crt',
 ];
 
-/** In a personal kubeconfig, every other user is the learner's own. The fault leaves those alone, but they are renewed like the rest. */
+/**
+ * kubeadm's administrator users. Any other user in a personal kubeconfig was created by the learner, so the expired-certificates fault
+ * skips it, but renewal doesn't.
+ */
 const ADMINS: readonly string[] = ['kubernetes-admin', 'kubernetes-super-admin'];
-/** These components keep running when the fault begins, as in a real cluster, so that clients see the expired certificate. */
+/**
+ * The components that keep running when the expired-certificates fault begins, as in a real cluster, so that clients see the expired
+ * certificate.
+ */
 const SERVERS: readonly string[] = ['kube-apiserver', 'etcd'];
 const CURE_POLL_MS = 1_000;
 
@@ -113,7 +119,7 @@ export interface RunningMachine {
   readonly signersWith: (authorities: readonly management.AuthorityFiles[]) => Signers;
 }
 
-/** The part of the management contract that deals with certificates. */
+/** Implements the certificate operations of the interface through which the lab manages a machine. */
 export function certificateControl({
   machine,
   init,
@@ -124,7 +130,7 @@ export function certificateControl({
   let unaffected = new Set<number>();
   /** Processes that loaded an expired certificate. */
   const affected = new Set<number>();
-  /** The lab's time, whatever skew the machine's clock has. */
+  /** The lab's wall-clock time, ignoring any skew of the machine's clock. */
   const nowMs = (): number => machine.facts.bootedWallMs + machine.timers.nowMs;
   const pidsOf = (components: readonly (string | undefined)[]): number[] =>
     machine.kernel.processes().flatMap(({ pid, component }) => (component !== undefined && components.includes(component) ? [pid] : []));
@@ -139,7 +145,7 @@ export function certificateControl({
     for (const pid of affected) if (!machine.kernel.process(pid)) affected.delete(pid);
     return expired.length === 0 && affected.size === 0;
   };
-  /** A restarted kubelet has forgotten its back-off, and starts the static pods right away. */
+  /** Kills static pods, and restarts the kubelet so that it forgets its back-off and starts them again immediately. */
   const restart = (staticPods: readonly string[]): void => {
     for (const component of staticPods) machine.signal(component, 'KILL');
     if (pidsOf(['kubelet']).length > 0) void systemd.enqueue('restart', 'kubelet');
@@ -151,14 +157,15 @@ export function certificateControl({
       const clients = ['kube-controller-manager', 'kube-scheduler'];
       if (action === 'expire') {
         unaffected = new Set(pidsOf(SERVERS));
-        // The kubelet keeps running and reloads its certificate. If it were restarted now, it would exit.
+        // Restart the client components, but not the kubelet: it reloads its certificate while running, and would exit if it started with
+        // an expired one.
         for (const component of clients) machine.signal(component, 'KILL');
       } else if (!wasCured || changed.length > 0) restart([...SERVERS, ...clients]);
       await machine.files.sync();
     },
     async awaitCertificateCure() {
       while (!isCured()) await init.clock.sleep(CURE_POLL_MS);
-      // Otherwise a reload could bring the expired files back after the fault has ended.
+      // Sync the repaired files. Otherwise a page reload could bring the expired ones back after the fault has ended.
       await machine.files.sync();
     },
   };

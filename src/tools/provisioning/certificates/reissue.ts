@@ -12,7 +12,9 @@ const YEAR_MS = 365 * DAY_MS;
 const BACKDATE_MS = 5 * 60 * 1_000;
 /** A certificate is reissued this long before it expires. The lab checks three times as often. */
 const MARGIN_MS = 90 * DAY_MS;
-/** Kubernetes issues certificates for a year or more. A shorter lifetime is deliberate, so it's never extended automatically. */
+/**
+ * The shortest lifetime that is renewed automatically. Kubernetes issues certificates for a year or more, so a shorter one is deliberate.
+ */
 const USUAL_LIFE_MIN_MS = 364 * DAY_MS;
 const CA_LIFE_MS = 10 * YEAR_MS;
 
@@ -35,7 +37,7 @@ export const expiredAt = (nowMs: number): Validity => ({ notBeforeMs: nowMs - US
 export const renewal =
   (nowMs: number): Policy =>
   ({ isCa, notBeforeMs, notAfterMs }) => {
-    // A CA has to outlive what it signs today.
+    // Renew a CA a year earlier, so that it outlives the one-year certificates that it signs today.
     const missingMs = nowMs + MARGIN_MS + (isCa ? YEAR_MS : 0) - notAfterMs;
     if (notAfterMs - notBeforeMs < USUAL_LIFE_MIN_MS || (missingMs <= 0 && notBeforeMs <= nowMs)) return undefined;
     if (!isCa) return oneYearFrom(nowMs);
@@ -49,7 +51,7 @@ export const renewal =
 export interface Signers {
   /** The CAs that were derived from the cluster's seed. */
   readonly pki: ClusterPki;
-  /** The CAs on the cluster's disks. They are different ones after `kubeadm reset` and `kubeadm init`. */
+  /** The CAs on the machines' disks. They differ from `pki` after `kubeadm reset` and `kubeadm init`. */
   readonly authorities: readonly management.AuthorityFiles[];
   /** Returns a Crypto whose serial numbers depend only on `part`. */
   readonly cryptoOf: (part: string) => Crypto;
@@ -64,7 +66,7 @@ const DERIVED: ReadonlyMap<string, 'ca' | 'frontProxyCa' | 'etcdCa'> = new Map([
   ['etcd-ca', 'etcdCa'],
 ]);
 
-/** Learners damage files on purpose, so an unreadable certificate is skipped. */
+/** Returns the result of `read`, or undefined if it throws. Learners damage files on purpose, so an unreadable certificate is skipped. */
 function ifReadable<T>(read: () => T): T | undefined {
   try {
     return read();

@@ -1,6 +1,7 @@
 /**
- * Brings the home directory up to date with a course, without replacing anything that the learner made or changed. It compares three
- * versions of each file: the recorded one, the published one and the learner's. It's synchronous, so one flush stores files and record.
+ * Updates the home directory with a course's files, without replacing anything that the learner created or changed. It compares three
+ * versions of each file: the last one copied, the newly published one and the learner's. It's synchronous, so that the files and the record
+ * of the copy reach the disk together.
  */
 import type { workstation } from '#contracts';
 import { parentOf, withSpaceLimit, type Files, type Process } from '#host';
@@ -29,7 +30,7 @@ function removeIfUntouched({ files, home, hashOf }: Home, path: string, { hash, 
   while ((at = parentOf(at)) !== home && files.list(at).length === 0);
 }
 
-/** Returns false if the learner's file is in the way. */
+/** Updates an existing file to the course's version. Returns false, and changes nothing, if the learner has edited it. */
 function updateFile({ files, home, hashOf }: Home, path: string, file: PublishedFile, before: Recorded | undefined): boolean {
   const target = `${home}/${path}`;
   const present = files.readBytes(target);
@@ -47,7 +48,10 @@ function domainOf(published: Published): string | undefined {
   return file && new TextDecoder().decode(file.bytes).trim().toLowerCase();
 }
 
-/** Throws FileError if the disk is full. The next call then continues. */
+/**
+ * Copies a course's files into the home directory, and returns the paths at which the learner's version was kept. Throws FileError if the
+ * disk is full, and the next call then resumes the copy.
+ */
 export function copyCourse(
   { files: disk, fileSpace, crypto }: Pick<Process, 'files' | 'fileSpace' | 'crypto'>,
   home: string,
@@ -64,7 +68,8 @@ export function copyCourse(
   try {
     for (const [path, before] of recorded) {
       if (!published.has(path)) removeIfUntouched(place, path, before);
-      // If the learner deleted a file from another course, this course's file at that path should still be copied.
+      // Forget files that are no longer published. Also forget a deleted file from a different course, so that this course's file is
+      // copied.
       if (!published.has(path) || (record?.id !== id && kindAt(files, home, path) === 'missing')) recorded.delete(path);
     }
     if (files.stat(COURSE_VERSIONS, { follow: false })) files.remove(COURSE_VERSIONS, { recursive: true });
@@ -75,7 +80,7 @@ export function copyCourse(
       if (kind === 'missing' || (kind === 'file' && updateFile(place, path, file, before))) recorded.set(path, now);
       else {
         writeProvided(files, `${COURSE_VERSIONS}/${path}`, file);
-        // If the path has always been blocked, the file isn't recorded, so a later update can still copy it.
+        // If the path is blocked and the file was never copied, don't record it, so that a later update can still copy it.
         if (before?.hash !== now.hash) kept.push([path, before || kind === 'file' ? now : undefined]);
       }
     }

@@ -1,4 +1,7 @@
-/** Lazy code: a workstation that has its course's files loads this only for git, an outside URL or a port of localhost. */
+/**
+ * The course code that loads on demand. Once a workstation has its course's files, it needs this only for git, an outside URL or a
+ * localhost port.
+ */
 export { copyCourse } from './copy.ts';
 export { isArchiveOf, packRepository } from './repository.ts';
 export { serviceTargets } from './localhost.ts';

@@ -45,7 +45,10 @@ export class WorkstationCourse {
     return copy;
   }
 
-  /** It uses the machine's files directly, so it works in a paused lab and doesn't count as the learner's change. */
+  /**
+   * Copies the course's files into the home directory. It writes to the machine's files directly, so it works in a paused lab and doesn't
+   * count as a change by the learner.
+   */
   async #copy(): Promise<workstation.KeptFiles | undefined> {
     const { machine, init, home } = this.surroundings;
     const isRetry = this.#hasTried;
@@ -53,7 +56,7 @@ export class WorkstationCourse {
     const [published, { copyCourse }] = await Promise.all([this.#read(), machine.loadModule(importTools)]);
     const kept = copyCourse({ ...init, files: machine.files }, home, published, this.course);
     this.#domain = readRecord(machine.files)?.domain;
-    // The page has listed the home directory without these files.
+    // Report a change after a retry, because the page has already listed the home directory without these files.
     if (isRetry) machine.kernel.noteChange();
     return kept;
   }

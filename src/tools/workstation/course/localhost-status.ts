@@ -6,7 +6,10 @@ import { ignoreFailure } from '#stdlib';
 const RETRY_MS = 2_000;
 const WATCH_SECONDS = 300;
 
-/** A watch without a resource version starts with the existing Services. Those with a loadBalancerClass belong to another controller. */
+/**
+ * Watches Services and sets the address of each pending LoadBalancer, including existing ones. It skips those with a loadBalancerClass,
+ * which belong to another controller.
+ */
 async function watchServices(client: () => RestClient): Promise<void> {
   for await (const event of await client().watch(resources.services, { timeoutSeconds: WATCH_SECONDS })) {
     if (event.type !== 'ADDED' && event.type !== 'MODIFIED') continue;
@@ -17,7 +20,10 @@ async function watchServices(client: () => RestClient): Promise<void> {
   }
 }
 
-/** Runs until the process that owns `clock` exits. It calls `client` each time, because a new certificate replaces the client. */
+/**
+ * Keeps setting LoadBalancer addresses until the process that owns `clock` exits. `client` is a function, because a renewed certificate
+ * replaces the client.
+ */
 export async function reportLocalhost(client: () => RestClient, clock: Clock): Promise<never> {
   for (;;) {
     await ignoreFailure(watchServices(client), 'after a conflict or an outage, the next watch finds the Services that are still pending');

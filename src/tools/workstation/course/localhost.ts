@@ -1,13 +1,13 @@
 /**
- * Finds where a port of `localhost` leads if Services are published there, as with Docker Desktop. It asks the API server for each
- * connection, so it costs nothing while it's unused. The connection then goes to a node port, and through kube-proxy's rules.
+ * Routes a `localhost` port to the Service that is published on it, as Docker Desktop does. It queries the API server for each connection,
+ * so it costs nothing while unused. The connection then goes to a node port and through kube-proxy's rules.
  */
 import type { Service } from '#api';
 import { resources, type RestClient } from '#client';
 import type { LoopbackFallback } from '#host';
 
 const REQUEST = { timeoutMs: 2_000, isTrimmed: true } as const;
-/** A node stays Ready for a while after it has lost its power, so a connection tries several. */
+/** How many nodes a connection tries. One isn't enough, because a node stays Ready for a while after it loses power. */
 const NODES_MAX = 3;
 
 async function nodeAddresses(client: RestClient, { metadata, spec }: Service): Promise<string[]> {
@@ -24,7 +24,7 @@ async function nodeAddresses(client: RestClient, { metadata, spec }: Service): P
     .slice(0, NODES_MAX);
 }
 
-/** If several Services have the port, the oldest one keeps it. */
+/** Returns the node addresses and ports for a localhost port. If several Services use the port, the oldest one wins. */
 export async function serviceTargets(client: RestClient, port: number): ReturnType<LoopbackFallback> {
   const { items } = await client.list(resources.services, REQUEST);
   const createdMs = ({ metadata }: Service): number => Date.parse(metadata.creationTimestamp ?? '');

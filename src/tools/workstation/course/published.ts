@@ -20,7 +20,7 @@ export function unpack({ files, executables }: workstation.CourseFiles): Publish
 export const hasFolder = (published: Published, folder: string): boolean =>
   [...published.keys()].some((path) => path.startsWith(`${folder}/`));
 
-/** Returns what is at a relative path. It follows no link, so anything but a directory on the way there makes the path `blocked`. */
+/** Returns what exists at a relative path. Links aren't followed, so the path is `blocked` if any of its parents isn't a real directory. */
 export function kindAt(files: Files, root: string, path: string): 'missing' | 'file' | 'blocked' {
   let at = root;
   let kind: string | undefined = 'directory';

@@ -10,15 +10,15 @@ const FORMAT = 1;
 
 export interface CopyRecord {
   readonly id: string;
-  /** It's missing after a copy that didn't finish. */
+  /** The course version that was copied. It's undefined if the copy didn't finish. */
   readonly version?: string | undefined;
   /** The host name in the course's CNAME file. */
   readonly domain?: string | undefined;
-  /** The course's version of each file, whatever the learner has done with it since. */
+  /** The hash and mode of each file as the course published it, regardless of the learner's later changes. */
   readonly files: readonly (readonly [path: string, file: { readonly hash: string; readonly mode: number }])[];
 }
 
-/** A damaged record counts as missing, so no file gets overwritten. Throws if a newer lab version wrote it. */
+/** Reads the record. A damaged one is treated as missing, so that no file is overwritten. Throws if a newer lab version wrote it. */
 export function readRecord(files: Files): CopyRecord | undefined {
   if (files.stat(PATH)?.kind !== 'file') return undefined;
   try {

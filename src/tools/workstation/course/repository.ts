@@ -1,4 +1,4 @@
-/** The course answers `git clone` on any machine with an archive of its published files. */
+/** Serves a course's published files as an archive when any machine runs `git clone` on the course's repository. */
 import type { downloads, workstation } from '#contracts';
 import type { Files } from '#host';
 import { archiveOf, baseName, repositoryArchiveUrl, repositoryOf, type ArchiveEntry } from '#shell';

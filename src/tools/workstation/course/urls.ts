@@ -1,4 +1,4 @@
-/** Recognizes the URLs of a course's repository and site. The lab has one version of the files, so every ref leads to it. */
+/** Recognizes the URLs of a course's repository and site. The lab has only one version of the files, so every Git ref resolves to it. */
 import type { workstation } from '#contracts';
 import { repositoryOf } from '#shell';
 import { decodePercent } from '#stdlib';
@@ -20,13 +20,17 @@ function afterRef(published: Published, refAndPath: string, folder: string | und
   const parts = refAndPath.replace(/^refs\/(?:heads|tags)\//, '').split('/');
   for (let length = 1; length <= REF_PARTS_MAX && length < parts.length; length++) {
     const file = published.get(inFolder(parts.slice(length).join('/'), folder));
-    // A missing labs/README.md must not become README.md on a branch that ends in /labs.
+    // Stop if the next segment is one of the course's folders. Otherwise a missing `dev/labs/README.md` would be read as README.md on a
+    // branch named `dev/labs`.
     if (file || WHOLE_REF.test(parts[length - 1]!) || (!folder && hasFolder(published, parts[length]!))) return file;
   }
   return undefined;
 }
 
-/** Returns undefined for another site's URL, which therefore needs no download. Otherwise it returns a function that finds the file. */
+/**
+ * Returns a function that finds the course's file for a URL. Returns undefined for another site's URL, so the course's files needn't be
+ * loaded.
+ */
 export function matchCourseUrl(
   url: string,
   repository: Repository,

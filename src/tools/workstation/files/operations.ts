@@ -43,7 +43,7 @@ function createOperations(machine: Machine, { fileSpace }: Process, home: string
     checkCharacters(path);
     return cleanPath(path.startsWith('/') ? path : `${home}/${path.replace(/^~(?=\/|$)/, '')}`);
   };
-  /** The home directory and its parents can't be moved or removed, so an empty path never deletes everything. */
+  /** Resolves a path to move or delete. Rejects the home directory and its parents, so that an empty path can't delete everything. */
   const movable = (given: string): string => {
     const path = resolve(given);
     if (isWithin(home, path)) throw new FileError('EPERM', path);
@@ -86,7 +86,7 @@ function createOperations(machine: Machine, { fileSpace }: Process, home: string
   };
 }
 
-/** Runs one operation at a time, so that none sees a change that is later rolled back. */
+/** Returns the handler for file operations. It runs them one at a time, so that none sees a change that is later rolled back. */
 export function serveFiles(machine: Machine, init: Process, home: string): workstation.WorkstationManagement['fileOperation'] {
   const operations = createOperations(machine, init, home);
   const nameOf = (path: string): string => (isWithin(path, home) ? path.slice(home.length + 1) || '~' : path);

@@ -13,7 +13,7 @@ const REASONS = {
   ZIP_METHOD: 'the archive uses a compression method other than Deflate',
 } as const;
 
-/** A refusal for which POSIX has no error. `detail` follows the reason. */
+/** An upload error that has no POSIX error code. `detail` is appended to the message. */
 export class UploadError extends Error {
   constructor(
     readonly code: keyof typeof REASONS,
@@ -24,14 +24,17 @@ export class UploadError extends Error {
   }
 }
 
-/** An upload would replace these files. */
+/** The error for an upload that would overwrite existing files. */
 export class ExistingFilesError extends FileError {
   constructor(readonly paths: readonly string[]) {
     super('EEXIST', paths[0]!);
   }
 }
 
-/** Returns the error as data, and rethrows what isn't a refusal. `path` is the operation's own, and `nameOf` shortens an absolute one. */
+/**
+ * Converts an expected file error to plain data, and rethrows any other error. `path` is the path that the operation was given, and
+ * `nameOf` shortens an absolute path for the message.
+ */
 export function refusalOf(error: unknown, path: string, nameOf: (path: string) => string): workstation.FileRefusal {
   if (error instanceof DiskError) {
     const code = error.code === 'full' ? 'ENOSPC' : error.code === 'read-only' ? 'EROFS' : 'EIO';

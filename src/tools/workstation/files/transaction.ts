@@ -1,7 +1,7 @@
 /** Atomic file changes, which either all reach the disk or are all rolled back. */
 import { FileError, parentOf, type Files } from '#host';
 
-/** A removed file is kept here for a rollback until the sync succeeds. /run is in memory only. */
+/** Where a removed file is kept for a rollback until the sync succeeds. /run is only in memory. */
 const TRASH = '/run/deleted-file';
 
 /** The changes that a transaction can make. Each creates missing parent directories. */
@@ -9,11 +9,14 @@ export interface Transaction {
   makeDirectory(path: string): void;
   write(path: string, data: Uint8Array, mode?: number): void;
   rename(from: string, to: string): void;
-  /** A transaction can remove one path. */
+  /** Removes a path. A transaction can do this only once. */
   remove(path: string): void;
 }
 
-/** Runs `change` on `limited`, which enforces the quota, and syncs. If either fails, it restores the files in `files` and rethrows. */
+/**
+ * Runs `change` and syncs. If either fails, it rolls back and rethrows. Changes go through `limited`, which enforces the disk quota, and
+ * the rollback goes through `files`, which doesn't.
+ */
 export async function transact<Result>(
   files: Files,
   limited: Files,

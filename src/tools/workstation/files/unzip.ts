@@ -4,7 +4,10 @@ import { zipEntries, ZipError, type ZipEntry } from '#stdlib/zip';
 import { UploadError } from './refusals.ts';
 import type { Item } from './upload.ts';
 
-/** Returns an archive's files and directories. `room` is what's left of `limits`, and it's checked before anything is unpacked. */
+/**
+ * Returns an archive's files and directories. `room` is the unused part of the upload's `limits`, and is checked before anything is
+ * unpacked.
+ */
 export function unzip(name: string, archive: Uint8Array, room: workstation.UploadLimits, limits: workstation.UploadLimits): Item[] {
   try {
     const entries: ZipEntry[] = [];

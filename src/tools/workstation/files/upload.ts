@@ -44,7 +44,7 @@ export function writeUpload(
 ): string[] {
   const seen = new Set<string>();
   const planned = items.map((item) => {
-    // macOS stores Ü as U and a combining mark, but a keyboard types it as one character.
+    // Normalize the name to NFC, because macOS stores Ü as U plus a combining mark, while a keyboard types it as one character.
     const name = containedPath(item.path.normalize('NFC'));
     const path = cleanPath(`${directory}/${name}`);
     checkNoSymlinks(files, directory, name);
