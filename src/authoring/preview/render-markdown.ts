@@ -21,7 +21,8 @@ function safeHtml(html: string): string {
 }
 
 /**
- * Whether a link is HTTP, mailto or relative. An `&` at the start is refused, because an HTML entity could hide the colon in `javascript:`.
+ * Whether a link is HTTP, mailto or relative. An `&` in the first segment is refused, because an HTML entity could hide the colon in
+ * `javascript:`.
  */
 const isSafeLink = (href: string): boolean => /^(https?:|mailto:|[^:&/?#]*([/?#]|$))/i.test(href);
 

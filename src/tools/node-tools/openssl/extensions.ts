@@ -70,6 +70,7 @@ interface ExtensionPlan {
   readonly publicKey: Uint8Array;
   /** The new certificate's serial number. It's undefined for a signing request. */
   readonly serialNumber?: Uint8Array;
+  /** The signing CA. It's undefined for a self-signed certificate. */
   readonly authority?: Certificate | undefined;
 }
 

@@ -11,8 +11,9 @@ export interface ServicePort {
   readonly inside: ServiceRule;
   /** The rules for the node port and external IPs, which share one traffic policy. */
   readonly outside: readonly ServiceRule[];
-  /** The endpoints for the traffic policy Cluster (and in `local`, for Local). Each list is empty if no rule has that policy. */
+  /** The endpoints for the traffic policy Cluster. Empty if no rule has that policy. */
   readonly cluster: readonly Backend[];
+  /** The endpoints for the traffic policy Local. Empty if no rule has that policy. */
   readonly local: readonly Backend[];
   /** The union of `cluster` and `local`. */
   readonly endpoints: readonly Backend[];
