@@ -1,5 +1,5 @@
 /**
- * This folder decides what runs where.
+ * This folder decides which programs run on which machine. Start with `machines/boot-machine.ts`.
  *
  * - `machines/` boots each kind of machine and answers the lab's management calls for it.
  * - `units/` lists the systemd units of each role, and `shells/` lists the programs of each shell.

@@ -3,7 +3,7 @@ import type { Files } from '#host';
 import { levelOf } from './level.ts';
 import { GAPS_MAX, type Chunk, type Gap, type Push, type Source } from './push.ts';
 
-/** The size of a segment file. It's small, because every append rewrites the whole file on disk. */
+/** The size of a segment file. It's small, because the lab's disk always writes a changed file in full. */
 const SEGMENT_BYTES = 64 * 1024;
 /** The estimated overhead per line, in addition to its text. */
 const LINE_BYTES = 64;

@@ -121,10 +121,7 @@ function planFollower({ files }: Machine, init: Process, boot: management.BootMe
   return follow;
 }
 
-/**
- * Whether the machine runs sshd. The workstation does only if the lab has blank hosts, because setup guides copy files from them back to
- * it.
- */
+/** Whether the machine runs sshd. The workstation does only if the lab has blank hosts, whose setup guides copy files back to it. */
 const acceptsLogins = ({ role, provisioning }: management.BootMessage): boolean =>
   role !== 'workstation' || (provisioning as unknown as Provisioning).machines.some((machine) => machine.role === 'host');
 

@@ -12,7 +12,7 @@ function parsed(text: string): KubeObject | undefined {
   try {
     return parseJson(text) as KubeObject;
   } catch {
-    return undefined; // A malformed annotation grants no fields.
+    return undefined; // Treat a malformed annotation as missing.
   }
 }
 

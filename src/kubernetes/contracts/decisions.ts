@@ -76,7 +76,7 @@ export interface Scheduling {
   readonly node?: string;
   readonly wanted: Amounts;
   readonly nodes: Readonly<Record<string, SeenNode>>;
-  /** The filter plugins, in the order that they ran. They're skipped if a pre-filter has already decided. */
+  /** The filter plugins, in the order that they ran. Omitted if a pre-filter has already rejected the pod. */
   readonly filters?: readonly string[];
   readonly scores?: readonly { readonly name: string; readonly total: number; readonly byPlugin: Readonly<Record<string, number>> }[];
   readonly rejected: Readonly<

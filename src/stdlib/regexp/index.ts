@@ -1,6 +1,6 @@
 /**
- * Regular expressions for patterns that users supply. Importing this module loads re2js, so only code that is itself loaded on first
- * use imports it. All other code calls `process.load(loadRegexps)`.
+ * Regular expressions for patterns that users supply. Importing this module loads re2js, so only code that is itself loaded on first use
+ * imports it. All other code calls `process.load(loadRegexps)`. Start with compile.ts, which chooses the engine.
  */
 import type { Pattern, Regexps } from '../patterns.ts';
 import { compilePattern } from './compile.ts';

@@ -1,4 +1,4 @@
-/** Go's `text/template`, for `kubectl -o go-template` and for Helm's charts. */
+/** Go's `text/template`, for `kubectl -o go-template` and for Helm's charts. Start with parser.ts, and then read execute.ts. */
 export { executeTemplate, TemplateError, TemplateLimitError, type Budget } from './execute.ts';
 export { goSource, goText } from './format.ts';
 export { BUILTINS, indexOne, queryEscape } from './functions.ts';

@@ -1,4 +1,7 @@
-/** The one reader and writer of YAML for Kubernetes data. Both follow sigs.k8s.io/yaml, and the reader limits size, nesting and aliases. */
+/**
+ * Reads and writes YAML for Kubernetes data, as sigs.k8s.io/yaml does. The reader limits size, nesting and aliases. Start with read.ts or
+ * write.ts.
+ */
 export { YamlError } from './error.ts';
 export { outlineYaml, type YamlField, type YamlNode, type YamlOutline, type YamlRange } from './outline.ts';
 export { parseFirstDocument, type ParsedYaml } from './parse.ts';

@@ -1,4 +1,5 @@
-// CEL, the Common Expression Language, as Kubernetes evaluates it. Expressions are checked for their syntax and names, and partly for types.
+// CEL, the Common Expression Language, as Kubernetes evaluates it. Expressions are checked for their syntax and names, and partly for
+// types. Start with `compileCel` below, and then read syntax.ts and evaluate.ts.
 import { PatternError, tryParseDuration, type Regexps } from '#stdlib';
 import { maybeParseTime } from '../time.ts';
 import { evaluate, macros, typeNames, type Variables } from './evaluate.ts';
