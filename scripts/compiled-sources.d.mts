@@ -2,3 +2,4 @@
 import type { Plugin } from 'vite';
 
 export declare function compiledSources(): Plugin;
+export declare function compiledFolder(): Promise<string>;

@@ -6,6 +6,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readdirSync, readFileSync, renameSync, rmSync, statSync, utimesSync } from 'node:fs';
 import { join } from 'node:path';
 import { build, normalizePath } from 'vite';
+import { apiDescriptions } from './api-descriptions.mjs';
 import { root } from './paths.mjs';
 
 const sources = normalizePath(join(root, 'src'));
@@ -68,6 +69,21 @@ async function cachedFolder(names, files) {
   return folder;
 }
 
+const sourceFiles = () =>
+  readdirSync(sources, { recursive: true })
+    .map(normalizePath)
+    .filter((name) => !OF_THE_PAGE.test(name));
+
+/** Compiles the sources outside Vitest, and returns their folder. `COMPILED_SOURCES` makes the tests load a changed copy of it. */
+export function compiledFolder() {
+  apiDescriptions().config();
+  const files = sourceFiles();
+  return cachedFolder(
+    files.filter((name) => name.endsWith('.ts')),
+    files,
+  );
+}
+
 /** Leads imports of sources to compiled ones, made at the first need. Not while files are watched: they would grow old. */
 export function compiledSources() {
   let files = [];
@@ -78,16 +94,14 @@ export function compiledSources() {
     enforce: 'pre',
     configureVitest({ vitest }) {
       if (vitest.config.watch || vitest.config.coverage.enabled) return;
-      files = readdirSync(sources, { recursive: true })
-        .map(normalizePath)
-        .filter((name) => !OF_THE_PAGE.test(name));
+      files = sourceFiles();
       names = files.filter((name) => name.endsWith('.ts'));
     },
     async resolveId(id, importer, options) {
       const found = await this.resolve(id, importer, options);
       const name = found?.id.replace(`${sources}/`, '');
       if (!names.includes(name)) return found;
-      return `${await (compiled ??= cachedFolder(names, files))}/${name}.mjs`;
+      return `${await (compiled ??= process.env.COMPILED_SOURCES ?? cachedFolder(names, files))}/${name}.mjs`;
     },
   };
 }

@@ -10,6 +10,7 @@ import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { chromiumArgs, findChromium } from './chromium.mjs';
 import { root } from './paths.mjs';
+import { record } from './pictures/recording.mjs';
 import { screens, SIZES } from './pictures/screens.mjs';
 import { tour } from './pictures/tour.mjs';
 import { serveFolder } from './static-server.mjs';
@@ -55,9 +56,10 @@ async function main() {
     await page.evaluate(() => lab.ready);
     await page.locator('.map[aria-busy=true]').waitFor({ state: 'detached' });
     await page.getByText('active · 0 s').first().waitFor({ state: 'detached' });
-    for (const { name, go, after } of values.screens ? screens : tour) {
+    for (const { name, go, after, recorded } of values.screens ? screens : tour) {
       await go(page);
-      if (!values.only || values.only === name) await take(page, name);
+      if (!values.only || values.only === name)
+        await (recorded ? record(page, join(out, `${name}.gif`), () => recorded(page)) : take(page, name));
       if (values.only === name) break;
       await after?.(page);
       console.log(name);

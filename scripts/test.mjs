@@ -15,6 +15,8 @@ import { chooseSteps } from './testing/steps.mjs';
 
 const USAGE = `Usage: npm test -- [OPTIONS] [FILE or FOLDER …]
 
+A file or folder in src stands for its tests.
+
   -t PATTERN    Runs only the tests whose names match.
   --only A,B    Runs only these steps.
   --quick       Runs the steps of npm run test:quick.

@@ -1,13 +1,25 @@
 /** The pictures of docs/learn/TOUR.md and README.md, taken by doing what the tour says. */
 
+/** The recording's pace: the time to read a screen, and the time between two keys. */
+const READING_MS = 2_000;
+const KEY_MS = 40;
+
 /** A terminal line as a student types it, and the prompt that follows. */
-async function type(page, line) {
+async function type(page, line, delay = 0) {
   await page.locator('.xterm:visible .xterm-helper-textarea').focus();
-  await page.keyboard.type(`${line}\n`);
+  await page.keyboard.type(`${line}\n`, { delay });
 }
 
 const goTo = (page, name) => page.getByRole('navigation', { name: 'Views' }).first().getByRole('button', { name }).click();
 const openPanel = (page, name) => page.getByRole('tab', { name }).click();
+
+async function powerOn(page) {
+  await page.getByRole('button', { name: /^Power on control-plane/ }).click();
+  await page
+    .locator('aside')
+    .getByText(/is back\. \S+ stays the leader/)
+    .waitFor();
+}
 
 /** The stations of the tour, one after the other on the same cluster; each leaves the page as its picture shows it. */
 export const tour = [
@@ -45,12 +57,23 @@ export const tour = [
         .first()
         .waitFor({ state: 'hidden' });
     },
-    async after(page) {
-      await page.getByRole('button', { name: /^Power on control-plane/ }).click();
-      await page
-        .locator('aside')
-        .getByText(/is back\. \S+ stays the leader/)
-        .waitFor();
+    after: powerOn,
+  },
+  {
+    name: 'recovery',
+    async go(page) {
+      await page.evaluate(() => lab.run('kubectl wait --for=condition=Ready pod --all -A --timeout=2m'));
+      await type(page, 'clear');
+    },
+    async recorded(page) {
+      await page.waitForTimeout(READING_MS);
+      await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
+      await page.getByRole('log', { name: 'Failover timeline' }).getByText('The load balancer sends requests to 2 of 3').waitFor();
+      await type(page, 'kubectl scale deployment web --replicas=5', KEY_MS);
+      await page.getByText('deployment.apps/web scaled').waitFor();
+      await page.waitForTimeout(READING_MS);
+      await powerOn(page);
+      await page.waitForTimeout(READING_MS);
     },
   },
   {

@@ -1,11 +1,13 @@
 // @ts-check
 /** Describes the runner's steps, and chooses among them. */
+import { existsSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
 import { CORES } from './cores.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
 import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SEEDED, SMOKE } from './selection.mjs';
+import { testsOf } from './tests-of.mjs';
 
 /**
  * A step runs either `commands`, which count as one test, or the `files` of a Vitest `project`.
@@ -26,9 +28,9 @@ import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SEEDED
  * @property {boolean} [showsOutput]
  */
 
-const ESLINT = ['node_modules/eslint/bin/eslint.js', '--max-warnings', '0', '--config'];
+const ESLINT = ['node_modules/eslint/bin/eslint.js', '--max-warnings', '0'];
 export const TYPED_LINT = ['node_modules/oxlint/bin/oxlint', '--type-aware', '--config', 'config/oxlint.json'];
-const LINT = [...ESLINT, 'config/eslint.config.js', '--cache', '--cache-location', 'node_modules/.cache/eslint/', '--no-warn-ignored'];
+const LINT = [...ESLINT, '--cache', '--cache-location', 'node_modules/.cache/eslint/', '--no-warn-ignored'];
 const FORMAT = ['node_modules/prettier/bin/prettier.cjs', '--check', '--cache', '--log-level', 'warn', '--ignore-unknown'];
 const SVELTE = ['node_modules/svelte-check/bin/svelte-check', '--tsconfig', 'config/tsconfig.ui.json', '--tsgo', '--fail-on-warnings'];
 
@@ -127,8 +129,9 @@ function namedSteps(names) {
 function stepsWithFiles(paths) {
   const all = filesIn('.');
   const wanted = paths.flatMap((path) => {
-    const prefix = `${relative(root, resolve(root, path)).replaceAll('\\', '/')}/`;
-    const files = all.filter((file) => `${file}/`.startsWith(prefix));
+    const name = relative(root, resolve(root, path)).replaceAll('\\', '/');
+    const isSource = /^(src|workers|scripts)\//.test(name) && existsSync(resolve(root, name));
+    const files = isSource ? testsOf(name) : all.filter((file) => `${file}/`.startsWith(`${name}/`));
     if (files.length === 0) throw new Error(`There is no test file at ${path}.`);
     return files;
   });

@@ -8,7 +8,7 @@ import { afterAll, describe, expect, test } from 'vitest';
 import { root } from './source.ts';
 import { TYPED_LINT } from '../../scripts/testing/steps.mjs';
 
-const eslint = new ESLint({ cwd: root, overrideConfigFile: 'config/eslint.config.js' });
+const eslint = new ESLint({ cwd: root });
 
 async function rulesBroken(path: string, code: string): Promise<(string | null)[]> {
   const [result] = await eslint.lintText(code, { filePath: `${root}/${path}` });

@@ -6,7 +6,7 @@ import js from '@eslint/js';
 import svelte from 'eslint-plugin-svelte';
 import globals from 'globals';
 import ts from 'typescript-eslint';
-import svelteConfig from '../svelte.config.js';
+import svelteConfig from './svelte.config.js';
 
 const viaProcess = 'Take it from the process: time, chance, disk, network, crypto and telemetry come from the host.';
 const closedGlobals = [

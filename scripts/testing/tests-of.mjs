@@ -1,0 +1,53 @@
+// @ts-check
+/** Finds the tests of a source file or folder. The folders in `MIRRORS` repeat the source's paths. */
+import { statSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { root } from '../paths.mjs';
+import { filesIn } from './selection.mjs';
+
+const MIRRORS = ['unit', 'browser', 'simulation', 'page'];
+
+/**
+ * Suites that are sorted by their input instead of by source path, by the source folder that they test.
+ *
+ * @type {Record<string, string[]>}
+ */
+const OTHER_SUITES = {
+  'control-plane/apiserver': ['conformance/http', 'conformance/behaviours', 'real/sample', 'real/bootstrap', 'real/options'],
+  'control-plane/controllers': ['real/controllers'],
+  'control-plane/raft': ['vectors'],
+  'kubernetes/api': ['real/sample'],
+  lessons: ['lessons', 'practice'],
+  'os/shell': ['real/bash', 'real/vim', 'real/shell', 'real/shell-errors'],
+  'tools/etcdctl': ['scenarios'],
+  'tools/helm': ['real/helm-cases'],
+  'tools/kubectl': ['scenarios', 'real/describe', 'real/printers'],
+};
+
+/** @type {(path: string, folder: string) => boolean} */
+const isWithin = (path, folder) => `${path}/`.startsWith(`${folder}/`);
+
+/** @type {(path: string) => string} Drops every extension, so `a/b.aspect.test.ts` and `a/b.svelte.ts` both become `a/b`. */
+const stemOf = (path) => path.replace(/\.[^/]*$/, '');
+
+/**
+ * A folder has all the tests under its path. A file has the tests of its own name, or else those in the nearest folder that has any.
+ *
+ * @param {string} source A path from the repository's root, such as `src/node/kubelet/kubelet.ts`.
+ * @returns {string[]}
+ */
+export function testsOf(source) {
+  const subject = source.replace(/^src\//, '');
+  const mirrored = MIRRORS.flatMap((mirror) => filesIn(mirror).map((file) => ({ file, path: posix.relative(`tests/${mirror}`, file) })));
+  /** @type {(matches: (path: string) => boolean) => string[]} */
+  const where = (matches) => mirrored.filter(({ path }) => matches(path)).map(({ file }) => file);
+  const isFolder = statSync(join(root, source)).isDirectory();
+  let found = where((path) => (isFolder ? isWithin(path, subject) : stemOf(path) === stemOf(subject)));
+  if (found.length > 0 && !isFolder) return found;
+  for (let folder = posix.dirname(subject); found.length === 0 && folder !== '.'; folder = posix.dirname(folder))
+    found = where((path) => posix.dirname(path) === folder);
+  const suites = Object.entries(OTHER_SUITES).flatMap(([folder, names]) =>
+    isWithin(subject, folder) || isWithin(folder, subject) ? names : [],
+  );
+  return [...found, ...filesIn('.').filter((file) => suites.some((suite) => isWithin(stemOf(file), `tests/${suite}`)))];
+}

@@ -1,0 +1,23 @@
+import { expect, test } from 'vitest';
+import { chooseSteps } from '../../../../scripts/testing/steps.mjs';
+import { testsOf } from '../../../../scripts/testing/tests-of.mjs';
+
+test('a file has the tests of its own name', () => {
+  expect(testsOf('src/spec/versions.ts')).toEqual(['tests/unit/spec/versions.test.ts']);
+  expect(testsOf('scripts/testing/tests-of.mjs')).toEqual(['tests/unit/scripts/testing/tests-of.test.ts']);
+});
+
+test('a file without such tests has those of the nearest folder', () => {
+  expect(testsOf('src/spec/index.ts')).toEqual(testsOf('src/spec'));
+  expect(testsOf('src/spec')).toContain('tests/unit/spec/machine-plan.test.ts');
+});
+
+test('a component also has its simulations, and the suites that are sorted by input', () => {
+  const folders = testsOf('src/control-plane/raft').map((file) => file.split('/')[1]);
+  expect(new Set(folders)).toEqual(new Set(['unit', 'simulation', 'vectors']));
+});
+
+test('the runner takes a source file, and refuses one that is missing', () => {
+  expect(chooseSteps({}, ['./src/spec/versions.ts']).flatMap(({ files }) => files)).toEqual(['tests/unit/spec/versions.test.ts']);
+  expect(() => chooseSteps({}, ['src/spec/none.ts'])).toThrow('no test file at src/spec/none.ts');
+});
