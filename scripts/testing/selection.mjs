@@ -30,19 +30,54 @@ export const END_TO_END = named('simulation', 'cluster/one-pod node/kube-proxy/s
 /** The smoke run has the cheapest broad tests of each subsystem. A new file runs only in the full suite until it's listed here. */
 export const SMOKE = Object.values({
   endToEnd: [...END_TO_END, ...named('simulation', 'edge-cases')],
-  etcd: [...named('simulation/control-plane/raft', 'raft-cluster'), ...named('simulation/control-plane/etcd', 'linearizability auth member-loss restore'), ...named('simulation/cluster', 'quorum-loss')],
-  availability: [...named('simulation/cluster', 'high-availability-stacked high-availability-external kills'), ...named('simulation/load-balancing', 'load-balancer-loss'), ...named('simulation/tools/kubectl', 'broken-watches')],
+  etcd: [
+    ...named('simulation/control-plane/raft', 'raft-cluster'),
+    ...named('simulation/control-plane/etcd', 'linearizability auth member-loss restore'),
+    ...named('simulation/cluster', 'quorum-loss'),
+  ],
+  availability: [
+    ...named('simulation/cluster', 'high-availability-stacked high-availability-external kills'),
+    ...named('simulation/load-balancing', 'load-balancer-loss'),
+    ...named('simulation/tools/kubectl', 'broken-watches'),
+  ],
   apiServer: [...named('real', 'sample bootstrap options'), ...named('conformance', 'http behaviours document')],
-  controllers: [...named('real', 'controllers'), ...named('simulation/control-plane/controllers', 'controllers'), ...named('simulation/control-plane/controllers/job', 'jobs'), ...named('simulation/addons/storage', 'storage'), ...named('simulation/control-plane/scheduler', 'scheduling'), ...named('simulation/addons/cloud', 'cloud')],
-  nodes: [...named('simulation/cluster', 'node-loss'), ...named('simulation/node', 'node-objects'), ...named('simulation/node/kubelet', 'pod-life pod-hooks pod-probes container-environment'), ...named('simulation/node/kubelet/volumes', 'pod-volumes')],
-  network: [...named('simulation/node/kube-proxy', 'packets'), ...named('simulation/node/cni', 'network-policies'), ...named('simulation/addons/ingress', 'ingress'), ...named('simulation/addons/gateway', 'gateway')],
-  addOnsAndImages: [...named('simulation/addons/prometheus', 'monitoring prometheus'), ...named('simulation/addons/logging', 'logging'), ...named('simulation/images/databases', 'databases')],
+  controllers: [
+    ...named('real', 'controllers'),
+    ...named('simulation/control-plane/controllers', 'controllers'),
+    ...named('simulation/control-plane/controllers/job', 'jobs'),
+    ...named('simulation/addons/storage', 'storage'),
+    ...named('simulation/control-plane/scheduler', 'scheduling'),
+    ...named('simulation/addons/cloud', 'cloud'),
+  ],
+  nodes: [
+    ...named('simulation/cluster', 'node-loss'),
+    ...named('simulation/node', 'node-objects'),
+    ...named('simulation/node/kubelet', 'pod-life pod-hooks pod-probes container-environment'),
+    ...named('simulation/node/kubelet/volumes', 'pod-volumes'),
+  ],
+  network: [
+    ...named('simulation/node/kube-proxy', 'packets'),
+    ...named('simulation/node/cni', 'network-policies'),
+    ...named('simulation/addons/ingress', 'ingress'),
+    ...named('simulation/addons/gateway', 'gateway'),
+  ],
+  addOnsAndImages: [
+    ...named('simulation/addons/prometheus', 'monitoring prometheus'),
+    ...named('simulation/addons/logging', 'logging'),
+    ...named('simulation/images/databases', 'databases'),
+  ],
   kubectl: [...named('real', 'describe printers'), ...named('simulation', 'tools/workstation/edit tools/minikube/course-habits')],
   kubeadm: named('simulation', 'tools/kubeadm/phases tools/node-tools/administrator tools/node-tools/guards'),
   helm: [...named('real', 'helm-cases'), ...named('simulation', 'tools/helm/releases')],
   terminal: [...named('real', 'bash vim shell shell-errors'), ...named('simulation', 'os/shell/terminal/terminal lab/api/files')],
   lifecycles: filesIn('simulation/kubernetes/lifecycle'),
-  storedWork: [...named('simulation/lab/storage', 'old-clusters'), ...named('simulation/lab', 'save-and-load'), ...named('simulation/lab/share', 'share'), ...named('simulation/lab/library', 'library'), ...named('simulation/lab/snapshots', 'changes prepared')],
+  storedWork: [
+    ...named('simulation/lab/storage', 'old-clusters'),
+    ...named('simulation/lab', 'save-and-load'),
+    ...named('simulation/lab/share', 'share'),
+    ...named('simulation/lab/library', 'library'),
+    ...named('simulation/lab/snapshots', 'changes prepared'),
+  ],
   map: named('simulation', 'ui/features/cluster/map/map-truth ui/features/cluster/scenes/node-scene cluster/budgets'),
   course: [...named('lessons', 'election first-answer'), ...named('practice', 'practice')],
 }).flat();
@@ -57,7 +92,7 @@ export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('prac
 
 /** The long run repeats these with all of their seeds and actions. */
 export const SEEDED = {
-  node: named('unit/control-plane/raft', 'interleavings'),
+  node: named('unit/control-plane/raft', 'index.interleavings'),
   simulation: [
     ...named('simulation', 'cluster/seeds lab/storage/stored load-balancing/power-loss'),
     ...named('practice', 'architecture applications troubleshooting incidents'),

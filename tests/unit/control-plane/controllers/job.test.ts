@@ -1,11 +1,12 @@
 /** Decisions of the job controller: counting, judging and planning, plainly and by completion index. */
 import { describe, expect, it } from 'vitest';
-import type { Job, Pod } from '#api';
+import type { Event, Job, Pod } from '#api';
 import { account, indexFields, type Accounting } from '../../../../src/control-plane/controllers/job/accounting.ts';
 import { formatIndexes, parseIndexes } from '../../../../src/control-plane/controllers/job/indexes.ts';
 import { judge, planPods } from '../../../../src/control-plane/controllers/job/plan.ts';
 import { podOf as podOfJob } from '../../../../src/control-plane/controllers/job/pod-of-job.ts';
-import { podOf } from '../../kubernetes/client/fake-api.ts';
+import { podOf, type FakeApi } from '../../kubernetes/client/fake-api.ts';
+import { cluster } from './workload-bench.ts';
 
 const pod = (name: string, extra: object = {}, status: object = {}, metadata: object = {}): Pod =>
   ({ ...podOf(name, extra as never, { uid: name, ...metadata }), status }) as unknown as Pod;
@@ -158,5 +159,69 @@ describe('jobs', () => {
     const restarted = (restartCount: number) => [pod('a', {}, { phase: 'Running', containerStatuses: [{ name: 'c', restartCount }] })];
     expect(judge(again, none, restarted(0), 0)).toBeUndefined();
     expect(judge(again, none, restarted(1), 0)?.reason).toBe('BackoffLimitExceeded');
+  });
+});
+
+describe('the job controller', () => {
+  const jobOf = (extra: Record<string, unknown>) => ({
+    apiVersion: 'batch/v1',
+    kind: 'Job',
+    metadata: { name: 'web', namespace: 'default' },
+    spec: {
+      completions: 2,
+      parallelism: 1,
+      backoffLimit: 1,
+      selector: { matchLabels: { 'batch.kubernetes.io/job-name': 'web' } },
+      template: {
+        metadata: { labels: { 'batch.kubernetes.io/job-name': 'web' } },
+        spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'x' }] },
+      },
+      ...extra,
+    },
+  });
+  const end = (api: FakeApi, phase: string): void => {
+    for (const pod of api.list<Pod>('pods')) if (pod.status?.phase === 'Running') api.put({ ...pod, status: { phase: phase as 'Failed' } });
+  };
+
+  it('counts each success once and completes', async () => {
+    const { api, settle } = await cluster('job');
+    api.put(jobOf({}));
+    await settle(2);
+    expect(api.get<Job>('jobs', 'default/web')?.status).toMatchObject({ active: 1, ready: 1 });
+    end(api, 'Succeeded');
+    await settle(3);
+    end(api, 'Succeeded');
+    await settle(3);
+    const { status } = api.get<Job>('jobs', 'default/web')!;
+    expect(status).toMatchObject({ succeeded: 2, uncountedTerminatedPods: {} });
+    expect(status?.conditions?.map(({ type, status: value, reason }) => [type, value, reason])).toEqual([
+      ['SuccessCriteriaMet', 'True', 'CompletionsReached'],
+      ['Complete', 'True', 'CompletionsReached'],
+    ]);
+    expect(api.list<Pod>('pods').flatMap(({ metadata }) => metadata.finalizers ?? [])).toEqual([]);
+    expect(api.list<Event>('events').map(({ reason, message }) => `${reason}: ${message}`)).toContain('Completed: Job completed');
+  });
+
+  it('tries again with back-off and fails beyond the limit', async () => {
+    const { api, settle } = await cluster('job-fails');
+    api.put(jobOf({}));
+    await settle(2);
+    end(api, 'Failed');
+    await settle(4);
+    expect(api.list('pods').length).toBe(1);
+    await settle(10);
+    expect(api.list('pods').length).toBe(2);
+    end(api, 'Failed');
+    await settle(3);
+    const { status } = api.get<Job>('jobs', 'default/web')!;
+    expect(status?.failed).toBe(2);
+    expect(status?.conditions?.at(-1)).toMatchObject({
+      type: 'Failed',
+      reason: 'BackoffLimitExceeded',
+      message: 'Job has reached the specified backoff limit',
+    });
+    expect(api.list<Event>('events').map(({ type, reason, message }) => `${type} ${reason}: ${message}`)).toContain(
+      'Warning BackoffLimitExceeded: Job has reached the specified backoff limit',
+    );
   });
 });

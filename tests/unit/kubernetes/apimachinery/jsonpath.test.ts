@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, it, test } from 'vitest';
 import { parseJsonPath, relaxedJsonPath } from '#apimachinery';
 
 const data = {
@@ -53,3 +53,8 @@ describe('JSONPath templates', () => {
     expect(relaxedJsonPath('{.metadata.name}')).toBe('{.metadata.name}');
   });
 });
+
+it('JSONPath stops when unions keep doubling the values', () => {
+  const data: unknown = JSON.parse(`${'['.repeat(40)}${']'.repeat(40)}`);
+  expect(() => parseJsonPath(`{${'[0,0,0,0,0,0,0,0]'.repeat(12)}}`).execute(data)).toThrow('finds more than 5000000 values');
+}, 60_000);

@@ -12,6 +12,7 @@ import {
   quantityValue,
   subtractQuantity,
 } from '#apimachinery';
+import { maybeParseQuantity } from '../../../../src/kubernetes/apimachinery/quantity.ts';
 
 describe('quantities', () => {
   test.each([
@@ -68,4 +69,8 @@ describe('quantities', () => {
       { seed: 11, numRuns: 100 },
     );
   });
+});
+
+test('a long number with a bad suffix is no quantity', () => {
+  expect(maybeParseQuantity(`${'0'.repeat(1_000_000)}!`)).toBeUndefined();
 });

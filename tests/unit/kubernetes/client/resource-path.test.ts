@@ -1,7 +1,7 @@
 /** No name, however it is missing or spelled, turns a request for one object into a request for its collection. */
+import { describe, expect, it } from 'vitest';
 import type { Pod } from '#api';
 import { resourcePath, resources, restClient, type RestClientOptions } from '#client';
-import { describe, expect, it } from 'vitest';
 
 describe('the path of an object', () => {
   it.each([
@@ -34,5 +34,14 @@ describe('the REST client', () => {
       client.create(resources.pods, pod, { subresource: 'eviction' }),
     ]);
     for (const outcome of outcomes) expect(outcome).toEqual({ status: 'rejected', reason: new Error('resource name may not be empty') });
+  });
+});
+
+describe('paths, affinity and tolerations', () => {
+  it('address objects and subresources with their queries', () => {
+    expect(resourcePath(resources.pods as never, 'team', 'x', 'log', { follow: true, container: undefined, tailLines: 0 })).toBe(
+      '/api/v1/namespaces/team/pods/x/log?follow=true&tailLines=0',
+    );
+    expect(resourcePath(resources.deployments as never, undefined)).toBe('/apis/apps/v1/deployments');
   });
 });

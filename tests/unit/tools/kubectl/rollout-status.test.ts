@@ -1,6 +1,4 @@
-/** How far a rollout is, in words; and explain's texts of a schema. */
 import { describe, expect, it } from 'vitest';
-import { Explainer } from '../../../../src/tools/kubectl/explain.ts';
 import { rolloutStatus } from '../../../../src/tools/kubectl/rollout-status.ts';
 
 const workload = (kind: string, spec: object, status: object, generation = 1) =>
@@ -71,39 +69,6 @@ describe('rolloutStatus', () => {
     expect(() => rolloutStatus(workload('Deployment', {}, late), 0)).toThrow('deployment "w" exceeded its progress deadline');
     expect(() => rolloutStatus(workload('DaemonSet', { updateStrategy: { type: 'OnDelete' } }, {}), 0)).toThrow(
       'rollout status is only available for RollingUpdate strategy type',
-    );
-  });
-});
-
-describe('explain', () => {
-  const thing = { $ref: '#/components/schemas/a.b.Thing' };
-  const explainer = new Explainer({
-    'a.b.Thing': {
-      type: 'object',
-      description: 'A thing of things.',
-      required: ['name'],
-      properties: {
-        name: { type: 'string', description: `A name ${'word '.repeat(14)}end.` },
-        more: { type: 'array', items: thing },
-        tags: { type: 'object', additionalProperties: { type: 'string' }, description: 'Tags.' },
-        mode: {
-          type: 'string',
-          enum: ['B', 'A'],
-          description: 'See https://example.test/a-very-long-address-that-does-not-fit-into-one-line-of-text/at-all',
-        },
-      },
-    },
-  });
-
-  it('lists the fields of a type, wrapped at 80 columns, with required marks and enumerations', () => {
-    expect(explainer.explain({ allOf: [thing], description: 'Own words.' }, 'spec', false)).toBe(
-      `FIELD: spec <Thing>\n\n\nDESCRIPTION:\n    Own words.\n    A thing of things.\n    \nFIELDS:\n  mode\t<string>\n  enum: A, B\n    See\n    https://example.test/a-very-long-address-that-does-not-fit-into-one-line-of-text/at-all\n\n  more\t<[]Thing>\n    <no description>\n\n  name\t<string> -required-\n    A name ${'word '.repeat(13)}word\n    end.\n\n  tags\t<map[string]string>\n    Tags.\n\n\n`,
-    );
-  });
-
-  it('does not open a type inside itself again', () => {
-    expect(explainer.explain(thing, '', true)).toBe(
-      'DESCRIPTION:\n    A thing of things.\n    \nFIELDS:\n  mode\t<string>\n  enum: A, B\n  more\t<[]Thing>\n  name\t<string> -required-\n  tags\t<map[string]string>\n\n',
     );
   });
 });

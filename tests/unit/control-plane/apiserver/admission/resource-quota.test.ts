@@ -1,6 +1,8 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { releaseNamed } from '#releases';
-import { startLab } from '../lab/server.ts';
+import { createQuotaRace } from '../../../../simulation/cluster/quota-race.ts';
+import { startLab, type Lab } from '../lab/server.ts';
+import { at, create, labWith, podOf } from './fixtures.ts';
 
 it.each([false, true])('requires requests of init containers (tolerating mistakes: %s)', async (toleratesMistakes) => {
   const lab = await startLab({ config: { release: { ...releaseNamed('1.35'), toleratesMistakes } } });
@@ -17,4 +19,70 @@ it.each([false, true])('requires requests of init containers (tolerating mistake
   const answer = await lab.ask({ method: 'POST', path: `${path}/pods`, body: { metadata, spec } });
   expect(answer.status).toBe(toleratesMistakes ? 201 : 403);
   expect(toleratesMistakes ? answer.header('warning') : answer.text).toContain('must specify cpu for: setup');
+});
+
+describe('a ResourceQuota', () => {
+  const quota = { apiVersion: 'v1', kind: 'ResourceQuota', metadata: { name: 'q' }, spec: { hard: { pods: '1', 'requests.cpu': '1' } } };
+  /** The controller's part: what is allowed and used at first. */
+  async function labWithQuota(): Promise<Lab> {
+    const lab = await labWith('resourcequotas', quota);
+    const status = { hard: quota.spec.hard, used: { pods: '0', 'requests.cpu': '0' } };
+    const path = `${at('resourcequotas')}/q/status`;
+    const told = await lab.ask({ method: 'PATCH', path, body: { status }, headers: { 'content-type': 'application/merge-patch+json' } });
+    expect(told.status).toBe(200);
+    return lab;
+  }
+  it('books what it lets through and refuses what would pass it', async () => {
+    const lab = await labWithQuota();
+    expect((await create(lab, 'pods', podOf('a', { requests: { cpu: '250m' } }))).status).toBe(201);
+    expect((await lab.ask({ path: `${at('resourcequotas')}/q` })).json.status.used).toEqual({ pods: '1', 'requests.cpu': '250m' });
+    const { status, json } = await create(lab, 'pods', podOf('b', { requests: { cpu: '250m' } }));
+    expect([status, json.message]).toEqual([
+      403,
+      'pods "b" is forbidden: exceeded quota: q, requested: pods=1, used: pods=1, limited: pods=1',
+    ]);
+  });
+  it('admits exactly what fits when many requests race', async () => {
+    const lab = await labWithQuota();
+    const answers = await Promise.all(
+      Array.from({ length: 20 }, (_, index) => create(lab, 'pods', podOf(`p${index}`, { requests: { cpu: '1m' } }))),
+    );
+    expect(answers.map(({ status }) => status).sort()).toEqual([201, ...Array<number>(19).fill(403)]);
+  });
+  it('stores a charge and its object at one revision, so that no recount can come between them', async () => {
+    const lab = await labWithQuota();
+    const { json } = await create(lab, 'pods', podOf('a', { requests: { cpu: '250m' } }));
+    expect((await lab.ask({ path: `${at('resourcequotas')}/q` })).json.metadata.resourceVersion).toBe(json.metadata.resourceVersion);
+  });
+  it("breaks the simulator's invariant only if a stale count overwrites a charge", async () => {
+    const hard = { secrets: '4' };
+    const lab = await labWith('resourcequotas', { ...quota, spec: { hard } });
+    const writeCount = (secrets: string): Promise<unknown> =>
+      lab.ask({
+        method: 'PATCH',
+        path: `${at('resourcequotas')}/q/status`,
+        body: { status: { hard, used: { secrets } } },
+        headers: { 'content-type': 'application/merge-patch+json' },
+      });
+    const race = createQuotaRace(async (method, path, body) => (await lab.ask({ method, path: at('secrets') + path, body })).text, 4);
+    await writeCount('0');
+    await race.round();
+    await race.round();
+    expect(() => race.check()).not.toThrow();
+    // Three Secrets exist, so this count is one too low.
+    await writeCount('2');
+    await race.round();
+    expect(() => race.check()).toThrow(/^a quota of 4 was exceeded by (race-\w+, ){4}race-\w+$/);
+  });
+  it('asks for the amounts it counts', async () => {
+    const lab = await labWithQuota();
+    const { status, json } = await create(lab, 'pods', podOf('a'));
+    expect([status, json.message]).toEqual([403, 'pods "a" is forbidden: failed quota: q: must specify requests.cpu for: c']);
+  });
+  it('books nothing in a dry run', async () => {
+    const lab = await labWithQuota();
+    const path = `${at('pods')}?dryRun=All`;
+    expect((await lab.ask({ method: 'POST', path, body: podOf('a', { requests: { cpu: '1' } }) })).status).toBe(201);
+    expect((await lab.ask({ path: `${at('resourcequotas')}/q` })).json.status.used.pods).toBe('0');
+  });
 });

@@ -186,4 +186,13 @@ export async function startLab(
   };
 }
 
+/** Pods need the default ServiceAccount, and no controller runs here to create it. */
+export async function startLabWithAccount(options?: Parameters<typeof startLab>[0]): Promise<Lab> {
+  const lab = await startLab(options);
+  const body = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };
+  const { status, text } = await lab.ask({ method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts', body });
+  if (status !== 201) throw new Error(text);
+  return lab;
+}
+
 export { settle };

@@ -1,6 +1,7 @@
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { releaseNamed } from '#releases';
-import { startLab } from '../lab/server.ts';
+import { startLab, startLabWithAccount, type Lab } from '../lab/server.ts';
+import { configMap, expectCachesUnchanged, maps } from './fixtures.ts';
 
 it("releases a Service's IP and node port with its last finalizer", async () => {
   const lab = await startLab({ config: { release: releaseNamed('1.35') } });
@@ -15,4 +16,30 @@ it("releases a Service's IP and node port with its last finalizer", async () => 
   expect(await create('b')).toBe(422);
   await lab.ask({ ...patch, path: `${path}/a` });
   expect(await create('b')).toBe(201);
+});
+
+describe('objects', () => {
+  let lab: Lab;
+  beforeEach(async () => {
+    lab = await startLabWithAccount();
+  });
+
+  afterEach(() => expectCachesUnchanged(lab));
+
+  it('answers 409 to an update made from an old version', async () => {
+    const created = await lab.ask({ method: 'POST', path: maps, body: configMap('a') });
+    await lab.ask({ method: 'PUT', path: `${maps}/a`, body: { ...created.json, data: { a: '2' } } });
+    const stale = await lab.ask({ method: 'PUT', path: `${maps}/a`, body: { ...created.json, data: { a: '3' } } });
+    expect(stale.status).toBe(409);
+    expect(stale.json.message).toBe(
+      'Operation cannot be fulfilled on configmaps "a": the object has been modified; please apply your changes to the latest version and try again',
+    );
+  });
+
+  it('does not write an update that changes nothing', async () => {
+    const created = await lab.ask({ method: 'POST', path: maps, body: configMap('a') });
+    const again = await lab.ask({ method: 'PUT', path: `${maps}/a`, body: configMap('a') });
+    expect(again.status).toBe(200);
+    expect(again.json.metadata.resourceVersion).toBe(created.json.metadata.resourceVersion);
+  });
 });

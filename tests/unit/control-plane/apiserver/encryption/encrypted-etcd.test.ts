@@ -1,0 +1,57 @@
+import { describe, expect, it } from 'vitest';
+import { seededRandom } from '#host';
+import { parseEncryption } from '../../../../../src/control-plane/apiserver/encryption/configuration.ts';
+import { withEncryption } from '../../../../../src/control-plane/apiserver/encryption/encrypted-etcd.ts';
+import { createManualClock } from '../lab/manual-clock.ts';
+import { createMemoryEtcd } from '../lab/memory-etcd.ts';
+import { settle, startLab } from '../lab/server.ts';
+
+const random = seededRandom('encryption');
+const secretOf = (length: number): string => Buffer.from(random.bytes(length)).toString('base64');
+const configuration = (providers: string, resources = 'secrets'): string =>
+  `kind: EncryptionConfiguration\napiVersion: apiserver.config.k8s.io/v1\nresources:\n- resources: [${resources}]\n  providers: ${providers}\n`;
+const keyed = (provider: string, name: string, secret: string): string => `{${provider}: {keys: [{name: ${name}, secret: "${secret}"}]}}`;
+
+describe('a server whose Secrets are encrypted', () => {
+  it('reads what was stored before and under older keys, and stores under the first', async () => {
+    const clock = createManualClock();
+    const etcd = createMemoryEtcd(clock);
+    const [one, two] = [keyed('aescbc', 'one', secretOf(32)), keyed('aesgcm', 'two', secretOf(16))];
+    const path = '/api/v1/namespaces/default/secrets';
+    const served = async (providers: string, started = true) => {
+      const configured = parseEncryption(configuration(providers), random);
+      const stored = withEncryption(etcd, () => configured);
+      return startLab({ clock, started, etcd: { ...etcd, ...stored } });
+    };
+    const secret = (name: string): object => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name }, stringData: { a: name } });
+    const valueOf = (name: string): string => etcd.value(`/registry/secrets/default/${name}`) ?? '';
+
+    const plain = await served('[{identity: {}}]');
+    await plain.ask({ method: 'POST', path, body: secret('old') });
+    expect(valueOf('old')).toContain('"kind":"Secret"');
+    await plain.server.stop();
+
+    const first = await served(`[${one}, {identity: {}}]`);
+    const watch = await first.watch({ path: `${path}?watch=1` });
+    await first.ask({ method: 'POST', path, body: secret('new') });
+    await settle();
+    expect(valueOf('new')).toMatch(/^k8s:enc:aescbc:v1:one:[A-Za-z0-9+/]+=*$/);
+    expect(watch.events.map(({ object }) => object.data.a)).toEqual([btoa('old'), btoa('new')]);
+    const { json: old } = await first.ask({ path: `${path}/old` });
+    await first.ask({ method: 'PUT', path: `${path}/old`, body: old });
+    expect(valueOf('old')).toMatch(/^k8s:enc:aescbc:v1:one:/);
+    await first.server.stop();
+
+    const second = await served(`[${two}, ${one}, {identity: {}}]`);
+    const { json } = await second.ask({ path: `${path}/new` });
+    await second.ask({ method: 'PUT', path: `${path}/new`, body: { ...json, data: { a: 'eA==' } } });
+    expect(valueOf('new')).toMatch(/^k8s:enc:aesgcm:v1:two:/);
+    await second.server.stop();
+
+    // It never gets ready: its caches cannot be filled.
+    const without = await served('[{identity: {}}]', false);
+    expect((await without.ask({ path: `${path}/new` })).json.message).toContain(
+      'unable to transform key "/registry/secrets/default/new": identity transformer tried to read encrypted data',
+    );
+  });
+});

@@ -1,0 +1,58 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { settle } from './lab/manual-clock.ts';
+import { startLab, type Ask, type Lab, type Told } from './lab/server.ts';
+
+const PODS = '/api/v1/namespaces/default/pods';
+const podOf = (metadata: object, spec: object = {}): object => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata,
+  spec: { automountServiceAccountToken: false, containers: [{ name: 'c', image: 'busybox' }], ...spec },
+});
+
+describe('a cluster with almost 6,000 pods', () => {
+  let lab: Lab;
+  const create = (metadata: object, more: Partial<Ask> = {}): Promise<Told> =>
+    lab.ask({ method: 'POST', path: PODS, body: podOf(metadata), ...more });
+
+  beforeAll(async () => {
+    const first = await startLab();
+    const body = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };
+    await first.ask({ method: 'POST', path: '/api/v1/namespaces/default/serviceaccounts', body });
+    const puts = Array.from({ length: 5_997 }, (_, at) => {
+      const value = JSON.stringify(podOf({ name: `p${at}`, namespace: 'default', uid: `u${at}` }));
+      return { put: { key: `/registry/pods/default/p${at}`, value } };
+    });
+    await first.etcd.txn({ compare: [], success: puts, failure: [] });
+    lab = await startLab({ etcd: first.etcd, clock: first.clock, seed: 'second' });
+  }, 60_000);
+
+  it('gives the last places away once, however many requests arrive together', async () => {
+    expect((await create({ name: 'dry' }, { path: `${PODS}?dryRun=All` })).status).toBe(201);
+    const answers = await Promise.all(Array.from({ length: 10 }, () => create({ generateName: 'web-' })));
+    expect(answers.map(({ status }) => status).sort()).toEqual([201, 201, 201, 403, 403, 403, 403, 403, 403, 403]);
+  });
+
+  it('says why it refuses, at every API server and for server-side apply', async () => {
+    const other = await startLab({ etcd: lab.etcd, clock: lab.clock, seed: 'third' });
+    const headers = { 'content-type': 'application/apply-patch+yaml' };
+    const { json } = await other.ask({ method: 'PATCH', path: `${PODS}/a?fieldManager=me`, headers, body: podOf({ name: 'a' }) });
+    expect(json.message).toBe(
+      `pods "a" is forbidden: exceeded the lab's limit of 6000 pods per cluster: scale down or delete pods to make room`,
+    );
+    expect((await create({ name: 'p1' })).json.reason).toBe('AlreadyExists');
+  });
+
+  it('has room again after a deletion', async () => {
+    await lab.ask({ method: 'DELETE', path: `${PODS}/p0` });
+    await settle();
+    expect([(await create({ name: 'a' })).status, (await create({ name: 'b' })).status]).toEqual([201, 403]);
+  });
+
+  it('still takes mirror pods, but only from nodes', async () => {
+    const body = podOf({ name: 'etcd-a', annotations: { 'kubernetes.io/config.mirror': 'x' } }, { nodeName: 'a' });
+    expect((await create({}, { body })).status).toBe(403);
+    const as = { name: 'kubelet', groups: ['system:nodes', 'system:masters'] };
+    expect((await create({}, { body, as })).status).toBe(201);
+  });
+});

@@ -1,0 +1,36 @@
+/** Versions in the watch cache are etcd's text: what is made from it is what decoding and encoding would give. */
+import { expect, it } from 'vitest';
+import { kindOf } from '#api';
+import { releaseNamed } from '#releases';
+import { decodeStored, encodeStored, servedText } from '../../../../../src/control-plane/apiserver/store/codec.ts';
+import { StoredVersion } from '../../../../../src/control-plane/apiserver/watch-cache/version.ts';
+
+const kind = kindOf('coordination.k8s.io/v1', 'Lease')!;
+const metadata = { name: 'a', generateName: 'a', namespace: 'n', uid: 'u', creationTimestamp: '2025-01-01T00:00:00Z' };
+const text = encodeStored(kind, { kind: 'Lease', apiVersion: 'coordination.k8s.io/v1', metadata });
+const version = (value: string, isLate = false): StoredVersion =>
+  new StoredVersion(kind, { key: 'k', value, modRevision: 7 }, isLate, releaseNamed());
+const whole = JSON.stringify(decodeStored(kind, text, 7));
+
+it('puts the version into the stored text', () => {
+  expect(servedText(kind, text, 7)).toBe(whole);
+});
+
+it.each([`${text}\n`, ` ${text}`, text.replace('}}', ',"resourceVersion":"1"}}')])('writes anew what was stored by hand: %s', (value) => {
+  expect(version(value).json()).toBe(whole);
+});
+
+it('gives the same after it has shrunk', () => {
+  const stored = version(text);
+  const { object } = stored;
+  stored.shrink();
+  expect(stored.object).not.toBe(object);
+  expect(stored.object).toEqual(object);
+});
+
+it('decodes late, and never passes on what is no JSON', () => {
+  const torn = version(text.slice(0, -1), true);
+  expect(torn.namespace).toBe('n');
+  expect(() => torn.json()).toThrow(SyntaxError);
+  expect(() => version('rubbish', true)).toThrow(SyntaxError);
+});

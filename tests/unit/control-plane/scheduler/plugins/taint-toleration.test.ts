@@ -1,0 +1,22 @@
+import { describe, expect, it } from 'vitest';
+import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
+import { info, pod } from '../world.ts';
+import { rejection, scoresOf } from './fixtures.ts';
+
+describe('filters', () => {
+  it.each([
+    [
+      'TaintToleration',
+      pod(),
+      [info(nodeOf('a', { taints: [{ key: 'k', value: 'v', effect: 'NoExecute' }] }))],
+      '0/1 nodes are available: 1 node(s) had untolerated taint {k: v}.',
+    ],
+    ['a soft taint', pod(), [info(nodeOf('a', { taints: [{ key: 'k', effect: 'PreferNoSchedule' }] }))], undefined],
+  ])('%s', (_name, given, nodes, expected) => expect(rejection(given, ...nodes)).toBe(expected));
+});
+
+describe('scores', () => {
+  it.each([
+    ['TaintToleration', pod(), [info(nodeOf('a')), info(nodeOf('b', { taints: [{ key: 'k', effect: 'PreferNoSchedule' }] }))], [300, 0]],
+  ])('of %s', (plugin, given, nodes, expected) => expect(scoresOf(given, plugin, ...nodes)).toEqual(expected));
+});

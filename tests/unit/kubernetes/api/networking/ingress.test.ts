@@ -1,0 +1,31 @@
+import { describe, expect, test } from 'vitest';
+import { errorsOf } from '../errors-of.ts';
+
+const net = 'networking.k8s.io/v1';
+const backend = { service: { name: 'web', port: { number: 80 } } };
+const rules = (path: object) => ({ spec: { rules: [{ http: { paths: [{ path: '/', pathType: 'Prefix', backend, ...path }] } }] } });
+
+describe('ingresses and network policies', () => {
+  test.each([
+    ['Ingress', { spec: {} }, ['spec: Invalid value: []networking.IngressRule(nil): either `defaultBackend` or `rules` must be specified']],
+    ['Ingress', rules({ path: 'a' }), ['spec.rules[0].http.paths[0].path: Invalid value: "a": must be an absolute path']],
+    ['Ingress', rules({ path: '/a//b' }), ['spec.rules[0].http.paths[0].path: Invalid value: "/a//b": must not contain \'//\'']],
+    ['Ingress', rules({ path: '', pathType: 'ImplementationSpecific' }), []],
+    [
+      'Ingress',
+      rules({ backend: {} }),
+      ['spec.rules[0].http.paths[0].backend: Invalid value: "": resource or service backend is required'],
+    ],
+    [
+      'Ingress',
+      {
+        ...rules({}),
+        metadata: { name: 'x', annotations: { 'kubernetes.io/ingress.class': 'a' } },
+        spec: { ...rules({}).spec, ingressClassName: 'b' },
+      },
+      ['annotations.kubernetes.io/ingress.class: Invalid value: "a": must match `ingressClassName` when both are specified'],
+    ],
+  ])('%s %j', (kind, object, errors) => {
+    expect(errorsOf(net, kind, object)).toEqual(errors);
+  });
+});

@@ -1,0 +1,39 @@
+import { describe, expect, test } from 'vitest';
+import { isStrictSubnet } from '#stdlib';
+import { errorsOf } from '../errors-of.ts';
+
+const net = 'networking.k8s.io/v1';
+
+describe('ingresses and network policies', () => {
+  test.each([
+    [
+      'NetworkPolicy',
+      { spec: { podSelector: {}, policyTypes: ['In'] } },
+      ['spec.policyTypes[0]: Unsupported value: "In": supported values: "Ingress", "Egress"'],
+    ],
+    [
+      'NetworkPolicy',
+      {
+        spec: {
+          podSelector: {},
+          ingress: [{ ports: [{ endPort: 3 }], from: [{ ipBlock: { cidr: '10.0.0.0/8', except: ['11.0.0.0/9'] } }] }],
+        },
+      },
+      [
+        'spec.ingress[0].ports[0].endPort: Invalid value: 3: may not be specified when `port` is not specified',
+        'spec.ingress[0].from[0].ipBlock.except[0]: Invalid value: "11.0.0.0/9": must be a strict subset of `cidr`',
+      ],
+    ],
+  ])('%s %j', (kind, object, errors) => {
+    expect(errorsOf(net, kind, object)).toEqual(errors);
+  });
+  test.each([
+    ['10.1.0.0/16', '10.0.0.0/8', true],
+    ['10.0.0.0/8', '10.0.0.0/8', false],
+    ['2001:db8::/48', '2001:db8::/32', true],
+    ['2001:db9::/48', '2001:db8::/32', false],
+    ['::ffff:10.0.0.1/128', '::ffff:0:0/96', true],
+  ])('%s within %s: %s', (range, of, isWithin) => {
+    expect(isStrictSubnet(range, of)).toBe(isWithin);
+  });
+});

@@ -1,0 +1,90 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { createTimeDriver } from '../../../../../src/os/host/browser/time-driver.ts';
+import { realNowMs, type KeeperMessage } from '../../../../../src/os/host/browser/time-protocol.ts';
+import type { BrowserTurns } from '../../../../../src/os/host/browser/turns.ts';
+import type { Machine } from '../../../../../src/os/host/machine/machine.ts';
+import { processClock } from '../../../../../src/os/host/machine/process-clock.ts';
+import { ProcessScope } from '../../../../../src/os/host/machine/process-scope.ts';
+import { createRunQueue } from '../../../../../src/os/host/machine/run-queue.ts';
+import { createTimerHeap } from '../../../../../src/os/host/machine/timers.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** A clock that runs freely at real speed. `noting` makes a callback that records when it runs. */
+function freeClock(wallStartMs = 0) {
+  const fail = (error: unknown): never => {
+    throw error;
+  };
+  const timers = createTimerHeap(() => driver.onTimerSet());
+  const queue = createRunQueue({ turn: (callback) => void Promise.resolve().then(callback) }, fail);
+  const machine = { timers, queue, isFrozen: false } as Machine;
+  const free: KeeperMessage = { kind: 'free', rate: 1, labMs: 0, realMs: realNowMs() };
+  const turns = { listen: (_: MessagePort, take: (data: KeeperMessage) => void) => take(free) } as BrowserTurns;
+  const driver = createTimeDriver(() => machine, 0, turns);
+  driver.attach({} as MessagePort);
+  const clock = processClock(timers, queue, new ProcessScope(queue, { pid: 1, name: 'test' }, fail), () => wallStartMs + timers.nowMs);
+  const noting = (times: number[]) => (): void => void times.push(Math.round(timers.nowMs));
+  return { clock, noting, wake: () => queue.inTurn(() => driver.onWork()) };
+}
+
+test('a periodic timer runs in the next wake-up of another one, never early and without drift', async () => {
+  const { clock, noting } = freeClock();
+  const [heartbeats, checks]: [number[], number[]] = [[], []];
+  clock.every(100, noting(heartbeats), { slackMs: () => 0 });
+  clock.every(530, noting(checks));
+  await vi.advanceTimersByTimeAsync(2_250);
+  expect(heartbeats).toEqual(Array.from({ length: 22 }, (_, at) => 100 * (at + 1)));
+  expect(checks).toEqual([600, 1_100, 1_600, 2_200]);
+});
+
+test('a periodic timer that is alone runs when its slack ends, and a single timer has no slack', async () => {
+  const { clock, noting, wake } = freeClock();
+  const [ticks, timeouts]: [number[], number[]] = [[], []];
+  clock.every(400, noting(ticks));
+  await vi.advanceTimersByTimeAsync(10);
+  wake();
+  clock.after(840, noting(timeouts));
+  await vi.advanceTimersByTimeAsync(1_400);
+  expect([ticks, timeouts]).toEqual([[500, 850, 1_300], [850]]);
+});
+
+test('slack that is longer than the period loses no tick', async () => {
+  const { clock, noting, wake } = freeClock();
+  const ticks: number[] = [];
+  clock.every(100, noting(ticks), { slackMs: () => 150 });
+  await vi.advanceTimersByTimeAsync(130);
+  wake();
+  await vi.advanceTimersByTimeAsync(430);
+  expect(ticks).toEqual([130, 350, 350, 550, 550]);
+});
+
+test('an aligned timer waits once for a whole second of the wall clock, and then keeps its period', async () => {
+  const { clock, noting } = freeClock(300);
+  const ticks: number[] = [];
+  clock.every(1_000, noting(ticks), { slackMs: () => 0, isAligned: () => ticks.length > 0 });
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(ticks).toEqual([1_000, 2_000, 3_700, 4_700]);
+});
+
+test('an idle machine reports when its balance of frames or its next timer changes, and when the keeper asks', () => {
+  const card = { sent: 0, received: 0 };
+  let nextAtMs = 100;
+  const queue = { resume: vi.fn(), enqueue: vi.fn() };
+  const machine = { card, queue, timers: createTimerHeap(vi.fn()), isIdle: true, nextTimerAtMs: () => nextAtMs } as unknown as Machine;
+  const [listen, postMessage] = [vi.fn<BrowserTurns['listen']>(), vi.fn()];
+  const driver = createTimeDriver(() => machine, 0, { listen } as unknown as BrowserTurns);
+  driver.attach({ postMessage } as unknown as MessagePort);
+  const receive = listen.mock.lastCall![1];
+  const reportsAfter = (change: () => unknown): number => {
+    postMessage.mockClear();
+    change();
+    driver.idleWatch.onIdle();
+    return postMessage.mock.calls.length;
+  };
+  expect(reportsAfter(() => receive({ kind: 'granted', labMs: 0 }))).toBe(1);
+  expect(reportsAfter(() => Object.assign(card, { sent: 1, received: 1 }))).toBe(0);
+  expect(reportsAfter(() => card.received++)).toBe(1);
+  expect(reportsAfter(() => (nextAtMs = 50))).toBe(1);
+  expect(reportsAfter(() => receive({ kind: 'ask' }))).toBe(1);
+});

@@ -1,0 +1,37 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { controlPlane, PKI } from '../control-plane.ts';
+
+describe('kubeadm', () => {
+  let site: Awaited<ReturnType<typeof controlPlane>>;
+  beforeAll(async () => {
+    site = await controlPlane();
+  });
+
+  it('renews a certificate for the same names, with another key', async () => {
+    const { files } = site.machine;
+    const read = () => site.crypto.certificatesFromPem(files.readText(`${PKI}/apiserver.crt`))[0]!;
+    const [before, others] = [read(), files.readText(`${PKI}/front-proxy-client.crt`)];
+    expect((await site.run('certs renew apiserver')).text).toContain('certificate for serving the Kubernetes API renewed\n');
+    const after = read();
+    expect(after.publicKey).not.toEqual(before.publicKey);
+    expect({ ...after, der: 0, serial: 0, publicKey: 0, notBeforeMs: 0, notAfterMs: 0 }).toEqual({
+      ...before,
+      der: 0,
+      serial: 0,
+      publicKey: 0,
+      notBeforeMs: 0,
+      notAfterMs: 0,
+    });
+    expect(site.crypto.isSignedBy(after, site.crypto.certificatesFromPem(files.readText(`${PKI}/ca.crt`))[0]!)).toBe(true);
+    expect(files.readText(`${PKI}/front-proxy-client.crt`)).toBe(others);
+  });
+
+  it('renews the certificate inside a kubeconfig and leaves its rest alone', async () => {
+    const { files } = site.machine;
+    const before = files.readText('/etc/kubernetes/admin.conf').split('\n');
+    await site.run('certs renew admin.conf');
+    const after = files.readText('/etc/kubernetes/admin.conf').split('\n');
+    const changed = after.filter((line, at) => line !== before[at]).map((line) => line.trim().split(':')[0]);
+    expect(changed).toEqual(['client-certificate-data', 'client-key-data']);
+  });
+});

@@ -1,0 +1,32 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { parseAllDocuments } from 'yaml';
+import { controlPlane } from '../control-plane.ts';
+
+describe('kubeadm', () => {
+  let site: Awaited<ReturnType<typeof controlPlane>>;
+  beforeAll(async () => {
+    site = await controlPlane();
+  });
+
+  it.each([
+    ['config print init-defaults', ['InitConfiguration', 'ClusterConfiguration']],
+    ['config print join-defaults', ['JoinConfiguration']],
+    [
+      'config print init-defaults --component-configs KubeletConfiguration',
+      ['InitConfiguration', 'ClusterConfiguration', 'KubeletConfiguration'],
+    ],
+  ])('%s prints documents of %j that validate', async (line, kinds) => {
+    const { text } = await site.run(line);
+    expect(parseAllDocuments(text).map((document) => (document.toJS() as { kind: string }).kind)).toEqual(kinds);
+    site.machine.files.write('/tmp.yaml', text);
+    expect(await site.run('config validate --config /tmp.yaml')).toEqual({ code: 0, text: 'ok\n' });
+  });
+
+  it('migrates the arguments of an older configuration', async () => {
+    const old = 'apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\napiServer:\n  extraArgs:\n    v: "4"\n';
+    site.machine.files.write('/old.yaml', old);
+    const { text } = await site.run('config migrate --old-config /old.yaml');
+    expect(text).toContain('apiVersion: kubeadm.k8s.io/v1beta4');
+    expect(text).toContain('extraArgs:\n  - name: v\n    value: "4"\n');
+  });
+});

@@ -1,0 +1,48 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { Workbench } from '../../../os/shell/workbench.ts';
+import type { FakeApi } from '../fake-api.ts';
+import { createKubectlBench } from '../kubectl-bench.ts';
+import { pod } from '../pod.ts';
+import { createNodeBench } from './node-bench.ts';
+
+describe('kubectl delete, label, scale, run, config', () => {
+  let bench: Workbench;
+  let api: FakeApi;
+  beforeEach(async () => {
+    ({ bench, api } = await createKubectlBench());
+  });
+  const put = (...names: string[]): void => {
+    for (const name of names) api.objects.set(`pods/default/${name}`, pod(name));
+  };
+
+  it('deletes and waits until nothing is left', async () => {
+    put('a', 'b');
+    expect(await bench.run('kubectl delete pod a b')).toEqual({ stdout: 'pod "a" deleted\npod "b" deleted\n', stderr: '', code: 0 });
+    expect(JSON.parse(api.seen.find(({ method }) => method === 'DELETE')!.body)).toEqual({ propagationPolicy: 'Background' });
+    expect((await bench.run('kubectl delete pod nope')).stderr).toBe('Error from server (NotFound): pods "nope" not found\n');
+    expect(await bench.run('kubectl delete pod nope --ignore-not-found')).toEqual({ stdout: '', stderr: '', code: 0 });
+  });
+});
+
+describe('delete -i', () => {
+  let bench: Workbench;
+  let api: FakeApi;
+  beforeEach(async () => {
+    ({ bench, api } = await createNodeBench());
+  });
+
+  const question = 'You are about to delete the following 1 resource(s):\nconfigmap/w\nDo you want to continue? (y/N): ';
+  beforeEach(() => {
+    api.objects.set('configmaps/default/w', { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'w', namespace: 'default' } });
+  });
+
+  it.each(['n', 'yes', ''])('keeps what "%s" does not confirm', async (answer) => {
+    expect((await bench.run(`echo "${answer}" | kubectl delete cm w -i`)).stdout).toBe(`${question}deletion is cancelled\n`);
+    expect(api.objects.has('configmaps/default/w')).toBe(true);
+  });
+
+  it('deletes after a y', async () => {
+    expect((await bench.run('echo y | kubectl delete cm w -i')).stdout).toBe(`${question}configmap "w" deleted\n`);
+    expect(api.objects.has('configmaps/default/w')).toBe(false);
+  });
+});

@@ -1,0 +1,51 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { Workbench } from '../../../os/shell/workbench.ts';
+import type { FakeApi } from '../fake-api.ts';
+import { createKubectlBench } from '../kubectl-bench.ts';
+import { createGeneratorBench } from './generator-bench.ts';
+
+describe('kubectl run --expose', () => {
+  let bench: Workbench;
+  let api: FakeApi;
+  beforeEach(async () => {
+    ({ bench, api } = await createGeneratorBench());
+  });
+
+  it('leads to the pod by whatever labels it has', async () => {
+    await bench.run('kubectl run p --image=i --expose --port=80 --labels=app=db,tier=back');
+    const made = api.seen.find(({ method, path }) => method === 'POST' && path.includes('/services'))!;
+    expect(JSON.parse(made.body)).toMatchObject({ spec: { selector: { app: 'db', tier: 'back' } } });
+  });
+
+  it('makes the pod first and tells the service first', async () => {
+    const { stdout } = await bench.run('kubectl run p --image=i --expose --port=80');
+    expect(stdout).toBe('service/p created\npod/p created\n');
+    expect(api.seen.filter(({ method }) => method === 'POST').map(({ path }) => path.split('/').at(-1)?.split('?')[0])).toEqual([
+      'pods',
+      'services',
+    ]);
+  });
+});
+
+describe('kubectl delete, label, scale, run, config', () => {
+  let bench: Workbench;
+  let api: FakeApi;
+  beforeEach(async () => {
+    ({ bench, api } = await createKubectlBench());
+  });
+
+  it('runs a pod with the body kubectl sends', async () => {
+    expect((await bench.run("kubectl run box --image=busybox --restart=Never -- sh -c 'echo hi'")).stdout).toBe('pod/box created\n');
+    expect(api.seen.at(-1)).toMatchObject({
+      method: 'POST',
+      path: expect.stringContaining('/api/v1/namespaces/default/pods?fieldManager=kubectl-run') as string,
+    });
+    expect(JSON.parse(api.seen.at(-1)!.body)).toMatchObject({
+      spec: {
+        containers: [{ args: ['sh', '-c', 'echo hi'], image: 'busybox', name: 'box', resources: {} }],
+        dnsPolicy: 'ClusterFirst',
+        restartPolicy: 'Never',
+      },
+    });
+  });
+});

@@ -1,0 +1,30 @@
+import { expect, test } from 'vitest';
+import type { ComponentInfo, MachineInfo } from '#lab';
+import { componentDisplay } from '../../../../../../src/ui/features/cluster/map/component-display.ts';
+
+const machineWith = (name: string, state: MachineInfo['state'], ...components: ComponentInfo[]): MachineInfo => ({
+  name,
+  roles: ['control-plane'],
+  power: 'on',
+  state,
+  address: '10.0.0.1',
+  zone: 'zone-a',
+  components,
+});
+
+test('what is on a frozen machine stands still and does not act', () => {
+  const scheduler = { name: 'kube-scheduler', state: 'running', leader: true };
+  expect(componentDisplay(machineWith('a', 'running', scheduler), 'kube-scheduler')).toMatchObject({
+    style: { tone: 'serving' },
+    acts: true,
+  });
+  expect(componentDisplay(machineWith('a', 'frozen', scheduler), 'kube-scheduler')).toMatchObject({
+    style: { tone: 'frozen' },
+    acts: false,
+  });
+  expect(componentDisplay(machineWith('a', 'running'), 'kube-scheduler').style.tone).toBe('waiting');
+});
+
+test('a component of a machine that is off is off, too', () => {
+  for (const state of ['off', 'down'] as const) expect(componentDisplay(machineWith('a', state), 'kubelet').style.label).toBe('off');
+});

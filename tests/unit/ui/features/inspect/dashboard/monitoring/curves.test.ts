@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { clockOf, figureOf, pathOf, scaleOf, valuesOf } from '../../../../../../../src/ui/features/inspect/dashboard/monitoring/curves.ts';
+
+test('no line crosses a missing sample or NaN', () => {
+  const values = valuesOf(clockOf(67_000, 1), [
+    [0, '0'],
+    [15, '1'],
+    [45, 'NaN'],
+    [60, '2'],
+  ]);
+  expect(pathOf(values, { bottom: 0, top: 2 })).toBe('M0 100h0L25 50M100 0h0');
+});
+
+test.each([
+  [[0], 0, 1],
+  [[41, undefined], 0, 50],
+  [[-7, 2], -10, 2],
+  [[-1], -1, 0],
+])('%j is drawn from %d to %d', (values, bottom, top) => {
+  expect(scaleOf([{ labels: {}, values }], 0)).toEqual({ bottom, top });
+});
+
+test('figures have their unit', () => {
+  expect([figureOf(0.00396, 'seconds', '.'), figureOf(1.54, 'seconds', ','), figureOf(0.321, 'share', '.')]).toEqual([
+    '4 ms',
+    '1,5 s',
+    '32 %',
+  ]);
+});

@@ -1,0 +1,23 @@
+import { describe, expect, test } from 'vitest';
+import type { MachineInfo } from '#lab';
+import { linkSentence, withoutLink } from '../../../../src/ui/model/links.ts';
+import { balancer, cut, off, planes, seen, whole, workers } from './topology-fixtures.ts';
+
+describe('a link', () => {
+  const [one, two, three] = planes as [MachineInfo, MachineInfo, MachineInfo];
+
+  test('is explained by what its ends have to say to each other', () => {
+    expect(linkSentence(one, two, whole)).toContain('Connects two etcd members');
+    expect(linkSentence(workers[0]!, balancer, whole)).toContain('kubelet and kube-proxy reach the API servers');
+    expect(linkSentence(balancer, workers[0]!, whole)).toBe(linkSentence(workers[0]!, balancer, whole));
+  });
+
+  test('is missed by what cannot go another way', () => {
+    expect(withoutLink(one, two, whole)).toContain('The leader still reaches 2 of 3 members, so writes continue');
+    expect(withoutLink(two, three, whole)).toContain('Both members can still reach the leader');
+    expect(withoutLink(two, one, seen(planes, [cut('cp-1', 'cp-3')]))).toContain('The leader loses its majority');
+    expect(withoutLink(one, two, seen([one, two, off(three)]))).toContain('Only 1 of 3 members');
+    expect(withoutLink(balancer, one, whole)).toContain('only to the other 2 API servers');
+    expect(withoutLink(one, balancer, seen([one, balancer]))).toContain('can’t reach any API server');
+  });
+});

@@ -1,0 +1,50 @@
+import { describe, expect, test } from 'vitest';
+import { withoutComponent, withoutMachine, withoutPod, type Seen } from '../../../../src/ui/model/without.ts';
+import { cut, off, plane, planes, seen, whole, workers } from './topology-fixtures.ts';
+
+describe('what follows when a member of etcd goes', () => {
+  const without = (name: string, at: Seen): string => withoutComponent('etcd', name, at);
+
+  test('is reckoned from the members that answer', () => {
+    expect(without('cp-1', whole)).toBe('The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected.');
+    expect(without('cp-2', whole)).toBe('2 of 3 members would remain. If one more fails, etcd loses quorum.');
+    expect(without('cp-2', seen([plane(1), plane(2), off(plane(3))]))).toContain('That leaves 1 of 3 members, and quorum is 2');
+    expect(without('cp-1', seen([plane(1)]))).toContain('This is the only etcd member');
+  });
+
+  test('counts a member that nobody reaches as little as one that is off', () => {
+    const apart = [cut('cp-3', 'cp-1'), cut('cp-3', 'cp-2')];
+    expect(without('cp-2', seen(planes, apart))).toContain('That leaves 1 of 3 members');
+  });
+
+  test('is nothing new where the quorum is lost already', () => {
+    expect(without('cp-1', seen([plane(1), off(plane(2)), off(plane(3))]))).toContain(
+      'already lost quorum: it needs 2 of 3 members and has 1',
+    );
+  });
+});
+
+test('a component is missed as far as nobody else does its work', () => {
+  expect(withoutComponent('kube-apiserver', 'cp-1', whole)).toContain('to the other 2 API servers, so kubectl keeps working');
+  expect(withoutComponent('kube-apiserver', 'cp-1', seen([plane(1), off(plane(2))]))).toContain('No other API server is available');
+  expect(withoutComponent('kube-scheduler', 'cp-2', whole)).toContain('A standby takes over');
+  expect(withoutComponent('kube-scheduler', 'cp-1', whole)).toContain('is on standby');
+  expect(withoutComponent('kube-scheduler', 'cp-1', seen([plane(1)]))).toContain('There’s no standby');
+});
+
+test('a machine takes with it what runs on it', () => {
+  expect(withoutMachine(planes[0]!, whole)).toBe(
+    'The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected. The load balancer skips this API server, and standbys take over any Leases held here.',
+  );
+  expect(withoutMachine(workers[0]!, whole)).toContain('replace them on other nodes');
+  expect(withoutMachine(workers[0]!, seen([...planes, workers[0]!, off(workers[1]!)]))).toContain('there’s no other worker');
+});
+
+test('a pod comes back if somebody else made it', () => {
+  const pod = (kind?: string) => ({
+    metadata: { name: 'p', ownerReferences: kind ? [{ kind, name: 'o' }] : [] },
+    spec: { containers: [] },
+  });
+  expect(withoutPod(pod('ReplicaSet'))).toContain('immediately creates a replacement');
+  expect(withoutPod(pod())).toContain('isn’t replaced');
+});
