@@ -92,7 +92,7 @@ async function send(
           method: request.method,
           path: pathname + search,
           headers: headersOf(request, init?.headers),
-          ...(body === undefined ? {} : { body }),
+          ...(body !== undefined && { body }),
         },
         ({ status, headers }) =>
           resolve(

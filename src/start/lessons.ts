@@ -73,6 +73,6 @@ export function lessonsOf(
       await page.teach(course);
       return course;
     },
-    ...(task || (exam && !readonly) || lesson !== undefined ? { first } : {}),
+    ...((task || (exam && !readonly) || lesson !== undefined) && { first }),
   };
 }

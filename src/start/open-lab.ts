@@ -84,7 +84,7 @@ export async function buildLab(
     onDiscard: (files) => page.recover(files, parameters.cluster),
     ...page.labOptions,
     ...course,
-    ...(store ? { store, resume: parameters.resume } : {}),
+    ...(store && { store, resume: parameters.resume }),
   });
 }
 

@@ -68,7 +68,7 @@ export function declareFlags(namesByType: FlagNames): FlagSpec[] {
   return Object.entries(namesByType).flatMap(([type, names]) =>
     (names.match(/\S+/g) ?? []).map((entry) => {
       const [name = '', short] = entry.split(',');
-      return { name, type: type as FlagType, ...(short ? { short } : {}) };
+      return { name, type: type as FlagType, ...(short && { short }) };
     }),
   );
 }

@@ -155,7 +155,7 @@ export function mountPage(
     terminals,
     parameters,
     panels: PANELS,
-    ...(openLab ? { openLab } : {}),
+    ...(openLab && { openLab }),
   };
   const pictures = new Pictures(views);
   const component = mount(Page, { target, props: { views } });

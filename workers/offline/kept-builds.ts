@@ -41,7 +41,7 @@ export const isHashed = (path: string): boolean => /^(page|workers|assets)\/.*-[
 
 /** Returns the cached copy of a file, if there is one. */
 export const keptFile = (path: string): Promise<Response | undefined> =>
-  caches.match(scope + path, { ignoreVary: true, ...(isHashed(path) ? {} : { cacheName }) });
+  caches.match(scope + path, { ignoreVary: true, ...(!isHashed(path) && { cacheName }) });
 
 async function downloadFile(path: string): Promise<Response> {
   const response = await download(scope + path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' });

@@ -61,7 +61,7 @@ class CloudNetwork {
         backends: this.healthy(balancer).map(({ address }) => ({ address, port: instancePort })),
         withoutBackends: 'drop' as const,
         affinityMs: balancer.affinitySeconds * 1_000,
-        ...(balancer.sourceRanges.length > 0 ? { sourceRanges: balancer.sourceRanges } : {}),
+        ...(balancer.sourceRanges.length > 0 && { sourceRanges: balancer.sourceRanges }),
         comment: balancer.description,
       })),
     );

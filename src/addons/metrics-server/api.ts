@@ -39,9 +39,9 @@ function measured(kind: string, { metadata }: KubeObject, { before, now }: { bef
     apiVersion: GROUP_VERSION,
     metadata: {
       name,
-      ...(namespace ? { namespace } : {}),
+      ...(namespace && { namespace }),
       creationTimestamp: formatTime(now.atMs),
-      ...(labels ? { labels } : {}),
+      ...(labels && { labels }),
     },
     timestamp: formatTime(now.atMs),
     window: `${seconds}s`,
@@ -85,9 +85,9 @@ export async function serveMetrics(client: RestClient, scrapes: NodeScrapes, tar
   const fieldSelector = name ? `metadata.name=${name}` : query.get('fieldSelector');
   const labelSelector = query.get('labelSelector');
   const scope = {
-    ...(namespace ? { namespace } : {}),
-    ...(labelSelector ? { labelSelector } : {}),
-    ...(fieldSelector ? { fieldSelector } : {}),
+    ...(namespace && { namespace }),
+    ...(labelSelector && { labelSelector }),
+    ...(fieldSelector && { fieldSelector }),
   };
   const found =
     plural === 'nodes'

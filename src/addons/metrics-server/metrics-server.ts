@@ -78,7 +78,7 @@ function watchNodes(process: Process, client: RestClient, flags: Flags): NodeScr
           try {
             const now = await scrapeNode(process, client, node, isTrusting);
             const before = scrapes.get(name)?.now;
-            scrapes.set(name, { now, ...(before ? { before } : {}) });
+            scrapes.set(name, { now, ...(before && { before }) });
           } catch (error) {
             scrapes.delete(name);
             await log(`"Failed to scrape node" err=${JSON.stringify(errorMessage(error))} node="${name}"`);

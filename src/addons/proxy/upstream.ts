@@ -42,8 +42,8 @@ export function forwardedHeaders({ request: { headers, peer }, scheme, id }: Vis
     'x-forwarded-proto': scheme,
     'x-forwarded-scheme': scheme,
     'x-scheme': scheme,
-    ...(claimed ? { 'x-original-forwarded-for': claimed } : {}),
-    ...(header(headers, 'traceparent') ? {} : { tracestate: 'lab=added' }),
+    ...(claimed && { 'x-original-forwarded-for': claimed }),
+    ...(!header(headers, 'traceparent') && { tracestate: 'lab=added' }),
   };
   return [...Object.entries(own), ...headers.filter(([name]) => !NOT_PASSED_ON.test(name))];
 }

@@ -192,7 +192,7 @@ export const addonImages = (): readonly CatalogImage[] =>
       ...config,
       files: { ...config?.files, ...files },
       releases: versions.map((version) => ({ version, tags: [version] })),
-      ...(lines ? { versions: { lines, prefix: 'v' } as const } : {}),
+      ...(lines && { versions: { lines, prefix: 'v' } as const }),
       ...(isSystem && { isSystem }),
       ...(hasBusybox && { programs: userland({ system: 'busybox', own: { ...tools, [image.path]: program } }) }),
       pullMs: undefined,

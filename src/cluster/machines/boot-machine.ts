@@ -51,8 +51,8 @@ function statusOf(components: ReturnType<Machine['recorder']['components']>): ma
     name,
     state,
     facts,
-    ...(facts.leader === undefined ? {} : { leader: facts.leader }),
-    ...(facts.raft ? { raft: facts.raft } : {}),
+    ...(facts.leader !== undefined && { leader: facts.leader }),
+    ...(facts.raft && { raft: facts.raft }),
   }));
 }
 

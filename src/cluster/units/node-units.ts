@@ -14,7 +14,7 @@ export function nodeUnits(boot: management.BootMessage, withApi: boolean): LabUn
   const flag = cloudAddressOf(boot) ? '--cloud-provider=external' : `--node-labels=topology.kubernetes.io/zone=${boot.zone}`;
   const files = {
     '/etc/default/kubelet': `KUBELET_EXTRA_ARGS=${flag}\n`,
-    ...(withApi ? {} : { [`${LOCAL_UNITS}/kubelet.service.d/20-etcd-service-manager.conf`]: STANDALONE_DROP_IN }),
+    ...(!withApi && { [`${LOCAL_UNITS}/kubelet.service.d/20-etcd-service-manager.conf`]: STANDALONE_DROP_IN }),
   };
   return [
     { name: 'containerd' },

@@ -177,5 +177,5 @@ export interface ObjectReply {
 }
 
 export function objectReply(status: number, object: KubeObject, kind?: Kind, json?: string): ObjectReply {
-  return { status, object, ...(kind ? { kind } : {}), ...(json !== undefined ? { json } : {}) };
+  return { status, object, ...(kind && { kind }), ...(json !== undefined && { json }) };
 }

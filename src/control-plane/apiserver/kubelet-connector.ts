@@ -25,7 +25,7 @@ export function createKubeletConnector(
     const client = createHttpClient(process.network, process.clock, {
       address,
       port,
-      ...(identity ? { identity } : {}),
+      ...(identity && { identity }),
       ...(rootCas.length > 0 ? { rootCas } : { insecureSkipVerify: true }),
     });
     clients.set(key, client);

@@ -74,8 +74,8 @@ function makeServer(
     endpoints: endpointUrls(settings.etcd),
     // Give an etcd call as long as a whole API request. A broken connection is detected separately.
     timeoutMs: settings.config.requestTimeoutMs,
-    ...(identity ? { identity } : {}),
-    ...(rootCas.length ? { rootCas } : {}),
+    ...(identity && { identity }),
+    ...(rootCas.length && { rootCas }),
   });
   const encrypted = withEncryption(etcdConnection(client), () => settings.encryption?.value ?? []);
   const etcd = withRevisionWatch(encrypted, (seen, now) =>
@@ -98,11 +98,11 @@ function makeServer(
     kubelets,
     frontProxy: settings.frontProxy,
     connect: ({ scheme, ...target }) =>
-      createHttpClient(network, clock, { ...target, ...(scheme === 'https' && !target.rootCas ? { insecureSkipVerify: true } : {}) }),
+      createHttpClient(network, clock, { ...target, ...(scheme === 'https' && !target.rootCas && { insecureSkipVerify: true }) }),
     probe: (port, path) => probeComponent(process, port, path),
     load: process.load,
     descriptions: () => process.asset('explain'),
-    ...(audit ? { audit } : {}),
+    ...(audit && { audit }),
     log,
     onReadiness,
     span: (name, attributes, parent) => telemetry.span(name, attributes, parent),
@@ -132,7 +132,7 @@ function listenOptions(process: Process, settings: ServerSettings, { core }: Api
       return authorities();
     },
     clientAuth: 'request',
-    ...(bindAddress && bindAddress !== '0.0.0.0' ? { address: bindAddress } : {}),
+    ...(bindAddress && bindAddress !== '0.0.0.0' && { address: bindAddress }),
   };
 }
 

@@ -209,7 +209,7 @@ async function runChain(
       user,
       nowMs: admission?.waiting ? core.clock.wallMs() : nowMs,
       warnings,
-      ...(trace ? { trace } : {}),
+      ...(trace && { trace }),
       wrote: (object) => (spanDetails.written = object),
       watchExpired: () => (spanDetails.isWatchExpired = true),
       load: core.load,
@@ -259,10 +259,10 @@ export function createApiServer(options: ApiServerOptions): ApiServer {
       span?.end({
         'http.response.status_code': answer.status,
         'enduser.id': spanDetails.user?.name ?? '',
-        ...(impersonated ? { 'k8s.impersonated_user': impersonated } : {}),
-        ...(spanDetails.written ? objectAttributes(spanDetails.written) : {}),
-        ...(spanDetails.trace ? clientAttributes(request, spanDetails.user, spanDetails.trace, answer.status) : {}),
-        ...(spanDetails.isWatchExpired ? { 'k8s.watch.expired': true } : {}),
+        ...(impersonated && { 'k8s.impersonated_user': impersonated }),
+        ...(spanDetails.written && objectAttributes(spanDetails.written)),
+        ...(spanDetails.trace && clientAttributes(request, spanDetails.user, spanDetails.trace, answer.status)),
+        ...(spanDetails.isWatchExpired && { 'k8s.watch.expired': true }),
       });
     core.serverMetrics.request(info, answer.status, (core.clock.monotonicMs() - startedMs) / 1000);
     const whole = withCommonHeaders(withRevision(core, request.headers, info, answer), auditId, spanDetails.flowHeaders ?? [], warnings);

@@ -53,9 +53,9 @@ export function stagedSync<T>(trace: Trace | undefined, stage: string, work: () 
 export function objectAttributes({ metadata }: KubeObject): Record<string, string> {
   const owner = metadata?.ownerReferences?.find(({ controller }) => controller);
   return {
-    ...(metadata?.uid ? { 'k8s.object.uid': metadata.uid } : {}),
-    ...(metadata?.uid && metadata.name ? { 'k8s.object.name': metadata.name } : {}),
-    ...(metadata?.resourceVersion ? { 'k8s.object.resource_version': metadata.resourceVersion } : {}),
-    ...(owner ? { 'k8s.object.owner.uid': owner.uid } : {}),
+    ...(metadata?.uid && { 'k8s.object.uid': metadata.uid }),
+    ...(metadata?.uid && metadata.name && { 'k8s.object.name': metadata.name }),
+    ...(metadata?.resourceVersion && { 'k8s.object.resource_version': metadata.resourceVersion }),
+    ...(owner && { 'k8s.object.owner.uid': owner.uid }),
   };
 }

@@ -18,8 +18,8 @@ function addressOf(pod: Pod, service: Service): Address {
   const hasHostname = pod.spec?.hostname && pod.spec.subdomain === service.metadata.name;
   return {
     ip: pod.status!.podIP!,
-    ...(hasHostname ? { hostname: pod.spec!.hostname } : {}),
-    ...(pod.spec?.nodeName ? { nodeName: pod.spec.nodeName } : {}),
+    ...(hasHostname && { hostname: pod.spec!.hostname }),
+    ...(pod.spec?.nodeName && { nodeName: pod.spec.nodeName }),
     targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
   };
 }
@@ -30,10 +30,10 @@ function planSubsets(service: Service, pods: readonly Pod[]): Subset[] {
   for (const pod of pods.slice(0, MAX_ADDRESSES)) {
     if (pod.metadata.deletionTimestamp && !service.spec?.publishNotReadyAddresses) continue;
     const ports = resolvePorts(service, pod).map(({ name, port, protocol, appProtocol }) => ({
-      ...(name ? { name } : {}),
+      ...(name && { name }),
       port,
       protocol,
-      ...(appProtocol ? { appProtocol } : {}),
+      ...(appProtocol && { appProtocol }),
     }));
     // Skip a pod that has none of the Service's ports, unless the Service is headless and declares no ports.
     if (!ports.length && (service.spec?.ports?.length || service.spec?.clusterIP !== 'None')) continue;
@@ -45,9 +45,9 @@ function planSubsets(service: Service, pods: readonly Pod[]): Subset[] {
   }
   const byAddress = (a: Address, b: Address): number => (a.ip < b.ip ? -1 : 1);
   return [...subsets.values()].map(({ ports, addresses, notReadyAddresses }) => ({
-    ...(addresses.length ? { addresses: addresses.sort(byAddress) } : {}),
-    ...(notReadyAddresses.length ? { notReadyAddresses: notReadyAddresses.sort(byAddress) } : {}),
-    ...(ports?.length ? { ports } : {}),
+    ...(addresses.length && { addresses: addresses.sort(byAddress) }),
+    ...(notReadyAddresses.length && { notReadyAddresses: notReadyAddresses.sort(byAddress) }),
+    ...(ports?.length && { ports }),
   }));
 }
 
@@ -68,7 +68,7 @@ export const endpointsController: ManagerController = defineController({
       const annotations = withTriggerTime(current?.metadata.annotations, triggerTimes.next(key, service, own));
       if (current && deepEqual(current.subsets ?? [], subsets) && deepEqual(current.metadata.labels, labels)) return;
       const { annotations: _old, ...kept } = current?.metadata ?? { name, namespace };
-      const metadata = { ...kept, labels, ...(annotations ? { annotations } : {}) };
+      const metadata = { ...kept, labels, ...(annotations && { annotations }) };
       const next = { apiVersion: 'v1', kind: 'Endpoints', ...current, metadata, subsets } as Endpoints;
       if (current) await client.update(resources.endpoints, next);
       else await client.create(resources.endpoints, next);

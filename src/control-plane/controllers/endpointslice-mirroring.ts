@@ -29,9 +29,9 @@ const endpointOf =
     ({
       addresses: [ip],
       conditions: { ready },
-      ...(hostname ? { hostname } : {}),
-      ...(nodeName ? { nodeName } : {}),
-      ...(targetRef ? { targetRef } : {}),
+      ...(hostname && { hostname }),
+      ...(nodeName && { nodeName }),
+      ...(targetRef && { targetRef }),
     }) as Endpoint;
 
 /** Returns the desired slices, reusing `existing` ones where possible. Slices to create have no name. */
@@ -47,7 +47,7 @@ export function mirroredSlices(endpoints: Endpoints, existing: readonly Endpoint
       name: portName,
       port,
       protocol,
-      ...(appProtocol ? { appProtocol } : {}),
+      ...(appProtocol && { appProtocol }),
     }));
     return (['IPv4', 'IPv6'] as const).flatMap((addressType) => {
       const own = all.filter(({ addresses }) => addresses[0]!.includes(':') === (addressType === 'IPv6')).slice(0, MAX_ENDPOINTS);
@@ -70,7 +70,7 @@ export function mirroredSlices(endpoints: Endpoints, existing: readonly Endpoint
       metadata: {
         ...metadata,
         labels: { ...labels, [SERVICE_NAME]: name, [MANAGED_BY]: CONTROLLER },
-        ...(Object.keys(kept).length ? { annotations: kept } : {}),
+        ...(Object.keys(kept).length && { annotations: kept }),
       },
       ...content,
     } as EndpointSlice;

@@ -39,10 +39,10 @@ function endpointOf(pod: Pod, service: Service, node: Node | undefined, hints?: 
       serving: isServing,
       terminating: isTerminating,
     },
-    ...(hasHostname ? { hostname: pod.spec!.hostname } : {}),
-    ...(pod.spec?.nodeName ? { nodeName: pod.spec.nodeName } : {}),
-    ...(zone ? { zone } : {}),
-    ...(forZone || forNode ? { hints: hinted } : {}),
+    ...(hasHostname && { hostname: pod.spec!.hostname }),
+    ...(pod.spec?.nodeName && { nodeName: pod.spec.nodeName }),
+    ...(zone && { zone }),
+    ...((forZone || forNode) && { hints: hinted }),
     targetRef: { kind: 'Pod', namespace: pod.metadata.namespace ?? '', name: pod.metadata.name, uid: pod.metadata.uid ?? '' },
   } as Endpoint;
 }
@@ -82,7 +82,7 @@ const portsKey = (slice: EndpointSlice): string =>
       name: name ?? '',
       port,
       protocol,
-      ...(appProtocol ? { appProtocol } : {}),
+      ...(appProtocol && { appProtocol }),
     })),
   );
 const addressOf = (endpoint: Endpoint): string => endpoint.addresses[0] ?? '';
@@ -165,7 +165,7 @@ function sliceOf(service: Service, ports: readonly ResolvedPort[], endpoints: re
       name: portName,
       port,
       protocol,
-      ...(appProtocol ? { appProtocol } : {}),
+      ...(appProtocol && { appProtocol }),
     })),
     endpoints: [...endpoints],
   } as EndpointSlice;
@@ -248,7 +248,7 @@ export const endpointSliceController: ManagerController = defineController({
         const stamped = (slice: EndpointSlice): EndpointSlice => {
           const { annotations: _old, ...metadata } = slice.metadata;
           const annotations = withTriggerTime(slice.metadata.annotations, time);
-          return { ...slice, metadata: { ...metadata, ...(annotations ? { annotations } : {}) } };
+          return { ...slice, metadata: { ...metadata, ...(annotations && { annotations }) } };
         };
         try {
           for (const slice of plan.create) await client.create(resources.endpointslices, stamped(slice));

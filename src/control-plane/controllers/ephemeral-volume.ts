@@ -14,8 +14,8 @@ export function ephemeralClaims(pod: Pod): [string, PersistentVolumeClaim][] {
     const metadata = {
       name: `${pod.metadata.name}-${name}`,
       namespace: pod.metadata.namespace ?? '',
-      ...(labels ? { labels: { ...labels } } : {}),
-      ...(annotations ? { annotations: { ...annotations } } : {}),
+      ...(labels && { labels: { ...labels } }),
+      ...(annotations && { annotations: { ...annotations } }),
       ownerReferences: [newControllerRef(pod)],
     };
     const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata, spec: structuredClone(template.spec) };

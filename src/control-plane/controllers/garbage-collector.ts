@@ -180,7 +180,7 @@ class Collector {
     if (plan.action === 'unlink') await this.patchOwners(resource, object, plan.uids);
     if (plan.action !== 'delete') return hasUnseen;
     // The UID precondition protects a new object with the same name.
-    const preconditions = { ...(object.metadata.uid ? { uid: object.metadata.uid } : {}) };
+    const preconditions = { ...(object.metadata.uid && { uid: object.metadata.uid }) };
     await this.client.delete(resource, object.metadata.name, object.metadata.namespace, {
       preconditions,
       propagationPolicy: plan.propagationPolicy,

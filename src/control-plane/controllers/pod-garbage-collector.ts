@@ -60,7 +60,7 @@ export const podGarbageCollector: ManagerController = defineController({
             { subresource: 'status' },
           );
         }
-        await client.delete(resources.pods, name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) });
+        await client.delete(resources.pods, name, namespace, { gracePeriodSeconds: 0, ...(uid && { preconditions: { uid } }) });
       } catch (error) {
         if (!isNotFound(error)) throw error;
       }

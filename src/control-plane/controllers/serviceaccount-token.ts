@@ -21,9 +21,9 @@ export function filledSecret(secret: Secret, account: ServiceAccount, rootCa: st
   const data = (secret.data ?? {}) as Record<string, string>;
   const wanted = {
     ...data,
-    ...(rootCa ? { 'ca.crt': encodeBase64(rootCa) } : {}),
+    ...(rootCa && { 'ca.crt': encodeBase64(rootCa) }),
     namespace: encodeBase64(secret.metadata.namespace ?? ''),
-    ...(data['token'] ? {} : { token: encodeBase64(token()) }),
+    ...(!data['token'] && { token: encodeBase64(token()) }),
   };
   const uid = account.metadata.uid ?? '';
   const isRight = Object.entries(wanted).every(([name, value]) => data[name] === value) && secret.metadata.annotations?.[UID] === uid;

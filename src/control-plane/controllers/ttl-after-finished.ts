@@ -33,7 +33,7 @@ export const ttlAfterFinishedController: ManagerController = defineController({
           const uid = fresh.metadata.uid;
           await client.delete(resources.jobs, job.metadata.name, job.metadata.namespace, {
             propagationPolicy: 'Foreground',
-            ...(uid ? { preconditions: { uid } } : {}),
+            ...(uid && { preconditions: { uid } }),
           });
         } catch (error) {
           if (!isNotFound(error)) throw error;

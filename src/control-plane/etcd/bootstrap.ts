@@ -65,7 +65,7 @@ async function fetchMembers(parts: BootstrapParts, peerUrls: readonly string[]):
   const answers = await Promise.all(
     peerUrls.map(async (url) => {
       const { address, port, isTls } = urlTarget(url);
-      const client = createRpcClient(network, clock, address, port, { ...(isTls ? dialOptions : {}), timeoutMs: MEMBERS_TIMEOUT_MS });
+      const client = createRpcClient(network, clock, address, port, { ...(isTls && dialOptions), timeoutMs: MEMBERS_TIMEOUT_MS });
       try {
         return await client.call<PeerMembers>('Raft/Members', {}, { timeoutMs: MEMBERS_TIMEOUT_MS });
       } catch (error) {

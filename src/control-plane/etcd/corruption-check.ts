@@ -36,7 +36,7 @@ export async function checkCorruption({ network, clock }: Process, member: EtcdM
   const fetchHash = async (urls: readonly string[]): Promise<PeerHash | undefined> => {
     for (const url of urls) {
       const { address, port, isTls } = urlTarget(url);
-      const client = createRpcClient(network, clock, address, port, { ...(isTls ? dialOptions : {}), timeoutMs });
+      const client = createRpcClient(network, clock, address, port, { ...(isTls && dialOptions), timeoutMs });
       try {
         return await client.call<PeerHash>('Raft/HashKV', { clusterId, revision } satisfies HashRequest, { timeoutMs });
       } catch (error) {

@@ -36,10 +36,9 @@ function fieldsOf(message: Message): Attributes {
   const fields = Object.entries(message).filter(([name, value]) => name !== 'round' && value !== undefined && typeof value !== 'object');
   return {
     ...Object.fromEntries(fields.map(([name, value]) => [`raft.${name}`, value as string | number | boolean])),
-    ...('entries' in message ? { 'raft.entries': message.entries.length } : {}),
-    ...(message.type === 'propose' && message.entries[0]?.kind === 'normal'
-      ? { 'etcd.request.id': decodeRequest(message.entries[0].data).id }
-      : {}),
+    ...('entries' in message && { 'raft.entries': message.entries.length }),
+    ...(message.type === 'propose' &&
+      message.entries[0]?.kind === 'normal' && { 'etcd.request.id': decodeRequest(message.entries[0].data).id }),
   };
 }
 

@@ -116,7 +116,7 @@ async function restore(process: Process, flags: Flags, path: string): Promise<nu
 /** The commands and their help summaries. */
 const commandsOf = (release: Release): Readonly<Record<string, string>> => ({
   defrag: "Reclaim free space in a stopped member's data directory",
-  ...(release.has('etcdutlHashKv') ? { hashkv: 'Compute a checksum of the keys and revisions in a file' } : {}),
+  ...(release.has('etcdutlHashKv') && { hashkv: 'Compute a checksum of the keys and revisions in a file' }),
   snapshot: 'Inspect or restore a backup',
   version: 'Show which etcdutl release is installed',
   'snapshot restore': 'Turn a backup into a new data directory',

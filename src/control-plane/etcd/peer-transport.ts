@@ -67,7 +67,7 @@ class Peer {
     const attempt = ++this.#attempt;
     const { network, clock, dialOptions } = this.settings;
     const { address, port, isTls } = urlTarget(this.url);
-    const client = createRpcClient(network, clock, address, port, { ...(isTls ? dialOptions : {}), timeoutMs: PEER_SILENCE_MS });
+    const client = createRpcClient(network, clock, address, port, { ...(isTls && dialOptions), timeoutMs: PEER_SILENCE_MS });
     this.#client = client;
     client.stream<unknown, PeerEnvelope>('Raft/Message', { timeoutMs: PEER_SILENCE_MS }).then(
       (stream) => {

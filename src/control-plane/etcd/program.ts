@@ -64,7 +64,7 @@ function listenOptions(tls: Tls, clientCertAuth: boolean, address: string, isTls
   return {
     ...bind,
     identity: tls.identity,
-    ...(tls.trustedCas ? { clientCas: tls.trustedCas } : {}),
+    ...(tls.trustedCas && { clientCas: tls.trustedCas }),
     clientAuth: clientCertAuth ? 'require' : 'request',
   };
 }

@@ -46,7 +46,7 @@ function piecesOf(state: StateMachine): Generator<string> {
     alarms: state.alarms(),
     members: state.membership.list(),
     removed: state.membership.removed,
-    ...(auth ? { auth } : {}),
+    ...(auth && { auth }),
     clusterVersion: state.clusterVersion.image(),
   };
   const keys = [...state.store.keyImages()];

@@ -77,7 +77,7 @@ export const kubeScheduler: Program = async (started) => {
           telemetry,
           checkpoint: process.checkpoint,
           hostname: process.hostname,
-          ...(configuration ? { profiles: configuration.profiles } : {}),
+          ...(configuration && { profiles: configuration.profiles }),
         },
         signal,
       );

@@ -102,7 +102,7 @@ async function patchCondition(
   if (isSame && !isNominated) return;
   const lastTransitionTime = old?.status === 'False' ? old.lastTransitionTime : formatTime(scheduler.clock.wallMs());
   const condition = { type: 'PodScheduled', ...observed, status: 'False', reason, message, lastProbeTime: null, lastTransitionTime };
-  const status = { conditions: [condition], ...(isNominated ? { nominatedNodeName } : {}) };
+  const status = { conditions: [condition], ...(isNominated && { nominatedNodeName }) };
   await scheduler.client.patch(
     resources.pods,
     pod.metadata.name,

@@ -34,7 +34,7 @@ async function runShell({ process, shell }: Surroundings, line: string): Promise
   const { code } = await child.exit;
   pipe.writer.close();
   const output = await reading;
-  return json({ ...(code === 0 ? {} : { error: `exit status ${code}` }), ...(output === '' ? {} : { output }) });
+  return json({ ...(code !== 0 && { error: `exit status ${code}` }), ...(output !== '' && { output }) });
 }
 
 async function dialHttp({ network, clock }: Process, host: string, port: number, path: string): Promise<string> {
@@ -76,7 +76,7 @@ async function dial({ process }: Surroundings, query: URLSearchParams): Promise<
       errors.push(errorMessage(error));
     }
   }
-  return json({ ...(responses.length ? { responses } : {}), ...(errors.length ? { errors } : {}) });
+  return json({ ...(responses.length && { responses }), ...(errors.length && { errors }) });
 }
 
 type Endpoint = (surroundings: Surroundings, request: IncomingRequest, query: URLSearchParams) => HttpAnswer | Promise<HttpAnswer>;

@@ -8,7 +8,7 @@ type FilesByPath = Readonly<Record<string, ImageFile>>;
 
 const directories = (names: string): FilesByPath =>
   Object.fromEntries(
-    names.split(' ').map((name) => [`/${name}`, { directory: true, ...(/^(var\/)?tmp$/.test(name) ? { mode: 0o1777 } : {}) }]),
+    names.split(' ').map((name) => [`/${name}`, { directory: true, ...(/^(var\/)?tmp$/.test(name) && { mode: 0o1777 }) }]),
   );
 
 const BUSYBOX: FilesByPath = {

@@ -91,7 +91,7 @@ function readLiteral(tokens: Tokens, process: Process): Json {
 function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
   const links: { name: string; args?: Json[] }[] = [];
   while (tokens.take('.'))
-    links.push({ name: tokens.next(), ...(tokens.take('(') ? { args: tokens.list(() => readLiteral(tokens, shell.process), ')') } : {}) });
+    links.push({ name: tokens.next(), ...(tokens.take('(') && { args: tokens.list(() => readLiteral(tokens, shell.process), ')') }) });
   const argumentOf = (name: string): string | undefined => (links[0]?.name === name ? shown(links.shift()!.args?.[0]) : undefined);
   const database = argumentOf('getSiblingDB') ?? shell.database;
   const collection = argumentOf('getCollection') ?? (links[0]?.args ? undefined : links.shift()?.name);

@@ -95,7 +95,7 @@ export function postgres(edition: Edition): Software {
     commands: ['postgres', 'run-postgresql', ...ENTRY_SCRIPTS],
     env: { PG_VERSION: version, PGDATA: directory },
     // The probe of Bitnami's chart looks for this mark.
-    files: { [directory]: WRITABLE, ...(isBitnami ? { '/opt/bitnami/postgresql/tmp/.initialized': '' } : {}) },
+    files: { [directory]: WRITABLE, ...(isBitnami && { '/opt/bitnami/postgresql/tmp/.initialized': '' }) },
     tools,
     start: (process) => start(process, edition, version, directory),
   };

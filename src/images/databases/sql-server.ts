@@ -266,9 +266,7 @@ function execute(session: Session): Outcome {
   return {
     tag: phrase.replace('user', 'role').toUpperCase(),
     count: Number(phrase === 'create database'),
-    ...(/\breferences\b|\bcheck *\(/i.test(tokens.since(0))
-      ? { warning: 'SIMULATED: the lab does not enforce foreign keys and checks.' }
-      : {}),
+    ...(/\breferences\b|\bcheck *\(/i.test(tokens.since(0)) && { warning: 'SIMULATED: the lab does not enforce foreign keys and checks.' }),
   };
 }
 

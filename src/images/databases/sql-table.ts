@@ -89,7 +89,7 @@ export function readDefinition(scope: Scope, table: Table): void {
   tokens.take('varying', 'precision');
   if (tokens.peek() === '(') skip(tokens);
   const type = tokens.since(from).toLowerCase();
-  const column: Column = { name, type, ...(type.endsWith('serial') ? { serial: 0 } : {}) };
+  const column: Column = { name, type, ...(type.endsWith('serial') && { serial: 0 }) };
   table.columns.push(column);
   while (!isOver()) {
     const word = tokens.take('not null', 'primary key', 'unique', 'auto_increment', 'as identity', 'by default', 'default');

@@ -12,7 +12,7 @@ export function ownImage(reference: ImageReference): CatalogImage | undefined {
   const repository = repositoryOf(reference);
   return {
     repository,
-    releases: [{ version: tag, tags: [tag], ...(digest === undefined ? {} : { digest }) }],
+    releases: [{ version: tag, tags: [tag], ...(digest !== undefined && { digest }) }],
     applyDefinition: (release, definition) => definedRelease(repository, release, definition),
     sizeBytes: 8_388_608,
     cmd: ['/app'],

@@ -88,7 +88,7 @@ function dumpedKeys(database: Database): DumpedKey[] {
   return database.keys().flatMap((key) => {
     const [value, expiresAtMs] = [database.get(key), database.expiry(key)];
     const db = database.index === 0 ? {} : { db: database.index };
-    return value ? [{ key, ...db, type: value.type, value: dumped(value), ...(expiresAtMs === undefined ? {} : { expiresAtMs }) }] : [];
+    return value ? [{ key, ...db, type: value.type, value: dumped(value), ...(expiresAtMs !== undefined && { expiresAtMs }) }] : [];
   });
 }
 

@@ -99,7 +99,7 @@ async function requestHttp(process: Process, dependency: Dependency, address: st
   if (reaches === undefined) return { ok, answer: `HTTP ${response.status}` };
   dependency.reaches = reaches.split(',');
   const { hostname, calls } = JSON.parse(await response.text()) as { hostname: string; calls?: Outcome[] };
-  return { ok, answer: `HTTP ${response.status} from ${hostname}`, ...(calls ? { calls } : {}) };
+  return { ok, answer: `HTTP ${response.status} from ${hostname}`, ...(calls && { calls }) };
 }
 
 async function request(process: Process, dependency: Dependency, chain: Chain, timeoutMs: number): Promise<CallResult> {
@@ -158,7 +158,7 @@ export async function call(process: Process, dependency: Dependency, chain: Chai
   const { port } = dependency;
   span.end({
     'server.port': port,
-    ...(connection ? { 'network.peer.address': connection.peer.backend ?? connection.peer.address } : {}),
+    ...(connection && { 'network.peer.address': connection.peer.backend ?? connection.peer.address }),
     'call.outcome': said.ok ? 'ok' : 'failed',
     'call.answer': said.answer,
   });

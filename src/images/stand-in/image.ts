@@ -69,7 +69,7 @@ export function standInImage(reference: ImageReference, toleratesMistakes = fals
   const onHub = registry === 'docker.io' ? path : '';
   const versions = knownVersions(onHub);
   const repository = repositoryOf(reference);
-  const release: Release = { version: tag, tags: [tag], ...(digest === undefined ? {} : { digest }) };
+  const release: Release = { version: tag, tags: [tag], ...(digest !== undefined && { digest }) };
   const row = imageFactsOf(`${repository}:${tag}`);
   const facts = row && !toleratesMistakes ? withoutForeignBinaries(row) : row;
   const ports = facts ? facts.ports : knownPorts(onHub || repository);
@@ -86,13 +86,13 @@ export function standInImage(reference: ImageReference, toleratesMistakes = fals
   );
   const everything = userland({
     system: 'tools',
-    ...(fallback ? { unknownCommand: missingInShell(facts, fallback) } : {}),
+    ...(fallback && { unknownCommand: missingInShell(facts, fallback) }),
     own: {
       [SERVER_PATH]: application,
       '/usr/bin/grpc_health_probe': grpcHealthProbe,
       ...Object.fromEntries(copying),
       // The replicated MySQL tutorial serves backups with ncat. The lab's MySQL makes no backups, so a stand-in runs instead.
-      ...(path.endsWith('/xtrabackup') ? { '/usr/bin/ncat': application } : {}),
+      ...(path.endsWith('/xtrabackup') && { '/usr/bin/ncat': application }),
       ...simulated,
     },
   });
@@ -104,9 +104,9 @@ export function standInImage(reference: ImageReference, toleratesMistakes = fals
   return {
     repository,
     releases: versions || NONEXISTENT_NAME.test(tag) ? [] : [release],
-    ...(versions ? { versions } : {}),
+    ...(versions && { versions }),
     sizeBytes: SIZE_BYTES,
-    annotations: { [ANNOTATION_SIMULATED]: 'true', ...(facts ? { [ANNOTATION_CHECKED]: 'true' } : {}) },
+    annotations: { [ANNOTATION_SIMULATED]: 'true', ...(facts && { [ANNOTATION_CHECKED]: 'true' }) },
     ...(config ?? guessed),
     setUpContainer: containerSetup(programs, fallback, facts, toleratesMistakes),
     env: { ...facts?.env, ...software?.env },

@@ -136,5 +136,5 @@ export function interpretersOf(
     return stderr.write(`SIMULATED: the lab has no ${name}: it tells its version and runs no code.\n`).then(() => 1);
   };
   const own = known.commands.map((command) => [`/usr/local/bin/${command}`, withScript(program)] as const);
-  return { ...Object.fromEntries(own), ...(known.commands.includes('node') ? { '/usr/local/bin/npm': withScript(application) } : {}) };
+  return { ...Object.fromEntries(own), ...(known.commands.includes('node') && { '/usr/local/bin/npm': withScript(application) }) };
 }

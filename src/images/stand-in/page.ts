@@ -76,11 +76,7 @@ export function pageHandler(
     const date = ['date', new Date(process.clock.wallMs()).toUTCString()] as const;
     if (header(headers, 'accept')?.includes('text/html'))
       return { status, headers: [['content-type', 'text/html; charset=utf-8'], date], body: htmlOf(name, image, hostname, calls, error) };
-    const answer = json(
-      { simulated: true, image, hostname, method, path, error, ...(calls.length ? { failing, calls } : {}) },
-      status,
-      '\n',
-    );
+    const answer = json({ simulated: true, image, hostname, method, path, error, ...(calls.length && { failing, calls }) }, status, '\n');
     return { ...answer, headers: [...answer.headers, via.length ? [HEADERS.reaches, dependencies.reaches().join()] : date] };
   };
 }

@@ -42,7 +42,7 @@ export function statusSubresource<T extends KubeObject>(
         }
         for (const field of keptMetadata) keepOld(object.metadata, old.metadata, field);
       },
-      ...(validateUpdate ? { validateUpdate } : {}),
+      ...(validateUpdate && { validateUpdate }),
     },
   };
 }

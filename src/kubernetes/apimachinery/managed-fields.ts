@@ -251,7 +251,7 @@ export function applyConfiguration(
     mine.changed = true;
   }
   const entries = encoded(owners);
-  object.metadata = { ...object.metadata, ...(entries.length ? { managedFields: entries } : {}) };
+  object.metadata = { ...object.metadata, ...(entries.length && { managedFields: entries }) };
   if (write.manager === 'kubectl') updateLastApplied(object, applied);
   return object;
 }

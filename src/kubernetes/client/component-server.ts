@@ -159,9 +159,9 @@ export function serveComponent(options: ComponentServerOptions): Promise<Listene
   };
   const clientCas = [...(options.clientCas ?? []), ...(options.frontProxy?.cas ?? [])];
   const listen = {
-    ...(options.address && options.address !== '0.0.0.0' ? { address: options.address } : {}),
-    ...(options.identity ? { identity: options.identity } : {}),
-    ...(clientCas.length > 0 ? { clientCas } : {}),
+    ...(options.address && options.address !== '0.0.0.0' && { address: options.address }),
+    ...(options.identity && { identity: options.identity }),
+    ...(clientCas.length > 0 && { clientCas }),
   };
   return listenHttp(network, options.port, listen, handle, (error) =>
     telemetry.log('error', `http: panic serving: ${errorMessage(error)}`),

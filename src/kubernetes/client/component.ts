@@ -113,11 +113,11 @@ async function serve(
         flags.get('tls-private-key-file'),
       ),
     ),
-    ...(clientCa ? { clientCas: crypto.certificatesFromPem(files.readText(clientCa)) } : {}),
-    ...(proxyCa
-      ? { frontProxy: { ...frontProxyRules(flags, { hasDefaults: true }), cas: crypto.certificatesFromPem(files.readText(proxyCa)) } }
-      : {}),
-    ...(reviewer ? { reviewer } : {}),
+    ...(clientCa && { clientCas: crypto.certificatesFromPem(files.readText(clientCa)) }),
+    ...(proxyCa && {
+      frontProxy: { ...frontProxyRules(flags, { hasDefaults: true }), cas: crypto.certificatesFromPem(files.readText(proxyCa)) },
+    }),
+    ...(reviewer && { reviewer }),
     checks: { ping: () => undefined, ...component.checks },
   });
 }
@@ -155,9 +155,9 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
         namespace: flags.get('leader-elect-resource-namespace') ?? 'kube-system',
         identity,
         checkpoint,
-        ...(lease === undefined ? {} : { leaseDurationMs: lease }),
-        ...(deadline === undefined ? {} : { renewDeadlineMs: deadline }),
-        ...(retry === undefined ? {} : { retryPeriodMs: retry }),
+        ...(lease !== undefined && { leaseDurationMs: lease }),
+        ...(deadline !== undefined && { renewDeadlineMs: deadline }),
+        ...(retry !== undefined && { retryPeriodMs: retry }),
         events: eventRecorder({
           client,
           clock,

@@ -35,11 +35,11 @@ export function referenceOf(object: KubeObject): ObjectReference {
   const { name, namespace, uid, resourceVersion } = object.metadata;
   return {
     kind: object.kind,
-    ...(namespace ? { namespace } : {}),
+    ...(namespace && { namespace }),
     name,
-    ...(uid ? { uid } : {}),
+    ...(uid && { uid }),
     apiVersion: object.apiVersion,
-    ...(resourceVersion ? { resourceVersion } : {}),
+    ...(resourceVersion && { resourceVersion }),
   };
 }
 
@@ -91,7 +91,7 @@ export function eventRecorder(options: EventRecorderOptions): EventRecorder {
         involvedObject: reference,
         reason,
         message,
-        source: { component, ...(host ? { host } : {}) },
+        source: { component, ...(host && { host }) },
         firstTimestamp: time,
         lastTimestamp: time,
         count: 1,
@@ -194,7 +194,7 @@ export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventR
         action,
         reason,
         regarding: reference,
-        ...(related ? { related: referenceOf(related) } : {}),
+        ...(related && { related: referenceOf(related) }),
         note: text,
         type,
       };

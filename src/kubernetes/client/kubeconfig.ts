@@ -193,23 +193,21 @@ export function restConfigOf(
     throw new Error(`requesting uid, groups or user-extra for ${userName} without impersonating a user`);
   return {
     server: server.includes('://') ? server : `https://${server}`,
-    ...(serverName ? { serverName } : {}),
-    ...(ca ? { rootCas: crypto.certificatesFromPem(ca) } : {}),
-    ...(isInsecure ? { insecureSkipVerify: true } : {}),
+    ...(serverName && { serverName }),
+    ...(ca && { rootCas: crypto.certificatesFromPem(ca) }),
+    ...(isInsecure && { insecureSkipVerify: true }),
     ...optionalIdentity(identityOf(files, directory, credentials, userName, crypto)),
     ...(token ? { token: () => token } : tokenFile ? { token: () => files.readText(tokenFile).trim() } : {}),
-    ...(as
-      ? {
-          impersonate: {
-            user: as,
-            uid: overrides.asUid ?? '',
-            groups: overrides.asGroups ?? user?.['as-groups'] ?? [],
-            extra: overrides.asExtra,
-          },
-        }
-      : {}),
+    ...(as && {
+      impersonate: {
+        user: as,
+        uid: overrides.asUid ?? '',
+        groups: overrides.asGroups ?? user?.['as-groups'] ?? [],
+        extra: overrides.asExtra,
+      },
+    }),
     namespace: overrides.namespace ?? context?.namespace ?? 'default',
-    ...(overrides.timeoutMs === undefined ? {} : { timeoutMs: overrides.timeoutMs }),
+    ...(overrides.timeoutMs !== undefined && { timeoutMs: overrides.timeoutMs }),
   };
 }
 

@@ -55,9 +55,9 @@ class Reflector<T extends KubeObject> {
     const { namespace, labelSelector, fieldSelector } = options;
     this.delay = backOff(BACK_OFF, options.random);
     this.selectors = {
-      ...(namespace ? { namespace } : {}),
-      ...(labelSelector ? { labelSelector } : {}),
-      ...(fieldSelector ? { fieldSelector } : {}),
+      ...(namespace && { namespace }),
+      ...(labelSelector && { labelSelector }),
+      ...(fieldSelector && { fieldSelector }),
     };
   }
 

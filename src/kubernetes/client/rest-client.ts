@@ -189,9 +189,9 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
     http ??= createHttpClient(options.network, clock, {
       address: server.address(),
       port: server.port,
-      ...(config.identity && isTls ? { identity: config.identity } : {}),
-      ...(isTls ? { rootCas: config.rootCas ?? [], serverName: config.serverName ?? server.name } : {}),
-      ...(config.insecureSkipVerify && isTls ? { insecureSkipVerify: true } : {}),
+      ...(config.identity && isTls && { identity: config.identity }),
+      ...(isTls && { rootCas: config.rootCas ?? [], serverName: config.serverName ?? server.name }),
+      ...(config.insecureSkipVerify && isTls && { insecureSkipVerify: true }),
     });
     return http;
   };
@@ -220,11 +220,11 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
     const followed = request.signal && followSignal(request.signal);
     const limits = {
       timeoutMs,
-      ...(followed ? { signal: followed.signal } : {}),
+      ...(followed && { signal: followed.signal }),
     };
     try {
       const response = await clientOf().request(
-        { method: request.method, path, headers: headersOf(request), ...(body === undefined ? {} : { body }) },
+        { method: request.method, path, headers: headersOf(request), ...(body !== undefined && { body }) },
         limits,
       );
       noteChange(options.network, request, response.status);
@@ -258,10 +258,10 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
 const required = (name: string | undefined): string => name ?? '';
 const nameOf = (object: KubeObject): string => required(object.metadata.name);
 const limitsOf = ({ signal, timeoutMs, traceparent, isTrimmed }: RequestOptions = {}): RequestOptions => ({
-  ...(signal ? { signal } : {}),
-  ...(timeoutMs === undefined ? {} : { timeoutMs }),
-  ...(traceparent ? { traceparent } : {}),
-  ...(isTrimmed ? { isTrimmed } : {}),
+  ...(signal && { signal }),
+  ...(timeoutMs !== undefined && { timeoutMs }),
+  ...(traceparent && { traceparent }),
+  ...(isTrimmed && { isTrimmed }),
 });
 const listQuery = (options: ListOptions): Record<string, string | number | boolean | undefined> => ({
   labelSelector: options.labelSelector,
@@ -279,10 +279,10 @@ const writeQuery = (options: WriteOptions): Record<string, string | undefined> =
 const deleteBody = (options: DeleteOptions): Record<string, unknown> => ({
   kind: 'DeleteOptions',
   apiVersion: 'v1',
-  ...(options.gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds: options.gracePeriodSeconds }),
-  ...(options.propagationPolicy ? { propagationPolicy: options.propagationPolicy } : {}),
-  ...(options.preconditions ? { preconditions: options.preconditions } : {}),
-  ...(options.dryRun ? { dryRun: ['All'] } : {}),
+  ...(options.gracePeriodSeconds !== undefined && { gracePeriodSeconds: options.gracePeriodSeconds }),
+  ...(options.propagationPolicy && { propagationPolicy: options.propagationPolicy }),
+  ...(options.preconditions && { preconditions: options.preconditions }),
+  ...(options.dryRun && { dryRun: ['All'] }),
 });
 
 type Transport = ReturnType<typeof transport>;

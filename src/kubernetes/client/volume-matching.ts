@@ -75,7 +75,7 @@ export function reservedVolume(volume: PersistentVolume, claim: PersistentVolume
     ...volume,
     metadata: {
       ...volume.metadata,
-      ...(isOwn ? {} : { annotations: { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: 'yes' } }),
+      ...(!isOwn && { annotations: { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: 'yes' } }),
     },
     spec: { ...volume.spec, claimRef: { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace, name, uid, resourceVersion } },
   };
@@ -84,7 +84,7 @@ export function reservedVolume(volume: PersistentVolume, claim: PersistentVolume
 /** Returns a copy of the claim that is bound to the volume. */
 export function claimWithVolume(claim: PersistentVolumeClaim, volume: PersistentVolume): PersistentVolumeClaim {
   const isOwn = claim.spec?.volumeName === volume.metadata.name;
-  const annotations = { ...claim.metadata.annotations, [BIND_COMPLETED]: 'yes', ...(isOwn ? {} : { [BOUND_BY_CONTROLLER]: 'yes' }) };
+  const annotations = { ...claim.metadata.annotations, [BIND_COMPLETED]: 'yes', ...(!isOwn && { [BOUND_BY_CONTROLLER]: 'yes' }) };
   return { ...claim, metadata: { ...claim.metadata, annotations }, spec: { ...claim.spec, volumeName: volume.metadata.name } };
 }
 

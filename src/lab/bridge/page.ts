@@ -122,7 +122,7 @@ export class Attachment {
       method,
       headers,
       signal: aborter.signal,
-      ...(body === undefined ? {} : { body: decodeBase64(body) }),
+      ...(body !== undefined && { body: decodeBase64(body) }),
     });
     this.#send({ type: 'head', id, status: response.status, headers: pairsOf(response.headers) });
     const reader = response.body?.getReader();

@@ -209,7 +209,7 @@ export class Bridge implements BridgeServer {
     const { method = 'GET' } = request;
     const hasBody = body.length > 0 && method !== 'GET' && method !== 'HEAD';
     const exchange = this.#tab!.open(
-      { type: 'request', method, path, headers, ...(hasBody ? { body: body.toString('base64') } : {}) },
+      { type: 'request', method, path, headers, ...(hasBody && { body: body.toString('base64') }) },
       {
         onHead: (status, answered) => {
           this.#nextFloor = Math.max(this.#nextFloor, Number(answered.find(([name]) => name === NEXT_FLOOR_HEADER)?.[1]) || 0);

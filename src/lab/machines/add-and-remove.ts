@@ -68,7 +68,7 @@ export async function addMachine(parts: ClusterParts, wanted: AddedMachine): Pro
   const { spec, removed } = parts.state.stored;
   const planned: PlannedMachine = {
     ...planAddition(wanted, parts.state.plan, spec, removed),
-    ...(command === undefined ? {} : { joinCommand: command }),
+    ...(command !== undefined && { joinCommand: command }),
   };
   parts.roster.add(planned);
   // A restore that was interrupted may have left a disk of this name.

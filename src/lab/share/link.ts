@@ -76,16 +76,16 @@ async function readShape(lab: Lab): Promise<Work['shape']> {
   const count = (role: string): string => `${roles.filter((each) => each === role).length}`;
   return {
     kubernetesVersion,
-    ...(topology === 'external' ? { topology, etcdMembers: count('etcd') } : {}),
+    ...(topology === 'external' && { topology, etcdMembers: count('etcd') }),
     controlPlanes: count('control-plane'),
     workers: count('worker'),
-    ...(hosts.length > 0 ? { hosts: hosts.join() } : {}),
+    ...(hosts.length > 0 && { hosts: hosts.join() }),
     zones: `${zones}`,
     // Omit the default seed, because a seed in the URL forces a full boot.
-    ...(seed === DEFAULT_SPEC.seed ? {} : { seed: `${seed}` }),
-    ...(proxyMode === 'iptables' ? {} : { proxyMode }),
-    ...(cloudProvider === 'lab' ? { cloudProvider } : {}),
-    ...(addons.length > 0 ? { addons: addons.join() } : {}),
+    ...(seed !== DEFAULT_SPEC.seed && { seed: `${seed}` }),
+    ...(proxyMode !== 'iptables' && { proxyMode }),
+    ...(cloudProvider === 'lab' && { cloudProvider }),
+    ...(addons.length > 0 && { addons: addons.join() }),
   };
 }
 
@@ -101,5 +101,5 @@ export function linkTo(page: string, { shape, files, commands }: Work): string {
   const typed = commands.split('\n').filter((line) => !/^\s*(#|$)/.test(line) && (made.length > 0 || line !== PUT_FILES));
   const put = made.length > 0 ? [` ${PUT_FILES}`] : [];
   const run = encodeBase64Url([...made, ...put, ...typed, ...(typed.length > 0 ? put : [])].join('\n'));
-  return `${page.replace(/[?#].*/, '')}?${new URLSearchParams({ ...shape, ephemeral: '1', ...(run ? { run } : {}) }).toString()}`;
+  return `${page.replace(/[?#].*/, '')}?${new URLSearchParams({ ...shape, ephemeral: '1', ...(run && { run }) }).toString()}`;
 }

@@ -147,8 +147,8 @@ export function createTerminals(power: WorkstationPower): Terminals {
       options.signal?.addEventListener('abort', interrupt, { once: true });
       try {
         const settings = {
-          ...(options.stdin === undefined ? {} : { stdin: options.stdin }),
-          ...(options.session === undefined ? {} : { session: options.session }),
+          ...(options.stdin !== undefined && { stdin: options.stdin }),
+          ...(options.session !== undefined && { session: options.session }),
         };
         const { exitCode } = await machine.run(id, line, settings, (fd, text) => {
           output[fd] += text;

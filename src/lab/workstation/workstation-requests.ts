@@ -41,7 +41,7 @@ async function answerWorkstation(
     case 'reset':
       return lab.reset().then(() => ({}));
     case 'show':
-      events.emit('show', { view: request.view, ...(request.url === undefined ? {} : { url: request.url }) });
+      events.emit('show', { view: request.view, ...(request.url !== undefined && { url: request.url }) });
       return {};
     case 'read-course':
       return { course: course && (await readCourseFiles(course)) };

@@ -27,9 +27,9 @@ export const passedStepOf = (
   textOf: TextOf,
   isDisturbed: boolean,
 ): PassedStep => ({
-  ...(isDisturbed ? { isDisturbed } : {}),
-  ...(answer === undefined ? {} : { answer }),
-  ...(tries > 1 ? { tries } : {}),
+  ...(isDisturbed && { isDisturbed }),
+  ...(answer !== undefined && { answer }),
+  ...(tries > 1 && { tries }),
   outcomes: (step.guess ? outcomesOf(step.guess, answer, textOf) : []).map((outcome) =>
     tries > 1 ? { ...outcome, isRight: false } : outcome,
   ),

@@ -78,9 +78,9 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
     case 'end': {
       const place = {
         machine: filled(play.machine, values),
-        ...(play.component ? { component: play.component } : {}),
-        ...(play.other ? { other: filled(play.other, values) } : {}),
-        ...(play.latencyMs === undefined ? {} : { latencyMs: play.latencyMs }),
+        ...(play.component && { component: play.component }),
+        ...(play.other && { other: filled(play.other, values) }),
+        ...(play.latencyMs !== undefined && { latencyMs: play.latencyMs }),
       };
       // A learner may have switched it on already, and the rest of the button's work still has to be done.
       if (play.do === 'end' && play.name === 'power-off' && (await isRunning(lab, place.machine))) return;
@@ -98,7 +98,7 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
     case 'wait':
       return forward(context, play);
     case 'request': {
-      const headers = { 'x-lab-internal': 'true', 'content-type': play.contentType, ...(play.agent ? { 'x-user-agent': play.agent } : {}) };
+      const headers = { 'x-lab-internal': 'true', 'content-type': play.contentType, ...(play.agent && { 'x-user-agent': play.agent }) };
       const body = play.body === undefined ? {} : { body: JSON.stringify(play.body) };
       const response = await lab.fetch(filled(play.path, values), { method: play.method, headers, ...body });
       await response.text();

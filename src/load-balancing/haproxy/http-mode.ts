@@ -42,7 +42,7 @@ async function forward(
 ): Promise<HttpAnswer> {
   const { process } = arrival.worker;
   const { connect, server: serverMs } = backend.settings.timeoutsMs;
-  const network = dialingWith(process, { ...(server.settings.usesTls && server.tls), ...(connect ? { timeoutMs: connect } : {}) });
+  const network = dialingWith(process, { ...(server.settings.usesTls && server.tls), ...(connect && { timeoutMs: connect }) });
   const client = createHttpClient(network, process.clock, { address: server.state.address, port: server.state.port || arrival.port });
   const end = startSession(arrival, backend, server);
   const { method, path, signal } = request;

@@ -20,7 +20,7 @@ function rotatedCredentials({ crypto }: Process, kubelet: RestConfig, { rootCas 
   if (added.length === 0) return undefined;
   const [certificate, user] = [kubelet.identity?.chain.at(-1), identity?.chain[0]?.subject.commonName];
   const hasMoved = user && certificate && added.some((ca) => crypto.isSignedBy(certificate, ca));
-  return { rootCas: [...rootCas, ...added], ...(hasMoved ? { identity: kubelet.identity, impersonate: { user } } : {}) };
+  return { rootCas: [...rootCas, ...added], ...(hasMoved && { identity: kubelet.identity, impersonate: { user } }) };
 }
 
 /** Returns a client for the kubeconfig at `path` that keeps working through a CA rotation. */

@@ -48,7 +48,7 @@ interface Rule {
 function allowedBy({ peers, ports }: Rule, direction: TrafficDirection, pod: Pod, world: PolicyWorld): AllowedTraffic[] {
   const traffic = (block: AllowedTraffic['block'], peer?: Pod): AllowedTraffic => {
     const ranges = portsAt(ports, direction === 'ingress' ? pod : peer);
-    return { ...(block ? { block } : {}), ...(ranges ? { ports: ranges } : {}) };
+    return { ...(block && { block }), ...(ranges && { ports: ranges }) };
   };
   const withPod = (other: Pod): AllowedTraffic => traffic({ cidr: `${other.status!.podIP}/32`, except: [] }, other);
   // A named port can have a different number in each destination pod, even if the rule has no pod selector.
@@ -89,7 +89,7 @@ export function planTrafficPolicies(all: PolicyWorld, nodeName: string): Traffic
     .filter(({ spec }) => spec?.nodeName === nodeName)
     .map((pod) => {
       const [ingress, egress] = [allowedFor(pod, 'ingress'), allowedFor(pod, 'egress')];
-      return [pod.status!.podIP!, { ...(ingress ? { ingress } : {}), ...(egress ? { egress } : {}) }] as const;
+      return [pod.status!.podIP!, { ...(ingress && { ingress }), ...(egress && { egress }) }] as const;
     });
   return { pods: new Map(pods) };
 }

@@ -81,20 +81,20 @@ function taskOf(
     env: { ...environmentOf(resolved), ...Object.fromEntries(config.env.map(({ key, value }) => [key, value])) },
     cwd: config.workingDir || resolved.image.workingDir || '/',
     mounts: config.mounts,
-    ...(config.imageData === undefined ? {} : { imageData: config.imageData }),
+    ...(config.imageData !== undefined && { imageData: config.imageData }),
     hostname: sandbox.config.hostname,
-    ...(sandbox.config.sysctls ? { sysctls: sandbox.config.sysctls } : {}),
+    ...(sandbox.config.sysctls && { sysctls: sandbox.config.sysctls }),
     resolvConf: resolvConfOf(sandbox.config),
     privileged: config.privileged,
     sandboxId: sandbox.id,
-    ...(config.security ? { security: config.security } : {}),
+    ...(config.security && { security: config.security }),
     cpuLimitMillis: config.cpuLimitMillis,
     memoryLimitBytes: config.memoryLimitBytes,
     cpuRequestMillis: config.cpuRequestMillis,
     oomScoreAdj: config.oomScoreAdj ?? 0,
     ...podGroupOf(sandbox.config),
     stdin: config.stdin,
-    ...(config.stdinOnce ? { stdinOnce: true } : {}),
+    ...(config.stdinOnce && { stdinOnce: true }),
     tty: config.tty,
     logPath: config.logPath ? `${logDirectoryOf(sandbox.config)}/${config.logPath}` : '',
   };
@@ -234,7 +234,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     if (!record || record.state === 'CONTAINER_EXITED') return;
     if (state.state === 'running' && record.state === 'CONTAINER_CREATED') {
       const { startedAt, pid, user } = state;
-      store.put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user ? { user } : {}) });
+      store.put({ ...record, state: 'CONTAINER_RUNNING', startedAt, pid, ...(user && { user }) });
       emit('CONTAINER_STARTED_EVENT', record.id, record.podSandboxId);
     } else if (state.state === 'running' && record.config.oomScoreAdj === undefined) {
       // Send the resources again for a container from an older lab snapshot, whose shim knows neither its request nor its pod's CPU limit.
@@ -248,7 +248,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     const { startedAt, finishedAt, exitCode, reason, message, config, user } = record;
     const logPath = config.logPath ? `${logDirectoryOf(options.sandboxOf(record.podSandboxId).config)}/${config.logPath}` : '';
     const ended = { startedAt, finishedAt, exitCode, reason, message };
-    return { ...toContainer(record), ...ended, mounts: config.mounts, logPath, ...(user ? { user } : {}) };
+    return { ...toContainer(record), ...ended, mounts: config.mounts, logPath, ...(user && { user }) };
   };
   const stats = (record: ContainerRecord): ContainerStats => statsOf(process, record);
   const matching = (filter: ContainerFilter): ContainerRecord[] =>

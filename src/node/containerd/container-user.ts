@@ -63,6 +63,6 @@ export function userOf(root: Files, imageUid: number, security: ContainerSecurit
   // Only root's credentials need a reduced capability list, because a non-root process starts without capabilities anyway.
   const isChanged = !isPrivileged && (security.dropCapabilities ?? []).length > 0;
   const capabilities = isPrivileged ? ALL_CAPABILITIES : capabilitiesOf(security);
-  const credentials = { uid, gid, groups, ...(uid === 0 && isChanged ? { capabilities } : {}) };
+  const credentials = { uid, gid, groups, ...(uid === 0 && isChanged && { capabilities }) };
   return { credentials, home: entry?.[5] || '/', capabilities };
 }

@@ -30,7 +30,7 @@ export const groupNameOf = (containerId: string): string => `cri-containerd-${co
 export const podGroupOf = ({ metadata, qosClass, sharedLimits, sharedCpuRequestMillis }: cri.PodSandboxConfig): PodGroup => ({
   ...(qosClass && { qosClass, podUid: metadata.uid }),
   ...(sharedLimits && { podCpuLimitMillis: sharedLimits.cpuLimitMillis, podMemoryLimitBytes: sharedLimits.memoryLimitBytes }),
-  ...(sharedCpuRequestMillis ? { podCpuRequestMillis: sharedCpuRequestMillis } : {}),
+  ...(sharedCpuRequestMillis && { podCpuRequestMillis: sharedCpuRequestMillis }),
 });
 
 function podSettings({ facts }: Kernel, request: CreateTaskRequest): GroupSettings {

@@ -96,12 +96,12 @@ function localImages({ catalog, store, crypto }: ImageServiceOptions) {
       id,
       repoTags: [...tags].sort(),
       repoDigests: [`${repository}@${manifestDigest(crypto, resolved)}`],
-      ...(parsed.tag && parsed.digest ? { pulledAs: formatReference(parsed) } : {}),
+      ...(parsed.tag && parsed.digest && { pulledAs: formatReference(parsed) }),
       sizeBytes: sizeOf(resolved),
       uid: resolved.image.uid ?? 0,
-      ...(resolved.image.username === undefined ? {} : { username: resolved.image.username }),
-      ...(definition ? { definition } : {}),
-      ...(resolved.image.annotations ? { annotations: resolved.image.annotations } : {}),
+      ...(resolved.image.username !== undefined && { username: resolved.image.username }),
+      ...(definition && { definition }),
+      ...(resolved.image.annotations && { annotations: resolved.image.annotations }),
     };
     store.put(record);
     return record;

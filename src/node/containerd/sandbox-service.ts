@@ -93,7 +93,7 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
     namespace: record.namespace,
     podNamespace: record.config.metadata.namespace,
     podName: record.config.metadata.name,
-    ...(record.config.portMappings ? { portMappings: record.config.portMappings } : {}),
+    ...(record.config.portMappings && { portMappings: record.config.portMappings }),
   });
   const require = (id: string): SandboxRecord => {
     const record = store.get(id);
@@ -150,7 +150,7 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
       ip: '',
       namespace: netns,
       shim: undefined,
-      ...(isForeignCgroup(settings, config) ? { hasForeignCgroup: true } : {}),
+      ...(isForeignCgroup(settings, config) && { hasForeignCgroup: true }),
     };
     const ip = setUpNetwork(draft);
     process.files.makeDirectory(logDirectoryOf(config), { recursive: true });

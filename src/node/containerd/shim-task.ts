@@ -128,9 +128,9 @@ function environmentFor(request: CreateTaskRequest, resolved: ResolvedImage, hom
   const ofImage: Record<string, string> = environmentOf(resolved);
   // The variables are in the order in which containerd and runc add them.
   return {
-    ...('PATH' in ofImage ? { PATH: ofImage['PATH'] } : {}),
+    ...('PATH' in ofImage && { PATH: ofImage['PATH'] }),
     HOSTNAME: request.hostname,
-    ...(request.tty ? { TERM: 'xterm' } : {}),
+    ...(request.tty && { TERM: 'xterm' }),
     ...ofImage,
     ...request.env,
     HOME: request.env['HOME'] ?? ofImage['HOME'] ?? home,
@@ -275,10 +275,10 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       command: executable.argv[0]!,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
-      ...(setup ? { env: { ...env, ...setup.mainEnv } } : {}),
+      ...(setup && { env: { ...env, ...setup.mainEnv } }),
       ...main.stdio,
-      ...(component ? { component, containerId: request.containerId } : {}),
-      ...(isDaemon && namespace === 'host' && capabilities.includes('NET_ADMIN') ? { privileged: true } : {}),
+      ...(component && { component, containerId: request.containerId }),
+      ...(isDaemon && namespace === 'host' && capabilities.includes('NET_ADMIN') && { privileged: true }),
       isSystem,
       checkpointKey: `container/${request.containerId}`,
     });

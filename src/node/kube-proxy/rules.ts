@@ -103,10 +103,10 @@ function rulesOfPort(
     withoutBackends: onlyLocal && cluster.length ? 'drop' : 'reject',
     affinityMs,
     comment,
-    ...(onlyLocal ? { isLocal: true } : {}),
-    ...(clusterCidr ? { podCidr: clusterCidr } : {}),
-    ...(mode === 'iptables' ? {} : { mode }),
-    ...(mode === 'ipvs' ? { scheduler } : {}),
+    ...(onlyLocal && { isLocal: true }),
+    ...(clusterCidr && { podCidr: clusterCidr }),
+    ...(mode !== 'iptables' && { mode }),
+    ...(mode === 'ipvs' && { scheduler }),
   });
   const isLocalOutside = spec.externalTrafficPolicy === 'Local';
   // externalTrafficPolicy doesn't apply to in-cluster clients. IPVS has one backend list for all clients, so it can exempt them only if the
@@ -123,7 +123,7 @@ function rulesOfPort(
   for (const address of spec.externalIPs ?? []) rules.push({ ...outside(address, port.port), kind: 'external' });
   for (const { ip, ipMode } of service.status?.loadBalancer?.ingress ?? [])
     if (ip && ipMode !== 'Proxy')
-      rules.push({ ...outside(ip, port.port), kind: 'loadbalancer', ...(sourceRanges.length > 0 ? { sourceRanges } : {}) });
+      rules.push({ ...outside(ip, port.port), kind: 'loadbalancer', ...(sourceRanges.length > 0 && { sourceRanges }) });
   if (port.nodePort) rules.push(outside('node', port.nodePort));
   return rules;
 }

@@ -106,13 +106,13 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
     labels: { ...pod.metadata.labels, [LABEL_POD_NAME]: name, [LABEL_POD_NAMESPACE]: namespace, [LABEL_POD_UID]: uid },
     annotations: { ...pod.metadata.annotations },
     hostNetwork: pod.spec?.hostNetwork === true,
-    ...(settings.cgroupDriver === 'cgroupfs' ? { cgroupParent: `/kubepods/${QOS_CGROUPS[podQosClass(pod.spec)] ?? ''}pod${uid}` } : {}),
-    ...(portMappings.length ? { portMappings } : {}),
-    ...(limits.includes(0) ? {} : { memoryLimitBytes: limits.reduce((total, limit) => total + limit, 0) }),
+    ...(settings.cgroupDriver === 'cgroupfs' && { cgroupParent: `/kubepods/${QOS_CGROUPS[podQosClass(pod.spec)] ?? ''}pod${uid}` }),
+    ...(portMappings.length && { portMappings }),
+    ...(!limits.includes(0) && { memoryLimitBytes: limits.reduce((total, limit) => total + limit, 0) }),
     ...(pod.spec?.resources?.limits && { sharedLimits: limitsOf(pod) }),
     ...(pod.spec?.resources?.requests && { sharedCpuRequestMillis: milliValue(pod.spec.resources.requests['cpu'] ?? 0) }),
     qosClass: podQosClass(pod.spec),
-    ...(sysctls?.length ? { sysctls: Object.fromEntries(sysctls.map(({ name: key, value }) => [key, value])) } : {}),
+    ...(sysctls?.length && { sysctls: Object.fromEntries(sysctls.map(({ name: key, value }) => [key, value])) }),
     ...dnsOf(pod, settings, files),
   };
 }
@@ -181,7 +181,7 @@ function mountsOf(
     const hostPath = subPath ? subPathOf(files, volumePath, subPath, isProjection ? own : undefined) : volumePath;
     const isInMemory = volume !== undefined && isTmpfs(volume);
     const readOnly = mount.readOnly === true || volume?.persistentVolumeClaim?.readOnly === true || isProjection;
-    mounts.push({ containerPath: mount.mountPath, hostPath, readOnly, ...(isInMemory ? { isInMemory } : {}) });
+    mounts.push({ containerPath: mount.mountPath, hostPath, readOnly, ...(isInMemory && { isInMemory }) });
   }
   const own = `${directory}/containers/${container.name}`;
   files.makeDirectory(own, { recursive: true });
@@ -248,20 +248,20 @@ export async function containerConfigOf(
       [ANNOTATION_TERMINATION_PATH]: container.terminationMessagePath ?? '/dev/termination-log',
       [ANNOTATION_TERMINATION_POLICY]: container.terminationMessagePolicy ?? 'File',
       [ANNOTATION_GRACE_PERIOD]: String(pod.spec?.terminationGracePeriodSeconds ?? 30),
-      ...(simulation ? { [ANNOTATION_SIMULATION]: simulation } : {}),
-      ...(container.ports?.length ? { 'io.kubernetes.container.ports': JSON.stringify(container.ports) } : {}),
+      ...(simulation && { [ANNOTATION_SIMULATION]: simulation }),
+      ...(container.ports?.length && { 'io.kubernetes.container.ports': JSON.stringify(container.ports) }),
     },
     logPath: `${container.name}/${attempt}.log`,
     stdin: container.stdin === true,
-    ...(container.stdinOnce ? { stdinOnce: true } : {}),
+    ...(container.stdinOnce && { stdinOnce: true }),
     tty: container.tty === true,
     privileged: container.securityContext?.privileged === true,
     security: {
-      ...(nonRootUid === undefined ? {} : { runAsUser: nonRootUid }),
+      ...(nonRootUid !== undefined && { runAsUser: nonRootUid }),
       ...securityOf(pod, container, targetId, volumes.groupsOf(pod)),
-      ...(pod.spec?.hostUsers === false ? { firstHostId: firstHostIdOf(context.process.files, uid) } : {}),
+      ...(pod.spec?.hostUsers === false && { firstHostId: firstHostIdOf(context.process.files, uid) }),
     },
-    ...(imageData === undefined ? {} : { imageData }),
+    ...(imageData !== undefined && { imageData }),
     cpuRequestMillis: cpuRequestOf(container),
     oomScoreAdj: oomScoreAdjOf(pod, container, context.process.kernel!.facts.memoryBytes),
     ...limitsOf(pod, container),

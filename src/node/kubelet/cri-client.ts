@@ -123,7 +123,7 @@ export function criClient(process: Process, port: number): CriClient {
       (
         await rpc.call<{ imageRef: string }>(
           'Image/PullImage',
-          { image, ...(definition ? { definition } : {}) },
+          { image, ...(definition && { definition }) },
           { timeoutMs: PULL_TIMEOUT_MS },
         )
       ).imageRef,

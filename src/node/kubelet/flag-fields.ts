@@ -35,7 +35,7 @@ const taints: FlagReader = (flags, name) =>
       const reason = taint.includes(':') ? `invalid taint effect: ${effect}, unsupported taint effect` : `invalid taint spec: ${taint}`;
       throw new Error(`failed to parse kubelet flag: invalid argument "${flags.text(name)}" for "--${name}" flag: ${reason}`);
     }
-    return { key, ...(value ? { value } : {}), effect };
+    return { key, ...(value && { value }), effect };
   });
 
 /** Each flag that has an effect, with the path of its field. */

@@ -90,7 +90,7 @@ async function httpGet(
     const pool = count === 1 ? kept : undefined;
     const client =
       pool?.get(target) ??
-      createHttpClient(network, clock, { address: host, port, ...(scheme === 'https' ? { insecureSkipVerify: true } : {}) });
+      createHttpClient(network, clock, { address: host, port, ...(scheme === 'https' && { insecureSkipVerify: true }) });
     pool?.set(target, client);
     const sentMs = clock.monotonicMs();
     try {

@@ -101,7 +101,7 @@ export function nodeStatusOf(
     .slice(0, IMAGES_REPORTED_MAX)
     .map((image) => ({ names: [...image.repoDigests, ...image.repoTags], sizeBytes: image.sizeBytes }));
   return {
-    ...(previous?.volumesAttached ? { volumesAttached: previous.volumesAttached } : {}),
+    ...(previous?.volumesAttached && { volumesAttached: previous.volumesAttached }),
     addresses: [
       { address: settings.nodeIp, type: 'InternalIP' },
       { address: settings.nodeName, type: 'Hostname' },
@@ -129,7 +129,7 @@ export function nodeStatusOf(
 
 /** The Node object a kubelet registers itself with. */
 export function initialNode(settings: KubeletSettings, status: NodeStatus): Node {
-  const taints = settings.taints.map((taint) => ({ key: taint.key, ...(taint.value ? { value: taint.value } : {}), effect: taint.effect }));
+  const taints = settings.taints.map((taint) => ({ key: taint.key, ...(taint.value && { value: taint.value }), effect: taint.effect }));
   if (settings.hasCloudProvider)
     taints.push({ key: 'node.cloudprovider.kubernetes.io/uninitialized', value: 'true', effect: 'NoSchedule' });
   return {
@@ -138,7 +138,7 @@ export function initialNode(settings: KubeletSettings, status: NodeStatus): Node
     metadata: {
       name: settings.nodeName,
       annotations: {
-        ...(settings.hasCloudProvider ? { 'alpha.kubernetes.io/provided-node-ip': settings.nodeIp } : {}),
+        ...(settings.hasCloudProvider && { 'alpha.kubernetes.io/provided-node-ip': settings.nodeIp }),
         'volumes.kubernetes.io/controller-managed-attach-detach': 'true',
       },
       labels: {
@@ -151,8 +151,8 @@ export function initialNode(settings: KubeletSettings, status: NodeStatus): Node
       },
     },
     spec: {
-      ...(settings.providerId ? { providerID: settings.providerId } : {}),
-      ...(taints.length ? { taints: taints as NonNullable<Node['spec']>['taints'] } : {}),
+      ...(settings.providerId && { providerID: settings.providerId }),
+      ...(taints.length && { taints: taints as NonNullable<Node['spec']>['taints'] }),
     },
     status,
   };

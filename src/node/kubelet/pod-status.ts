@@ -43,7 +43,7 @@ function terminated(status: cri.ContainerStatus, message: string): ContainerStat
       containerID: `containerd://${status.id}`,
       exitCode: status.exitCode,
       finishedAt: formatTime(status.finishedAt),
-      ...(text ? { message: text } : {}),
+      ...(text && { message: text }),
       reason: status.reason || (status.exitCode === 0 ? 'Completed' : 'Error'),
       startedAt: formatTime(status.startedAt),
     },
@@ -56,9 +56,10 @@ function mountStatuses(container: Container): { volumeMounts?: ContainerStatus['
     volumeMounts: container.volumeMounts.map((mount) => ({
       mountPath: mount.mountPath,
       name: mount.name,
-      ...(mount.readOnly
-        ? { readOnly: true, recursiveReadOnly: (mount.recursiveReadOnly ?? 'Disabled').replace('IfPossible', 'Enabled') }
-        : {}),
+      ...(mount.readOnly && {
+        readOnly: true,
+        recursiveReadOnly: (mount.recursiveReadOnly ?? 'Disabled').replace('IfPossible', 'Enabled'),
+      }),
     })),
   };
 }
@@ -86,7 +87,7 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
   // A container that won't restart keeps its terminated state, even if it never ran (StartError).
   if (wait && latest?.state !== 'CONTAINER_RUNNING' && !isTerminating && !isFinished(pod, container, latest)) {
     if (latest?.state === 'CONTAINER_EXITED') lastState = state;
-    state = { waiting: { ...(wait.message ? { message: wait.message } : {}), reason: wait.reason } };
+    state = { waiting: { ...(wait.message && { message: wait.message }), reason: wait.reason } };
   }
   const isRunning = latest?.state === 'CONTAINER_RUNNING' && state.running !== undefined;
   const initSucceeded = isInit && !isRestartable(container) && latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0;
@@ -95,19 +96,19 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
   const requests = given?.requests && Object.keys(given.requests).length ? given.requests : given?.limits;
   const hasResources = latest !== undefined && requests !== undefined && Object.keys(requests).length > 0;
   return {
-    ...(hasResources ? { allocatedResources: requests } : {}),
-    ...(latest ? { containerID: `containerd://${latest.id}` } : {}),
+    ...(hasResources && { allocatedResources: requests }),
+    ...(latest && { containerID: `containerd://${latest.id}` }),
     image: latest?.image ?? container.image ?? '',
     imageID: latest?.imageRef ?? '',
     lastState,
     name: container.name,
     // An ordinary init container is ready when it has done its work, not while it works.
     ready: isInit && !isRestartable(container) ? initSucceeded : isRunning && input.isReady(container, latest),
-    ...(latest ? { resources: withoutEmpty(given) } : {}),
+    ...(latest && { resources: withoutEmpty(given) }),
     restartCount,
     started: isRunning && input.isStarted(container, latest),
     state,
-    ...(latest?.user ? { user: { linux: { ...latest.user, supplementalGroups: [...latest.user.supplementalGroups] } } } : {}),
+    ...(latest?.user && { user: { linux: { ...latest.user, supplementalGroups: [...latest.user.supplementalGroups] } } }),
     ...mountStatuses(container),
   };
 }
@@ -256,8 +257,8 @@ function conditionsOf(
     return {
       lastProbeTime: null as never,
       lastTransitionTime,
-      ...(message ? { message } : {}),
-      ...(reason ? { reason } : {}),
+      ...(message && { message }),
+      ...(reason && { reason }),
       status,
       type,
     };
@@ -323,15 +324,15 @@ export function podStatusOf(input: StatusInput, { inits, statuses, ephemerals }:
       ...simulatedConditionOf(runtime, previous, nowText),
     ].map((condition) => ({ ...condition, ...input.observed })),
     ...input.observed,
-    ...(rejectedOnly ? {} : { containerStatuses: statuses }),
-    ...(ephemerals.length ? { ephemeralContainerStatuses: ephemerals } : {}),
+    ...(!rejectedOnly && { containerStatuses: statuses }),
+    ...(ephemerals.length && { ephemeralContainerStatuses: ephemerals }),
     hostIP: input.hostIp,
     hostIPs: [{ ip: input.hostIp }],
-    ...(inits.length && !rejectedOnly ? { initContainerStatuses: inits } : {}),
+    ...(inits.length && !rejectedOnly && { initContainerStatuses: inits }),
     ...(input.rejected ? { message: input.rejected.message } : previous?.message ? { message: previous.message } : {}),
     phase,
-    ...(podIp ? { podIP: podIp, podIPs: [{ ip: podIp }] } : {}),
-    ...(previous?.qosClass ? { qosClass: previous.qosClass } : {}),
+    ...(podIp && { podIP: podIp, podIPs: [{ ip: podIp }] }),
+    ...(previous?.qosClass && { qosClass: previous.qosClass }),
     ...(input.rejected ? { reason: input.rejected.reason } : previous?.reason ? { reason: previous.reason } : {}),
     startTime: previous?.startTime ?? nowText,
   };

@@ -21,7 +21,7 @@ export function rootProblem(pod: Pod, container: Container, image: Pick<cri.Imag
 
 const profileOf = ({ type, localhostProfile = '' }: { type: string; localhostProfile?: string }, directory = ''): cri.SecurityProfile => ({
   profileType: type,
-  ...(type === 'Localhost' ? { localhostRef: directory + localhostProfile } : {}),
+  ...(type === 'Localhost' && { localhostRef: directory + localhostProfile }),
 });
 
 /** Builds the CRI security settings. `targetId` is the container whose PID namespace an ephemeral container joins. */
@@ -44,18 +44,18 @@ export function securityOf(
   const seccomp = own?.seccompProfile ?? ofPod?.seccompProfile;
   const pidMode: cri.PidMode = hostPID ? 'NODE' : shareProcessNamespace ? 'POD' : targetId ? 'TARGET' : 'CONTAINER';
   return {
-    ...(runAsUser === undefined ? {} : { runAsUser }),
-    ...(runAsGroup === undefined ? {} : { runAsGroup }),
-    ...(supplementalGroups.length ? { supplementalGroups } : {}),
-    ...(ofPod?.supplementalGroupsPolicy === 'Strict' ? { supplementalGroupsPolicy: 'Strict' } : {}),
-    ...(own?.readOnlyRootFilesystem ? { readOnlyRootFilesystem: true } : {}),
-    ...(own?.capabilities?.add?.length ? { addCapabilities: own.capabilities.add } : {}),
-    ...(own?.capabilities?.drop?.length ? { dropCapabilities: own.capabilities.drop } : {}),
-    ...(own?.allowPrivilegeEscalation === false ? { noNewPrivs: true } : {}),
-    ...(apparmor ? { apparmor: profileOf(apparmor) } : {}),
-    ...(seccomp ? { seccomp: profileOf(seccomp, '/var/lib/kubelet/seccomp/') } : {}),
+    ...(runAsUser !== undefined && { runAsUser }),
+    ...(runAsGroup !== undefined && { runAsGroup }),
+    ...(supplementalGroups.length && { supplementalGroups }),
+    ...(ofPod?.supplementalGroupsPolicy === 'Strict' && { supplementalGroupsPolicy: 'Strict' }),
+    ...(own?.readOnlyRootFilesystem && { readOnlyRootFilesystem: true }),
+    ...(own?.capabilities?.add?.length && { addCapabilities: own.capabilities.add }),
+    ...(own?.capabilities?.drop?.length && { dropCapabilities: own.capabilities.drop }),
+    ...(own?.allowPrivilegeEscalation === false && { noNewPrivs: true }),
+    ...(apparmor && { apparmor: profileOf(apparmor) }),
+    ...(seccomp && { seccomp: profileOf(seccomp, '/var/lib/kubelet/seccomp/') }),
     pidMode,
-    ...(targetId ? { targetId } : {}),
+    ...(targetId && { targetId }),
   };
 }
 

@@ -211,7 +211,7 @@ export function createMirrors(context: KubeletContext, nodeUid: () => string | u
   const remove = async (mirror: Pod): Promise<void> => {
     const { name, namespace, uid } = mirror.metadata;
     try {
-      await context.client?.delete(resources.pods, name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) });
+      await context.client?.delete(resources.pods, name, namespace, { gracePeriodSeconds: 0, ...(uid && { preconditions: { uid } }) });
     } catch (error) {
       // Ignore a mirror that was already deleted or replaced.
       if (!(error instanceof StatusError) || !(isNotFound(error) || isConflict(error))) throw error;

@@ -160,7 +160,7 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
       const { name, namespace, uid } = pod.metadata;
       for (;;) {
         try {
-          await client.delete(resources.pods, name, namespace, { gracePeriodSeconds: 0, ...(uid ? { preconditions: { uid } } : {}) });
+          await client.delete(resources.pods, name, namespace, { gracePeriodSeconds: 0, ...(uid && { preconditions: { uid } }) });
           return;
         } catch (error) {
           if (error instanceof StatusError && (isNotFound(error) || isConflict(error))) return;

@@ -66,10 +66,10 @@ export function spawnChild(process: Process, launch: Launch & { program: Program
     stdout: keptOpen(options.stdout ?? process.stdout),
     stderr: keptOpen(process.stderr),
     ...('stdin' in options ? (options.stdin ? { stdin: options.stdin } : {}) : { stdin: process.stdin }),
-    ...(process.terminal ? { terminal: options.terminal ?? process.terminal } : {}),
-    ...(process.kernel ? { privileged: true } : {}),
-    ...(options.credentials ? { credentials: options.credentials } : {}),
-    ...(options.files ? { files: options.files } : {}),
+    ...(process.terminal && { terminal: options.terminal ?? process.terminal }),
+    ...(process.kernel && { privileged: true }),
+    ...(options.credentials && { credentials: options.credentials }),
+    ...(options.files && { files: options.files }),
   });
   if (!options.isOneOfMany) for (const signal of ['TERM', 'INT', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
   return child;

@@ -127,9 +127,9 @@ async function spawnProgram(launch: Launch & { program: Program }, shell: Runnin
     stdin: keptReading(readerOf(shell.io, 0)),
     stdout: keptOpen(writerOf(shell.io, 1)),
     stderr: keptOpen(writerOf(shell.io, 2)),
-    ...(shell.state.umask === undefined ? {} : { umask: shell.state.umask }),
-    ...(terminal ? { terminal } : {}),
-    ...(process.kernel ? { privileged: true } : {}),
+    ...(shell.state.umask !== undefined && { umask: shell.state.umask }),
+    ...(terminal && { terminal }),
+    ...(process.kernel && { privileged: true }),
   });
   return shell.waitFor(child);
 }

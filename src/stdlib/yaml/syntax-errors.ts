@@ -26,7 +26,7 @@ interface GoYamlMessage {
   readonly line?: number;
 }
 
-const scanner = (text: string, line?: number): GoYamlMessage => ({ text, byScanner: true, ...(line === undefined ? {} : { line }) });
+const scanner = (text: string, line?: number): GoYamlMessage => ({ text, byScanner: true, ...(line !== undefined && { line }) });
 const parser = (text: string): GoYamlMessage => ({ text, byScanner: false });
 
 const LINE_READ = 1_000;

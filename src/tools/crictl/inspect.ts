@@ -40,7 +40,7 @@ const inspect: CrictlAction = async (process, runtime, flags) => {
     await print(
       process,
       flags,
-      { status: { ...status, image: { image, userSpecifiedImage: image }, ...times }, ...(flags.on('quiet') ? {} : { info }) },
+      { status: { ...status, image: { image, userSpecifiedImage: image }, ...times }, ...(!flags.on('quiet') && { info }) },
       { ID: status.id, Name: status.metadata.name, State: status.state, Created: times.createdAt, Labels: status.labels },
     );
   }

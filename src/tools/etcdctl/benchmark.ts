@@ -118,9 +118,9 @@ const range: Load = {
     if (consistency !== 'l' && consistency !== 's') throw new CommandError(`unknown consistency flag "${consistency}"`);
     const request = {
       key,
-      ...(end === undefined ? {} : { rangeEnd: end }),
-      ...(consistency === 's' ? { serializable: true } : {}),
-      ...(flags.on('count-only') ? { countOnly: true } : {}),
+      ...(end !== undefined && { rangeEnd: end }),
+      ...(consistency === 's' && { serializable: true }),
+      ...(flags.on('count-only') && { countOnly: true }),
       limit: flags.number('limit'),
     };
     return () => (client) => client.range(request, { timeoutMs: REQUEST_MS });

@@ -51,8 +51,8 @@ function readTls(process: Process, flags: Flags): Tls {
       EXIT.badArgs,
     );
   return {
-    ...(cacert === '' ? {} : { rootCas: read(cacert, crypto.certificatesFromPem) }),
-    ...(cert === '' ? {} : { identity: { chain: read(cert, crypto.certificatesFromPem), key: read(key, crypto.keyFromPem) } }),
+    ...(cacert !== '' && { rootCas: read(cacert, crypto.certificatesFromPem) }),
+    ...(cert !== '' && { identity: { chain: read(cert, crypto.certificatesFromPem), key: read(key, crypto.keyFromPem) } }),
   };
 }
 
@@ -78,7 +78,7 @@ export function clientsOf(
     const options = {
       ...tls,
       insecureSkipVerify,
-      ...(user ? { user } : {}),
+      ...(user && { user }),
       ...limits,
       network,
       clock,

@@ -78,7 +78,7 @@ function runWith(process: Process, programs: Programs): Context['run'] {
       env: { ...process.env, ...env },
       stdout: keptOpen(process.stdout),
       stderr: keptOpen(process.stderr),
-      ...(process.kernel ? { privileged: true } : {}),
+      ...(process.kernel && { privileged: true }),
     });
     return (await child.exit).code;
   };

@@ -15,7 +15,7 @@ export const configMap = (
 ): ApiObject => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
-  metadata: { name, namespace, ...(labels ? { labels: { ...labels } } : {}) },
+  metadata: { name, namespace, ...(labels && { labels: { ...labels } }) },
   data,
 });
 export const clusterRoleBinding = (name: string, role: string, subjects: readonly object[]): ApiObject => ({

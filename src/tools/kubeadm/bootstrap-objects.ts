@@ -68,7 +68,7 @@ function etcdText(cluster: ClusterConfiguration): object {
 export function clusterConfigurationText(cluster: ClusterConfiguration): string {
   return writeYaml({
     apiServer: {
-      ...(cluster.certSANs.length ? { certSANs: [...cluster.certSANs] } : {}),
+      ...(cluster.certSANs.length && { certSANs: [...cluster.certSANs] }),
       ...extraArgsText(cluster.extraArgs?.apiServer),
       ...cluster.extras?.['kube-apiserver'],
     },
@@ -77,7 +77,7 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
     certificateValidityPeriod: formatDuration(cluster.certificateValidityMs ?? VALIDITY_MS),
     certificatesDir: '/etc/kubernetes/pki',
     clusterName: cluster.clusterName,
-    ...(cluster.controlPlaneEndpoint ? { controlPlaneEndpoint: cluster.controlPlaneEndpoint } : {}),
+    ...(cluster.controlPlaneEndpoint && { controlPlaneEndpoint: cluster.controlPlaneEndpoint }),
     controllerManager: { ...extraArgsText(cluster.extraArgs?.controllerManager), ...cluster.extras?.['kube-controller-manager'] },
     dns: { ...cluster.dns },
     encryptionAlgorithm: cluster.encryptionAlgorithm || 'ECDSA-P256',
@@ -87,7 +87,7 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
     kubernetesVersion: cluster.kubernetesVersion,
     networking: {
       dnsDomain: cluster.dnsDomain,
-      ...(cluster.podSubnet ? { podSubnet: cluster.podSubnet } : {}),
+      ...(cluster.podSubnet && { podSubnet: cluster.podSubnet }),
       serviceSubnet: cluster.serviceSubnet,
     },
     proxy: { ...cluster.proxy },
@@ -137,10 +137,10 @@ export function bootstrapTokenSecret(token: string, nowMs: number, options: Toke
   } = options;
   const [id = '', secret = ''] = token.split('.');
   const data: Record<string, string> = {
-    ...(groups.length > 0 ? { 'auth-extra-groups': groups.join(',') } : {}),
-    ...(description ? { description } : {}),
-    ...(ttlMs > 0 ? { expiration: new Date(nowMs + ttlMs).toISOString().replace(/\.\d+Z$/, 'Z') } : {}),
-    ...(options.expires ? { expiration: options.expires } : {}),
+    ...(groups.length > 0 && { 'auth-extra-groups': groups.join(',') }),
+    ...(description && { description }),
+    ...(ttlMs > 0 && { expiration: new Date(nowMs + ttlMs).toISOString().replace(/\.\d+Z$/, 'Z') }),
+    ...(options.expires && { expiration: options.expires }),
     'token-id': id,
     'token-secret': secret,
     ...Object.fromEntries([...usages].sort().map((usage) => [`usage-bootstrap-${usage}`, 'true'])),

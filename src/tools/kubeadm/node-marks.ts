@@ -17,7 +17,7 @@ export const taintText = ({ key, value, effect }: Taints[number]): string => `${
 /** The patch that the mark-control-plane phase applies to a Node. */
 const markControlPlanePatch = (kubeadm: Release, taints = controlPlaneTaints()) => ({
   metadata: {
-    ...(kubeadm.has('kubeadmInstanceConfig') ? {} : { annotations: runtimeSocketAnnotation }),
+    ...(!kubeadm.has('kubeadmInstanceConfig') && { annotations: runtimeSocketAnnotation }),
     labels: { 'node-role.kubernetes.io/control-plane': '', 'node.kubernetes.io/exclude-from-external-load-balancers': '' },
   },
   spec: { taints },

@@ -76,7 +76,7 @@ const httpProbe = (
 ): Probe => ({
   failureThreshold,
   httpGet: { host: target.host, path, port: target.port, scheme: target.scheme },
-  ...(initialDelaySeconds === undefined ? {} : { initialDelaySeconds }),
+  ...(initialDelaySeconds !== undefined && { initialDelaySeconds }),
   periodSeconds,
   timeoutSeconds: 15,
 });
@@ -117,7 +117,7 @@ function staticPod(
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...(Object.keys(annotations).length ? { annotations: { ...annotations } } : {}),
+      ...(Object.keys(annotations).length && { annotations: { ...annotations } }),
       labels: { component: name, tier: 'control-plane' },
       name,
       namespace: 'kube-system',
@@ -126,14 +126,14 @@ function staticPod(
       containers: [
         {
           ...(release.has('kubeadmNamedProbePorts') ? withNamedProbePort(container) : container),
-          ...(extraEnvs?.length ? { env: extraEnvs } : {}),
+          ...(extraEnvs?.length && { env: extraEnvs }),
           image: imageOf(cluster, name),
           imagePullPolicy: 'IfNotPresent',
           name,
           volumeMounts: sorted.map((volume) => ({
             mountPath: volume.mountPath ?? volume.path,
             name: volume.name,
-            ...(volume.readOnly ? { readOnly: true } : {}),
+            ...(volume.readOnly && { readOnly: true }),
           })),
         },
       ],
@@ -196,7 +196,7 @@ export function controllerManagerPod(cluster: ClusterConfiguration): Pod {
   const kubeconfig = '/etc/kubernetes/controller-manager.conf';
   const flags = {
     // Without a pod subnet, don't allocate pod CIDRs to nodes. The network plugin then has to assign addresses itself.
-    ...(cluster.podSubnet ? { 'allocate-node-cidrs': 'true', 'cluster-cidr': cluster.podSubnet } : {}),
+    ...(cluster.podSubnet && { 'allocate-node-cidrs': 'true', 'cluster-cidr': cluster.podSubnet }),
     'authentication-kubeconfig': kubeconfig,
     'authorization-kubeconfig': kubeconfig,
     'bind-address': '127.0.0.1',
@@ -266,7 +266,7 @@ export function etcdPod(cluster: ClusterConfiguration, node: NodeConfiguration, 
       : { 'experimental-initial-corrupt-check': 'true', 'experimental-watch-progress-notify-interval': '5s' }),
     'initial-advertise-peer-urls': `https://${node.address}:2380`,
     'initial-cluster': members.map((member) => `${member.name}=https://${member.address}:2380`).join(','),
-    ...(isJoining ? { 'initial-cluster-state': 'existing' } : {}),
+    ...(isJoining && { 'initial-cluster-state': 'existing' }),
     'key-file': `${pki}/server.key`,
     'listen-client-urls': `https://127.0.0.1:2379,${client}`,
     'listen-metrics-urls': 'http://127.0.0.1:2381',

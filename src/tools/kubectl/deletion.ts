@@ -43,7 +43,7 @@ export async function readDeleteOptions(
   if (!propagationPolicy) throw new CommandError(`invalid cascade value (${value}). Must be "background", "foreground", or "orphan"`);
   if (word !== value)
     await session.err(`warning: --cascade=${value} is deprecated (boolean value) and can be replaced with --cascade=${word}.\n`);
-  return { ...(graceSeconds >= 0 ? { gracePeriodSeconds: graceSeconds } : {}), propagationPolicy };
+  return { ...(graceSeconds >= 0 && { gracePeriodSeconds: graceSeconds }), propagationPolicy };
 }
 
 /** Returns the ` from NAME namespace` suffix of a "deleted" message, in the releases that print it. */

@@ -31,7 +31,7 @@ export async function runExternal(session: Session, line: string): Promise<numbe
     stdin: process.stdin,
     stdout: keptOpen(process.stdout),
     stderr: keptOpen(process.stderr),
-    ...(process.terminal ? { terminal: process.terminal } : {}),
+    ...(process.terminal && { terminal: process.terminal }),
   });
   for (const signal of ['TERM', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
   return (await child.exit).code;

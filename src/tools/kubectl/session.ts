@@ -93,9 +93,9 @@ function toRaw(request: ApiRequest, traceparent: string): RawRequest {
     path: pathWithQuery(request.path, request.query),
     headers,
     traceparent,
-    ...(request.body === undefined ? {} : { body: request.body }),
-    ...(request.signal ? { signal: request.signal } : {}),
-    ...(request.timeoutMs === undefined ? {} : { timeoutMs: request.timeoutMs }),
+    ...(request.body !== undefined && { body: request.body }),
+    ...(request.signal && { signal: request.signal }),
+    ...(request.timeoutMs !== undefined && { timeoutMs: request.timeoutMs }),
   };
 }
 
@@ -146,7 +146,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
   };
   const span = process.telemetry.span('kubectl', {
     'process.command_args': process.argv.join(' ').slice(0, COMMAND_LENGTH_MAX),
-    ...(process.env['OTEL_SERVICE_NAME'] ? { 'service.name': process.env['OTEL_SERVICE_NAME'] } : {}),
+    ...(process.env['OTEL_SERVICE_NAME'] && { 'service.name': process.env['OTEL_SERVICE_NAME'] }),
   });
   let warnings = 0;
   const printedWarnings = new Set<string>();

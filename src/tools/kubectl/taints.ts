@@ -34,7 +34,7 @@ function readTaint(text: string): TypedTaint {
   if (more.length > 0) refuse();
   const problems = [...(value === undefined ? [] : isValidLabelValue(value)), ...isQualifiedName(key)];
   if (problems.length > 0) refuse(`, ${problems.join('; ')}`);
-  return { key, effect: effect ?? '', ...(value ? { value } : {}) };
+  return { key, effect: effect ?? '', ...(value && { value }) };
 }
 
 /** Reads the changes; a `-` at the end takes a taint away. Throws CommandError. */

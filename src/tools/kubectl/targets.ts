@@ -245,7 +245,7 @@ export async function fetchInfos(invocation: Invocation, targets: readonly Targe
           namespace: object.metadata.namespace ?? target.namespace,
           name: object.metadata.name,
           object,
-          ...(target.source === undefined ? {} : { source: target.source }),
+          ...(target.source !== undefined && { source: target.source }),
         });
       }
     } catch (error) {

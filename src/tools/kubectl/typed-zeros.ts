@@ -22,7 +22,7 @@ const STATUS: Readonly<Record<string, JsonObject>> = {
 const STRATEGY: Readonly<Record<string, string>> = { Deployment: 'strategy', StatefulSet: 'updateStrategy', DaemonSet: 'updateStrategy' };
 
 function fillMetadata(holder: JsonObject): void {
-  holder['metadata'] = { creationTimestamp: null, ...(isObject(holder['metadata']) ? holder['metadata'] : {}) };
+  holder['metadata'] = { creationTimestamp: null, ...(isObject(holder['metadata']) && holder['metadata']) };
 }
 
 function fillPodSpec(spec: unknown): void {
@@ -38,7 +38,7 @@ export function withTypedZeros(object: KubeObject): KubeObject {
   fillMetadata(copy);
   const kind = object.kind;
   const status = STATUS[kind];
-  if (status) copy['status'] = { ...status, ...(isObject(copy['status']) ? copy['status'] : {}) };
+  if (status) copy['status'] = { ...status, ...(isObject(copy['status']) && copy['status']) };
   const spec = isObject(copy['spec']) ? copy['spec'] : undefined;
   if (!spec) return copy as unknown as KubeObject;
   if (STRATEGY[kind]) spec[STRATEGY[kind]] ??= {};

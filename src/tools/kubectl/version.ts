@@ -13,7 +13,7 @@ const RECORDED_BUILD = {
 /** Returns the fields that `kubectl version --client -o json` prints. */
 export function clientVersionOf(process: Process): ReturnType<typeof buildOf> & { major: string; minor: string } {
   const release = releaseOf(process);
-  const build = { ...buildOf(release), ...(release.has('kubectlMatchesCluster') ? {} : RECORDED_BUILD) };
+  const build = { ...buildOf(release), ...(!release.has('kubectlMatchesCluster') && RECORDED_BUILD) };
   const gitVersion = process.env[RELEASE_VARIABLE] ? release.version : build.gitVersion;
   const [major = '', minor = ''] = gitVersion.slice(1).split('.');
   return { major, minor, ...build, gitVersion };

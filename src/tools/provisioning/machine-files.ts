@@ -173,7 +173,7 @@ export function provideMachineFiles(files: Files, role: management.BootMessage['
   writeMissing(files, {
     ...everywhere,
     '/etc/machine-id': `${facts.machineId}\n`,
-    ...(isNode ? { '/run/containerd/containerd.sock': '' } : {}),
+    ...(isNode && { '/run/containerd/containerd.sock': '' }),
   });
   if (isNode && !files.stat(INSTALLED)) installNode(files);
   // The load balancer needs IP forwarding, but has no sysctl file that enables it.

@@ -86,7 +86,7 @@ export function plannedCluster(
     configuration: {
       ...defaultClusterConfiguration,
       kubernetesVersion: releaseNamed(spec.kubernetesVersion).version,
-      ...(spec.proxyMode === 'iptables' ? {} : { kubeProxy: { mode: spec.proxyMode } }),
+      ...(spec.proxyMode !== 'iptables' && { kubeProxy: { mode: spec.proxyMode } }),
       controlPlaneEndpoint: `${endpointAddress}:6443`,
       etcd:
         spec.topology === 'stacked'

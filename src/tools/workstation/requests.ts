@@ -155,7 +155,7 @@ export function createFetches(
           method,
           path,
           headers: forwardedHeaders(lowered),
-          ...(body === undefined ? {} : { body }),
+          ...(body !== undefined && { body }),
           signal: aborter.signal,
           timeoutMs: Infinity,
           repeats: OWN_CLIENTS.includes(header(lowered, 'user-agent') ?? ''),

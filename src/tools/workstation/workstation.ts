@@ -131,7 +131,7 @@ function createRuns(init: Process, startShell: StartShell, course: WorkstationCo
           input.writer.close();
         }
         const exitCode = await shell.run(line, {
-          ...(given ? { stdin: given } : {}),
+          ...(given && { stdin: given }),
           stdout: textWriter((text) => output(1, text)),
           stderr: textWriter((text) => output(2, text)),
           signal: aborter.signal,

@@ -22,7 +22,7 @@ export const kubeRbacProxy: Program = exporter(FLAGS, async (process, flags) => 
   const upstream = createHttpClient(network, clock, {
     address,
     port: Number(port),
-    ...(scheme === 'https' ? { insecureSkipVerify: true } : {}),
+    ...(scheme === 'https' && { insecureSkipVerify: true }),
   });
   const [allowed, ignored] = [flags.list('allow-paths'), flags.list('ignore-paths')];
   let reviewer: RestClient | undefined;

@@ -18,7 +18,7 @@ function collector<T extends KubeObject>(resource: Resource<T>, families: Famili
   const samplesOf = (object: T, read: Families<T>[string]): MetricSample[] => {
     const { namespace, name, uid } = object.metadata;
     // A Job's name goes into `job_name`, because Prometheus reserves the `job` label.
-    const own = { ...(namespace ? { namespace } : {}), [kind === 'job' ? 'job_name' : kind]: name, ...(kind === 'pod' ? { uid } : {}) };
+    const own = { ...(namespace && { namespace }), [kind === 'job' ? 'job_name' : kind]: name, ...(kind === 'pod' && { uid }) };
     const found = read(object) ?? 0;
     return typeof found === 'object' ? found.map(([value, labels]) => [value, { ...own, ...labels }]) : [[found, own]];
   };

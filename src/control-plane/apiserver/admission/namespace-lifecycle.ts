@@ -35,8 +35,8 @@ export const namespaceLifecycle: AdmissionPlugin = {
     const about = name ? `${formatGroupResource(resource)} "${name}"` : formatGroupResource(resource);
     const message = `${about} is forbidden: unable to create new content in namespace ${namespace} because it is being terminated`;
     throw failure(403, 'Forbidden', message, {
-      ...(name ? { name } : {}),
-      ...(kind.group ? { group: kind.group } : {}),
+      ...(name && { name }),
+      ...(kind.group && { group: kind.group }),
       kind: kind.plural,
       causes: [{ reason: 'NamespaceTerminating', message: `namespace ${namespace} is being terminated`, field: 'metadata.namespace' }],
     });

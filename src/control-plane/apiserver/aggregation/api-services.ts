@@ -61,7 +61,7 @@ function apiServiceOf({ group, version, ownSchema }: Kind, now: string): APIServ
     kind: 'APIService',
     apiVersion: 'apiregistration.k8s.io/v1',
     metadata: { name: nameOf({ group, version }), labels: { [managedLabel]: ownSchema ? 'true' : 'onstart' } },
-    spec: { ...(group ? { group } : {}), version, ...priorities },
+    spec: { ...(group && { group }), version, ...priorities },
     status: { conditions: [available] },
   };
 }

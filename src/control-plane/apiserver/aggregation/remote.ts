@@ -69,11 +69,11 @@ async function send(
     ...place,
     serverName,
     ...trusted,
-    ...(core.frontProxy ? { identity: core.frontProxy } : {}),
+    ...(core.frontProxy && { identity: core.frontProxy }),
   });
   const headers = [...request.headers, ...identityOf(user), ['host', serverName] as const];
   try {
-    const response = await client.request({ ...request, headers }, { timeoutMs, ...(signal ? { signal } : {}) });
+    const response = await client.request({ ...request, headers }, { timeoutMs, ...(signal && { signal }) });
     return { response, close: () => client.close() };
   } catch (error) {
     client.close();

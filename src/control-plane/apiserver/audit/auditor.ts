@@ -40,9 +40,9 @@ const isStream = (body: HttpAnswer['body']): body is AsyncIterable<BodyChunk> =>
 
 const userOf = ({ name, uid, groups, extra }: User): object => ({
   username: name,
-  ...(uid ? { uid } : {}),
-  ...(groups.length > 0 ? { groups } : {}),
-  ...(extra && Object.keys(extra).length > 0 ? { extra } : {}),
+  ...(uid && { uid }),
+  ...(groups.length > 0 && { groups }),
+  ...(extra && Object.keys(extra).length > 0 && { extra }),
 });
 
 function referenceOf(info: RequestInfo, sent: Partial<KubeObject> | undefined): object {
@@ -70,7 +70,7 @@ function statusOf(code: number, told: unknown): object {
 function withoutManagedFields(object: unknown): unknown {
   const { metadata, items, ...rest } = object as { metadata?: { managedFields?: unknown }; items?: unknown[] };
   const { managedFields, ...kept } = metadata ?? {};
-  return { ...rest, ...(metadata ? { metadata: kept } : {}), ...(items ? { items: items.map(withoutManagedFields) } : {}) };
+  return { ...rest, ...(metadata && { metadata: kept }), ...(items && { items: items.map(withoutManagedFields) }) };
 }
 
 export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (line: string) => void): Auditor {
@@ -99,25 +99,24 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
           requestURI: request.path,
           verb: info.verb,
           user: user ? userOf(user) : {},
-          ...(isBegun && impersonated ? { impersonatedUser: userOf(impersonated) } : {}),
+          ...(isBegun && impersonated && { impersonatedUser: userOf(impersonated) }),
           sourceIPs: [request.peer.address],
           userAgent: header(request.headers, 'user-agent') ?? '',
-          ...(info.isResource ? { objectRef: referenceOf(info, isBegun ? (sent as Partial<KubeObject> | undefined) : undefined) } : {}),
-          ...(isBegun ? { responseStatus: statusOf(answer.status, answered) } : {}),
+          ...(info.isResource && { objectRef: referenceOf(info, isBegun ? (sent as Partial<KubeObject> | undefined) : undefined) }),
+          ...(isBegun && { responseStatus: statusOf(answer.status, answered) }),
           ...(isBegun && info.isResource && sent && reaches(audited, 'Request') ? { requestObject: shown(sent) } : {}),
           ...(stage === 'ResponseComplete' && info.isResource && answered && reaches(audited, 'RequestResponse')
             ? { responseObject: shown(answered) }
             : {}),
           requestReceivedTimestamp: formatMicroTime(receivedMs),
           stageTimestamp: formatMicroTime(atMs),
-          ...(isBegun && decision
-            ? {
-                annotations: {
-                  'authorization.k8s.io/decision': decision.allowed ? 'allow' : 'forbid',
-                  'authorization.k8s.io/reason': decision.reason,
-                },
-              }
-            : {}),
+          ...(isBegun &&
+            decision && {
+              annotations: {
+                'authorization.k8s.io/decision': decision.allowed ? 'allow' : 'forbid',
+                'authorization.k8s.io/reason': decision.reason,
+              },
+            }),
         };
         write(`${formatJson(event)}\n`);
       };

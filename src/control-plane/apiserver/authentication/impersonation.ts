@@ -56,7 +56,7 @@ export function impersonatedUser(headers: HeaderPairs, caller: User, authorizer:
       throw forbidden({ group: identity.group, resource: identity.resource }, identity.name, forbiddenDetail(attributes, decision.reason));
     }
   }
-  return { ...withImpliedGroups(name, groups), ...(uid ? { uid } : {}), ...(Object.keys(extra).length ? { extra: { ...extra } } : {}) };
+  return { ...withImpliedGroups(name, groups), ...(uid && { uid }), ...(Object.keys(extra).length && { extra: { ...extra } }) };
 }
 
 export function withImpliedGroups(name: string, groups: readonly string[]): User {

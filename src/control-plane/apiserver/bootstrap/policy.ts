@@ -9,7 +9,7 @@ const split = (text: string): string[] => (text === '' ? [] : text.split(' '));
 /** Builds a rule from space-separated lists: rule('get list watch', 'apps', 'deployments'). The group 'core' stands for ''. */
 export function rule(verbs: string, groups: string, resources: string, names = ''): PolicyRule {
   const apiGroups = split(groups).map((group) => (group === 'core' ? '' : group));
-  return { verbs: split(verbs), apiGroups, resources: split(resources), ...(names ? { resourceNames: split(names) } : {}) };
+  return { verbs: split(verbs), apiGroups, resources: split(resources), ...(names && { resourceNames: split(names) }) };
 }
 
 /** Marks rules or objects as existing only in Kubernetes releases that have `change`. `inRelease` filters by the mark. */

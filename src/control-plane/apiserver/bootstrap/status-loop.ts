@@ -29,7 +29,7 @@ export async function writeCondition(
     await updateObject(
       core,
       { kind, namespace: '', name: object.metadata.name, subresource, make },
-      { ...loopbackContext(core), ...(manager ? { manager } : {}) },
+      { ...loopbackContext(core), ...(manager && { manager }) },
     );
   } catch (error) {
     // Another server updated or deleted the object first. The next check picks that up.

@@ -101,16 +101,16 @@ function legacyResources(kind: Kind): object[] {
     namespaced,
     kind: kind.kind,
     verbs: kind.verbs,
-    ...(kind.shortNames.length ? { shortNames: kind.shortNames } : {}),
-    ...(kind.categories.length ? { categories: kind.categories } : {}),
-    ...(kind.storageVersionHash ? { storageVersionHash: kind.storageVersionHash } : {}),
+    ...(kind.shortNames.length && { shortNames: kind.shortNames }),
+    ...(kind.categories.length && { categories: kind.categories }),
+    ...(kind.storageVersionHash && { storageVersionHash: kind.storageVersionHash }),
   };
   const below = [...kind.subresources].sort(bySubresource).map((subresource) => ({
     name: `${kind.plural}/${subresource.name}`,
     singularName: '',
     namespaced,
-    ...(subresource.group ? { group: subresource.group } : {}),
-    ...(subresource.version ? { version: subresource.version } : {}),
+    ...(subresource.group && { group: subresource.group }),
+    ...(subresource.version && { version: subresource.version }),
     kind: subresource.kind,
     verbs: [...subresource.verbs].sort(),
   }));
@@ -133,7 +133,7 @@ function aggregatedResource(kind: Kind): object {
     subresource: subresource.name,
     responseKind: {
       ...none,
-      ...(subresource.group ? { group: subresource.group, version: subresource.version ?? '' } : {}),
+      ...(subresource.group && { group: subresource.group, version: subresource.version ?? '' }),
       kind: subresource.kind,
     },
     verbs: [...subresource.verbs].sort(),
@@ -144,9 +144,9 @@ function aggregatedResource(kind: Kind): object {
     scope: kind.scope,
     singularResource: kind.singular,
     verbs: kind.verbs,
-    ...(kind.shortNames.length ? { shortNames: kind.shortNames } : {}),
-    ...(kind.categories.length ? { categories: kind.categories } : {}),
-    ...(subresources.length ? { subresources } : {}),
+    ...(kind.shortNames.length && { shortNames: kind.shortNames }),
+    ...(kind.categories.length && { categories: kind.categories }),
+    ...(subresources.length && { subresources }),
   };
 }
 

@@ -29,8 +29,8 @@ const aggregated =
     scope: namespaced ? 'Namespaced' : 'Cluster',
     singularResource: singularName,
     verbs,
-    ...(shortNames?.length ? { shortNames } : {}),
-    ...(categories?.length ? { categories } : {}),
+    ...(shortNames?.length && { shortNames }),
+    ...(categories?.length && { categories }),
   });
 
 /** Builds aggregated discovery entries. A version is Stale if its server isn't responding. */

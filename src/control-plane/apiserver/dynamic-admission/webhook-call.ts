@@ -125,7 +125,7 @@ export async function callWebhook(
   const uid = randomUid(core.random);
   const apiVersion = `admission.k8s.io/${webhook.admissionReviewVersions.find((version) => versions.includes(version)) ?? 'v1'}`;
   const kind = optionsOf[operation];
-  const options = kind ? { kind, apiVersion: 'meta.k8s.io/v1', ...(dryRun ? { dryRun: ['All'] } : {}) } : null;
+  const options = kind ? { kind, apiVersion: 'meta.k8s.io/v1', ...(dryRun && { dryRun: ['All'] }) } : null;
   const request = { uid, ...requestOf(attributes), object, oldObject: old, options };
   const call = (): Promise<string> => send(core, webhook, { kind: 'AdmissionReview', apiVersion, request });
   const { group, version, plural } = attributes.kind;

@@ -72,7 +72,7 @@ export function withEncryption(inner: Etcd, configured: () => readonly Encrypted
             events = response.events.map((event) => ({
               ...event,
               kv: read(event.kv),
-              ...(event.prevKv ? { prevKv: read(event.prevKv) } : {}),
+              ...(event.prevKv && { prevKv: read(event.prevKv) }),
             }));
           } catch (error) {
             watch.cancel();

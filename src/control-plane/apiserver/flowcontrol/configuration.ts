@@ -30,7 +30,7 @@ function resources(verbs: string, apiGroups: string, names: string, clusterScope
     verbs: verbs.split(' '),
     apiGroups: apiGroups.split(' ').map((group) => (group === 'core' ? '' : group)),
     resources: names.split(' '),
-    ...(clusterScope ? { clusterScope } : {}),
+    ...(clusterScope && { clusterScope }),
     namespaces: ['*'],
   };
 }
@@ -50,7 +50,7 @@ function schema(name: string, level: string, matchingPrecedence: number, method:
     spec: {
       priorityLevelConfiguration: { name: level },
       matchingPrecedence,
-      ...(method ? { distinguisherMethod: { type: method } } : {}),
+      ...(method && { distinguisherMethod: { type: method } }),
       rules,
     },
   };

@@ -48,9 +48,9 @@ const operations: Readonly<Record<Verb, Operation | undefined>> = {
 
 function parameter(name: string, where: 'query' | 'path', isVersion3: boolean): Fields {
   const type: Fields = numbers.has(name) ? { type: 'integer' } : booleans.has(name) ? { type: 'boolean' } : { type: 'string' };
-  const head = { in: where, name, ...(where === 'path' ? { required: true } : {}), uniqueItems: true };
+  const head = { in: where, name, ...(where === 'path' && { required: true }), uniqueItems: true };
   return isVersion3
-    ? { in: where, name, ...(where === 'path' ? { required: true } : {}), schema: { ...type, uniqueItems: true } }
+    ? { in: where, name, ...(where === 'path' && { required: true }), schema: { ...type, uniqueItems: true } }
     : { ...head, ...type };
 }
 
@@ -93,8 +93,8 @@ export class PathWriter {
     const groupName = capital((kind.group || 'core').split('.')[0] ?? '');
     return {
       operationId: `${verb}${groupName}${capital(kind.version)}${scope}${kind.kind}${suffix}`,
-      ...(shown.length + bodyParameter.length > 0 ? { parameters: [...bodyParameter, ...shown] } : {}),
-      ...(sends ? this.body(bodyReference, isPatch ? patchTypesOf(kind) : ['*/*']) : {}),
+      ...(shown.length + bodyParameter.length > 0 && { parameters: [...bodyParameter, ...shown] }),
+      ...(sends && this.body(bodyReference, isPatch ? patchTypesOf(kind) : ['*/*'])),
       ...this.responses(reference),
       'x-kubernetes-action': action,
       'x-kubernetes-group-version-kind': about,

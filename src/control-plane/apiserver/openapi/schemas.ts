@@ -58,7 +58,7 @@ function withoutVersion3(schema: unknown): unknown {
   const fields = schema as Fields;
   if (fields['x-kubernetes-preserve-unknown-fields'] === true || fields['nullable'] === true) {
     const { description } = fields;
-    return { ...(description === undefined ? {} : { description }), 'x-kubernetes-preserve-unknown-fields': true };
+    return { ...(description !== undefined && { description }), 'x-kubernetes-preserve-unknown-fields': true };
   }
   const below = (name: string, value: unknown): unknown =>
     name === 'properties'
@@ -148,10 +148,10 @@ export class Components {
     }
     return {
       ...this.descriptionFields(node.structName),
-      ...(required.length > 0 ? { required } : {}),
+      ...(required.length > 0 && { required }),
       type: 'object',
-      ...(Object.keys(properties).length > 0 ? { properties } : {}),
-      ...(node.isAtomic ? { 'x-kubernetes-map-type': 'atomic' } : {}),
+      ...(Object.keys(properties).length > 0 && { properties }),
+      ...(node.isAtomic && { 'x-kubernetes-map-type': 'atomic' }),
     };
   }
 

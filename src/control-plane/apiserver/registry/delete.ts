@@ -170,9 +170,9 @@ export async function deleteObject(
   if (answersObject.has(kind.plural)) return { object, isGone };
   const details = {
     name,
-    ...(kind.group ? { group: kind.group } : {}),
+    ...(kind.group && { group: kind.group }),
     kind: kind.plural,
-    ...(object.metadata.uid ? { uid: object.metadata.uid } : {}),
+    ...(object.metadata.uid && { uid: object.metadata.uid }),
   };
   return { object: successStatus(details), isGone };
 }

@@ -241,7 +241,7 @@ async function applyObject(
       kind,
       namespace,
       name,
-      ...(subresource ? { subresource } : {}),
+      ...(subresource && { subresource }),
       mayCreate: !subresource,
       ownsFields: true,
       make: (current) => {
@@ -288,7 +288,7 @@ export async function patchObject(core: Core, exchange: Exchange, kind: Kind, su
       kind,
       namespace,
       name,
-      ...(subresource ? { subresource } : {}),
+      ...(subresource && { subresource }),
       make: (current) => {
         if (!current) throw notFound({ group: kind.group, resource: kind.plural }, name);
         const patched = patch.apply(fieldsOf(current));

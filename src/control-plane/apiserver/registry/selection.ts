@@ -55,7 +55,7 @@ export function selectionOf(kind: Kind, info: RequestInfo): Selection {
     return !fields || fields.matches((field) => selectableFieldOf(kind, object as KubeObject, field) ?? '');
   };
   return {
-    scope: { ...(namespace ? { namespace } : {}), ...(name ? { name } : {}), ...(nodeName && !name ? { nodeName } : {}) },
+    scope: { ...(namespace && { namespace }), ...(name && { name }), ...(nodeName && !name && { nodeName }) },
     hasSelector: Boolean(labels ?? fields),
     matches,
   };

@@ -32,9 +32,9 @@ function userInfo(user: User): object {
   const { name, uid, groups, extra } = user;
   return {
     username: name,
-    ...(uid ? { uid } : {}),
-    ...(groups.length ? { groups } : {}),
-    ...(extra && Object.keys(extra).length ? { extra } : {}),
+    ...(uid && { uid }),
+    ...(groups.length && { groups }),
+    ...(extra && Object.keys(extra).length && { extra }),
   };
 }
 
@@ -54,13 +54,13 @@ function accessReview(core: Core, exchange: Exchange, kind: Kind, review: Review
   const other: User = {
     name: spec.user ?? '',
     groups: spec.groups ?? [],
-    ...(spec.uid ? { uid: spec.uid } : {}),
-    ...(spec.extra ? { extra: spec.extra } : {}),
+    ...(spec.uid && { uid: spec.uid }),
+    ...(spec.extra && { extra: spec.extra }),
   };
   const question = reviewAttributesOf(spec, isSelf ? exchange.user : other);
   const { allowed, reason } = core.authorizer.authorize(question);
   if (exchange.trace) exchange.trace.decision.review = recordOf(question, { allowed, reason }, core.rules);
-  review.status = { allowed, ...(reason ? { reason } : {}) };
+  review.status = { allowed, ...(reason && { reason }) };
   return review;
 }
 

@@ -34,7 +34,7 @@ async function dialError(network: Network, url: string, { identity, rootCas }: E
   const dialling = (cause: string): string => `transport: Error while dialing: ${cause}`;
   if (!port) return dialling(`dial tcp: address ${address}: missing port in address`);
   try {
-    const tls = scheme === 'https' ? { ...(identity ? { identity } : {}), rootCas } : {};
+    const tls = scheme === 'https' ? { ...(identity && { identity }), rootCas } : {};
     (await network.dial(host, Number(port), { ...tls, timeoutMs: GIVE_UP_MS })).close();
     return undefined;
   } catch (error) {

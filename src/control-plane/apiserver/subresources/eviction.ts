@@ -59,7 +59,7 @@ function budgetsOf(core: Core, kind: Kind, pod: Pod): PodDisruptionBudget[] {
 const refused = (message: string, retryAfterSeconds?: number): StatusError =>
   failure(429, 'TooManyRequests', "Cannot evict pod as it would violate the pod's disruption budget.", {
     causes: [{ reason: 'DisruptionBudget', message }],
-    ...(retryAfterSeconds ? { retryAfterSeconds } : {}),
+    ...(retryAfterSeconds && { retryAfterSeconds }),
   });
 const stillProcessed = (name: string): StatusError =>
   refused(`The disruption budget ${name} is still being processed by the server.`, RETRY_SECONDS);

@@ -33,13 +33,13 @@ function scaleOf(access: ScaleAccess, object: KubeObject): Scale {
     apiVersion: 'autoscaling/v1',
     metadata: {
       name,
-      ...(namespace ? { namespace } : {}),
-      ...(uid ? { uid } : {}),
-      ...(resourceVersion ? { resourceVersion } : {}),
-      ...(creationTimestamp ? { creationTimestamp } : {}),
+      ...(namespace && { namespace }),
+      ...(uid && { uid }),
+      ...(resourceVersion && { resourceVersion }),
+      ...(creationTimestamp && { creationTimestamp }),
     },
     spec: replicas ? { replicas } : {},
-    status: { replicas: access.statusReplicas(object), ...(selector ? { selector } : {}) },
+    status: { replicas: access.statusReplicas(object), ...(selector && { selector }) },
   };
 }
 

@@ -76,7 +76,7 @@ async function boundTo(
   if ((pod.spec?.serviceAccountName ?? '') !== account)
     throw badRequest(`cannot bind token for serviceaccount "${account}" to pod running with different serviceaccount name.`);
   const node = pod.spec?.nodeName ? await readNode(core, pod.spec.nodeName) : undefined;
-  return { ...(node ? { node: { name: node.metadata.name, uid: node.metadata.uid ?? '' } } : {}), pod: bound };
+  return { ...(node && { node: { name: node.metadata.name, uid: node.metadata.uid ?? '' } }), pod: bound };
 }
 
 function checkExpiration(seconds: number): void {
@@ -138,7 +138,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
       namespace,
       ...bound,
       serviceaccount: { name, uid: account.metadata.uid ?? '' },
-      ...(isExtended ? { warnafter: nowSeconds + seconds } : {}),
+      ...(isExtended && { warnafter: nowSeconds + seconds }),
     },
     nbf: nowSeconds,
     sub: `system:serviceaccount:${namespace}:${name}`,

@@ -41,7 +41,7 @@ export function dueTime(
     missed++;
     nextMs = nextTime(schedule, missed > MOST_MISSED ? Math.max(nextMs, nowMs - MINUTE_MS) : nextMs, zone);
   }
-  return { tooMany: missed > MOST_MISSED, ...(dueMs === undefined ? {} : { dueMs }), ...(nextMs === undefined ? {} : { nextMs }) };
+  return { tooMany: missed > MOST_MISSED, ...(dueMs !== undefined && { dueMs }), ...(nextMs !== undefined && { nextMs }) };
 }
 
 /** Builds the Job for a scheduled time. Its name ends with that time in minutes, so a retry can't create a duplicate. */
@@ -54,7 +54,7 @@ export function jobOf(cronJob: CronJob, dueMs: number): Job {
     metadata: {
       name: `${cronJob.metadata.name}-${Math.floor(dueMs / MINUTE_MS)}`,
       namespace: cronJob.metadata.namespace ?? '',
-      ...(labels ? { labels: { ...labels } } : {}),
+      ...(labels && { labels: { ...labels } }),
       annotations: { ...annotations, 'batch.kubernetes.io/cronjob-scheduled-timestamp': formatTime(dueMs) },
       creationTimestamp: formatTime(dueMs),
       ownerReferences: [newControllerRef(cronJob)],

@@ -117,7 +117,7 @@ class Pass {
 }
 
 const writeStatus = async (client: RestClient, cronJob: CronJob, { active, ...rest }: Status): Promise<void> => {
-  const status = { ...(active?.length ? { active } : {}), ...rest };
+  const status = { ...(active?.length && { active }), ...rest };
   if (!deepEqual(status, cronJob.status ?? {})) await client.updateStatus(resources.cronjobs, { ...cronJob, status });
 };
 
@@ -126,7 +126,7 @@ export async function syncCronJob(context: ManagerContext, cronJob: CronJob, own
   const { active, lastSuccessfulTime, events: jobEvents } = reviewJobs(cronJob, own);
   for (const { type, reason, message } of jobEvents) events.event(cronJob, type, reason, message);
   await cleanUp(client, events, cronJob, own);
-  const reviewed = { ...cronJob.status, active: [...active], ...(lastSuccessfulTime ? { lastSuccessfulTime } : {}) } as Status;
+  const reviewed = { ...cronJob.status, active: [...active], ...(lastSuccessfulTime && { lastSuccessfulTime }) } as Status;
   const pass = new Pass(context, cronJob, reviewed);
   try {
     return await pass.keepTime();

@@ -49,7 +49,7 @@ export function daemonPod(daemonset: DaemonSet, nodeName: string, hash: string):
   };
   spec.tolerations = daemonTolerations(template);
   const generation = daemonset.metadata.annotations?.['deprecated.daemonset.template.generation'];
-  pod.metadata.labels = { ...pod.metadata.labels, [REVISION_HASH]: hash, ...(generation ? { [GENERATION]: generation } : {}) };
+  pod.metadata.labels = { ...pod.metadata.labels, [REVISION_HASH]: hash, ...(generation && { [GENERATION]: generation }) };
   return pod;
 }
 
@@ -181,8 +181,8 @@ export function daemonsetStatus(
     desiredNumberScheduled: desired,
     numberReady: ready,
     observedGeneration: daemonset.metadata.generation ?? 0,
-    ...(updated ? { updatedNumberScheduled: updated } : {}),
-    ...(available ? { numberAvailable: available } : {}),
-    ...(desired - available ? { numberUnavailable: desired - available } : {}),
+    ...(updated && { updatedNumberScheduled: updated }),
+    ...(available && { numberAvailable: available }),
+    ...(desired - available && { numberUnavailable: desired - available }),
   };
 }

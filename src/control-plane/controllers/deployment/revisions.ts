@@ -80,7 +80,7 @@ export function newReplicaSet(deployment: Deployment, replicas: number, revision
     },
     spec: {
       replicas,
-      ...(spec?.minReadySeconds ? { minReadySeconds: spec.minReadySeconds } : {}),
+      ...(spec?.minReadySeconds && { minReadySeconds: spec.minReadySeconds }),
       selector: { ...selector, matchLabels: { ...selector.matchLabels, 'pod-template-hash': hash } },
       template: { ...template, metadata: { ...template.metadata, labels } },
     },

@@ -53,10 +53,10 @@ export function disruptionStatus(
     (pod) => !pod.metadata.deletionTimestamp && !(pod.metadata.name in disrupted) && isPodReady(pod),
   ).length;
   const status = {
-    ...(budget.status?.conditions ? { conditions: budget.status.conditions } : {}),
+    ...(budget.status?.conditions && { conditions: budget.status.conditions }),
     currentHealthy,
     desiredHealthy: desired,
-    ...(Object.keys(disrupted).length ? { disruptedPods: { ...disrupted } } : {}),
+    ...(Object.keys(disrupted).length && { disruptedPods: { ...disrupted } }),
     // Allow no disruptions while no pods are expected, so that a budget's first pods can't be evicted before they're counted.
     disruptionsAllowed: expected > 0 ? Math.max(0, currentHealthy - desired) : 0,
     expectedPods: expected,

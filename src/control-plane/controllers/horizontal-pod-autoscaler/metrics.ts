@@ -52,7 +52,7 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
   const target: ResourceTarget = {
     name,
     behavior: surroundings.behavior,
-    ...(container ? { container } : {}),
+    ...(container && { container }),
     ...(wanted.averageUtilization === undefined
       ? { averageValue: String(wanted.averageValue ?? '') }
       : { averageUtilization: wanted.averageUtilization }),
@@ -69,7 +69,7 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
     return {
       replicas,
       subject: isUtilization ? `${name} ${kind} utilization (percentage of request)` : `${name} ${kind}`,
-      status: { type, [field]: { name, ...(container ? { container } : {}), current } },
+      status: { type, [field]: { name, ...(container && { container }), current } },
     };
   } catch (error) {
     const message = `failed to get ${name} ${measure}: ${errorMessage(error)}`;

@@ -104,7 +104,7 @@ class Pass {
       events.event(this.autoscaler, 'Warning', 'FailedComputeMetricsReplicas', cause);
       return { metrics };
     }
-    return { ...(wanted ? { wanted } : {}), metrics };
+    return { ...(wanted && { wanted }), metrics };
   }
 
   private paced(replicas: number, wanted: number, nowMs: number): Paced {
@@ -157,7 +157,7 @@ class Pass {
           'FailedUpdateScale',
           `the HPA controller was unable to update the target scale: ${errorMessage(error)}`,
         );
-        return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, ...(metrics ? { metrics } : {}) };
+        return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, ...(metrics && { metrics }) };
       }
       this.memory.changes.push({ atMs: nowMs, by: desired - current });
       events.event(this.autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${desired}; reason: ${why}`);
@@ -168,7 +168,7 @@ class Pass {
         `the HPA controller was able to update the target scale to ${desired}`,
       );
     }
-    return { current, desired, ...(metrics ? { metrics } : {}) };
+    return { current, desired, ...(metrics && { metrics }) };
   }
 }
 
@@ -179,8 +179,8 @@ function statusOf({ status }: HorizontalPodAutoscaler, found: Found, conditions:
     currentReplicas: found.current || undefined,
     desiredReplicas: found.desired,
     conditions,
-    ...(found.metrics ? { currentMetrics: found.metrics.length > 0 ? found.metrics : null } : {}),
-    ...(isRescaled ? { lastScaleTime: now } : {}),
+    ...(found.metrics && { currentMetrics: found.metrics.length > 0 ? found.metrics : null }),
+    ...(isRescaled && { lastScaleTime: now }),
   };
 }
 

@@ -126,7 +126,7 @@ export const totalOf = (accounting: Pick<Accounting, 'succeeded' | 'failed' | 'u
 export function indexFields(job: Job, { succeededIndexes, failedIndexes }: Accounting): Partial<JobStatus> {
   if (!isIndexed(job)) return {};
   return {
-    ...(succeededIndexes.size ? { completedIndexes: formatIndexes(succeededIndexes) } : {}),
-    ...(job.spec?.backoffLimitPerIndex !== undefined ? { failedIndexes: formatIndexes(failedIndexes) } : {}),
+    ...(succeededIndexes.size && { completedIndexes: formatIndexes(succeededIndexes) }),
+    ...(job.spec?.backoffLimitPerIndex !== undefined && { failedIndexes: formatIndexes(failedIndexes) }),
   };
 }

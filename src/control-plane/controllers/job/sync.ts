@@ -53,16 +53,16 @@ function jobStatus(job: Job, accounting: Accounting, pods: readonly Pod[], verdi
   const isComplete = conditions.some(({ type, status }) => type === 'Complete' && status === 'True');
   const startTime = job.spec?.suspend ? undefined : ((job.status?.startTime as string | undefined) ?? now);
   const uncounted = {
-    ...(accounting.uncountedSucceeded.length ? { succeeded: [...accounting.uncountedSucceeded] } : {}),
-    ...(accounting.uncountedFailed.length ? { failed: [...accounting.uncountedFailed] } : {}),
+    ...(accounting.uncountedSucceeded.length && { succeeded: [...accounting.uncountedSucceeded] }),
+    ...(accounting.uncountedFailed.length && { failed: [...accounting.uncountedFailed] }),
   };
   return {
-    ...(conditions.length ? { conditions } : {}),
-    ...(startTime ? { startTime } : {}),
-    ...(isComplete ? { completionTime: (job.status?.completionTime as string | undefined) ?? now } : {}),
-    ...(active.length ? { active: active.length } : {}),
-    ...(accounting.succeeded ? { succeeded: accounting.succeeded } : {}),
-    ...(accounting.failed ? { failed: accounting.failed } : {}),
+    ...(conditions.length && { conditions }),
+    ...(startTime && { startTime }),
+    ...(isComplete && { completionTime: (job.status?.completionTime as string | undefined) ?? now }),
+    ...(active.length && { active: active.length }),
+    ...(accounting.succeeded && { succeeded: accounting.succeeded }),
+    ...(accounting.failed && { failed: accounting.failed }),
     ...indexFields(job, accounting),
     terminating,
     uncountedTerminatedPods: uncounted,

@@ -49,6 +49,6 @@ export function replicaStatus(
     replicas: active.length,
     ...Object.fromEntries(Object.entries(counts).filter(([, count]) => count > 0)),
     observedGeneration: owner.metadata.generation ?? 0,
-    ...(conditions.length ? { conditions } : {}),
+    ...(conditions.length && { conditions }),
   } as ReplicaStatus;
 }

@@ -40,7 +40,7 @@ export function resolvePorts(service: Service, pod: Pod): ResolvedPort[] {
         name: servicePort.name ?? '',
         port,
         protocol: (servicePort.protocol ?? 'TCP') as ResolvedPort['protocol'],
-        ...(servicePort.appProtocol ? { appProtocol: servicePort.appProtocol } : {}),
+        ...(servicePort.appProtocol && { appProtocol: servicePort.appProtocol }),
       },
     ];
   });

@@ -37,7 +37,7 @@ function situationOf(set: StatefulSet, pods: readonly Pod[]): Situation {
   };
 }
 
-const wait = (ms: number | undefined): StatefulSetPlan => ({ create: [], remove: [], ...(ms ? { waitMs: ms } : {}) });
+const wait = (ms: number | undefined): StatefulSetPlan => ({ create: [], remove: [], ...(ms && { waitMs: ms }) });
 
 /** Plans the next step for podManagementPolicy OrderedReady, where the first missing or unavailable pod blocks all later ones. */
 function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: Situation, nowMs: number): StatefulSetPlan | undefined {
@@ -103,10 +103,10 @@ export function statusOf(
   return {
     observedGeneration: set.metadata.generation ?? 0,
     replicas,
-    ...(readyReplicas > 0 ? { readyReplicas } : {}),
+    ...(readyReplicas > 0 && { readyReplicas }),
     availableReplicas: count((pod) => isRunningAndReady(pod) && untilAvailableMs(pod, set.spec?.minReadySeconds ?? 0, nowMs) === 0),
-    ...(currentReplicas > 0 ? { currentReplicas } : {}),
-    ...(updatedReplicas > 0 ? { updatedReplicas } : {}),
+    ...(currentReplicas > 0 && { currentReplicas }),
+    ...(updatedReplicas > 0 && { updatedReplicas }),
     currentRevision: isUpdated ? updateName : currentName,
     updateRevision: updateName,
     collisionCount: set.status?.collisionCount ?? 0,

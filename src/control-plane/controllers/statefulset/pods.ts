@@ -35,7 +35,7 @@ export function claimsOf(set: StatefulSet, podName: string): PersistentVolumeCla
       namespace: set.metadata.namespace ?? '',
       labels: { ...template.metadata.labels, ...(set.spec?.selector.matchLabels as Record<string, string> | undefined) },
     },
-    ...(template.spec ? { spec: structuredClone(template.spec) } : {}),
+    ...(template.spec && { spec: structuredClone(template.spec) }),
   }));
 }
 
@@ -57,7 +57,7 @@ export function podOf(set: StatefulSet, ordinal: number, template: PodTemplateSp
     spec: {
       ...pod.spec!,
       hostname: name,
-      ...(set.spec?.serviceName ? { subdomain: set.spec.serviceName } : {}),
+      ...(set.spec?.serviceName && { subdomain: set.spec.serviceName }),
       volumes: [
         ...claims.map(({ metadata: { name: volume } }) => ({
           name: volume,

@@ -62,12 +62,10 @@ export class Endpoint {
     const options: DialOptions = {
       timeoutMs: dialTimeoutMs,
       userTimeoutMs: settings.keepAliveTimeoutMs ?? 10_000,
-      ...(scheme === 'https'
-        ? {
-            ...(identity ? { identity } : {}),
-            ...(settings.insecureSkipVerify ? { insecureSkipVerify: true } : { rootCas: rootCas ?? [] }),
-          }
-        : {}),
+      ...(scheme === 'https' && {
+        ...(identity && { identity }),
+        ...(settings.insecureSkipVerify ? { insecureSkipVerify: true } : { rootCas: rootCas ?? [] }),
+      }),
     };
     // Dial errors get their own type, because a write can only be retried safely if it was never sent.
     const dialling: Network = {

@@ -74,7 +74,7 @@ export async function openWatch(
   };
   let created: etcd.WatchResponse;
   try {
-    await stream.send({ create: { ...request, ...(options.requireLeader ? { requireLeader: true } : {}) } });
+    await stream.send({ create: { ...request, ...(options.requireLeader && { requireLeader: true }) } });
     created = await confirmation(stream, clock, options.timeoutMs);
     if (created.canceled) throw ended(created);
   } catch (error) {

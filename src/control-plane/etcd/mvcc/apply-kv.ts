@@ -28,13 +28,13 @@ function put({ store, lessor }: KeySpace, request: etcd.PutRequest, headerAt: He
   const lease = request.ignoreLease && before ? before.lease : (request.lease ?? NO_LEASE);
   const prevKv = store.put(request.key, value, lease);
   lessor.attach(request.key, lease);
-  return { header: headerAt(store.writeRevision), ...(request.prevKv && prevKv ? { prevKv } : {}) };
+  return { header: headerAt(store.writeRevision), ...(request.prevKv && prevKv && { prevKv }) };
 }
 
 function deleteRange({ store, lessor }: KeySpace, request: etcd.DeleteRangeRequest, headerAt: HeaderAt): etcd.DeleteRangeResponse {
   const prevKvs = store.deleteRange(keyRange(request.key, request.rangeEnd));
   for (const { key } of prevKvs) lessor.attach(key, NO_LEASE);
-  return { header: headerAt(store.writeRevision), deleted: prevKvs.length, ...(request.prevKv ? { prevKvs } : {}) };
+  return { header: headerAt(store.writeRevision), deleted: prevKvs.length, ...(request.prevKv && { prevKvs }) };
 }
 
 /** Applies a put. Call it between `beginWrite` and `endWrite`. Throws `leaseNotFound` or `keyNotFound`. */

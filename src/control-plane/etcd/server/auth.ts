@@ -50,7 +50,7 @@ async function authenticate(member: EtcdMember, crypto: Crypto, name: string, pa
 }
 
 export function authMethods(member: EtcdMember, crypto: Crypto) {
-  const change = (auth: AuthChange, { caller }: GuardedCall): Answer => member.propose({ auth, ...(caller ? { caller } : {}) });
+  const change = (auth: AuthChange, { caller }: GuardedCall): Answer => member.propose({ auth, ...(caller && { caller }) });
   /** Checks that the caller may read auth data. Administrators may read all of it, and other users only their own user and roles. */
   const read = async (call: GuardedCall, isOwn: boolean): Promise<void> => {
     await member.linearize();

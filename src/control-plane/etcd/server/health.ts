@@ -89,7 +89,7 @@ function versionsOf({ settings: { release }, state }: EtcdMember): Record<string
   return {
     etcdserver: etcdVersionOf(release).version,
     etcdcluster: minor ? `${minor}.0` : 'not_decided',
-    ...(release.has('etcdStorageVersion') ? { storage: minor ? `${minor}.0` : 'unknown' } : {}),
+    ...(release.has('etcdStorageVersion') && { storage: minor ? `${minor}.0` : 'unknown' }),
   };
 }
 

@@ -106,10 +106,7 @@ export function leaseMethods(member: EtcdMember, leader: LeaderClient) {
       return granted;
     },
     async 'Lease/LeaseRevoke'({ id }: { readonly id: string }, { caller, peer }: GuardedCall): Promise<{ header: etcd.ResponseHeader }> {
-      const revoked = await member.propose<{ header: etcd.ResponseHeader }>(
-        { leaseRevoke: { id }, ...(caller ? { caller } : {}) },
-        { peer },
-      );
+      const revoked = await member.propose<{ header: etcd.ResponseHeader }>({ leaseRevoke: { id }, ...(caller && { caller }) }, { peer });
       member.metrics.leasesRevoked.add();
       return revoked;
     },

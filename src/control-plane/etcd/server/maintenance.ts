@@ -122,6 +122,6 @@ export async function serveSnapshot(member: EtcdMember, stream: RpcStream<never,
   let remainingBytes = utf8Length(text);
   for (const blob of chunksOf(text, SNAPSHOT_CHUNK_CHARACTERS)) {
     remainingBytes -= utf8Length(blob);
-    await stream.send({ remainingBytes, blob, ...(version ? { version } : {}) });
+    await stream.send({ remainingBytes, blob, ...(version && { version }) });
   }
 }

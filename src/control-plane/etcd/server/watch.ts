@@ -215,7 +215,7 @@ class WatchStream {
       pieces.at(-1)!.push(event);
       bytes += size;
     }
-    return pieces.map((piece, at) => ({ ...response, events: piece, ...(at < pieces.length - 1 ? { fragment: true } : {}) }));
+    return pieces.map((piece, at) => ({ ...response, events: piece, ...(at < pieces.length - 1 && { fragment: true }) }));
   }
 
   /** Sends progress notifications to the idle watches that requested them. */

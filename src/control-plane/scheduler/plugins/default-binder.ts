@@ -12,7 +12,7 @@ export function defaultBinder({ client }: Handle): Plugin {
       const binding: Binding = {
         apiVersion: 'v1',
         kind: 'Binding',
-        metadata: { name, ...(namespace ? { namespace } : {}), ...(uid ? { uid } : {}) },
+        metadata: { name, ...(namespace && { namespace }), ...(uid && { uid }) },
         target: { kind: 'Node', name: nodeName },
       };
       try {

@@ -86,7 +86,7 @@ const httpdProgram: Program = async (process) => {
         ['server', `Apache/${version} (Unix)`],
         ['content-length', String(bytes)],
       ];
-      return { ...given, headers: [...headers, ...given.headers], ...(request.method === 'HEAD' ? { body: '' } : {}) };
+      return { ...given, headers: [...headers, ...given.headers], ...(request.method === 'HEAD' && { body: '' }) };
     }),
     (error) => process.telemetry.log('error', String(error)),
   );

@@ -221,7 +221,7 @@ function kindOfVersion(crd: CustomResourceDefinition, version: Version, storageV
     selectableFields: selectable(version),
     storedForm: storedFormOf(crd, version),
     cachedOnDemand: true,
-    ...(version.deprecated ? { deprecation } : {}),
+    ...(version.deprecated && { deprecation }),
   });
 }
 

@@ -67,7 +67,7 @@ function validateFields(
 /** Returns the object as CEL rules see it, with only `name` and `generateName` in its metadata. */
 function visibleToRules(object: KubeObject): object {
   const { name, generateName } = object.metadata;
-  return { ...object, metadata: { ...(name ? { name } : {}), ...(generateName ? { generateName } : {}) } };
+  return { ...object, metadata: { ...(name && { name }), ...(generateName && { generateName }) } };
 }
 
 /** Validates a custom resource, or an update from `old`, except for its ObjectMeta. */

@@ -148,8 +148,8 @@ export function fromV1(object: HorizontalPodAutoscalerV1): HorizontalPodAutoscal
     ...(object as KubeObject),
     apiVersion: 'autoscaling/v2',
     metadata: withAnnotations(object.metadata, {}),
-    spec: { ...spec, ...(metrics.length ? { metrics } : {}), ...(behavior ? { behavior } : {}) },
-    status: { ...status, ...(currentReplicas ? { currentReplicas } : {}), currentMetrics, ...(conditions ? { conditions } : {}) },
+    spec: { ...spec, ...(metrics.length && { metrics }), ...(behavior ? { behavior } : {}) },
+    status: { ...status, ...(currentReplicas && { currentReplicas }), currentMetrics, ...(conditions ? { conditions } : {}) },
   } as HorizontalPodAutoscaler;
 }
 
@@ -176,7 +176,7 @@ export function toV1(stored: KubeObject): HorizontalPodAutoscalerV1 {
       'current-metrics': listText(currentMetrics?.map((metric) => metricToV1(metric, 'current'))),
       metrics: listText(metrics.filter((metric) => !isCpuUtilization(metric)).map((metric) => metricToV1(metric, 'target'))),
     }),
-    spec: { ...spec, ...(percentage === undefined ? {} : { targetCPUUtilizationPercentage: percentage }) },
-    status: { currentReplicas: 0, ...status, ...(current === undefined ? {} : { currentCPUUtilizationPercentage: current }) },
+    spec: { ...spec, ...(percentage !== undefined && { targetCPUUtilizationPercentage: percentage }) },
+    status: { currentReplicas: 0, ...status, ...(current !== undefined && { currentCPUUtilizationPercentage: current }) },
   } as HorizontalPodAutoscalerV1;
 }

@@ -95,11 +95,11 @@ function toCore(object: EventsV1Event): Event {
     kind: 'Event',
     apiVersion: 'v1',
     involvedObject: regarding ?? {},
-    ...(note === undefined ? {} : { message: note }),
+    ...(note !== undefined && { message: note }),
     source: deprecatedSource ?? {},
     firstTimestamp: deprecatedFirstTimestamp ?? null,
     lastTimestamp: deprecatedLastTimestamp ?? null,
-    ...(deprecatedCount === undefined ? {} : { count: deprecatedCount }),
+    ...(deprecatedCount !== undefined && { count: deprecatedCount }),
     reportingComponent: reportingController ?? '',
     reportingInstance: object.reportingInstance ?? '',
   } as unknown as Event;
@@ -114,13 +114,13 @@ function fromCore(stored: KubeObject): EventsV1Event {
     kind: 'Event',
     apiVersion: 'events.k8s.io/v1',
     regarding: involvedObject,
-    ...(message === undefined ? {} : { note: message }),
-    ...(reportingComponent ? { reportingController: reportingComponent } : {}),
-    ...(reportingInstance ? { reportingInstance } : {}),
+    ...(message !== undefined && { note: message }),
+    ...(reportingComponent && { reportingController: reportingComponent }),
+    ...(reportingInstance && { reportingInstance }),
     deprecatedSource: source,
     deprecatedFirstTimestamp: firstTimestamp,
     deprecatedLastTimestamp: lastTimestamp,
-    ...(count === undefined ? {} : { deprecatedCount: count }),
+    ...(count !== undefined && { deprecatedCount: count }),
   } as unknown as EventsV1Event;
 }
 

@@ -20,7 +20,7 @@ export function podSpecDifference(before: PodSpec, now: PodSpec, release: Releas
 
 /** Formats a pod template as an error's invalid value. */
 export function goPodTemplate(template: PodTemplateSpec): GoValue {
-  return goSyntax('PodTemplateSpec', { ...template, ...(template.spec ? { spec: internalSpec(template.spec) } : {}) });
+  return goSyntax('PodTemplateSpec', { ...template, ...(template.spec && { spec: internalSpec(template.spec) }) });
 }
 
 export function claimSpecDifference(before: object, now: object, release: Release): string {

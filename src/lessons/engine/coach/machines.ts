@@ -91,7 +91,7 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   const others = faults.filter(({ name }) => ![...TAKES_DOWN, ...OF_COMPONENTS].includes(name));
   const faulty = others.flatMap((play) => (play.do === 'fault' ? (textOf(play.machine) ?? '') : []));
   return {
-    ...(machine && component && isOnly && isChecked ? { only: { machine, component } } : {}),
+    ...(machine && component && isOnly && isChecked && { only: { machine, component } }),
     free: targets.every((machine) => blocksText(step.text, textOf).includes(machine)) ? targets : 'all',
     down: [...new Set(ways.flat().flatMap((play) => (takesDown(play) && 'machine' in play ? (textOf(play.machine) ?? []) : [])))],
     downMax: Math.max(...ways.map((plays) => plays.filter(takesDown).length)) + shutdowns,
@@ -116,7 +116,7 @@ export function machineDeparture(
   step: number,
 ): Departure {
   const reset = { do: 'reset', step } as const;
-  const end = (name: string): Play => ({ do: 'end', name, machine: [machine], ...(component ? { component } : {}) });
+  const end = (name: string): Play => ({ do: 'end', name, machine: [machine], ...(component && { component }) });
   if (state === 'stopped') return { kind: 'component', machine, component: component!, state, fix: { do: 'start', play: end('stop') } };
   if (state === 'frozen' && component)
     return { kind: 'component', machine, component, state, fix: { do: 'unfreeze', play: end('freeze') } };

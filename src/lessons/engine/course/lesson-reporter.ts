@@ -71,9 +71,9 @@ export class LessonReporter {
       this.options.classroom.emit({
         id: session.lesson.id,
         step: Math.min(step + 1, session.lesson.steps.length),
-        ...(guided === undefined ? {} : { check: guided }),
+        ...(guided !== undefined && { check: guided }),
         done: phase === 'finished',
-        ...(yourTurn === 'passed' ? { yourTurn } : {}),
+        ...(yourTurn === 'passed' && { yourTurn }),
       });
     }
     // A reload must not give the learner another first answer, or forget a hint.

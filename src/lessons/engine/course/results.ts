@@ -26,9 +26,9 @@ function resultOf({ seed, passed, isDone, yourTurn, spentMs, atMs }: LessonProgr
     steps: passed.map(({ isSkipped = false, isDisturbed, tries, outcomes, checks, seconds }, at) => ({
       step: at + 1,
       skipped: isSkipped,
-      ...(isDisturbed ? { disturbed: true } : {}),
-      ...(tries ? { tries } : {}),
-      guesses: outcomes.map(({ row, said, truth, isRight }) => ({ ...(row === '' ? {} : { row }), said, truth, right: isRight })),
+      ...(isDisturbed && { disturbed: true }),
+      ...(tries && { tries }),
+      guesses: outcomes.map(({ row, said, truth, isRight }) => ({ ...(row !== '' && { row }), said, truth, right: isRight })),
       checks: isSkipped ? [] : checks,
       labSeconds: seconds,
     })),

@@ -29,7 +29,7 @@ export function readCluster(field: Field): Partial<ClusterSpec> {
     ...(field.data() as Partial<ClusterSpec>),
     // YAML parses an unquoted version as a number.
     ...(fields.kubernetesVersion && { kubernetesVersion: fields.kubernetesVersion.text() }),
-    ...(extraArgs ? { extraArgs: Object.fromEntries(extraArgs) } : {}),
+    ...(extraArgs && { extraArgs: Object.fromEntries(extraArgs) }),
   };
   const [wrong] = whySpecInvalid(completeSpec(spec));
   return wrong === undefined ? spec : (fields[wrong.split(':')[0]!] ?? field).fail(`there can be no such cluster: ${wrong}`);

@@ -36,6 +36,6 @@ export function readOutput(field: Field): Output {
     ...(marks && { marks: marks.list().map(readMark) }),
     fails: fields.fails?.flag() ?? false,
     runsUntilStopped: fields['runs-until-stopped']?.flag() ?? false,
-    ...(ready ? { ready: { when: readExpression(ready.text(), ready.place), says: field.need(fields, 'waiting').text() } } : {}),
+    ...(ready && { ready: { when: readExpression(ready.text(), ready.place), says: field.need(fields, 'waiting').text() } }),
   };
 }

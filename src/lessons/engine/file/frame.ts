@@ -48,6 +48,6 @@ export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }
     ...(shown === lessonScene.show ? lessonScene : { show: shown }),
     ...Object.fromEntries(Object.entries(names).map(([name, value]) => [name, readTemplate(value.text(), value.place)])),
     ...(large && { large: large.oneOf(['terminal', 'scene'] as const) }),
-    ...(replay ? { replay: replay.oneOf(REPLAYS) } : {}),
+    ...(replay && { replay: replay.oneOf(REPLAYS) }),
   };
 }

@@ -80,7 +80,7 @@ export function readCommonHead(
     id: readDetail(fields.id, readId) ?? idOf(path, title),
     title,
     minutes: readDetail(fields.minutes, (field) => field.number(1)) ?? Math.ceil(text.split(/\s+/).length / WORDS_PER_MINUTE),
-    ...(ownPart ? { ownPart } : {}),
-    ...(lang ? { lang } : {}),
+    ...(ownPart && { ownPart }),
+    ...(lang && { lang }),
   };
 }

@@ -31,9 +31,9 @@ function readFault(kind: 'fault' | 'end', field: Field): Play {
     do: kind,
     name,
     machine: fault.of === 'cluster' && !fields.machine ? [] : template(field.need(fields, 'machine')),
-    ...(fields.component ? { component: fields.component.text() } : {}),
-    ...(fields.other ? { other: template(fields.other) } : {}),
-    ...(latencyMs === undefined ? {} : { latencyMs }),
+    ...(fields.component && { component: fields.component.text() }),
+    ...(fields.other && { other: template(fields.other) }),
+    ...(latencyMs !== undefined && { latencyMs }),
   };
 }
 
@@ -47,8 +47,8 @@ function readRequest(field: Field): Play {
     method,
     path: readTemplate(path, line.place),
     contentType: fields.type?.text() ?? (method === 'PATCH' ? 'application/merge-patch+json' : 'application/json'),
-    ...(fields.body ? { body: fields.body.data() } : {}),
-    ...(fields.agent ? { agent: fields.agent.text() } : {}),
+    ...(fields.body && { body: fields.body.data() }),
+    ...(fields.agent && { agent: fields.agent.text() }),
   };
 }
 
@@ -66,7 +66,7 @@ function readPlay(field: Field): Play {
   }
   if (names.includes('wait')) {
     const { wait, until } = field.fields('wait', 'until');
-    return { do: 'wait', ms: readDuration(wait!), ...(until ? { until: readExpression(until.text(), until.place) } : {}) };
+    return { do: 'wait', ms: readDuration(wait!), ...(until && { until: readExpression(until.text(), until.place) }) };
   }
   if (names.includes('guess')) {
     const guess = field.need(field.fields('guess'), 'guess');

@@ -48,7 +48,7 @@ function headOf(fields: Fields, { id, title, minutes, ...own }: ReturnType<typeo
     question: readDetail(fields.question, asText) ?? '',
     minutes,
     part: PARTS.find((part) => part === own.ownPart) ?? 'control-plane',
-    ...(core ? { core } : {}),
+    ...(core && { core }),
     about: readDetail(fields.about, asTexts) ?? [],
     ...own,
   };
@@ -61,8 +61,8 @@ function readCheck(id: string, field: Field, known: readonly string[]): Check {
   return {
     ...readCommonCheck(id, field, fields),
     holdsMs: readOptional(fields.holds, readDuration) ?? 0,
-    ...(fields.never ? { never: readExpression(fields.never.text(), fields.never.place) } : {}),
-    ...(after === undefined ? {} : { after }),
+    ...(fields.never && { never: readExpression(fields.never.text(), fields.never.place) }),
+    ...(after !== undefined && { after }),
   };
 }
 

@@ -81,8 +81,8 @@ function readCheck([id, field]: readonly [string, Field]): TaskCheck {
     points: points?.number(1) ?? (penalty ? 0 : 1),
     penalty: penalty?.number(1) ?? 0,
     ...(holds && { holdsMs: readDuration(holds) }),
-    ...(missed ? { missed: line(missed) } : {}),
-    ...(mark ? { mark: mark.text() } : {}),
+    ...(missed && { missed: line(missed) }),
+    ...(mark && { mark: mark.text() }),
   };
 }
 

@@ -78,8 +78,8 @@ function withOutputs(translated: readonly Block[], original: readonly Block[], o
     if (!command?.output) return plain;
     const labels = {
       ...(marks && { marks: marksIn(marks, label('marks')) }),
-      ...(mark ? { mark: { ...mark, says: label('says').text() } } : {}),
-      ...(ready ? { ready: { ...ready, says: label('waiting').text() } } : {}),
+      ...(mark && { mark: { ...mark, says: label('says').text() } }),
+      ...(ready && { ready: { ...ready, says: label('waiting').text() } }),
     };
     return { ...block, output: { ...command.output, ...labels } };
   });
@@ -112,10 +112,10 @@ function stepIn<S extends Step>(
     before: blocksBefore({ text, fenced }),
     hints: hints.map((hint, at) => ({ ...hint, text: withOutputs(hint.text, step.hints[at]!.text, outputs, head) })),
     why: withOutputs(why, step.why, outputs, head),
-    ...(step.guess && guess ? { guess: guessIn(step.guess, guess) } : {}),
-    ...(review ? { review: readReviewQuestion(review) } : {}),
-    ...(step.act && act ? { act: { ...step.act, says: says(act.need(act.fields('says'), 'says')) } } : {}),
-    ...(checks ? { checks: translateChecks(step.checks, checks) } : {}),
+    ...(step.guess && guess && { guess: guessIn(step.guess, guess) }),
+    ...(review && { review: readReviewQuestion(review) }),
+    ...(step.act && act && { act: { ...step.act, says: says(act.need(act.fields('says'), 'says')) } }),
+    ...(checks && { checks: translateChecks(step.checks, checks) }),
   };
 }
 
@@ -168,6 +168,6 @@ function translatePlain(lesson: Lesson, text: string, start: Place): Lesson {
     ...frame,
     introduction,
     steps: lesson.steps.map((step, index) => translate(step, steps[index]!)),
-    ...(lesson.yourTurn ? { yourTurn: translate(lesson.yourTurn, steps.at(-1)!) } : {}),
+    ...(lesson.yourTurn && { yourTurn: translate(lesson.yourTurn, steps.at(-1)!) }),
   };
 }

@@ -64,7 +64,7 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     const subresource = SUBRESOURCES[/^\/([^/?]*)/.exec(request.path)?.[1] ?? ''] ?? 'proxy';
     const { username: user, uid, groups } = caller;
     const resourceAttributes = { verb, version: 'v1', resource: 'nodes', subresource, name: settings.nodeName };
-    const spec = { user, ...(uid ? { uid } : {}), groups, resourceAttributes };
+    const spec = { user, ...(uid && { uid }), groups, resourceAttributes };
     const review = await ask<{ allowed?: boolean }>('authorization.k8s.io', 'SubjectAccessReview', spec);
     if (review?.allowed) return undefined;
     return text(403, `Forbidden (user=${user}, verb=${verb}, resource=nodes, subresource(s)=[${subresource}])`);

@@ -102,7 +102,7 @@ export function configz(settings: KubeletSettings): { kubeletconfig: unknown } {
   const hidden = ['apiVersion', 'kind', ...unknownFields(file)];
   const given = {
     ...Object.fromEntries(Object.entries(file).filter(([name]) => !hidden.includes(name))),
-    ...(settings.requestsServingCertificate ? {} : { tlsCertFile: settings.certificatePath, tlsPrivateKeyFile: settings.keyPath }),
+    ...(!settings.requestsServingCertificate && { tlsCertFile: settings.certificatePath, tlsPrivateKeyFile: settings.keyPath }),
     cgroupDriver: settings.cgroupDriver,
     containerRuntimeEndpoint: settings.runtimeEndpoint,
     evictionHard: {

@@ -104,7 +104,7 @@ async function exec(
     stdout: on('stdout', 'output'),
     stderr: on('stderr', 'error'),
     tty: flag(query, 'tty'),
-    ...(attach ? { attach: true } : {}),
+    ...(attach && { attach: true }),
   };
   return {
     status: 101,

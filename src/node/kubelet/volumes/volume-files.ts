@@ -103,10 +103,10 @@ export async function volumeContent(
       if (source.downwardAPI) downward(source.downwardAPI.items, mode);
       if (!source.serviceAccountToken) continue;
       const { audience, expirationSeconds, path } = source.serviceAccountToken;
-      const issued = await reader().token(pod, { ...(audience ? { audience } : {}), expirationSeconds: expirationSeconds ?? 3600 });
+      const issued = await reader().token(pod, { ...(audience && { audience }), expirationSeconds: expirationSeconds ?? 3600 });
       const uid = commonUserOf(pod);
       const isPrivate = uid !== undefined || pod.spec?.securityContext?.fsGroup !== undefined;
-      files.set(path, { content: issued, mode: isPrivate ? 0o600 : mode, ...(uid === undefined ? {} : { uid }) });
+      files.set(path, { content: issued, mode: isPrivate ? 0o600 : mode, ...(uid !== undefined && { uid }) });
     }
   } else return undefined;
   return files;

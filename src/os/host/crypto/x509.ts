@@ -124,7 +124,7 @@ export function readName(value: DerValue): DistinguishedName {
   const organizations = attributes.flatMap(([letters, text]) => (letters === 'O' ? [text] : []));
   const commonName = attributes.findLast(([letters]) => letters === 'CN')?.[1] ?? '';
   const isPlain = attributes.every(([letters], at) => letters === (at === attributes.length - 1 ? 'CN' : 'O'));
-  return { commonName, organizations, ...(isPlain ? {} : { attributes }) };
+  return { commonName, organizations, ...(!isPlain && { attributes }) };
 }
 
 /** Parses extensions. `value` is the context tag or set that wraps their sequence. */

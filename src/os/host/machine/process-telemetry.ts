@@ -26,7 +26,7 @@ export function createTelemetry(
         level,
         message,
         atMs: clock.monotonicMs(),
-        ...(attributes ? { attributes } : {}),
+        ...(attributes && { attributes }),
         ...(unit && { unit, pid }),
       }),
     publishState: (name, state, facts) => recorder.publishState(name, state, facts),

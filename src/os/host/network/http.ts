@@ -195,11 +195,11 @@ export function createHttpClient(network: Pick<Network, 'dial'>, clock: Clock, t
     if (kept) return kept;
     const dialled = network
       .dial(target.address, target.port, {
-        ...(target.identity ? { identity: target.identity } : {}),
-        ...(target.rootCas ? { rootCas: target.rootCas } : {}),
-        ...(target.serverName ? { serverName: target.serverName } : {}),
-        ...(target.insecureSkipVerify ? { insecureSkipVerify: true } : {}),
-        ...(target.verifiesLikeCurl ? { verifiesLikeCurl: true } : {}),
+        ...(target.identity && { identity: target.identity }),
+        ...(target.rootCas && { rootCas: target.rootCas }),
+        ...(target.serverName && { serverName: target.serverName }),
+        ...(target.insecureSkipVerify && { insecureSkipVerify: true }),
+        ...(target.verifiesLikeCurl && { verifiesLikeCurl: true }),
         traceparent: target.traceparent,
         timeoutMs: Math.min(timeoutMs, 30_000),
       })

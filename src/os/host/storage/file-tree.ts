@@ -233,7 +233,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       ...(backedBy && options.stores && { backing: backedBy }),
       content: content(found.node),
       // Update the cached size, so that appending to a long log doesn't measure it again.
-      ...(appended !== undefined && found.node && !oldBacking ? { countedBytes: sizeOf(found.node) + byteLength(appended) } : {}),
+      ...(appended !== undefined && found.node && !oldBacking && { countedBytes: sizeOf(found.node) + byteLength(appended) }),
       mode: mode ?? found.node?.mode ?? 0o644,
       modifiedMs: options.nowMs(),
       uid,

@@ -234,7 +234,7 @@ export class ExpressionParser {
       case 'getline': {
         const target = this.getlineTarget();
         const file = this.accept('<') ? this.primary() : undefined;
-        return { type: 'getline', ...(target ? { target } : {}), ...(file ? { file } : {}) };
+        return { type: 'getline', ...(target && { target }), ...(file && { file }) };
       }
     }
     this.at--;

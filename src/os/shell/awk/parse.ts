@@ -53,7 +53,7 @@ class Parser extends ExpressionParser {
       to = this.expression();
     }
     const action = this.is('{') ? this.block() : undefined;
-    return { kind: to ? 'range' : 'when', from, ...(to ? { to } : {}), ...(action ? { action } : {}) };
+    return { kind: to ? 'range' : 'when', from, ...(to && { to }), ...(action && { action }) };
   }
 
   private block(): Statement {
@@ -126,7 +126,7 @@ class Parser extends ExpressionParser {
     const step = this.is(')') ? undefined : this.simple();
     this.expect(')');
     const body = this.body();
-    return { type: 'for', body, ...(first ? { first } : {}), ...(condition ? { condition } : {}), ...(step ? { step } : {}) };
+    return { type: 'for', body, ...(first && { first }), ...(condition && { condition }), ...(step && { step }) };
   }
 
   private get isAtEnd(): boolean {
@@ -142,11 +142,11 @@ class Parser extends ExpressionParser {
     }
     if (this.is('exit', 'return')) {
       this.at++;
-      return { type: text as 'exit', ...(this.isAtEnd ? {} : { value: this.expression() }) };
+      return { type: text as 'exit', ...(!this.isAtEnd && { value: this.expression() }) };
     }
     if (this.accept('delete')) {
       const name = this.next().text;
-      return { type: 'delete', name, ...(this.accept('[') ? { keys: this.list(']') } : {}) };
+      return { type: 'delete', name, ...(this.accept('[') && { keys: this.list(']') }) };
     }
     return { type: 'expression', value: this.expression() };
   }

@@ -86,7 +86,7 @@ export function* pathsOf(filter: Filter, value: unknown, scope: Scope): Generato
 
 const below = (item: Item, key: unknown): Item => ({
   value: valueAt(item.value, key),
-  ...(item.path ? { path: [...item.path, key] } : {}),
+  ...(item.path && { path: [...item.path, key] }),
 });
 
 function* iterate(item: Item): Generator<Item> {

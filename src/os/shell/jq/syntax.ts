@@ -218,7 +218,7 @@ class Parser {
     if (this.accept(':')) {
       const to = this.is(']') ? undefined : this.pipe();
       this.expect(']');
-      return { type: 'slice', of, from: key, ...(to ? { to } : {}) };
+      return { type: 'slice', of, from: key, ...(to && { to }) };
     }
     this.expect(']');
     return { type: 'index', of, key };
@@ -315,7 +315,7 @@ class Parser {
         return this.conditional();
       case 'try': {
         const body = this.postfix();
-        return { type: 'try', body, ...(this.accept('catch') ? { handler: this.postfix() } : {}) };
+        return { type: 'try', body, ...(this.accept('catch') && { handler: this.postfix() }) };
       }
       case 'reduce':
       case 'foreach':
@@ -339,7 +339,7 @@ class Parser {
     if (this.accept('elif')) return { type: 'if', condition, then, otherwise: this.conditional() };
     const otherwise = this.accept('else') ? this.pipe() : undefined;
     this.expect('end');
-    return { type: 'if', condition, then, ...(otherwise ? { otherwise } : {}) };
+    return { type: 'if', condition, then, ...(otherwise && { otherwise }) };
   }
 
   private reduction(type: 'reduce' | 'foreach'): Filter {
@@ -352,7 +352,7 @@ class Parser {
     const update = this.pipe();
     const extract = this.accept(';') ? this.pipe() : undefined;
     this.expect(')');
-    return { type, source, name, initial, update, ...(extract ? { extract } : {}) };
+    return { type, source, name, initial, update, ...(extract && { extract }) };
   }
 }
 

@@ -137,7 +137,7 @@ export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntr
         mode: numberAt(header, 100, 8) & 0o7777,
         modifiedSeconds: numberAt(header, 136, 12),
         target,
-        ...(type === '1' ? { isHardLink: true } : {}),
+        ...(type === '1' && { isHardLink: true }),
         content,
       };
     }

@@ -202,7 +202,7 @@ class Reader {
       nth: Number(nth ?? 1),
       isGlobal: flags.includes('g'),
       isPrinted: flags.includes('p'),
-      ...(toFile === undefined ? {} : { file: toFile }),
+      ...(toFile !== undefined && { file: toFile }),
     };
   }
 
@@ -282,7 +282,7 @@ class Reader {
     if (to && 'qQ'.includes(letter)) this.fail('command only uses one address');
     if (letter === '}' && from) this.fail("} doesn't want any addresses");
     if (letter === ':' && from) this.fail(": doesn't want any addresses");
-    const command = { ...plain(letter), ...(from ? { from } : {}), ...(to ? { to } : {}), isNegated, ...this.argument(letter) };
+    const command = { ...plain(letter), ...(from && { from }), ...(to && { to }), isNegated, ...this.argument(letter) };
     if (!'{aicrRwW:btT'.includes(letter)) {
       this.skip(/[ \t]/);
       const after = this.script[this.at];

@@ -19,7 +19,7 @@ export const DEL_FLAGS: readonly FlagSpec[] = Object.freeze([
 
 export const delRequest = (args: readonly string[], flags: Flags): etcd.DeleteRangeRequest => ({
   ...rangeOf('del', args, flags),
-  ...(flags.on('prev-kv') ? { prevKv: true } : {}),
+  ...(flags.on('prev-kv') && { prevKv: true }),
 });
 
 /** The user has this long to cancel the deletion of a range. */

@@ -88,11 +88,11 @@ export function getRequest(args: readonly string[], flags: Flags): etcd.RangeReq
     ...sortOf(flags),
     ...revisionFilter(flags, 'Create'),
     ...revisionFilter(flags, 'Mod'),
-    ...(flags.number('limit') > 0 ? { limit: flags.number('limit') } : {}),
-    ...(flags.number('rev') > 0 ? { revision: flags.number('rev') } : {}),
-    ...(consistency === 's' ? { serializable: true } : {}),
-    ...(flags.on('keys-only') ? { keysOnly: true } : {}),
-    ...(flags.on('count-only') ? { countOnly: true } : {}),
+    ...(flags.number('limit') > 0 && { limit: flags.number('limit') }),
+    ...(flags.number('rev') > 0 && { revision: flags.number('rev') }),
+    ...(consistency === 's' && { serializable: true }),
+    ...(flags.on('keys-only') && { keysOnly: true }),
+    ...(flags.on('count-only') && { countOnly: true }),
   };
 }
 

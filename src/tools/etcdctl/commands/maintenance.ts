@@ -14,7 +14,7 @@ const compaction: Command = {
     if (args.length !== 1) throw new CommandError('compaction command needs 1 argument', EXIT.badArgs);
     const [text = ''] = args;
     if (!/^[-+]?\d+$/.test(text)) throw new CommandError(`strconv.ParseInt: parsing "${text}": invalid syntax`);
-    await client().compact({ revision: Number(text), ...(flags.on('physical') ? { physical: true } : {}) }, { timeoutMs });
+    await client().compact({ revision: Number(text), ...(flags.on('physical') && { physical: true }) }, { timeoutMs });
     await print(`compacted revision ${Number(text)}`);
   },
 };

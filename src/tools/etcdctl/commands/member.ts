@@ -44,7 +44,7 @@ const add: Command = {
     if (args.length > 1) throw new CommandError(`too many arguments: ${args.join(' ')}`, EXIT.badArgs);
     const peerUrls = flags.list('peer-urls');
     if (peerUrls.length === 0) throw new CommandError('member peer urls not provided', EXIT.badArgs);
-    const answer = await client().memberAdd({ peerUrls, ...(flags.on('learner') ? { isLearner: true } : {}) }, { timeoutMs });
+    const answer = await client().memberAdd({ peerUrls, ...(flags.on('learner') && { isLearner: true }) }, { timeoutMs });
     await process.stdout.write(printer.memberAdd(answer));
     if (printer.format !== 'simple') return;
     const cluster = answer.members.flatMap((member) =>

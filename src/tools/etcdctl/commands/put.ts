@@ -38,10 +38,10 @@ export async function putRequest(args: readonly string[], flags: Flags, process?
   return {
     key,
     value,
-    ...(lease === '0' ? {} : { lease }),
-    ...(flags.on('prev-kv') ? { prevKv: true } : {}),
-    ...(ignoreValue ? { ignoreValue } : {}),
-    ...(flags.on('ignore-lease') ? { ignoreLease: true } : {}),
+    ...(lease !== '0' && { lease }),
+    ...(flags.on('prev-kv') && { prevKv: true }),
+    ...(ignoreValue && { ignoreValue }),
+    ...(flags.on('ignore-lease') && { ignoreLease: true }),
   };
 }
 

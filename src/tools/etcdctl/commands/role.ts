@@ -24,7 +24,7 @@ function rangeOf({ flags }: Context, key: string, given: string | undefined): Pi
   // An empty prefix means every key. A permission's key can't be empty, so the range starts at `\0`.
   if (key === '') return { key: '\0', ...(isPrefix || isFromKey ? { rangeEnd: '\0' } : given === undefined ? {} : { rangeEnd: given }) };
   const rangeEnd = isPrefix ? prefixEnd(key) : isFromKey ? '\0' : given;
-  return { key, ...(rangeEnd === undefined ? {} : { rangeEnd }) };
+  return { key, ...(rangeEnd !== undefined && { rangeEnd }) };
 }
 
 function rangeText({ key, rangeEnd = '' }: Permission): string {

@@ -22,10 +22,10 @@ function open({ client, interrupted, process }: Context, keys: readonly string[]
   const end = flags.on('prefix') ? prefixEnd(key) : rangeEnd;
   const request = {
     key: key === '' && flags.on('prefix') ? '\0' : key,
-    ...(end === undefined ? {} : { rangeEnd: end }),
-    ...(flags.number('rev') > 0 ? { startRevision: flags.number('rev') } : {}),
-    ...(flags.on('prev-kv') ? { prevKv: true } : {}),
-    ...(flags.on('progress-notify') ? { progressNotify: true } : {}),
+    ...(end !== undefined && { rangeEnd: end }),
+    ...(flags.number('rev') > 0 && { startRevision: flags.number('rev') }),
+    ...(flags.on('prev-kv') && { prevKv: true }),
+    ...(flags.on('progress-notify') && { progressNotify: true }),
   };
   return client()
     .watch(request, { signal: interrupted })

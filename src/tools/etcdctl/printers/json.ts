@@ -80,9 +80,12 @@ const statusOf = (status: etcd.StatusResponse, isDetailed: boolean): Json => ({
   errors: listOrNone(status.errors),
   dbSizeInUse: status.dbSizeInUse,
   isLearner: orNone(status.isLearner),
-  ...(isDetailed && status.storageVersion !== undefined
-    ? { storageVersion: orNone(status.storageVersion), dbSizeQuota: orNone(status.dbSizeQuota ?? 0), downgradeInfo: {} }
-    : {}),
+  ...(isDetailed &&
+    status.storageVersion !== undefined && {
+      storageVersion: orNone(status.storageVersion),
+      dbSizeQuota: orNone(status.dbSizeQuota ?? 0),
+      downgradeInfo: {},
+    }),
 });
 
 /** AlarmType numbers of rpc.proto. */

@@ -31,7 +31,7 @@ const printValues: Print = (invocation, release) => {
 const printMetadata: Print = (invocation, { name, namespace, version: revision, info: { status, last_deployed }, chart: { metadata } }) => {
   const { name: chart, version, appVersion = '', annotations, dependencies } = metadata;
   const deployedAt = wholeSeconds(last_deployed);
-  const optional = { ...(annotations ? { annotations } : {}), ...(dependencies?.length ? { dependencies } : {}) };
+  const optional = { ...(annotations && { annotations }), ...(dependencies?.length && { dependencies }) };
   const lines = [
     `NAME: ${name}`,
     `CHART: ${chart}`,

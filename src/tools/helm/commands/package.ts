@@ -18,8 +18,8 @@ async function packageOne(invocation: Invocation, path: string): Promise<void> {
   if (missing.length > 0) throw new HelmError(`found in Chart.yaml, but missing in charts/ directory: ${missing.join(', ')}`);
   const metadata = {
     ...chart.metadata,
-    ...(flags.text('version') ? { version: flags.text('version') } : {}),
-    ...(flags.text('app-version') ? { appVersion: flags.text('app-version') } : {}),
+    ...(flags.text('version') && { version: flags.text('version') }),
+    ...(flags.text('app-version') && { appVersion: flags.text('app-version') }),
   };
   const destination = flags.text('destination');
   const file = joinPath(destination === '.' ? resolvePath(process.cwd, '.') : destination.replace(/^\.\//, ''), archiveName(metadata));

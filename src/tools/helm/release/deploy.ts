@@ -47,7 +47,7 @@ export async function renderRevision(
     process,
     release: { name, namespace, revision: version, isInstall: !current, isUpgrade: current !== undefined },
     capabilities: await clusterCapabilities(invocation),
-    ...(dryRunMode(invocation) === 'client' ? {} : { lookup: clusterLookup(invocation) }),
+    ...(dryRunMode(invocation) !== 'client' && { lookup: clusterLookup(invocation) }),
     skipSchema: flags.on('skip-schema-validation'),
     subNotes: flags.on('render-subchart-notes'),
   });

@@ -71,11 +71,11 @@ export function releaseJson({ name, info, chart, config, manifest, hooks, versio
   const { first_deployed, last_deployed, deleted, description, status, notes, resources } = info;
   return {
     name,
-    info: { first_deployed, last_deployed, deleted, description, status, ...(notes ? { notes } : {}), ...(resources ? { resources } : {}) },
+    info: { first_deployed, last_deployed, deleted, description, status, ...(notes && { notes }), ...(resources && { resources }) },
     chart,
-    ...(Object.keys(config).length > 0 ? { config: sortKeys(config) } : {}),
-    ...(manifest ? { manifest } : {}),
-    ...(hooks.length > 0 ? { hooks } : {}),
+    ...(Object.keys(config).length > 0 && { config: sortKeys(config) }),
+    ...(manifest && { manifest }),
+    ...(hooks.length > 0 && { hooks }),
     version,
     namespace,
   };

@@ -74,7 +74,7 @@ function tlsOptions(process: Process, url: URL, { caFile, certFile, keyFile, ins
     serverName: url.hostname,
     rootCas: caFile ? certificates(caFile) : [],
     insecureSkipVerify: insecure_skip_tls_verify === true,
-    ...(certFile && keyFile ? { identity: { chain: certificates(certFile), key: crypto.keyFromPem(readText(process, keyFile)) } } : {}),
+    ...(certFile && keyFile && { identity: { chain: certificates(certFile), key: crypto.keyFromPem(readText(process, keyFile)) } }),
   };
 }
 
@@ -115,7 +115,7 @@ async function request(process: Process, url: URL, access: Access): Promise<Uint
   const isTls = url.protocol === 'https:';
   const [address] = await lookUp(process, url.hostname);
   if (address === undefined) throw new HelmError(`Get "${url.href}": dial tcp: lookup ${url.hostname}: no such host`);
-  const target = { address, port: Number(url.port || (isTls ? 443 : 80)), ...(isTls ? tlsOptions(process, url, access) : {}) };
+  const target = { address, port: Number(url.port || (isTls ? 443 : 80)), ...(isTls && tlsOptions(process, url, access)) };
   const client = createHttpClient(process.network, process.clock, target);
   try {
     const headers: [string, string][] = [['host', url.host], ['user-agent', USER_AGENT], ...authorization(url, access)];

@@ -121,7 +121,7 @@ function expirationOf(process: Process, name: string, certificate: Certificate |
     expirationDate: new Date(certificate.notAfterMs).toISOString().replace(/\.\d+Z$/, 'Z'),
     residualTime: Math.trunc((certificate.notAfterMs - process.clock.wallMs()) / 1000),
     externallyManaged: isExternalCa(process.files, authority),
-    ...(name === authorityName(authority) ? {} : { caName: authorityName(authority) }),
+    ...(name !== authorityName(authority) && { caName: authorityName(authority) }),
     missing: false,
   };
 }

@@ -101,6 +101,6 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
     skipPhases: settings.skipPhases ?? [],
     client,
     present,
-    cluster: async () => ({ ...(await present()), ...(version ? { kubernetesVersion: version } : {}) }),
+    cluster: async () => ({ ...(await present()), ...(version && { kubernetesVersion: version }) }),
   };
 }

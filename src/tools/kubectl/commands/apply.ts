@@ -156,7 +156,7 @@ async function applyClientSide(applying: Applying, target: Target): Promise<Appl
   const { session } = applying.invocation;
   const manifest: KubeObject = {
     ...target.object!,
-    metadata: { ...target.object!.metadata, ...(target.namespace ? { namespace: target.namespace } : {}) },
+    metadata: { ...target.object!.metadata, ...(target.namespace && { namespace: target.namespace }) },
   };
   const modified = withLastApplied(manifest);
   const what = `Resource: "${goResource(target.resource)}", GroupVersionKind: "${target.resource.group}/${target.resource.version}, Kind=${target.resource.kind}"\nName: "${target.name ?? ''}", Namespace: "${target.namespace ?? ''}"\nfrom server for: "${target.source ?? ''}"`;
@@ -196,7 +196,7 @@ async function applyServerSide(applying: Applying, target: Target): Promise<Appl
   const { session, flags } = applying.invocation;
   const object = {
     ...target.object!,
-    metadata: { ...target.object!.metadata, ...(target.namespace ? { namespace: target.namespace } : {}) },
+    metadata: { ...target.object!.metadata, ...(target.namespace && { namespace: target.namespace }) },
   };
   try {
     const applied = await session.json<KubeObject>({

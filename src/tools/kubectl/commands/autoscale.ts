@@ -53,8 +53,8 @@ async function runAutoscale(invocation: Invocation): Promise<void> {
       metadata: generatedMetadata(flags.text('name') || name),
       spec: {
         maxReplicas: max,
-        ...(metrics.length > 0 ? { metrics } : {}),
-        ...(min > 0 ? { minReplicas: min } : {}),
+        ...(metrics.length > 0 && { metrics }),
+        ...(min > 0 && { minReplicas: min }),
         scaleTargetRef: { apiVersion: apiVersionOfResource(resource), kind: resource.kind, name },
       },
       status: { currentMetrics: null, desiredReplicas: 0 },

@@ -129,10 +129,10 @@ async function runCanI(invocation: Invocation): Promise<void> {
     spec = {
       resourceAttributes: {
         ...(known?.group ? { group: known.group } : word === '*' ? { group: '*' } : {}),
-        ...(resourceName ? { name: resourceName } : {}),
-        ...(namespace ? { namespace } : {}),
+        ...(resourceName && { name: resourceName }),
+        ...(namespace && { namespace }),
         resource: known?.plural ?? word,
-        ...(flags.text('subresource') ? { subresource: flags.text('subresource') } : {}),
+        ...(flags.text('subresource') && { subresource: flags.text('subresource') }),
         verb,
       },
     };

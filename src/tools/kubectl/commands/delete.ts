@@ -42,7 +42,7 @@ async function findDoomed(invocation: Invocation): Promise<{ doomed: Doomed[]; e
   const errors: unknown[] = [];
   for (const { resource, namespace, name, source } of targets) {
     if (name !== undefined) {
-      doomed.push({ resource, namespace, name, ...(source === undefined ? {} : { source }) });
+      doomed.push({ resource, namespace, name, ...(source !== undefined && { source }) });
       continue;
     }
     try {

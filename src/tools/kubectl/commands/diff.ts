@@ -36,7 +36,7 @@ async function liveOf({ session }: Invocation, target: Target): Promise<KubeObje
 async function mergedOf({ session, flags }: Invocation, target: Target, live: KubeObject | undefined): Promise<KubeObject> {
   const manifest: KubeObject = {
     ...target.object!,
-    metadata: { ...target.object!.metadata, ...(target.namespace ? { namespace: target.namespace } : {}) },
+    metadata: { ...target.object!.metadata, ...(target.namespace && { namespace: target.namespace }) },
   };
   const path = pathOf(target.resource, target.namespace, target.name);
   const fieldManager = flags.text('field-manager');

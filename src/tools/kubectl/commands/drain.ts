@@ -76,7 +76,7 @@ async function evict({ session, flags }: Invocation, pod: Pod, deadline: Deadlin
     apiVersion: 'policy/v1',
     kind: 'Eviction',
     metadata: { name, namespace },
-    deleteOptions: { ...(grace >= 0 ? { gracePeriodSeconds: grace } : {}), ...(dryRun === 'server' ? { dryRun: ['All'] } : {}) },
+    deleteOptions: { ...(grace >= 0 && { gracePeriodSeconds: grace }), ...(dryRun === 'server' && { dryRun: ['All'] }) },
   };
   for (;;) {
     await session.out(`evicting pod ${fullName(pod)}${dryRunSuffix(dryRun)}\n`);

@@ -89,7 +89,7 @@ function serviceFor({ flags }: Invocation, { object, resource, name }: Info): Ku
       }))
     : known;
   const ports = wanted.map(({ port, protocol }, at) => ({
-    ...(wanted.length > 1 ? { name: `port-${at + 1}` } : {}),
+    ...(wanted.length > 1 && { name: `port-${at + 1}` }),
     port,
     protocol: flags.text('protocol') || protocol,
     targetPort: target === '' ? port : targetPort,
@@ -101,13 +101,13 @@ function serviceFor({ flags }: Invocation, { object, resource, name }: Info): Ku
     kind: 'Service',
     metadata: generatedMetadata(flags.text('name') || name, labels && Object.keys(labels).length ? { labels } : {}),
     spec: {
-      ...(clusterIP ? { clusterIP } : {}),
-      ...(flags.text('external-ip') ? { externalIPs: [flags.text('external-ip')] } : {}),
-      ...(flags.text('load-balancer-ip') ? { loadBalancerIP: flags.text('load-balancer-ip') } : {}),
+      ...(clusterIP && { clusterIP }),
+      ...(flags.text('external-ip') && { externalIPs: [flags.text('external-ip')] }),
+      ...(flags.text('load-balancer-ip') && { loadBalancerIP: flags.text('load-balancer-ip') }),
       ports,
       selector,
-      ...(flags.text('session-affinity') ? { sessionAffinity: flags.text('session-affinity') } : {}),
-      ...(flags.text('type') ? { type: flags.text('type') } : {}),
+      ...(flags.text('session-affinity') && { sessionAffinity: flags.text('session-affinity') }),
+      ...(flags.text('type') && { type: flags.text('type') }),
     },
     status: { loadBalancer: {} },
   } as unknown as KubeObject;

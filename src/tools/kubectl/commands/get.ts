@@ -43,7 +43,7 @@ function printerFor(invocation: Invocation, resource: ApiResource, showKind: boo
     labelColumns: flags.list('label-columns'),
     withNamespace: flags.on('all-namespaces') && (resource.scope === 'Namespaced' || isWatching(invocation)),
     withEvents: flags.on('output-watch-events'),
-    ...(showKind ? { kindPrefix: kindPrefixOf(resource) } : {}),
+    ...(showKind && { kindPrefix: kindPrefixOf(resource) }),
   });
 }
 
@@ -206,7 +206,7 @@ async function watch(invocation: Invocation, targets: readonly Target[], isTable
   const query = {
     ...listQuery(invocation, 0),
     includeObject,
-    ...(target.name === undefined ? {} : { fieldSelector: `metadata.name=${target.name}` }),
+    ...(target.name !== undefined && { fieldSelector: `metadata.name=${target.name}` }),
   };
   const pages: KubeObject[] = [];
   try {

@@ -115,7 +115,7 @@ async function changeOne(invocation: Invocation, info: Info, kind: Kind, change:
       query: { fieldManager: flags.text('field-manager'), dryRun: dryRun === 'server' ? 'All' : undefined },
       contentType: 'application/merge-patch+json',
       accept: 'application/json',
-      body: { metadata: { ...changes, ...(resourceVersion ? { resourceVersion } : {}) } },
+      body: { metadata: { ...changes, ...(resourceVersion && { resourceVersion }) } },
     });
   }
   if (isQuiet) return object;

@@ -50,7 +50,7 @@ async function forward({ session, flags }: Invocation, matches: Filter | undefin
     method: request.method,
     path: request.path.slice(prefix.length) || '/',
     headers: request.headers.filter(([name]) => !OWN_HEADERS.includes(name.toLowerCase())),
-    ...(request.method === 'GET' || request.method === 'HEAD' ? {} : { body: await request.text() }),
+    ...(request.method !== 'GET' && request.method !== 'HEAD' && { body: await request.text() }),
     timeoutMs: Infinity,
     repeats: false,
     signal: request.signal,

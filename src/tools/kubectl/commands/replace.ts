@@ -17,7 +17,7 @@ import { waitUntilGone } from '../waiting.ts';
 /** Sets the object's namespace, and updates its last-applied annotation if needed. */
 function toSend({ flags }: Invocation, target: Target): KubeObject {
   const object = target.object!;
-  const named: KubeObject = { ...object, metadata: { ...object.metadata, ...(target.namespace ? { namespace: target.namespace } : {}) } };
+  const named: KubeObject = { ...object, metadata: { ...object.metadata, ...(target.namespace && { namespace: target.namespace }) } };
   return flags.on('save-config') || object.metadata.annotations?.[LAST_APPLIED] !== undefined ? withLastApplied(named) : named;
 }
 

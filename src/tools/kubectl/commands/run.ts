@@ -35,16 +35,16 @@ function podOf(invocation: Invocation, name: string, command: readonly string[])
     throw new CommandError(`invalid restart policy: ${restart}\nSee 'kubectl run -h' for help and examples`);
   const port = flags.text('port');
   const container = {
-    ...(command.length ? { [flags.on('command') ? 'command' : 'args']: command } : {}),
-    ...(env.length ? { env } : {}),
+    ...(command.length && { [flags.on('command') ? 'command' : 'args']: command }),
+    ...(env.length && { env }),
     image: flags.text('image'),
-    ...(flags.text('image-pull-policy') ? { imagePullPolicy: flags.text('image-pull-policy') } : {}),
+    ...(flags.text('image-pull-policy') && { imagePullPolicy: flags.text('image-pull-policy') }),
     name,
-    ...(port ? { ports: [{ containerPort: Number(port) }] } : {}),
+    ...(port && { ports: [{ containerPort: Number(port) }] }),
     resources: {},
-    ...(flags.on('stdin') ? { stdin: true, ...(flags.on('leave-stdin-open') ? {} : { stdinOnce: true }) } : {}),
-    ...(flags.on('tty') ? { tty: true } : {}),
-    ...(flags.on('privileged') ? { securityContext: { privileged: true } } : {}),
+    ...(flags.on('stdin') && { stdin: true, ...(!flags.on('leave-stdin-open') && { stdinOnce: true }) }),
+    ...(flags.on('tty') && { tty: true }),
+    ...(flags.on('privileged') && { securityContext: { privileged: true } }),
   };
   const annotations = flags.list('annotations').length
     ? {

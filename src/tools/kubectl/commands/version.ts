@@ -56,7 +56,7 @@ export const version: Command = {
     const all = {
       clientVersion,
       kustomizeVersion: session.release.kustomize,
-      ...(server ? { serverVersion: server } : {}),
+      ...(server && { serverVersion: server }),
     };
     if (output === 'json') await session.out(`${JSON.stringify(all, null, 2)}\n`);
     else if (output === 'yaml') await session.out(`${writeYaml(all)}\n`);

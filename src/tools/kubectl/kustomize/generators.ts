@@ -97,8 +97,8 @@ function dataOf(kind: string, pairs: readonly Pair[]): { data?: JsonObject; bina
     else data[key] = text;
   }
   return {
-    ...(Object.keys(data).length ? { data } : {}),
-    ...(Object.keys(binary).length ? { binaryData: binary } : {}),
+    ...(Object.keys(data).length && { data }),
+    ...(Object.keys(binary).length && { binaryData: binary }),
   };
 }
 
@@ -118,13 +118,13 @@ function generated(process: Process, root: Root, kind: string, args: GeneratorAr
     apiVersion: 'v1',
     kind,
     ...dataOf(kind, pairsOf(process, root, args, kind)),
-    ...(kind === 'Secret' ? { type: args.type || 'Opaque' } : {}),
-    ...(options.immutable ? { immutable: true } : {}),
+    ...(kind === 'Secret' && { type: args.type || 'Opaque' }),
+    ...(options.immutable && { immutable: true }),
     metadata: {
       name: args.name,
-      ...(args.namespace ? { namespace: args.namespace } : {}),
-      ...(Object.keys(options.labels ?? {}).length ? { labels: options.labels } : {}),
-      ...(Object.keys(options.annotations ?? {}).length ? { annotations: options.annotations } : {}),
+      ...(args.namespace && { namespace: args.namespace }),
+      ...(Object.keys(options.labels ?? {}).length && { labels: options.labels }),
+      ...(Object.keys(options.annotations ?? {}).length && { annotations: options.annotations }),
     },
   });
   resource.needsHash = !options.disableNameSuffixHash;
@@ -160,7 +160,7 @@ function absorb(resources: Resource[], made: Resource, behaviour: string): void 
   }
   for (const field of ['data', 'binaryData']) {
     const [before, after] = [old.object[field], made.object[field]];
-    const value = behaviour === 'merge' ? { ...(isObject(before) ? before : {}), ...(isObject(after) ? after : {}) } : after;
+    const value = behaviour === 'merge' ? { ...(isObject(before) && before), ...(isObject(after) && after) } : after;
     if (isObject(value) && Object.keys(value).length) old.object[field] = value;
     else delete old.object[field];
   }

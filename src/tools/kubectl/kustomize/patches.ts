@@ -30,7 +30,7 @@ function mergeInto(resource: Resource, patch: JsonObject, options: Options = {})
   if (name !== object.metadata.name) rememberIdentity(resource);
   const types = options.allowKindChange ? {} : { apiVersion: object['apiVersion'], kind: object['kind'] };
   const namespace = object.metadata.namespace;
-  resource.object = { ...merged, ...types, metadata: { ...metadata, name, ...(namespace === undefined ? {} : { namespace }) } };
+  resource.object = { ...merged, ...types, metadata: { ...metadata, name, ...(namespace !== undefined && { namespace }) } };
   return true;
 }
 

@@ -84,7 +84,7 @@ const SELECTORS: readonly FieldSpec[] = [
 function setPairs(resources: readonly Resource[], specs: readonly FieldSpec[], pairs: Readonly<Record<string, unknown>> = {}): void {
   const texts = Object.fromEntries(Object.entries(pairs).map(([key, value]) => [key, String(value)]));
   if (Object.keys(texts).length === 0) return;
-  changeAll(resources, specs, (value) => ({ ...(isObject(value) ? value : {}), ...texts }));
+  changeAll(resources, specs, (value) => ({ ...(isObject(value) && value), ...texts }));
 }
 
 /** The labels in pod templates and volume claim templates. */

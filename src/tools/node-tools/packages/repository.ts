@@ -54,7 +54,7 @@ export function repositoryAt(url: string): Repository | undefined {
   if (!minor || url !== kubernetesUrl(minor) || !isPlausibleRelease(minor) || minorNumber(minor) < OLDEST_REPOSITORY) return undefined;
   const release = releaseNamed(releaseNamed(minor).minor);
   const note = `The lab doesn't have Kubernetes ${minor}, so this repository has the nearest release, ${release.minor}.`;
-  return { key: KUBERNETES_KEY, index: kubernetesIndex(release), isFlat: true, ...(release.minor === minor ? {} : { note }) };
+  return { key: KUBERNETES_KEY, index: kubernetesIndex(release), isFlat: true, ...(release.minor !== minor && { note }) };
 }
 
 /** Serves the signing keys and the indexes. Like the real server, pkgs.k8s.io answers 403 for what it doesn't have. */

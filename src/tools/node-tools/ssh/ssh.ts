@@ -134,12 +134,12 @@ async function run(process: Process, options: GivenOptions): Promise<number> {
       ...(process.terminal?.requestPage && { hasPage: true }),
     };
     const request: OpenRequest = {
-      ...(isLogin ? { login: `${process.hostname}/${process.checkpoint.key}` } : {}),
+      ...(isLogin && { login: `${process.hostname}/${process.checkpoint.key}` }),
       user,
       keys,
       agentKeys: settings('forwardagent')[0] === 'yes' ? findAgent(process)?.keys : undefined,
-      ...(command === undefined ? {} : { command }),
-      ...(wantsTerminal ? { terminal: { columns, rows, ...abilities } } : {}),
+      ...(command !== undefined && { command }),
+      ...(wantsTerminal && { terminal: { columns, rows, ...abilities } }),
       hasUplink: process.uplink !== undefined,
       isTyped: process.terminal?.isTyped ?? false,
       commandLine: process.terminal?.commandLine,

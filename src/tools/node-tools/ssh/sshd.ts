@@ -64,8 +64,8 @@ function loginEnvironment(
     LANG: 'C.UTF-8',
     EDITOR: 'vi',
     PS1: '\\u@\\h:\\w\\$ ',
-    ...(terminalName === undefined ? {} : { TERM: terminalName }),
-    ...(installation?.isUnversioned || !files.stat(PLAIN_LOGINS_MARKER) ? loginKubeconfig(files) : {}),
+    ...(terminalName !== undefined && { TERM: terminalName }),
+    ...((installation?.isUnversioned || !files.stat(PLAIN_LOGINS_MARKER)) && loginKubeconfig(files)),
     ...Object.fromEntries(systemVariables(files)),
   };
 }
@@ -150,7 +150,7 @@ async function serveSession(
     privileged: true,
     isUser: true,
     uplink: opening.hasUplink ? downloads.uplink : undefined,
-    ...(opening.login === undefined ? {} : { checkpointKey: `login/${opening.login}` }),
+    ...(opening.login !== undefined && { checkpointKey: `login/${opening.login}` }),
   });
   const hangUp = (): void => {
     downloads.close();

@@ -98,7 +98,7 @@ async function run(process: Process, programs: Programs): Promise<number> {
     stderr,
     credentials,
     privileged: process.kernel !== undefined && credentials.uid === 0,
-    ...(terminal ? { terminal } : {}),
+    ...(terminal && { terminal }),
   });
   for (const signal of ['INT', 'TERM', 'HUP'] as const) process.onSignal(signal, () => child.kill(signal));
   return (await child.exit).code;

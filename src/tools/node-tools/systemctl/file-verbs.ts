@@ -30,7 +30,7 @@ async function edited(
     stdin,
     stdout,
     stderr,
-    ...(terminal ? { terminal } : {}),
+    ...(terminal && { terminal }),
   });
   const { code } = await child.exit;
   return code === 0;

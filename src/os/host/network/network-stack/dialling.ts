@@ -115,7 +115,7 @@ export function createDiallers(parts: StackParts): Diallers {
     dial.id = connections.newId();
     dial.pending = undefined;
     dialling.set(dial.id, dial);
-    transmit(dial.sent!.machine, { ...dial.sent!.syn, from: dial.id, ...(refusedBy === undefined ? {} : { refusedBy }) });
+    transmit(dial.sent!.machine, { ...dial.sent!.syn, from: dial.id, ...(refusedBy !== undefined && { refusedBy }) });
   };
   /** Asks the load balancer for another backend. Returns false if there is no load balancer or the one retry is used up. */
   const retry = (dial: Dialling, refusedBy?: Address): boolean => {
@@ -202,7 +202,7 @@ export function createDiallers(parts: StackParts): Diallers {
       const verdict = parts.filter.opening(path, 'out');
       if (verdict === 'drop') return false;
       const mask = maskOf(parts, own, by);
-      const extras = { ...(loopback ? { loopback } : {}), ...(hello ? { hello } : {}), ...(mask ? { mask } : {}), ...tracing(options) };
+      const extras = { ...(loopback && { loopback }), ...(hello && { hello }), ...(mask && { mask }), ...tracing(options) };
       dial.sent = { machine: by.machine, path, syn: { t: 'syn', from: id, source: local, destination: { address, port }, ...extras } };
       if (verdict === 'accept') transmit(by.machine, dial.sent.syn);
       else transmit(undefined, { t: verdict === 'unreachable' ? verdict : 'refused', to: id });
@@ -280,10 +280,10 @@ export function createDiallers(parts: StackParts): Diallers {
         ...(isLoopback(packet.destination.address)
           ? { destination: { ...packet.destination, address: way! }, loopback: packet.destination.address }
           : { destination: packet.destination }),
-        ...(packet.port === undefined ? {} : { proxy: from ?? parts.address }),
+        ...(packet.port !== undefined && { proxy: from ?? parts.address }),
         ...hello,
         ...mask,
-        ...(from === undefined ? {} : { relay: from }),
+        ...(from !== undefined && { relay: from }),
         ...tracing(dial.options),
       });
     },

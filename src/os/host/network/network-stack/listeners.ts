@@ -71,7 +71,7 @@ function forward(parts: StackParts, machine: Address | undefined, syn: Syn): voi
   if (via === 'none') return transmit(machine, { t: 'unreachable', to: from });
   whenAllowed(parts, machine, syn, () => {
     relaying.add(relay ?? machine, via);
-    transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask ? { mask } : {}) });
+    transmit(machine, { t: 'hand-over', to: from, destination, via: via ?? address, ...(mask && { mask }) });
   });
 }
 
@@ -241,7 +241,7 @@ export function createListeners(parts: StackParts): Listeners {
     if (rewritten === destination) return isInTransit ? forward(parts, machine, packet) : admit(machine, packet);
     if (!parts.podLinks.forwarding().isOn && rewritten.address !== parts.address) return;
     const { mask, ...backend } = rewritten;
-    const onward = { ...packet, loopback: undefined, destination: backend, ...(mask ? { mask } : {}) };
+    const onward = { ...packet, loopback: undefined, destination: backend, ...(mask && { mask }) };
     if (namespaces.at(backend.address)) admit(machine, onward);
     else forward(parts, machine, onward);
   };
@@ -264,7 +264,7 @@ export function createListeners(parts: StackParts): Listeners {
         const ticket =
           verdict.problem === undefined ? Array.from(randomBytes(TICKET_BYTES), (byte) => byte.toString(16)).join('.') : undefined;
         if (ticket !== undefined) rememberSession(listener.sessions, ticket, session);
-        transmit(machine, { t: 'open', to: syn.from, ...(ticket === undefined ? {} : { ticket }) });
+        transmit(machine, { t: 'open', to: syn.from, ...(ticket !== undefined && { ticket }) });
         accept(listener, syn, machine, packet.to, session);
       });
     },

@@ -45,7 +45,7 @@ export function createRouting(own: Address, namespaces: Namespaces, card: StackC
   let claims: readonly { readonly address: Address; readonly machine: Address }[] = [];
   const has = (address: Address): boolean => address !== own && namespaces.isHost(address);
   const announceTo = (machine: Address, claimed?: Address): void =>
-    card.transmit(machine, { t: 'addresses', held: extras.map(({ address }) => address), ...(claimed ? { claimed } : {}) });
+    card.transmit(machine, { t: 'addresses', held: extras.map(({ address }) => address), ...(claimed && { claimed }) });
   const announce = (claimed?: Address): void => card.peers().forEach((machine) => announceTo(machine, claimed));
   const setExtras = (next: readonly ExtraAddress[]): true => {
     extras = next;

@@ -51,7 +51,7 @@ const attributesOf = (rule: ServiceRule, destination: Endpoint, client: Address,
   'rule.service': rule.comment,
   'rule.mode': rule.mode ?? 'iptables',
   'rule.verdict': typeof verdict === 'string' ? verdict : verdict.mask ? 'masquerade' : 'forward',
-  ...(typeof verdict === 'string' ? {} : { 'network.peer.address': verdict.address, 'network.peer.port': verdict.port }),
+  ...(typeof verdict !== 'string' && { 'network.peer.address': verdict.address, 'network.peer.port': verdict.port }),
 });
 
 /** Rules with the address `node` match any of the machine's own addresses (node ports). */

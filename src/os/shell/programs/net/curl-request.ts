@@ -79,8 +79,8 @@ async function targetOf(process: Process, url: URL, options: GivenOptions): Prom
     rootCas,
     serverName: url.hostname,
     verifiesLikeCurl: true,
-    ...(identity ? { identity } : {}),
-    ...(options.has('k') ? { insecureSkipVerify: true } : {}),
+    ...(identity && { identity }),
+    ...(options.has('k') && { insecureSkipVerify: true }),
   };
 }
 
@@ -167,7 +167,7 @@ export async function fetchOnce(
   try {
     const response = await client
       .request(
-        { method, path: `${url.pathname}${url.search}`, headers: traced.headers(headers), ...(body === undefined ? {} : { body }) },
+        { method, path: `${url.pathname}${url.search}`, headers: traced.headers(headers), ...(body !== undefined && { body }) },
         { timeoutMs },
       )
       .catch(plainToTlsResponse);

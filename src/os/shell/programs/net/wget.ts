@@ -101,7 +101,7 @@ async function sendRequest(process: Process, url: URL, options: GivenOptions, ou
           method: options.has('spider') ? 'HEAD' : body === undefined ? 'GET' : 'POST',
           path: `${url.pathname}${url.search}`,
           headers: traced.headers(headers),
-          ...(body === undefined ? {} : { body }),
+          ...(body !== undefined && { body }),
         },
         { timeoutMs: seconds * 1000 },
       )

@@ -146,7 +146,7 @@ export const su = (programs: Programs): Program =>
     return runProgram(process, programs, [shell, ...(command === undefined ? [] : ['-c', command]), ...args], {
       env: options.last('p', 'm') && !isLogin ? process.env : { ...process.env, HOME: home, USER: name, LOGNAME: name, SHELL: shell },
       credentials: { uid, gid, groups: [gid, ...groupsOf(process.files, name)] },
-      ...(isLogin && process.files.stat(home) ? { cwd: home } : {}),
+      ...(isLogin && process.files.stat(home) && { cwd: home }),
     });
   });
 
@@ -185,7 +185,7 @@ export const chroot = (programs: Programs): Program =>
       return runProgram(process, there, command, {
         cwd: options.has('skip') ? process.cwd : '/',
         files: rootedAt(process.files, path),
-        ...(options.has('userspec') ? { credentials: credentialsOf(process, path, options.value('userspec')!) } : {}),
+        ...(options.has('userspec') && { credentials: credentialsOf(process, path, options.value('userspec')!) }),
       });
     },
     125,

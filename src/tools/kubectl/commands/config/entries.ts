@@ -71,8 +71,8 @@ async function setCluster(invocation: Invocation): Promise<void> {
   const fields: Entry = {
     ...textFields(invocation, ['server', 'tls-server-name', 'proxy-url']),
     ...fileFields(invocation, 'certificate-authority', entry),
-    ...(flags.given('insecure-skip-tls-verify') ? { 'insecure-skip-tls-verify': insecure || undefined } : {}),
-    ...(insecure ? { 'certificate-authority': undefined, 'certificate-authority-data': undefined } : {}),
+    ...(flags.given('insecure-skip-tls-verify') && { 'insecure-skip-tls-verify': insecure || undefined }),
+    ...(insecure && { 'certificate-authority': undefined, 'certificate-authority-data': undefined }),
   };
   changeConfig(session.process, flags, (config) => setFields(config, 'clusters', entry.name, fields), entry);
   await session.out(`Cluster "${args[0]!}" set.\n`);
@@ -89,8 +89,8 @@ async function setCredentials(invocation: Invocation): Promise<void> {
     throw new CommandError('you cannot specify more than one authentication method at the same time: --token, --username/--password');
   const isBasic = flags.given('username') || flags.given('password');
   const fields: Entry = {
-    ...(flags.given('token') ? { username: undefined, password: undefined } : {}),
-    ...(isBasic ? { token: undefined } : {}),
+    ...(flags.given('token') && { username: undefined, password: undefined }),
+    ...(isBasic && { token: undefined }),
     ...textFields(invocation, ['token', 'username', 'password']),
     ...fileFields(invocation, 'client-certificate', entry),
     ...fileFields(invocation, 'client-key', entry),

@@ -100,8 +100,8 @@ function buildConfigMap(invocation: Invocation): KubeObject {
   }
   return {
     apiVersion: 'v1',
-    ...(Object.keys(binaryData).length ? { binaryData } : {}),
-    ...(Object.keys(data).length ? { data } : {}),
+    ...(Object.keys(binaryData).length && { binaryData }),
+    ...(Object.keys(data).length && { data }),
     kind: 'ConfigMap',
     metadata: generatedMetadata(name),
   } as KubeObject;
@@ -111,10 +111,10 @@ function secret(name: string, data: ReadonlyMap<string, Uint8Array>, type?: stri
   const encoded = Object.fromEntries([...data].map(([key, bytes]) => [key, encodeBase64(bytes)]));
   return {
     apiVersion: 'v1',
-    ...(data.size ? { data: encoded } : {}),
+    ...(data.size && { data: encoded }),
     kind: 'Secret',
     metadata: generatedMetadata(name),
-    ...(type ? { type } : {}),
+    ...(type && { type }),
   } as KubeObject;
 }
 
@@ -124,7 +124,7 @@ function withHash({ session, flags }: Invocation, object: KubeObject): KubeObjec
   const { kind, metadata, apiVersion: _apiVersion, ...content } = object;
   const hash = shortHash(session.process, {
     data: {},
-    ...(kind === 'Secret' ? { type: '' } : {}),
+    ...(kind === 'Secret' && { type: '' }),
     ...content,
     kind,
     name: metadata.name,
@@ -144,7 +144,7 @@ function buildRegistrySecret(invocation: Invocation): KubeObject {
   if (missing.length)
     throw new CommandError(`either --from-file or the combination of --docker-username, --docker-password and --docker-server is required`);
   const encoder = new TextEncoder();
-  const auth = { username, password, ...(email ? { email } : {}), auth: encodeBase64(encoder.encode(`${username}:${password}`)) };
+  const auth = { username, password, ...(email && { email }), auth: encodeBase64(encoder.encode(`${username}:${password}`)) };
   const files = collectData(invocation, 'Secret');
   const data = files.size ? files : new Map([['.dockerconfigjson', encoder.encode(JSON.stringify({ auths: { [server]: auth } }))]]);
   return secret(name, data, 'kubernetes.io/dockerconfigjson');

@@ -25,7 +25,7 @@ async function createOne(invocation: Invocation, { object, source }: Manifest, d
   const printer = (session.printer ??= objectPrinter(session, flags, false));
   const resource = await resourceOfObject(session, object, source);
   const namespace = namespaceOfObject(session, resource, object);
-  const named: KubeObject = { ...object, metadata: { ...object.metadata, ...(namespace ? { namespace } : {}) } };
+  const named: KubeObject = { ...object, metadata: { ...object.metadata, ...(namespace && { namespace }) } };
   const body = withChangeCause(invocation, flags.on('save-config') ? withLastApplied(named) : named);
   let created = body;
   if (dryRun !== 'client') {

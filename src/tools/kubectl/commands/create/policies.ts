@@ -27,7 +27,7 @@ function quotaOf(invocation: Invocation): KubeObject {
     apiVersion: 'v1',
     kind: 'ResourceQuota',
     metadata: generatedMetadata(nameArgument(invocation)),
-    spec: { ...(Object.keys(hard).length > 0 ? { hard } : {}), ...(scopes.length > 0 ? { scopes } : {}) },
+    spec: { ...(Object.keys(hard).length > 0 && { hard }), ...(scopes.length > 0 && { scopes }) },
     status: {},
   } as unknown as KubeObject;
 }
@@ -61,8 +61,8 @@ function priorityClassOf(invocation: Invocation): KubeObject {
     kind: 'PriorityClass',
     metadata: generatedMetadata(nameArgument(invocation)),
     value: Number(flags.text('value')),
-    ...(flags.on('global-default') ? { globalDefault: true } : {}),
-    ...(flags.text('description') ? { description: flags.text('description') } : {}),
+    ...(flags.on('global-default') && { globalDefault: true }),
+    ...(flags.text('description') && { description: flags.text('description') }),
     preemptionPolicy: flags.text('preemption-policy'),
   } as unknown as KubeObject;
 }
@@ -117,26 +117,22 @@ function ingressOf(invocation: Invocation): KubeObject {
     kind: 'Ingress',
     metadata: generatedMetadata(name, Object.keys(annotations).length > 0 ? { annotations } : {}),
     spec: {
-      ...(fallback ? { defaultBackend: backendOf(service, port) } : {}),
-      ...(flags.text('class') ? { ingressClassName: flags.text('class') } : {}),
-      ...(rules.length > 0
-        ? {
-            rules: hosts.map((host) => ({
-              ...(host ? { host } : {}),
-              http: {
-                paths: rules.filter((rule) => rule.host === host).map(({ backend, path, pathType }) => ({ backend, path, pathType })),
-              },
-            })),
-          }
-        : {}),
-      ...(secrets.length > 0
-        ? {
-            tls: secrets.map((secretName) => ({
-              hosts: [...new Set(rules.filter(({ tls, host }) => tls === secretName && host).map(({ host }) => host))],
-              ...(secretName ? { secretName } : {}),
-            })),
-          }
-        : {}),
+      ...(fallback && { defaultBackend: backendOf(service, port) }),
+      ...(flags.text('class') && { ingressClassName: flags.text('class') }),
+      ...(rules.length > 0 && {
+        rules: hosts.map((host) => ({
+          ...(host && { host }),
+          http: {
+            paths: rules.filter((rule) => rule.host === host).map(({ backend, path, pathType }) => ({ backend, path, pathType })),
+          },
+        })),
+      }),
+      ...(secrets.length > 0 && {
+        tls: secrets.map((secretName) => ({
+          hosts: [...new Set(rules.filter(({ tls, host }) => tls === secretName && host).map(({ host }) => host))],
+          ...(secretName && { secretName }),
+        })),
+      }),
     },
     status: { loadBalancer: {} },
   } as unknown as KubeObject;

@@ -67,7 +67,7 @@ async function rulesOf({ flags, session }: Invocation, kind: string): Promise<ob
     const resource = await resourceNamed(session, word, verbs);
     const name = subresource ? `${resource.plural}/${subresource}` : resource.plural;
     const same = rules.find(({ apiGroups }) => apiGroups[0] === resource.group);
-    if (!same) rules.push({ apiGroups: [resource.group], resources: [name], ...(resourceNames.length ? { resourceNames } : {}), verbs });
+    if (!same) rules.push({ apiGroups: [resource.group], resources: [name], ...(resourceNames.length && { resourceNames }), verbs });
     else if (!same.resources.includes(name)) same.resources.push(name);
   }
   rules.sort((a, b) => (a.apiGroups[0]! < b.apiGroups[0]! ? -1 : 1));
@@ -107,7 +107,7 @@ function bindingOf(invocation: Invocation, kind: string): KubeObject {
     kind,
     metadata: generatedMetadata(name),
     roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: role ? 'Role' : 'ClusterRole', name: role || clusterRole },
-    ...(subjects.length ? { subjects } : {}),
+    ...(subjects.length && { subjects }),
   } as KubeObject;
 }
 

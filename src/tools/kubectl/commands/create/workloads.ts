@@ -33,8 +33,8 @@ function buildDeployment(invocation: Invocation): KubeObject {
   const containers = images.map((image) => ({
     image,
     name: containerName(image),
-    ...(command.length ? { command } : {}),
-    ...(port > 0 ? { ports: [{ containerPort: port }] } : {}),
+    ...(command.length && { command }),
+    ...(port > 0 && { ports: [{ containerPort: port }] }),
     resources: {},
   }));
   const labels = { app: name };
@@ -76,7 +76,7 @@ async function buildJob(invocation: Invocation): Promise<KubeObject> {
       kind: 'Job',
       metadata: generatedMetadata(name, {
         annotations: { ...metadata.annotations, 'cronjob.kubernetes.io/instantiate': 'manual' },
-        ...(metadata.labels ? { labels: metadata.labels } : {}),
+        ...(metadata.labels && { labels: metadata.labels }),
         ownerReferences: [
           { apiVersion: 'batch/v1', controller: true, kind: 'CronJob', name: cronJob.metadata.name, uid: cronJob.metadata.uid },
         ],
@@ -94,7 +94,7 @@ async function buildJob(invocation: Invocation): Promise<KubeObject> {
     spec: {
       template: {
         metadata: { creationTimestamp: null },
-        spec: { containers: [{ ...(command.length ? { command } : {}), image, name, resources: {} }], restartPolicy: 'Never' },
+        spec: { containers: [{ ...(command.length && { command }), image, name, resources: {} }], restartPolicy: 'Never' },
       },
     },
     status: {},
@@ -107,7 +107,7 @@ function buildCronJob(invocation: Invocation): KubeObject {
   if (flags.text('image') === '') throw new CommandError('required flag(s) "image" not set');
   if (flags.text('schedule') === '') throw new CommandError('required flag(s) "schedule" not set');
   const command = commandArgument(invocation);
-  const container = { ...(command.length ? { command } : {}), image: flags.text('image'), name, resources: {} };
+  const container = { ...(command.length && { command }), image: flags.text('image'), name, resources: {} };
   return {
     apiVersion: 'batch/v1',
     kind: 'CronJob',
@@ -135,7 +135,7 @@ function portsOf(invocation: Invocation): object[] {
     const nodePort = invocation.flags.number('node-port');
     return {
       name: text.replace(':', '-'),
-      ...(nodePort > 0 ? { nodePort } : {}),
+      ...(nodePort > 0 && { nodePort }),
       port: Number(port),
       protocol: 'TCP',
       targetPort: /^\d+$/.test(target) ? Number(target) : target,
@@ -184,9 +184,9 @@ function serviceGenerator(name: string): Command {
         throw new CommandError('at least one tcp port specifier must be provided');
       const labels = { app: serviceName };
       const spec = {
-        ...(clusterIP ? { clusterIP } : {}),
-        ...(flags.text('external-name') ? { externalName: flags.text('external-name') } : {}),
-        ...(ports.length ? { ports } : {}),
+        ...(clusterIP && { clusterIP }),
+        ...(flags.text('external-name') && { externalName: flags.text('external-name') }),
+        ...(ports.length && { ports }),
         selector: labels,
         type,
       };

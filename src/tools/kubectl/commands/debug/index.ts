@@ -32,11 +32,11 @@ function containerOf(invocation: Invocation, name: string): Container {
   return {
     name,
     image: flags.text('image'),
-    ...(command.length > 0 ? { [flags.on('arguments-only') ? 'args' : 'command']: [...command] } : {}),
-    ...(env.length > 0 ? { env } : {}),
-    ...(flags.text('image-pull-policy') ? { imagePullPolicy: flags.text('image-pull-policy') as 'Always' } : {}),
-    ...(flags.on('stdin') ? { stdin: true } : {}),
-    ...(flags.on('tty') ? { tty: true } : {}),
+    ...(command.length > 0 && { [flags.on('arguments-only') ? 'args' : 'command']: [...command] }),
+    ...(env.length > 0 && { env }),
+    ...(flags.text('image-pull-policy') && { imagePullPolicy: flags.text('image-pull-policy') as 'Always' }),
+    ...(flags.on('stdin') && { stdin: true }),
+    ...(flags.on('tty') && { tty: true }),
     terminationMessagePolicy: 'File',
   };
 }
@@ -75,7 +75,7 @@ async function addEphemeral(invocation: Invocation, pod: Pod): Promise<Debugged>
   const container: EphemeralContainer = {
     ...containerOf(invocation, name),
     ...containerParts(profileOf(flags.text('profile'))),
-    ...(target === '' ? {} : { targetContainerName: target }),
+    ...(target !== '' && { targetContainerName: target }),
   };
   const after = deepCopy(pod);
   after.spec!.ephemeralContainers = [
@@ -107,13 +107,13 @@ async function copyPod(invocation: Invocation, pod: Pod): Promise<Debugged> {
     metadata: {
       name: flags.text('copy-to'),
       namespace: pod.metadata.namespace,
-      ...(keeps('keep-annotations') && annotations ? { annotations } : {}),
-      ...(keeps('keep-labels') && labels ? { labels } : {}),
+      ...(keeps('keep-annotations') && annotations && { annotations }),
+      ...(keeps('keep-labels') && labels && { labels }),
     },
     spec: {
       ...spec,
-      ...(flags.on('same-node') && nodeName ? { nodeName } : {}),
-      ...(keepsInit ? {} : { initContainers: [] }),
+      ...(flags.on('same-node') && nodeName && { nodeName }),
+      ...(!keepsInit && { initContainers: [] }),
       shareProcessNamespace: flags.on('share-processes'),
     },
   };

@@ -34,7 +34,7 @@ export function faultVerbs(of: Fault['of'], { lab, machine, machines, faults }: 
   const target: FaultContext = { machine, component: machine.components.find(({ name }) => name === component), machines, faults };
   const offered = everyFault.filter((fault) => fault.of === of);
   const acts = offered.flatMap((fault): FaultAct[] => [fault, ...(fault.remedy ? [fault.remedy] : [])]);
-  const place = { machine: machine.name, ...(component === undefined ? {} : { component }) };
+  const place = { machine: machine.name, ...(component !== undefined && { component }) };
   return acts
     .filter((act, at) => acts.lastIndexOf(act) === at)
     .map((act) => ({

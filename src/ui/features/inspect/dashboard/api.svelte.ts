@@ -83,7 +83,7 @@ export class Api {
     return this.#request(path, {
       method,
       headers,
-      ...(body === undefined ? {} : { body: typeof body === 'string' ? body : JSON.stringify(body) }),
+      ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
     });
   }
 
@@ -100,7 +100,7 @@ export class Api {
       body: {
         apiVersion: 'authorization.k8s.io/v1',
         kind: 'SelfSubjectAccessReview',
-        spec: { resourceAttributes: { ...resourceAttributes, ...(name === undefined ? {} : { name }) } },
+        spec: { resourceAttributes: { ...resourceAttributes, ...(name !== undefined && { name }) } },
       },
     });
     return (JSON.parse(answer) as { status: { allowed: boolean } }).status.allowed;

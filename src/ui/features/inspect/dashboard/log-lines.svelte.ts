@@ -73,8 +73,8 @@ export class LogLines {
       timestamps: true,
       tailLines: TAIL,
       ...(previous ? { previous } : { follow: true }),
-      ...(container ? { container } : {}),
-      ...(sinceSeconds > 0 ? { sinceSeconds } : {}),
+      ...(container && { container }),
+      ...(sinceSeconds > 0 && { sinceSeconds }),
     }).map(([name, value]) => `${name}=${encodeURIComponent(value)}`);
     const response = await fetch(`/api/v1/namespaces/${namespace}/pods/${pod}/log?${query.join('&')}`, { signal: this.#abort.signal });
     if (!response.ok || !response.body) throw await refusalOf(response);

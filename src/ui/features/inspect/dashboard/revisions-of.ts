@@ -27,7 +27,7 @@ export function revisionsOf(name: string, sets: Iterable<AnyObject>): readonly R
 /** Builds the same patch as `kubectl rollout undo`: the old template without its pod-template-hash label. */
 export function rollBackTo({ template: { metadata, spec } }: Revision, { resource, namespace, name }: ShownObject): Send {
   const labels = Object.fromEntries(Object.entries(metadata?.labels ?? {}).filter(([key]) => key !== 'pod-template-hash'));
-  const value = { ...(metadata ? { metadata: { ...metadata, labels } } : {}), spec };
+  const value = { ...(metadata && { metadata: { ...metadata, labels } }), spec };
   return {
     method: 'PATCH',
     path: objectPath(resource, namespace, name),
