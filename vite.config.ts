@@ -33,7 +33,7 @@ const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|power-cuts|learn-path|evidence|random-user|package|one-file|failover|crashes|large-scenes)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|power-cuts|learn-path|marks-in-view|random-user|package|build-single|failover|crashes|large-scenes)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -167,7 +167,7 @@ export default defineConfig({
           ...inNode,
           isolate: false,
           name: 'page',
-          globalSetup: 'tests/page/ui/setup.ts',
+          globalSetup: 'tests/page/ui/fake-lab/setup.ts',
           include: filesOf('page'),
           testTimeout: 360_000,
           hookTimeout: 360_000,

@@ -11,8 +11,8 @@ import { build } from 'vite';
 import { serveFolder } from '../scripts/static-server.mjs';
 import { checkLinearizable, register } from '../tests/simulation/control-plane/etcd/linearizability.ts';
 import { createProfile } from '../tests/page/chromium.ts';
-import { CRASHES, crashOnce } from '../tests/page/crash-runs.ts';
-import { failOver, WAYS } from '../tests/page/failover.ts';
+import { CRASHES, crashOnce } from '../tests/page/os/host/browser/crash-runs.ts';
+import { failOver, WAYS } from '../tests/page/os/host/browser/failover.ts';
 import { SMALL as SMALL_QUERY, until, type LabPage } from '../tests/page/lab-page.ts';
 import {
   createRegisters,
@@ -22,7 +22,7 @@ import {
   readRegisters,
   startLoad,
   stopLoad,
-} from '../tests/page/write-load.ts';
+} from '../tests/page/os/host/browser/write-load.ts';
 import { corePercent, untilQuiet } from './load.ts';
 import { pageTasksMs } from './page-tasks.ts';
 import type { Benchmark, Figures } from './simulation.ts';

@@ -85,10 +85,16 @@ export const SMOKE = Object.values({
 export const JOURNEY = named('page', 'journey');
 
 /** These depend on the real clock, so no other step runs beside them. They mostly wait, so they can share the cores. */
-export const REAL_TIME = named('page', 'hidden-tab time failover wire watchdog weight');
+export const REAL_TIME = [
+  ...named('page/os/host/browser', 'hidden-tab time failover connections watchdog'),
+  ...named('page/start', 'download-size'),
+];
 
 /** In the long run, these repeat for all lessons what the full suite checks for some. */
-export const EVERY_LESSON = { simulation: [...filesIn('lessons'), ...named('practice', 'omissions')], page: named('page', 'learn-path') };
+export const EVERY_LESSON = {
+  simulation: [...filesIn('lessons'), ...named('practice', 'omissions')],
+  page: named('page/ui/features/course/learn', 'learn-path'),
+};
 
 /** The long run repeats these with all of their seeds and actions. */
 export const SEEDED = {
@@ -97,5 +103,5 @@ export const SEEDED = {
     ...named('simulation', 'cluster/seeds lab/storage/stored load-balancing/power-loss'),
     ...named('practice', 'architecture applications troubleshooting incidents'),
   ],
-  page: named('page', 'random-user resume'),
+  page: named('page', 'ui/random-user lab/storage/resume'),
 };

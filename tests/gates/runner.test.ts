@@ -33,7 +33,7 @@ describe('the selection', () => {
 
   test('takes steps, files and folders, and builds for page tests', () => {
     expect(namesOf({ only: 'page' })).toEqual(['build', 'journey', 'page', 'real-time']);
-    expect(namesOf({}, ['./tests/page/time.test.ts'])).toEqual(['build', 'real-time']);
+    expect(namesOf({}, ['./tests/page/os/host/browser/time.test.ts'])).toEqual(['build', 'real-time']);
     expect(filesOf({}, ['tests/lessons/']).sort()).toEqual(filesIn('lessons'));
   });
 

@@ -1,0 +1,174 @@
+/** The Learn home, a quiz, the handbook and the glossary cards, as a learner uses them. The tests share one page and follow each other. */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { lessonHeads, trackOf, TRACKS } from '#lessons';
+import { english as questions } from '../../../../../../src/ui/i18n/en/quiz-questions.ts';
+import { QUESTIONS } from '../../../../../../src/ui/features/course/quiz/questions.ts';
+import { seriousViolations } from '../../../../axe.ts';
+import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
+
+const OWN_LESSON = `---
+id: terms
+number: 1
+title: Terms
+question: What do they mean?
+minutes: 1
+part: nodes
+cluster: { controlPlanes: 1, workers: 1 }
+---
+
+## Read
+
+Each of the many pods that you run is listed in an EndpointSlice. The \`kubelet\` doesn't read the EndpointSlice.
+
+\`\`\`guess
+ask: Which component reads it?
+choices: { proxy: kube-proxy, scheduler: The scheduler }
+truth: proxy
+\`\`\`
+`;
+
+describe('learning without a lesson', () => {
+  let open: LabPage;
+  const part = (selector: string) => open.page.locator(selector);
+  const button = (name: string | RegExp) => open.page.getByRole('button', { name });
+  const says = (selector: string) => expect.poll(() => part(selector).first().innerText(), { timeout: PATIENCE_MS });
+  const go = (hash: string) => open.page.evaluate((next) => void (location.hash = next), hash);
+  const hash = (): string => new URL(open.page.url()).hash;
+
+  beforeAll(async () => {
+    open = await openLab(`${SMALL}#learn`);
+    open.page.setDefaultTimeout(PATIENCE_MS);
+    await open.page.setViewportSize({ width: 1280, height: 720 });
+  });
+  afterAll(() => open?.close());
+
+  test('the home leads to every lesson of the three tracks, and has not loaded the handbook', async () => {
+    await says('.resume').toContain('Lesson 1 of 18');
+    await expect(part('[data-card=practice]').boundingBox()).resolves.toSatisfy(({ y, height }) => y + height <= 720);
+    expect(await seriousViolations(open.page)).toEqual([]);
+    expect(await part('[data-track] h3').allInnerTexts()).toEqual(['Architecture', 'Kubernetes basics', 'Operate a cluster']);
+    const heads = (await lessonHeads()).filter(({ id }) => id !== 'find-the-fault');
+    for (const track of TRACKS.toReversed()) {
+      await go('learn');
+      await part(`[data-track=${track}] button`).first().click();
+      const own = heads.filter((head) => trackOf(head.part) === track);
+      await says('.resume').toContain(`Lesson 1 of ${own.filter(({ core }) => core).length}`);
+      for (const row of await part('[data-part] [aria-expanded]').all()) await row.click();
+      expect((await part('[data-part] li b').allInnerTexts()).sort()).toEqual(own.map(({ title }) => title).sort());
+      expect(await seriousViolations(open.page)).toEqual([]);
+    }
+    const loaded = await open.page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+    expect(loaded.filter((name) => /\/(handbook|quiz)-/.test(name))).toEqual([]);
+  });
+
+  test('a quiz works by keyboard, explains a wrong answer, and keeps its result until progress is reset', async () => {
+    await part('[data-part=nodes]').getByRole('button', { name: 'Quiz' }).click();
+    for (const [at, { id, answer }] of QUESTIONS.nodes.entries()) {
+      await says('.quiz h3:focus').toBe(questions[id].ask.replaceAll('`', ''));
+      await part(`[data-choice="${at === 0 ? 'cni' : answer}"]`).press('Space');
+      await open.page.keyboard.press('Enter');
+      await says('.quiz form [role=status]').toMatch(at === 0 ? /^Not quite\. The kubelet calls[^]*Lesson: \w/ : /^Correct!/);
+      if (at === 0) expect(await seriousViolations(open.page)).toEqual([]);
+      await open.page.keyboard.press('Enter');
+    }
+    await says('.quiz').toMatch(/You got 6 of 7 right[^]*Which interface/);
+    expect(await seriousViolations(open.page)).toEqual([]);
+    await button('Continue').click();
+    await open.reload();
+    await says('[data-part=nodes]').toContain('Best: 6 of 7');
+    expect(await storedText(open.page, 'tabernetes-progress')).toBeNull();
+    await go('learn');
+    await button('Reset progress…').click();
+    await button(/^Reset progress$/).click();
+    await button('All 18 core lessons').click();
+    await says('[data-part=nodes]').toContain('7 questions');
+    expect(await storedText(open.page, 'tabernetes-quizzes')).not.toContain('nodes');
+  });
+
+  test('a search finds lessons and tasks', async () => {
+    await go('learn');
+    await open.page.getByRole('searchbox').fill('rollback');
+    await open.page.keyboard.press('Enter');
+    await says('.handbook .results').toMatch(/Deployments and rollbacks\s+· Lesson[^]*· Practice task/);
+  });
+
+  test('a search leads to a section, and Back returns to its results and then to the home', async () => {
+    await go('learn');
+    await open.page.getByRole('searchbox').fill('quo');
+    await open.page.keyboard.press('Enter');
+    await says('.handbook h2').toContain('results for “quo”');
+    await open.page.getByRole('searchbox').press('End');
+    await open.page.keyboard.type('rum');
+    expect(await seriousViolations(open.page)).toEqual([]);
+    await part('a[href="#handbook/etcd/quorum"]').click();
+    await says('.handbook h3:focus').toBe('Quorum');
+    expect((await part('.handbook h3:focus').boundingBox())?.y).toBeLessThan(360);
+    await open.page.goBack();
+    await says('.handbook h2').toContain('results for “quorum”');
+    await open.page.goBack();
+    expect(hash()).toBe('#learn');
+  });
+
+  test('Help leads to the handbook, which prints whole and alone', async () => {
+    await go('help');
+    await open.page.getByRole('link', { name: 'Open the handbook' }).click();
+    await open.page.getByRole('link', { name: 'Everything on one page' }).click();
+    await part('[data-topic="glossary/quorum"]').waitFor();
+    expect(await seriousViolations(open.page)).toEqual([]);
+    await open.page.emulateMedia({ media: 'print' });
+    expect(await part('body').innerText()).toMatch(/^The cluster[^]*Kubernetes 1\.35\.$/);
+    expect(await open.page.evaluate(() => document.documentElement.scrollHeight)).toBeGreaterThan(10_000);
+    await open.page.emulateMedia({ media: 'screen' });
+  });
+
+  test('the handbook opens in a second tab, and its German diagrams fit a phone', async () => {
+    const tab = await open.context.newPage();
+    await tab.setViewportSize({ width: 360, height: 740 });
+    await tab.goto(`${open.url}${SMALL}&lang=de&theme=dark#map`);
+    await tab.locator('.elsewhere').waitFor();
+    await tab.evaluate(() => void (location.hash = 'handbook/all'));
+    await tab.locator('[data-figure=raft]').waitFor();
+    const overflowing = await tab.evaluate(() =>
+      [...document.querySelectorAll('figure text')].flatMap((text) => {
+        const [inner, outer] = [text, text.closest('g')?.querySelector('rect') ?? text.closest('svg')!].map((each) =>
+          each.getBoundingClientRect(),
+        );
+        return inner!.left < outer!.left || inner!.right > outer!.right ? [text.textContent] : [];
+      }),
+    );
+    expect(overflowing).toEqual([]);
+    expect(await tab.locator('article').evaluate((article) => article.scrollWidth - article.clientWidth)).toBe(0);
+    expect(await seriousViolations(tab)).toEqual([]);
+    await tab.close();
+  });
+
+  test('a term in a teacher’s lesson has a card for the pointer and the keyboard, which leads to the handbook', async () => {
+    await go('learn');
+    await open.page.getByText('For teachers').click();
+    await part('.path input[type=file]').setInputFiles({ name: 'terms.md', mimeType: 'text/markdown', buffer: Buffer.from(OWN_LESSON) });
+    await part('.lesson-pane [data-term]').waitFor();
+    expect(await part('[data-term]').allInnerTexts()).toEqual(['EndpointSlice']);
+    await open.page.getByRole('radio', { name: 'kube-proxy', exact: true }).and(part('.lesson-pane :enabled')).waitFor();
+    await part('[data-term]').hover();
+    // The definition's second sentence would answer the open prediction.
+    await says('.term-card').toMatch(/behind a Service\.\s+Handbook/);
+    const [card, column] = await Promise.all([part('.term-card').boundingBox(), part('p:has([data-term])').boundingBox()]);
+    expect([card!.x >= column!.x - 1, card!.x + card!.width <= column!.x + column!.width + 1]).toEqual([true, true]);
+    expect(await seriousViolations(open.page)).toEqual([]);
+    await open.page.keyboard.press('Escape');
+    expect(await part('.term-card').count()).toBe(0);
+    await open.page.mouse.move(0, 0);
+    await part('[data-term]').focus();
+    await part('.term-card').waitFor();
+    await open.page.keyboard.press('Tab');
+    await open.page.keyboard.press('Escape');
+    expect([await part('.term-card').count(), await part('[data-term]:focus').count()]).toEqual([0, 1]);
+    await part('[data-term]').click();
+    await part('.term-card').getByRole('button', { name: 'Handbook' }).click();
+    await says('.handbook h3:focus').toBe('kube-proxy and Services');
+    expect([await part('[data-term]').isVisible(), await part('.term-card').count()]).toEqual([true, 0]);
+    await part('.handbook').getByRole('button', { name: 'Back to the lesson' }).click();
+    expect(hash()).toBe('#map');
+    expect(open.errors).toEqual([]);
+  });
+});

@@ -1,0 +1,92 @@
+/**
+ * At 1280×720, each command's first mark is in view, and its others can be reached. Playing every lesson in the page takes half an hour,
+ * so this plays them in the simulation, and the page prints those outputs with the same marks, in a terminal as high as their step's.
+ * `-t 'rbac|services'` runs only those lessons. `play-lesson.ts` makes the same check on the lessons themselves.
+ */
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { commandsIn, lessonHeads, lessonOf, lineText, marksOf } from '#lessons';
+import { followLesson, markedCommands } from '../../../../../lessons/plays.ts';
+import type { Ran } from '../../../../../../src/authoring/check/lessons/run-buttons.ts';
+import { stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
+import { markProblems } from '../../../../evidence.ts';
+import { openLab, type LabPage } from '../../../../lab-page.ts';
+import { LessonPage } from '../../../../lesson-page.ts';
+
+/** The steps of a lesson that have the same layout share one step in the page. */
+interface PrintedStep {
+  readonly id: string;
+  readonly large: string;
+  readonly runs: readonly Ran[];
+}
+
+const lessons = (await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!))).filter(
+  (lesson) => markedCommands(lesson).length > 0,
+);
+const printed: PrintedStep[] = [];
+let tab: LabPage;
+let shownStep = 0;
+
+const literal = (text: string): string => text.replace(/\W/gu, (sign) => `\\x{${sign.codePointAt(0)!.toString(16)}}`);
+const fileOf = (id: string, { command }: Ran): string => `${id}-${command.line}`;
+
+/** The page has another cluster, so a mark with values is replaced by what it found. */
+function marksFor({ command, output, marked }: Ran): object[] {
+  return marksOf(command.output).map(({ by, text, below, isOnEveryLine, says }, at) => {
+    const { line, start, end } = marked[at]![0]!;
+    const found = output.split(/\r?\n/)[line]!;
+    const search = text.every((part) => typeof part === 'string')
+      ? { [by === 'text' ? 'mark' : 'pattern']: text.join('') }
+      : { pattern: `^${literal(found.slice(0, start))}(${literal(found.slice(start, end))})` };
+    return {
+      ...search,
+      below,
+      every: isOnEveryLine,
+      says: lineText(says, (parts) => parts.filter((part) => typeof part === 'string').join('')),
+    };
+  });
+}
+
+const stepText = ({ id, large, runs }: PrintedStep): string =>
+  `## ${id}\n~~~scene\nlarge: ${large}\n~~~\n` +
+  runs.map((ran) => `~~~sh\ncat ${fileOf(id, ran)}\n~~~\n~~~output\nmarks: ${JSON.stringify(marksFor(ran))}\n~~~\n`).join('');
+
+for (const lesson of lessons)
+  test(`${lesson.id} prints each mark's words for a learner who follows its text`, async () => {
+    const marked = (await followLesson(lesson)).filter(({ command }) => markedCommands(lesson).includes(command));
+    const stepOf = ({ command }: Ran): number => lesson.steps.findIndex(({ text }) => commandsIn(text).includes(command));
+    for (const large of ['terminal', 'scene']) {
+      const runs = marked.filter((ran) => stepScene(lesson, stepOf(ran)).large === large);
+      if (runs.length > 0) printed.push({ id: lesson.id, large, runs });
+    }
+  });
+
+describe('in the page', () => {
+  beforeAll(async () => {
+    const head = '---\nid: evidence\ntitle: Evidence\nminutes: 5\ncluster: { controlPlanes: 1, workers: 1 }\n---\n';
+    tab = await openLab(null, { viewport: { width: 1280, height: 720 } });
+    await tab.page.emulateMedia({ reducedMotion: 'reduce' });
+    await tab.page.route(`${tab.url}evidence.md`, (route) => route.fulfill({ body: head + printed.map(stepText).join('') }));
+    await tab.open('?lesson=evidence.md&ephemeral=1');
+    await new LessonPage(tab.page).atStep(1);
+    const files = printed.flatMap(({ id, runs }) => runs.map((ran) => [fileOf(id, ran), ran.output] as const));
+    await tab.page.evaluate((all) => Promise.all(all.map(([file, text]) => lab.files.write(file, text))), files);
+  });
+  afterAll(() => tab?.close());
+
+  test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s shows its marks', async (id, lesson) => {
+    const steps = printed.filter((step) => step.id === id);
+    expect(steps.flatMap(({ runs }) => runs)).toHaveLength(markedCommands(lesson).length);
+    const shown = new LessonPage(tab.page);
+    for (const step of steps) {
+      while (shownStep < printed.indexOf(step)) {
+        await shown.button('continue').click();
+        await shown.atStep(++shownStep + 1);
+      }
+      for (const [at, { line, marked }] of step.runs.entries()) {
+        const command = shown.commands.nth(at);
+        await shown.run(command);
+        expect.soft(await markProblems(command, marked.length), line).toEqual([]);
+      }
+    }
+  });
+});

@@ -1,0 +1,43 @@
+/** A missed quiz question and a missed prediction come back in Review. */
+import { lessonOf, questionTexts } from '#lessons';
+import { expect, onTestFinished, test } from 'vitest';
+import { seriousViolations } from '../../../../axe.ts';
+import { openLab, PATIENCE_MS, SMALL } from '../../../../lab-page.ts';
+
+test('Review asks what was missed, explains it and schedules it', async () => {
+  const { steps, title } = (await lessonOf('who-is-who'))!;
+  const prediction = questionTexts(steps[0]!.review!, title);
+  const open = await openLab(`${SMALL}#learn/quiz/nodes`, { viewport: { width: 1280, height: 720 } });
+  onTestFinished(() => open.close());
+  const { page } = open;
+  page.setDefaultTimeout(PATIENCE_MS);
+  const click = (name: string) => page.getByRole('button', { name, exact: true }).last().click();
+  const shows = (selector: string) => expect.poll(() => page.locator(selector).last().innerText(), { timeout: PATIENCE_MS });
+  await open.ready();
+  await page.locator('.quiz [data-choice]:not([data-choice=cri])').first().check();
+  await click('Check answer');
+
+  // The prediction was missed yesterday, in the format that earlier versions saved.
+  await page.evaluate(() => {
+    const passed = [{ outcomes: [{ row: '', said: '5', truth: '3', isRight: false }], checks: [], seconds: 1, shown: {} }];
+    const lesson = { seed: 0, passed, isDone: false, spentMs: 1, atMs: new Date().setHours(-12) };
+    localStorage.setItem('tabernetes-progress', JSON.stringify({ format: 1, lessons: { 'who-is-who': lesson } }));
+    location.hash = '#learn';
+  });
+  await page.reload();
+  await shows('[data-review]').toContain('1 question due');
+  await click('Start review');
+  await shows('.quiz h3').toBe(prediction.ask.replaceAll('`', ''));
+  await page.locator('[data-choice=right]').check();
+  await page.keyboard.press('Enter');
+  await shows('.quiz [role=status]').toMatch(/Correct![^]*This question comes back (tomorrow|in \d days)/);
+  expect(await page.locator('.quiz').innerText()).toContain(prediction.why.replaceAll('`', ''));
+  expect(await seriousViolations(page)).toEqual([]);
+  await page.keyboard.press('Enter');
+  await shows('.quiz h3').toBe('You got 1 of 1 right');
+
+  await click('Back to Learn');
+  await shows('[data-review]').toContain('Nothing is due');
+  await click('Review now anyway');
+  await shows('.quiz h3').toContain('Which interface');
+});
