@@ -5,8 +5,8 @@
  */
 import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { playwright } from '@vitest/browser-playwright';
-import { defineConfig } from 'vitest/config';
-import { BaseSequencer, type TestSpecification } from 'vitest/node';
+import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
+import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node';
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
 import { bridgePlugin } from './src/lab/bridge/vite-plugin.ts';
 import { apiDescriptions } from './scripts/api-descriptions.mjs';
@@ -23,13 +23,13 @@ import { CORES } from './scripts/testing/cores.mjs';
 import { PROJECTS } from './scripts/testing/selection.mjs';
 import { workersInOneBuild } from './scripts/workers.mjs';
 
-/**
- * Where `isolate` is false, files share their modules, for no module holds state: reading and compiling them anew takes two
- * thirds of the time of units, and two fifths of that of simulations.
- */
-const inNode = { environment: 'node', isolate: true, execArgv: STARTUP_FLAGS } as const;
+/** Test files share their modules, which hold no state. Loading them again for each file would triple the unit tests' time. */
+const IN_NODE = { environment: 'node', isolate: false, execArgv: STARTUP_FLAGS } as const;
 
-const filesOf = (project: keyof typeof PROJECTS): string[] => PROJECTS[project].map((folder) => `tests/${folder}/**/*.test.ts`);
+/** These only catch a test that hangs, even on a slow and busy computer. */
+const LONG_TIMEOUTS = { testTimeout: 360_000, hookTimeout: 360_000 } as const;
+
+const filesOf = (name: keyof typeof PROJECTS): string[] => PROJECTS[name].map((folder) => `tests/${folder}/**/*.test.ts`);
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
@@ -43,6 +43,47 @@ class LongFirst extends BaseSequencer {
 
 /** The projects share this, so that a run compiles the sources at most once. */
 const compiled = compiledSources();
+
+/** Vite finds these late, so the first browser test would otherwise stop halfway to optimize them. */
+const optimizeDeps = {
+  exclude: ['@lucide/svelte'],
+  include: [
+    'axe-core',
+    'bits-ui',
+    'comlink',
+    'idb',
+    'xstate',
+    'yaml',
+    're2js',
+    'unbash',
+    'unbash/printer',
+    'fflate',
+    'get-east-asian-width',
+    '@noble/ciphers/aes.js',
+    '@noble/ciphers/utils.js',
+    '@noble/curves/ed25519.js',
+    '@noble/curves/nist.js',
+    '@noble/hashes/hmac.js',
+    '@noble/hashes/sha2.js',
+  ],
+};
+
+/** The projects don't use `extends`, because Vitest would then bundle and load this file again for each of them, on every start. */
+function project(name: keyof typeof PROJECTS, test: ProjectConfig, ...plugins: Plugin[]): UserWorkspaceConfig {
+  return {
+    plugins: [svelte(), stillHeads(), ...plugins],
+    worker: { format: 'es' },
+    test: {
+      name,
+      include: filesOf(name),
+      maxWorkers: CORES,
+      testTimeout: 60_000,
+      // A failure's message is all that the runner's summary shows, so it has to hold the values.
+      chaiConfig: { truncateThreshold: 1_000 },
+      ...test,
+    },
+  };
+}
 
 /** The lazy modules that every boot loads. A group also takes what they import. */
 const LAB_PARTS = /src[\\/](lab[\\/](index|fetch|file|browser[\\/]prepared-clusters)|os[\\/]host[\\/]browser[\\/]index)\.ts$/;
@@ -89,68 +130,18 @@ export default defineConfig({
     },
   },
   worker: { format: 'es' },
-  // Vite finds these late, so the first browser test would otherwise stop halfway to optimize them.
-  optimizeDeps: {
-    exclude: ['@lucide/svelte'],
-    include: [
-      'axe-core',
-      'bits-ui',
-      'comlink',
-      'idb',
-      'xstate',
-      'yaml',
-      're2js',
-      'unbash',
-      'unbash/printer',
-      'fflate',
-      'get-east-asian-width',
-      '@noble/ciphers/aes.js',
-      '@noble/ciphers/utils.js',
-      '@noble/curves/ed25519.js',
-      '@noble/curves/nist.js',
-      '@noble/hashes/hmac.js',
-      '@noble/hashes/sha2.js',
-    ],
-  },
+  optimizeDeps,
   test: {
     passWithNoTests: true,
     maxWorkers: CORES,
-    // A failure's message is all that the runner's summary shows, so it has to hold the values.
-    chaiConfig: { truncateThreshold: 1_000 },
     coverage: { include: ['src/**/*.ts'], exclude: ['**/*.d.ts'], reporter: ['text-summary', 'html', 'json'], reportOnFailure: true },
     sequence: { sequencer: LongFirst },
     projects: [
+      project('node', { ...IN_NODE, include: [...filesOf('node'), 'tests/tidy.test.ts'] }, compiled),
+      project('vectors', { ...IN_NODE, isolate: true }),
+      project('simulation', { ...IN_NODE, ...LONG_TIMEOUTS }, compiled),
       {
-        extends: true,
-        plugins: [compiled],
-        test: {
-          ...inNode,
-          isolate: false,
-          name: 'node',
-          include: [...filesOf('node'), 'tests/tidy.test.ts'],
-          testTimeout: 60_000,
-        },
-      },
-      { extends: true, test: { ...inNode, name: 'vectors', include: filesOf('vectors'), testTimeout: 60_000 } },
-      {
-        extends: true,
-        plugins: [compiled],
-        test: {
-          ...inNode,
-          isolate: false,
-          name: 'simulation',
-          include: filesOf('simulation'),
-          // These only catch what hangs, even on a slow and busy computer.
-          testTimeout: 360_000,
-          hookTimeout: 360_000,
-        },
-      },
-      {
-        extends: true,
-        test: {
-          name: 'browser',
-          include: filesOf('browser'),
-          testTimeout: 60_000,
+        ...project('browser', {
           browser: {
             enabled: true,
             headless: true,
@@ -158,25 +149,22 @@ export default defineConfig({
             provider: playwright({ launchOptions: { executablePath: findChromium(), args: chromiumArgs } }),
             instances: [{ browser: 'chromium' }],
           },
-        },
+        }),
+        optimizeDeps,
       },
-      {
-        extends: true,
-        plugins: [compiled],
-        test: {
-          ...inNode,
-          isolate: false,
-          name: 'page',
+      project(
+        'page',
+        {
+          ...IN_NODE,
+          ...LONG_TIMEOUTS,
           globalSetup: 'tests/page/ui/fake-lab/setup.ts',
-          include: filesOf('page'),
-          testTimeout: 360_000,
-          hookTimeout: 360_000,
-          // Most of their time they wait for the lab's, so two at a time fit on two cores.
+          // Page tests mostly wait for the lab, so two at a time fit on two cores.
           maxWorkers: Math.max(2, Math.floor(CORES / 2)),
           sequence: { groupOrder: 1 },
           expect: { poll: { timeout: 90_000, interval: 100 } },
         },
-      },
+        compiled,
+      ),
     ],
   },
 });
