@@ -2,7 +2,7 @@
 import type { workstation } from '#contracts';
 import { errorMessage } from '#stdlib';
 
-/** Where requests go when they name no host. */
+/** The base URL for relative requests, which is the control plane endpoint. */
 const ORIGIN = 'https://10.0.0.10:6443';
 
 /** Statuses whose Response may not have a body. */
@@ -30,7 +30,10 @@ async function bodyOf(request: Request): Promise<string | Uint8Array | undefined
 /** Browsers don't let a page set User-Agent, so this header carries the client's name to the API server. */
 const AGENT_HEADER = 'x-user-agent';
 
-/** `Headers` joins repeated values with commas, which a group's name may contain too. A list of pairs keeps them apart. */
+/**
+ * Returns the request's headers as pairs. Repeated `Impersonate-*` headers are taken from `given`, because `Headers` joins values with
+ * commas, and a group name may itself contain a comma.
+ */
 function headersOf(request: Request, given: HeadersInit | undefined): [string, string][] {
   const agent = request.headers.get(AGENT_HEADER);
   const pairs = [...request.headers.entries()]
@@ -59,13 +62,13 @@ async function send(
   request.signal.throwIfAborted();
   const { pathname, search } = new URL(request.url);
   const body = await bodyOf(request);
-  // The listener below would miss an abort that came while the body was read.
+  // Check again, because the abort listener below would miss an abort that happened while the body was being read.
   request.signal.throwIfAborted();
   const machine = current();
   return new Promise((resolve, reject) => {
     let controller: ReadableStreamDefaultController<Uint8Array> | undefined;
     let wantsMore: (() => void) | undefined;
-    // A workstation that is gone has nothing left to cancel.
+    // Ignore a failure to cancel. It means that the workstation is off, so the request has already ended.
     const cancel = (): void => void machine.cancelFetch(id).catch(() => undefined);
     const stream = new ReadableStream<Uint8Array>(
       {

@@ -1,6 +1,6 @@
 /**
- * The file of a saved cluster: a line that names the format, then gzip of JSON values, one a line. gzip's CRC-32 and length are its
- * checksum. It is a separate module because it needs the platform's Blob and streams.
+ * Reads and writes the file of a saved cluster: one line that names the format, followed by gzipped JSON Lines. gzip's CRC-32 and length
+ * serve as the checksum. It's a separate module because it needs the platform's Blob and streams.
  */
 import { LabError } from './facts/facts.ts';
 import { demandSize, type FileFormat } from './storage/saved-cluster.ts';
@@ -9,9 +9,11 @@ import { demandSize, type FileFormat } from './storage/saved-cluster.ts';
 const FORMAT = 3;
 const FIRST_LINE = /^tabernetes cluster (\d{1,6})\n/;
 const FIRST_LINE_BYTES_MAX = 32;
-/** A file has one line per machine plus a header, so this exceeds any valid file. */
+/** The most lines to read. A valid file has far fewer: a header, and one line per machine. */
 const LINES_MAX = 64;
-/** gzip expands by about 1,000 times at most, so one piece can't overshoot the size limit by much. */
+/**
+ * The size of each chunk read from the file. gzip expands about 1,000 times at most, so one chunk can't overshoot the size limit by much.
+ */
 const PIECE_BYTES = 64 * 1024;
 
 /** Streams a Blob in pieces, so that the main thread stays responsive. */
@@ -44,7 +46,7 @@ async function unpack(packed: Blob): Promise<unknown[]> {
   return values;
 }
 
-/** `read` and `write` reject with a LabError. */
+/** The saved cluster file format. `read` and `write` reject with a LabError. */
 export const labFile: FileFormat = {
   async write(values) {
     const lines = new Blob(values.flatMap((value) => [JSON.stringify(value), '\n']));
@@ -53,7 +55,7 @@ export const labFile: FileFormat = {
     return new Blob([`tabernetes cluster ${FORMAT}\n`, packed], { type: 'application/octet-stream' });
   },
   async read(file) {
-    // Not instanceof: a file may come from another frame.
+    // Don't use `instanceof Blob`, which fails for a file from another frame.
     const first = typeof file?.text === 'function' && FIRST_LINE.exec(await file.slice(0, FIRST_LINE_BYTES_MAX).text());
     if (!first) throw new LabError({ what: 'file-foreign' });
     if (![1, 2, FORMAT].includes(Number(first[1]))) throw new LabError({ what: 'file-version', found: Number(first[1]), known: FORMAT });

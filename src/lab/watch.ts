@@ -1,4 +1,4 @@
-/** Lists a resource and follows its changes, as client-go's reflector does; over any function with the signature of fetch. */
+/** Lists a resource and watches it for changes, like client-go's reflector. It works with any `fetch` function. */
 import { jsonLines } from '#apimachinery';
 
 interface Followed {

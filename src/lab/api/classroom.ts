@@ -1,6 +1,6 @@
 /**
- * Wraps a lab so that it can run lessons. The page, the bridge and scripts keep one `Lab` object, which forwards to the cluster "in front":
- * the learner's own, or the open lesson's while the learner's own is paused.
+ * Wraps a lab so that it can run lessons. The page, the bridge and scripts keep one `Lab` object, which forwards to the active cluster.
+ * That is the learner's own cluster or, while a lesson is open, the lesson's cluster. The learner's own is paused in the meantime.
  */
 import { ASYNC_DISPOSE } from './dispose.ts';
 import { createEvents } from './events.ts';
@@ -18,8 +18,8 @@ export interface Classroom {
    */
   show(lab: Lab | undefined, keepsPrevious?: boolean): Promise<void>;
   /**
-   * Closes the learner's own cluster behind a lesson, so that another tab can have it. `reopen` supplies one when the lesson is left.
-   * It returns false and does nothing if no lesson is in front.
+   * Closes the learner's own, paused cluster while a lesson is open, so that another tab can open it. `reopen` is called to get a cluster
+   * back when the lesson closes. Does nothing and returns false if no lesson is open.
    */
   giveUpOwn(reopen: () => Promise<Lab>): boolean;
   /** Whether a lesson's cluster is the one shown, and every machine in the learner's own cluster is off. */
@@ -34,7 +34,7 @@ export interface Classroom {
 export interface LessonOptions {
   /** Loads the lesson engine on first use. `save` stores the cluster of the open lesson or task. */
   load(room: Classroom): Promise<Lessons & { readonly practice: Tasks; save?(): Promise<void> }>;
-  /** Opens the lesson or task to begin with. The learner's own cluster boots only when that is closed, or can't be opened. */
+  /** The lesson or task to open at startup. The learner's own cluster boots only after it closes, or if it can't be opened. */
   readonly first?: { open(load: () => Promise<Lessons>): Promise<unknown>; onRefused(error: unknown, retry: () => unknown): void };
 }
 
@@ -65,7 +65,7 @@ export const tasksFrom = (load: () => Promise<Tasks>): Tasks => ({
   close: async () => (await load()).close(),
 });
 
-/** Returns a proxy that looks up each member on `present()` at every use, so even a stored `lab.run` follows a cluster switch. */
+/** Returns a proxy that looks up each member on `current()` at every use, so even a stored `lab.run` follows a cluster switch. */
 function forwardingTo<T extends object>(present: () => T): T {
   const first = present();
   const inherited = Object.getPrototypeOf(first) as object;
@@ -81,10 +81,10 @@ function forwardingTo<T extends object>(present: () => T): T {
   return Object.defineProperties({}, Object.fromEntries(members)) as T;
 }
 
-/** Adds lessons to `own`, which must not have booted yet. Resolves when the cluster in front starts to boot. */
+/** Adds lessons to the lab `own`, which must not have booted yet. Resolves when the first cluster to be shown starts to boot. */
 export async function withLessons(own: Lab, { load, first }: LessonOptions): Promise<Lab> {
   const events = createEvents();
-  /** The unsubscribe function for each event type that is forwarded from the cluster in front. */
+  /** The unsubscribe function for each event type that is forwarded from the active cluster. */
   const subscriptions = new Map<keyof LabEvents, () => void>();
   let front = own;
   let ownRate = own.time.rate;
@@ -113,9 +113,9 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   /** The most recently requested lesson cluster. If undefined, the learner's own cluster is shown as soon as it has resumed. */
   let wanted: Lab | undefined;
   let suspended: Promise<void> | undefined;
-  /** Set while the learner's own cluster is closed by `giveUpOwn`. */
+  /** Reopens the learner's own cluster. It's set only while `giveUpOwn` has that cluster closed. */
   let reopenOwn: (() => Promise<void>) | undefined;
-  /** Ends the wait in `show`, because a call never settles if its cluster closes in the meantime. */
+  /** Stops `show` from waiting for the learner's own cluster to pause. Once that cluster is closed, its pending calls never settle. */
   let onGivenUp: (() => void) | undefined;
   async function showOwn(): Promise<void> {
     while (reopenOwn) await reopenOwn();
@@ -136,7 +136,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
     const paused = leavesOwn && own.time.setRate(0);
     bringToFront(lab);
     if (leavesOwn && isBooted) suspended = internalsOf(own).suspend();
-    // A lesson that replaces another one at once waits for the same workers.
+    // Wait until the learner's own cluster has freed its workers. `suspended` may still be pending from the previous lesson.
     await Promise.race([Promise.all([suspended, paused]), new Promise<void>((resolve) => (onGivenUp = resolve))]);
   }
 
@@ -148,7 +148,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
     let reopening: Promise<void> | undefined;
     async function replaceOwn(): Promise<void> {
       const lab = await reopen().finally(() => (reopening = undefined));
-      // `giveUpOwn` may have been called again during the await.
+      // Discard the reopened lab if `giveUpOwn` was called again during the await.
       if (reopenOwn === once) [own, isBooted, reopenOwn] = [lab, true, undefined];
       else lab.close();
     }
@@ -175,7 +175,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
       },
     ));
   const lessonApi = { lessons: lessonsFrom(course), practice: tasksFrom(async () => (await course()).practice) };
-  /** A lesson's disks are in memory, so a file on them is safe only once the course has stored the cluster. */
+  /** Saves the open lesson's cluster, then returns `result`. A lesson's disks are in memory, so a written file could otherwise be lost. */
   async function saved<T>(result: T): Promise<T> {
     if (wanted) await (await course()).save?.();
     return result;

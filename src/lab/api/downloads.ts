@@ -11,7 +11,10 @@ export type MissingFile = downloads.MissingFile;
 export type RequestFile = (file: MissingFile, signal: AbortSignal) => Promise<downloads.Result>;
 
 export interface DownloadOptions {
-  /** Its files take precedence over the built-in ones. A `saved` one is used only if `requestFile` fails. */
+  /**
+   * Supplies files by URL, which override the lab's built-in files. A result marked `saved` is only a fallback for when `requestFile`
+   * fails.
+   */
   readonly downloads?: ((url: string) => Promise<Awaited<ReturnType<Downloads>> | { readonly saved: Uint8Array }>) | undefined;
   readonly requestFile?: RequestFile | undefined;
 }
@@ -27,7 +30,7 @@ export async function answerDownload(
     if (file === undefined) return undefined;
     if (typeof file === 'string') return { bytes: new TextEncoder().encode(file) };
     if (typeof file === 'object' && file !== null && 'saved' in file) return { bytes: file.saved, isSaved: true };
-    // The copy keeps the caller's array, which may be a Node Buffer, out of a machine's files.
+    // Copy the bytes, so that a machine's file never shares memory with the caller's array, which may be a Node Buffer.
     return ArrayBuffer.isView(file)
       ? { bytes: new Uint8Array(file) }
       : { error: 'the downloads function has to return a string, a Uint8Array or undefined' };

@@ -7,7 +7,7 @@ export type FileEntry = workstation.FileEntry;
 /** The content of a file. Text is written as UTF-8. */
 export type FileData = string | Uint8Array | ArrayBuffer | Blob;
 
-/** One thing to upload. Without `data`, it's a directory. */
+/** A file to upload, or a directory if it has no `data`. */
 export type UploadEntry = workstation.UploadEntry<FileData>;
 
 /** The error for a refused `lab.files` call. A refused call changes nothing. */
@@ -16,7 +16,7 @@ export type FilesError = Error & workstation.FileRefusal;
 /** Paths are relative to the home directory, or start with `~/` or `/`. A change is on the disk when its promise resolves. */
 export interface LabFiles {
   read(path: string): Promise<Uint8Array<ArrayBuffer>>;
-  /** Decodes the file as UTF-8. A byte order mark stays. */
+  /** Decodes the file as UTF-8, without stripping a byte order mark. */
   readText(path: string): Promise<string>;
   /** Creates or replaces a file, and creates missing directories. */
   write(path: string, data: FileData): Promise<void>;
@@ -44,7 +44,7 @@ export const UPLOAD_LIMITS: workstation.UploadLimits = { bytes: 32 * 1024 ** 2, 
 
 const errorOf = (refusal: workstation.FileRefusal): FilesError => Object.assign(new Error(refusal.message), refusal);
 
-/** Returns a copy, because a simulated workstation shares the caller's memory. A Blob isn't read unless it fits into `roomBytes`. */
+/** Copies `data` into new bytes, because a simulated workstation shares the caller's memory. Rejects if it's larger than `roomBytes`. */
 async function bytesOf(path: string, data: FileData, roomBytes: number): Promise<Uint8Array> {
   const source = typeof data === 'string' ? new TextEncoder().encode(data) : data;
   const isBlob = typeof source === 'object' && source !== null && 'arrayBuffer' in source;
@@ -58,7 +58,7 @@ async function bytesOf(path: string, data: FileData, roomBytes: number): Promise
 
 type Operations = workstation.FileOperations;
 
-/** Uses the workstation that is on at the time of each call. */
+/** Implements `lab.files`. Each call goes to the workstation that `current` returns at that time. */
 export function createFiles(current: () => workstation.WorkstationManagement): LabFiles {
   async function call<Name extends keyof Operations>(
     machine: workstation.WorkstationManagement,

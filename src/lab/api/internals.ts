@@ -3,7 +3,7 @@ import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import type { HomeFile } from '../storage/home-files.ts';
 import type { Lab } from './lab.ts';
 
-/** `Clusters` implements and documents these. Naming that class here would make the package's types depend on XState. */
+/** See the `Clusters` class for what each member does. Importing that class here would make the package's types depend on XState. */
 export interface LabInternals {
   onDiscard: ((files: readonly HomeFile[]) => Promise<void>) | undefined;
   start(): void;
@@ -17,7 +17,10 @@ export interface LabInternals {
   takeClientsOf(previous: LabInternals): void;
 }
 
-/** The symbol is in the global registry, because a lab may belong to another frame with its own copy of this module. */
+/**
+ * The key under which a lab holds its internals. It's a registered symbol, because the lab may come from another frame's copy of this
+ * module.
+ */
 export const INTERNALS = Symbol.for('tabernetes.internals');
 
 /** Returns the internals of a lab from `createLab`. While a lesson is open, they're those of the lesson's cluster. */

@@ -9,10 +9,10 @@ import type { FileFormat } from '../storage/saved-cluster.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import type { HomeFile } from '../storage/home-files.ts';
 
-/** Finds the prepared cluster for a spec. It returns undefined at once for a shape that it doesn't have. */
+/** Returns a function that loads the prepared (already booted) snapshot for a spec, or undefined if that spec has none. */
 export type PreparedClusters = (spec: ClusterSpec) => (() => Promise<ClusterSnapshot>) | undefined;
 
-/** Clusters that have booted once, so that later labs of the same shape can resume them. */
+/** A cache of snapshots of freshly booted clusters, so that a later lab with the same spec can skip the boot. */
 export interface PreparedClusterCache {
   get(spec: ClusterSpec): Promise<ClusterSnapshot>;
 }
@@ -32,7 +32,7 @@ export interface LabCourse {
 export interface LabOptions extends DownloadOptions {
   /** Returns the address of the page's dashboard, if it has one. */
   readonly dashboardUrl?: () => string | undefined;
-  /** Used for a fresh cluster; a stored one keeps its own. */
+  /** The spec for a new cluster. It's ignored if a stored cluster exists. */
   readonly spec?: Partial<ClusterSpec>;
   readonly dataCentre: management.DataCentre;
   readonly store: LabStore;
@@ -40,7 +40,7 @@ export interface LabOptions extends DownloadOptions {
   readonly cluster: string;
   readonly version: string;
   readonly storage: 'indexeddb' | 'memory';
-  /** Whether a stored cluster continues where it was left. If it's false, it boots as after a power cut. A lab in memory leaves it out. */
+  /** Whether a stored cluster resumes where it left off (true) or boots as after a power cut (false). Omit it for a lab in memory. */
   readonly resume?: boolean | undefined;
   /** Real wall clock, milliseconds since the epoch. */
   readonly realWallMs: () => number;
@@ -59,13 +59,13 @@ export interface LabOptions extends DownloadOptions {
   readonly course?: LabCourse | undefined;
   /** Without this option, the methods of `lab.lessons` reject. */
   readonly lessons?: LessonOptions;
-  /** New clusters start from these, unless their spec names a seed. */
+  /** Snapshots of booted clusters. A new cluster resumes from one instead of booting, unless its spec has a seed. */
   readonly prepared?: PreparedClusters | undefined;
   /** The lab starts from this snapshot instead of a spec. Its store has to be empty. */
   readonly from?: ClusterSnapshot | undefined;
-  /** The machines get their workers only after this, so that they can reuse those of the lab that this one replaces. */
+  /** Delays starting the machines' workers until it resolves, so that they can reuse the workers of the lab being replaced. */
   readonly mayStart?: Promise<unknown> | undefined;
-  /** Gets the learner's files before a restore or another cluster discards them. */
+  /** Called with the files in the learner's home directory before a restore, load or reset discards them. */
   readonly onDiscard?: (files: readonly HomeFile[]) => Promise<void>;
   readonly paused?: boolean;
   readonly rate?: number;

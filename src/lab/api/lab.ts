@@ -14,7 +14,7 @@ import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 /** A component of a machine as the lab shows it. */
 export interface ComponentInfo {
   readonly name: string;
-  /** State of its XState machine, `frozen` while it is stopped by a signal. */
+  /** The state of the component's XState machine, or `frozen` while SIGSTOP has suspended it. */
   readonly state: string;
   readonly leader?: boolean;
   readonly raft?: management.ComponentStatus['raft'];
@@ -44,7 +44,7 @@ export interface MachineInfo {
   /** Whether the machine runs in the lab's simulated cloud. */
   readonly isInCloud?: true;
   readonly components: readonly ComponentInfo[];
-  /** The components that a `host` or a repurposed machine was running when it last lost its power. */
+  /** The components that were running at the last power-off. Set only for a blank `host`, or a machine that has left its original role. */
   readonly ranBefore?: readonly string[];
 }
 
@@ -64,7 +64,7 @@ export interface RunOutput {
 /** The options of `lab.run`. */
 export interface RunOptions {
   readonly stdin?: string;
-  /** Lines of one session share directory, variables and history. Default `default`. */
+  /** The name of the shell session (default: `default`). Commands in one session share a directory, variables and history. */
   readonly session?: string;
   readonly signal?: AbortSignal;
   onOutput?(chunk: { readonly fd: 1 | 2; readonly text: string }): void;
@@ -72,7 +72,9 @@ export interface RunOptions {
 
 /** A terminal on the workstation. */
 export interface TerminalSession {
-  /** `isTyped` says that the keys come from the learner's keyboard. Only such commands may ask to download from another host. */
+  /**
+   * Sends input to the shell. `isTyped` marks real keystrokes: only commands that the learner typed may ask to download from another host.
+   */
   write(data: string, options?: { readonly isTyped?: boolean }): void;
   resize(columns: number, rows: number): void;
   /** Returns the shell's working directory on the workstation, or undefined if the shell has ended. */
@@ -97,7 +99,7 @@ export interface ConnectOptions {
 
 /** An open stream. */
 export interface LabConnection {
-  /** Resolves when the other side has taken the message. */
+  /** Sends a message, and resolves when the server has accepted it. */
   send(message: Uint8Array): Promise<void>;
   /** Closes the sending side. */
   end(): void;
@@ -113,7 +115,7 @@ export type LabFault =
   | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault; readonly latencyMs?: number }
   | { readonly kind: 'clock'; readonly machine: string; readonly skewMs: number }
   | { readonly kind: 'certificates'; readonly machine: string }
-  /** The noisy client's Deployment. */
+  /** The `noisy-client` fault, with the namespace and name of its Deployment. */
   | { readonly kind: 'client'; readonly namespace: string; readonly name: string };
 
 /** The target of a fault: a machine, one of its components, or its link to the machine `other`. */
@@ -121,7 +123,7 @@ export interface FaultPlace {
   readonly machine: string;
   readonly component?: string;
   readonly other?: string;
-  /** Only `slow-disk` takes it. The default is 400. */
+  /** The time that each write takes, for the `slow-disk` fault only. The default is 400. */
   readonly latencyMs?: number;
 }
 
@@ -149,7 +151,9 @@ export interface LabEvents {
   /** All active faults, as `faults.list` returns them. */
   readonly faults: readonly LabFault[];
   readonly lesson: LessonEvent;
-  /** A command, a request or a call of this API has changed something that a snapshot holds. The cluster's own work doesn't count. */
+  /**
+   * A user's command, request or API call has changed state that a snapshot would include. The cluster's own activity doesn't emit this.
+   */
   readonly change: { readonly machine?: string };
   /** All snapshots, as `snapshots.list` returns them. */
   readonly snapshots: readonly SnapshotInfo[];
@@ -164,7 +168,7 @@ export interface Lab {
   readonly version: string;
   /** The name of the stored cluster. */
   readonly cluster: string;
-  /** With `memory`, the cluster is lost when the page closes. Browser storage was either denied or not requested. */
+  /** Where the cluster is stored. `memory` means that browser storage was denied or not requested, so the cluster is lost with the page. */
   readonly storage: 'indexeddb' | 'memory';
   readonly spec: ClusterSpec;
   /** Resolves when the current cluster is ready. If the boot fails, the error describes the cluster's state. */
@@ -202,7 +206,7 @@ export interface Lab {
     remove(name: string): Promise<void>;
     /** Sets a machine's wall clock ahead by `ms`, or behind if negative, until its next power-on. 0 removes the skew. */
     skew(name: string, ms: number): Promise<void>;
-    /** Expires the cluster's certificates on every machine. Each machine has the fault until they are renewed there, by hand or by the call below. */
+    /** Expires the cluster's certificates on every machine, until they are renewed by hand or with `renewCertificates`. */
     expireCertificates(): Promise<void>;
     /** Renews the cluster's expired certificates on every machine, and restarts the components that use them. */
     renewCertificates(): Promise<void>;
@@ -240,13 +244,13 @@ export interface Lab {
   readonly disk: {
     /** Sets or clears a disk fault. If the machine is off, the change applies when it's powered on. */
     fault(machine: string, fault: DiskFault | 'none'): Promise<void>;
-    /** Makes the disk `slow`, with up to 60,000 ms for each synced write. 0 ends that. */
+    /** Makes each synced write to the machine's disk take `ms`, at most 60,000. Pass 0 to remove the latency. */
     latency(machine: string, ms: number): Promise<void>;
   };
   readonly faults: {
     /** Returns the active link, disk, certificate and clock faults. All except clock faults survive a reload. */
     list(): readonly LabFault[];
-    /** Injects a fault. One that affects the whole cluster needs no place. Rejects for an unknown name, and lists the known ones. */
+    /** Injects a fault. Omit `place` if it affects the whole cluster. For an unknown name, it rejects with a list of the valid names. */
     begin<Name extends string>(name: Known<Name, FaultName>, place?: FaultPlace): Promise<void>;
     /** Ends a fault that `begin` injected. */
     end<Name extends string>(name: Known<Name, FaultName>, place?: FaultPlace): Promise<void>;
@@ -268,15 +272,15 @@ export interface Lab {
   reset<Version extends string = string, Addon extends string = string>(spec?: NewClusterSpec<Version, Addon>): Promise<void>;
   readonly snapshots: {
     /**
-     * Copies the cluster at this instant. The `change` events for everything before that instant come before it resolves. A named snapshot
-     * of a stored cluster survives a reload, and the oldest ones without a name are dropped when memory is short.
+     * Takes a snapshot of the cluster. Any `change` events for earlier changes are emitted before it resolves. A named snapshot of a stored
+     * cluster survives a reload. The oldest unnamed snapshots are dropped when memory is short.
      */
     take(name?: string): Promise<SnapshotInfo>;
-    /** Oldest first. */
+    /** Lists the snapshots, oldest first. */
     list(): Promise<SnapshotInfo[]>;
     /**
-     * Puts the cluster and the lab's clock back to a snapshot. Resolves when the cluster answers, or when it's clear that it won't, as
-     * without a quorum. If it rejects, the current cluster runs on untouched.
+     * Restores the cluster and the lab's clock from a snapshot. Resolves when the API server responds, or when it clearly can't, as without
+     * a quorum. If it rejects, the current cluster keeps running unchanged.
      */
     restore(id: string): Promise<void>;
     remove(id: string): Promise<void>;

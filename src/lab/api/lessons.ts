@@ -1,9 +1,9 @@
-/** The lessons as scripts and course pages see them. Types only. Steps count from 1. */
+/** The types of `lab.lessons`, the lesson API for scripts and course pages. Step numbers start at 1. */
 
 export interface CheckResult {
   readonly id: string;
   readonly passed: boolean;
-  /** After an attempt, these say why the check hasn't passed. They're text for people, in the page's language. */
+  /** Once the learner has tried, `found` and `expected` explain why the check fails, as text in the page's language. */
   readonly found?: string;
   readonly expected?: string;
 }
@@ -24,13 +24,13 @@ interface LessonState {
   readonly step: number;
   /** The checks of all steps. They test the cluster's state, never the typed text. */
   readonly checks: readonly CheckResult[];
-  /** The guided steps have passed. "Your turn" isn't needed for that. */
+  /** Whether all guided steps have passed. The final "Your turn" exercise doesn't count. */
   readonly done: boolean;
-  /** Set once "Your turn" has been opened. */
+  /** The results of the final "Your turn" exercise, once it has been opened. */
   readonly yourTurn?: { readonly checks: readonly CheckResult[]; readonly passed: boolean };
 }
 
-/** A step has opened, a `check` of it has passed, the lesson is done, or "Your turn" has passed. */
+/** Emitted when a step opens, one of its checks passes, the lesson is completed, or the "Your turn" exercise passes. */
 export interface LessonEvent {
   readonly id: string;
   readonly step: number;
@@ -55,11 +55,11 @@ export interface Lessons {
   act(): Promise<void>;
   /** Continues from a step that has no checks. */
   next(): Promise<void>;
-  /** Plays the first solution of the open step or of "Your turn", and resolves when it has passed. A step counts as skipped. */
+  /** Runs the first solution of the open step or of "Your turn", and resolves when the checks pass. The step is recorded as skipped. */
   solve(): Promise<void>;
   /** Goes back to the first step, and to the cluster as it was then. A lesson with variants gets a new cluster and the next variant. */
   reset(): Promise<void>;
-  /** Puts the open step, or an earlier one, back to how it began. */
+  /** Restarts the open step, or an earlier one, with the cluster as it was when that step began. */
   resetStep(step?: number): Promise<void>;
   /** Opens "Your turn" of the open lesson, or of the finished lesson `id`. */
   yourTurn(id?: string): Promise<void>;

@@ -2,7 +2,7 @@
 import type { Minor } from '#releases';
 import type { ClusterSpec } from '#spec';
 
-/** Refuses a literal that isn't one of `Names`. A computed string passes, and the lab checks it when it runs. */
+/** Makes a string literal that isn't one of `Names` a compile error. A plain `string` is accepted, and checked at run time instead. */
 export type Known<Given extends string, Names extends string> =
   Record<never, never> extends Record<Given, true> ? Given : Given extends Names ? Given : Names;
 

@@ -1,4 +1,4 @@
-/** The practice tasks as scripts and course pages see them. Types only. */
+/** The types of `lab.practice`, the practice task API for scripts and course pages. */
 import type { CheckResult } from './lessons.ts';
 
 interface TaskListed {
@@ -14,7 +14,7 @@ interface TaskListed {
 export interface TimelineEntry {
   /** `change` marks an action by the learner. */
   readonly kind: 'cause' | 'consequence' | 'change' | 'recovery';
-  /** Names are in backticks. */
+  /** A sentence that describes the entry, with object names in backticks. */
   readonly text: string;
   /** It happened `count` times, from `wallMs` to `lastWallMs` on the lab's clock. */
   readonly count: number;
@@ -25,19 +25,22 @@ export interface TimelineEntry {
 export interface TaskGrade {
   readonly points: number;
   readonly of: number;
-  /** A guard against damage has `of: 0`, and negative points if it fails. */
+  /** The result of each check. A check that only penalizes damage has `of: 0`, and negative points if it fails. */
   readonly checks: readonly (CheckResult & { readonly text: string; readonly points: number; readonly of: number })[];
 }
 
 /** `lab.practice`. `grade` and `solve` reject without an open task, and wait for one that is being prepared. */
 export interface Tasks {
   list(): Promise<TaskListed[]>;
-  /** Resolves when the task's cluster is ready. From then on, all of the lab acts on that cluster. Without a seed, it takes the next variant. */
+  /**
+   * Opens a task, and resolves when its cluster is ready. The whole API then acts on that cluster. Without a seed, it picks the next
+   * variant.
+   */
   open(id: string, seed?: number | string): Promise<{ readonly text: string }>;
   grade(): Promise<TaskGrade>;
-  /** Rejects until the open incident has full points, or its solution has been shown. */
+  /** Returns the timeline of the open incident task. Rejects until the task has full points or its solution has been shown. */
   timeline(): Promise<TimelineEntry[]>;
-  /** Plays the model solution. */
+  /** Runs the task's model solution. */
   solve(): Promise<void>;
   /** Returns to the learner's own cluster. */
   close(): Promise<void>;

@@ -20,9 +20,9 @@ export function whyHostRefused({ headers }: IncomingMessage, server: string): st
 }
 
 /**
- * Returns the reason to refuse a request, or undefined to allow it. Upgrades count as changes because their content isn't inspected.
- * This blocks other sites that are open in the browser, which have no cluster credentials. WebSocket libraries also send an Origin, but
- * they either have credentials or use the server's own address as the Origin.
+ * Returns the reason to refuse a request, or undefined to allow it. The check keeps other sites that are open in the browser from changing
+ * the cluster: a write with a foreign Origin needs the lab's token or a cluster credential. An upgrade counts as a write, because its
+ * content isn't inspected. WebSocket libraries also send an Origin, but pass because they have credentials or use the server's own address.
  */
 export function whyRefused(request: IncomingMessage, token: string, isUpgrade = false): string | undefined {
   const { headers, method = 'GET', url = '/' } = request;
@@ -37,9 +37,11 @@ export function whyRefused(request: IncomingMessage, token: string, isUpgrade = 
 }
 
 /**
- * The additional guard of `lab.listen()`. For the cluster's API, any bearer token or certificate passes, because the API server checks
- * it. That server would treat other credentials as anonymous, such as a token of Unicode spaces. The lab's own routes give full control,
- * so they're for the administrator.
+ * The extra check of `lab.listen()`: returns a refusal unless the request has credentials.
+ *
+ * For the cluster's API, any well-formed bearer token or client certificate passes, because the API server verifies it. A malformed token
+ * is refused here, because the API server would treat it as anonymous. The /lab/ routes give full control, so they require the
+ * administrator.
  */
 export function credentialRefusal(
   { headers, url = '/' }: IncomingMessage,
@@ -69,7 +71,7 @@ export function credentialOf(headers: IncomingHttpHeaders): string | undefined {
   return token === undefined ? undefined : `Bearer ${Buffer.from(token.replace(TOKEN_PROTOCOL, ''), 'base64url').toString('utf8')}`;
 }
 
-/** Returns the requested subprotocols, except the one that carries a token. */
+/** Returns the requested WebSocket subprotocols, without the subprotocol that only carries a bearer token. */
 export const requestedProtocols = (headers: IncomingHttpHeaders): string =>
   protocolsOf(headers)
     .filter((protocol) => !TOKEN_PROTOCOL.test(protocol))

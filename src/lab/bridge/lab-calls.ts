@@ -30,7 +30,7 @@ async function runLine(
   }
 }
 
-/** Keyed by the method's path in `Lab`. */
+/** The callable methods, keyed by their path in `Lab`, such as `files.list`. */
 export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   version: reads('', (lab) => lab.version),
   spec: reads('', (lab) => lab.spec),

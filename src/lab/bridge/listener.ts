@@ -1,4 +1,7 @@
-/** The bridge for a lab in the same Node process. Its two halves talk directly, and it listens only with TLS and credentials. */
+/**
+ * Serves a lab in this Node process to real clients such as kubectl, for `lab.listen()`. It connects the bridge's server directly to the
+ * code that normally runs in the tab, and requires TLS and credentials.
+ */
 import type { Lab } from '#lab';
 import { Attachment } from './page.ts';
 import { Bridge } from './server.ts';
@@ -13,10 +16,12 @@ export interface BridgeListener {
   close(): Promise<void>;
 }
 
-/** The API server's own time limit. With Node's five seconds, clients would often reuse a connection just as it closes. */
+/** The keep-alive timeout, as in kube-apiserver. With Node's default of 5 s, clients would often reuse a connection just as it closes. */
 const IDLE_CONNECTION_MS = 90_000;
 
-/** Messages arrive in a later microtask, because neither half expects an answer while it's still sending. */
+/**
+ * Links the bridge's server to `lab` in memory. Messages are delivered in a microtask, because neither side expects a reply during a send.
+ */
 function linkTo(lab: Lab): TabLink {
   let toServer: (message: string | Uint8Array) => void;
   const attachment = new Attachment(lab, (message) => queueMicrotask(() => toServer(message)));
@@ -37,7 +42,7 @@ export async function openListener(lab: Lab, port: number): Promise<BridgeListen
   return {
     url: listener.url,
     async kubeconfigFor(name, groups = userOf(name, null).groups) {
-      // An empty name must not fall back to the administrator.
+      // Validate the name here, because an empty name must not fall back to the administrator.
       if (!Array.isArray(groups as unknown) || ![name, ...groups].every((each) => typeof each === 'string' && each !== ''))
         throw new TypeError("kubeconfigFor() takes a user's name and an optional list of groups");
       return bridge.kubeconfigFor({ name, groups: [...groups] });

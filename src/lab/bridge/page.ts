@@ -23,7 +23,7 @@ export interface BridgeState {
   readonly detail: string;
 }
 
-/** An attached tab. */
+/** A handle on this tab's connection to the bridge server. */
 export interface Bridge {
   /** Disconnects from the server. Clients then get 503. */
   detach(): void;
@@ -31,15 +31,15 @@ export interface Bridge {
 
 /** How long to wait before trying again after the server went away. */
 const RETRY_MS = 2_000;
-/** The lab sends a whole file as one message. Real servers copy it in pieces of this size, and clients stall on much larger ones. */
+/** The largest message to forward. The lab sends a whole file at once, but clients stall on messages much larger than real servers send. */
 const PIECE_BYTES = 32 * 1024;
-/** On these streams, the first byte of each message names its channel. */
+/** Matches exec, attach and port-forward requests, in whose streams the first byte of each message is a channel number. */
 const CHANNEL_PATH = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)(\?|$)/;
 
 interface OpenExchange {
   readonly aborter: AbortController;
   readonly window: SendWindow;
-  /** Takes the client's messages of an upgraded stream. */
+  /** Forwards a message from the client to the API server, on an upgraded stream. */
   send?(payload: Uint8Array): Promise<void>;
   end?(): void;
 }
@@ -73,7 +73,7 @@ export class Attachment {
     this.#transmit(packChunk(id, payload));
   }
 
-  /** Sends a payload in pieces that each begin with its first `prefixBytes`. */
+  /** Splits a large payload into several messages. Each repeats the payload's first `prefixBytes`, which hold the channel number. */
   async #passInPieces(id: number, payload: Uint8Array, window: SendWindow, prefixBytes = 0): Promise<void> {
     if (payload.length <= PIECE_BYTES) return this.#pass(id, payload, window);
     for (let at = prefixBytes; at < payload.length; at += PIECE_BYTES)

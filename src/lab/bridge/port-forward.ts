@@ -112,7 +112,10 @@ class PortForwardSession {
     return Promise.resolve();
   }
 
-  /** The client sends nothing before its data stream is accepted, so that waits until the lab has responded. */
+  /**
+   * Opens the API server request for one forwarded connection. The client's data stream is accepted only once the API server has responded,
+   * which keeps the client from sending too early.
+   */
   #connect(pair: StreamPair, id: number, port: string): Exchange {
     const { tab, method, path, headers } = this.#target;
     const openChannels = new Set<number>();
@@ -174,8 +177,8 @@ function acceptSpdy(socket: Duplex, head: Buffer): Transport {
 }
 
 /**
- * Serves a request for which `isSpdyPortForward` holds. It's first sent without its upgrade, so that a missing permission or pod
- * fails the handshake as on a real cluster. If nothing else is wrong, the API server then only asks for the upgrade.
+ * Serves a SPDY port-forward request. It first sends the request without the upgrade headers, so that a missing permission or pod fails the
+ * handshake as on a real cluster. The response "Upgrade request required" means that all other checks have passed.
  */
 export function servePortForward(
   request: IncomingMessage,

@@ -18,7 +18,7 @@ export type ToTab =
       readonly headers: readonly HeaderPair[];
       readonly body?: string;
     }
-  /** A request to upgrade to a bidirectional stream. */
+  /** A request to upgrade to a bidirectional stream, as for `kubectl exec`. */
   | {
       readonly type: 'connect';
       readonly id: number;
@@ -45,10 +45,13 @@ export type FromTab =
   /** The return value of a lab method. */
   | { readonly type: 'result'; readonly id: number; readonly value: unknown };
 
-/** Where a tab attaches. */
+/** The path of the WebSocket endpoint that a tab connects to. */
 export const TAB_PATH = '/lab/tab';
 
-/** The WebSocket close code for a tab that another tab has replaced. It must not reconnect, or it would replace that tab in turn. */
+/**
+ * The WebSocket close code for a tab that a newer tab has replaced. The old tab doesn't reconnect, or the two would keep replacing each
+ * other.
+ */
 export const DISPLACED = 4000;
 
 /** The limit on unacknowledged bytes in one direction of an exchange. */

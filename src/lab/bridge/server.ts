@@ -84,14 +84,14 @@ export class Bridge implements BridgeServer {
   #tlsListener: ReturnType<typeof listenTls> | undefined;
   readonly #chains = new WeakMap<Duplex, readonly string[]>();
   readonly #connections = new WeakMap<Duplex, HeaderPair>();
-  /** A tab tells commands apart by this number, so a restarted bridge must not repeat it. */
+  /** The last ID given to a client connection. It starts at random, so that a restarted bridge doesn't reuse IDs that the tab has seen. */
   #lastConnection = randomInt(2 ** 40);
   readonly #hasOwnLab: boolean;
   /** Resource versions below the floor come from an earlier page, and have expired. See src/lab/snapshots/revision-floor.ts. */
   #floor = 0;
   #nextFloor = 0;
 
-  /** With a link to a lab in this process, no tab can attach, and every request needs credentials. */
+  /** Pass `ownLab` to serve a lab in this process. Then no tab can attach, and every request needs credentials. */
   constructor(ownLab?: TabLink) {
     this.#hasOwnLab = ownLab !== undefined;
     if (ownLab) this.#attach(ownLab);
@@ -103,7 +103,7 @@ export class Bridge implements BridgeServer {
     return this.#hasOwnLab ? credentialRefusal(request, this.#chainOf(request), this.#users) : undefined;
   }
 
-  /** Cached, because reading a connection's certificates takes longer than most requests do. */
+  /** Returns the client's certificate chain. It's cached per connection, because reading it takes longer than most requests do. */
   #chainOf({ socket }: IncomingMessage): readonly string[] {
     const chain = this.#chains.get(socket) ?? clientChainOf(socket as TLSSocket);
     this.#chains.set(socket, chain);
@@ -217,7 +217,7 @@ export class Bridge implements BridgeServer {
             status,
             answered.filter(([name]) => !HOP_BY_HOP.includes(name)).flatMap(([name, value]) => [name, value]),
           );
-          // The first event of a watch may be a long time coming.
+          // Send the headers now, because the first event of a watch may take a long time.
           response.flushHeaders();
         },
         onChunk: (payload) => write(response, payload),

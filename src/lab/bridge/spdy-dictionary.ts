@@ -16,7 +16,7 @@ const VALUES = [
   'publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.',
 ].join('');
 
-/** Each name follows its length in four bytes, as in a header block. */
+/** Builds the dictionary. Each name is prefixed with its length in four bytes, as in a header block. */
 export function spdyDictionary(): Buffer {
   const names = NAMES.split('|').map((name) => `\0\0\0${String.fromCharCode(name.length)}${name}`);
   return Buffer.from(names.join('') + VALUES, 'latin1');

@@ -51,8 +51,8 @@ function parseHeaders(block: Buffer): Map<string, string> {
 }
 
 /**
- * The state of one connection. All header blocks of a direction form one zlib stream, which is flushed after each block.
- * A block can therefore be inflated by itself, with the earlier output as its dictionary.
+ * Reads and writes the frames of one SPDY connection. The header blocks in each direction form one zlib stream, flushed after each block,
+ * so a block can be inflated on its own with the earlier output as its dictionary.
  */
 export class SpdyCodec {
   #input: Buffer = Buffer.alloc(0);
@@ -91,7 +91,7 @@ export class SpdyCodec {
     if (type === CONTROL.reset) return { type: 'reset', id };
     if (type === CONTROL.ping) return { type: 'ping', id: payload.readUInt32BE(0) };
     if (type === CONTROL.goaway) return { type: 'goaway' };
-    // Further headers mean nothing to Kubernetes, but later blocks may refer to them.
+    // Kubernetes ignores HEADERS frames, but inflate them anyway, because later compressed blocks may refer back to their bytes.
     if (type === CONTROL.headers) this.#inflate(payload.subarray(4));
     return undefined;
   }

@@ -5,14 +5,14 @@ import type { WebSocketConnection } from './websocket.ts';
 /** The callbacks for one exchange. None is called after `onEnd` or `onError`. */
 interface ExchangeListener {
   onHead?(status: number, headers: readonly HeaderPair[]): void;
-  /** Part of the body, or a message of an upgraded stream; the tab may send more when it has resolved. */
+  /** Receives part of the body, or a message of an upgraded stream. The tab gets credit to send more once the promise resolves. */
   onChunk?(payload: Uint8Array): Promise<void>;
   onResult?(value: unknown): void;
   onEnd?(): void;
   onError(message: string): void;
 }
 
-/** The requester's handle on an exchange. */
+/** A handle on one request to the tab, for streaming more data or canceling it. */
 export interface Exchange {
   /** Sends a message on an upgraded stream, waiting for flow control credit first. */
   send(payload: Uint8Array): Promise<void>;
@@ -28,7 +28,7 @@ export type TabRequest = ToTab extends infer Message
     : never
   : never;
 
-/** An attached tab. */
+/** The server's connection to the attached tab. */
 export interface TabLink {
   open(asked: TabRequest, listener: ExchangeListener): Exchange;
   /** `code` is a WebSocket close code. The default is 1000, a normal closure. */

@@ -44,7 +44,7 @@ interface TlsListener {
 
 /** Listens with TLS on loopback. Port 0 takes any free one. */
 export function listenTls({ certificate, key }: TlsIdentity, port: number): Promise<TlsListener> {
-  // The API server decides whether it trusts a client's certificate.
+  // Accept any client certificate here, because the API server decides whether to trust it.
   const server = createServer({ cert: certificate, key, requestCert: true, rejectUnauthorized: false });
   const sockets = new Set<Duplex>();
   server.on('connection', (socket) => sockets.add(socket.once('close', () => sockets.delete(socket))));

@@ -1,6 +1,6 @@
 /**
- * Works out who acts through the bridge. The bridge connects to the API server as kubernetes-admin, and names any other client in a
- * header. Its own credentials outlive a reset, because the cluster doesn't store them.
+ * Identifies the user behind each request to the bridge. The bridge connects to the API server as kubernetes-admin, and passes any other
+ * user's identity in a header. The credentials that the bridge issues survive a cluster reset, because the cluster doesn't store them.
  */
 import { randomBytes } from 'node:crypto';
 import type { workstation } from '#contracts';
@@ -15,7 +15,7 @@ const ADMIN = 'kubernetes-admin';
 const ADMIN_GROUP = 'kubeadm:cluster-admins';
 const ANONYMOUS: BridgeUser = { name: 'system:anonymous', groups: [] };
 
-/** These users have a group by default: kubeadm's administrator, and a student without permissions. */
+/** The default groups of two known users: kubeadm's administrator, and a student without permissions. */
 const DEFAULT_GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
   [ADMIN, [ADMIN_GROUP]],
   ['student', ['students']],
@@ -35,13 +35,13 @@ export interface BridgeUsers {
   tokenFor(user: BridgeUser): string;
   /** Returns the same client certificate each time for a user. */
   certificateFor(user: BridgeUser): TlsIdentity;
-  /** Returns undefined for credentials that this bridge didn't issue. */
+  /** Returns whether the credentials belong to the administrator or another user, or undefined if this bridge didn't issue them. */
   roleOf(authorization: string | undefined, chain: Client['chain']): 'administrator' | 'user' | undefined;
-  /** Returns the headers to forward, in which the client's identity replaces a credential of this bridge. */
+  /** Returns the headers to forward. A token or certificate that this bridge issued is replaced by a header with the user's identity. */
   headersFor(headers: readonly HeaderPair[], client: Client): readonly HeaderPair[];
 }
 
-/** The user that a kubeconfig is requested for. `groups` is separated by commas, and `wholeGroups` may contain commas. */
+/** Builds a user from the parameters of a kubeconfig request. `groups` is a comma-separated list, while `wholeGroups` are never split. */
 export function userOf(name: string | null, groups: string | null, wholeGroups: readonly string[] = []): BridgeUser {
   const wanted = name || ADMIN;
   const given = [...(groups?.split(',') ?? []), ...wholeGroups];
@@ -55,11 +55,14 @@ export function createUsers(): BridgeUsers {
   const byCertificate = new Map<string, BridgeUser>();
   const tokens = new Map<string, string>();
   const certificates = new Map<string, TlsIdentity>();
-  /** The bridge's own certificate counts only without a token, so that `kubectl --token` replaces the user of a kubeconfig. */
+  /** Finds the user of a credential that this bridge issued. A token wins over a certificate, so that `kubectl --token` works. */
   const userWith = (authorization: string | undefined, chain: Client['chain']): BridgeUser | undefined =>
     authorization === undefined ? byCertificate.get(chain?.[0] ?? '') : byToken.get(/^Bearer (.+)$/i.exec(authorization)?.[1] ?? '');
 
-  /** Returns undefined if the API server can read the credential itself. A certificate of the cluster comes before a token. */
+  /**
+   * Returns the identity to send to the API server, or undefined if the API server can check the credential itself. A client certificate
+   * that the bridge didn't issue is passed on, and is tried before the token.
+   */
   function identify(authorization: string | undefined, chain: Client['chain']): workstation.BridgeIdentity | undefined {
     const certified = byCertificate.get(chain?.[0] ?? '');
     const user = userWith(authorization, chain);
@@ -97,11 +100,11 @@ export function createUsers(): BridgeUsers {
   };
 }
 
-/** Quotes a name unless YAML reads it as the same string. */
+/** Quotes a name for YAML, unless it's safe as a plain scalar. */
 const yamlString = (name: string): string =>
   /^(?!(no?|y|yes|on|off|true|false|null)$)[a-z][\w@.:-]*\w$/i.test(name) ? name : JSON.stringify(name);
 
-/** A kubeconfig for a user, whose server is the bridge with this certificate (PEM). */
+/** Builds a user's kubeconfig for the bridge at `server`. `certificate` is the bridge's TLS certificate in PEM. */
 export function kubeconfigFor(server: string, certificate: string, user: BridgeUser, token: string, client?: TlsIdentity): string {
   const clientLines = client ? `    client-certificate-data: ${btoa(client.certificate)}\n    client-key-data: ${btoa(client.key)}\n` : '';
   const context = yamlString(`${user.name}@kubernetes`);

@@ -82,10 +82,10 @@ class ServerWebSocket implements WebSocketConnection {
     this.#socket = socket;
     this.#input = head;
     socket.on('data', (data: Buffer) => this.#take(data));
-    // Node keeps its half of an upgraded connection open when the other side has gone.
+    // Close our side too. Node would leave an upgraded connection half open after the peer disconnects.
     socket.on('end', () => socket.end());
     socket.on('close', () => this.#end());
-    // 'close' follows every error.
+    // Cleanup happens in the 'close' handler, which runs after every error.
     socket.on('error', () => socket.destroy());
     if (head.length > 0) setImmediate(() => this.#take(Buffer.alloc(0)));
   }

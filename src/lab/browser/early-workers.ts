@@ -4,7 +4,7 @@ import type { StartWorker } from './start-worker.ts';
 
 const ENTRIES: readonly WorkerEntry[] = ['control-plane-host', 'worker-host', 'workstation', 'clock', 'memory-disks'];
 
-/** The returned `start` hands out a waiting worker before it starts another. */
+/** Wraps `start` so that it hands out a worker that was started early, if there is one, before it creates a new one. */
 export function withEarlyWorkers(start: StartWorker): {
   start: StartWorker;
   startEarly(hasLoadBalancer: boolean): void;
@@ -21,7 +21,7 @@ export function withEarlyWorkers(start: StartWorker): {
     startEarly(hasLoadBalancer) {
       for (const entry of ENTRIES.concat(hasLoadBalancer ? 'load-balancer' : [])) {
         const worker = start(entry, entry);
-        // Discards a failed worker. `start` then creates another, and its caller reports a second failure.
+        // Discard an early worker that fails. `start` later creates a new one, and its caller reports the error if that fails too.
         worker.addEventListener('error', () => take(entry)?.terminate());
         waiting.set(entry, worker);
       }

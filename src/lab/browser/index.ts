@@ -7,5 +7,5 @@ export { openStore, storedSpec, type ClusterStore } from './open-store.ts';
 export { installLoader } from './page-loader.ts';
 export { pageWorkers, type PageWorkers } from './page-workers.ts';
 
-/** Loads what lessons need from the browser. */
+/** Lazily loads the browser services that lessons need. */
 export const lessonParts = () => import('./lesson-labs.ts');

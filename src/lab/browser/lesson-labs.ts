@@ -20,7 +20,9 @@ export function after(ms: number, callback: () => void): () => void {
 type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> &
   Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
 
-/** Returns the browser's part of a course's options. With `isAlone`, the page shows a single lesson and prepares no other. */
+/**
+ * Returns the course options that depend on the browser. `isAlone` means that the page shows one lesson, so the next one isn't preloaded.
+ */
 export function lessonLabs({ prepared, course, ...shared }: SharedOptions, isAlone: boolean) {
   /** Downloads the prepared cluster's files in advance, to warm the browser's cache. */
   async function prefetch(spec: Partial<ClusterSpec>): Promise<void> {

@@ -5,10 +5,13 @@ import type { ClusterSpec } from '#spec';
 import { startWorker } from './start-worker.ts';
 import type { PreparedAddresses } from './prepared-clusters.ts';
 
-/** A boot takes about 20 s of lab time but only a few real seconds. This offset keeps the lab's clock behind the real one. */
+/**
+ * How far in the past a new cluster's clock starts. A boot takes about 20 s of lab time in a few real seconds, and must not end in the
+ * future.
+ */
 const HEAD_START_MS = 60_000;
 
-/** The reader's wall clock, in milliseconds since the epoch. */
+/** The device's real wall clock, in milliseconds since the epoch. */
 // eslint-disable-next-line no-restricted-syntax -- the page is where the lab's wall clock starts from
 export const realWallMs = (): number => Date.now();
 
@@ -23,10 +26,10 @@ export interface MadeLab extends Pick<
   readonly store?: LabStore;
   readonly rate?: number;
   readonly lessons?: LessonOptions;
-  /** By default, each worker is started from its URL, without a pool. */
+  /** Returns the pool to take workers from. Without it, each worker is started from its URL. */
   readonly workers?: () => Promise<WorkerPool>;
   readonly clock?: SharedClock;
-  /** The addresses of the prepared clusters. Without them, every new cluster boots. */
+  /** Returns the download URLs of the prepared cluster snapshots. Without it, every new cluster boots from scratch. */
   readonly prepared?: () => Promise<PreparedAddresses>;
   readonly realWallMs?: () => number;
 }
@@ -44,7 +47,7 @@ export const labParts = () =>
 /** Returns the addresses of the clusters that the build has prepared. */
 export const preparedAddresses = (): Promise<PreparedAddresses> => import('./prepared-addresses.ts').then(({ addresses }) => addresses);
 
-/** Returns the map's picture of a new cluster, or undefined if that cluster isn't prepared. */
+/** Downloads the prerendered picture of a new cluster's map. Returns undefined if the build has no prepared snapshot for this spec. */
 export async function preparedPicture(spec: Partial<ClusterSpec>): Promise<string | undefined> {
   const [{ downloadPicture }, addresses] = await Promise.all([import('./prepared-clusters.ts'), preparedAddresses()]);
   return downloadPicture(addresses, spec);

@@ -8,7 +8,7 @@ async function peekState(cluster: string): Promise<StoredLab | undefined> {
   return kept === undefined ? undefined : (JSON.parse(kept) as StoredLab);
 }
 
-/** The map's picture is stored beside the lab's state, so it's deleted with the cluster. */
+/** A lab's store that also holds a picture of the cluster map, so that the picture is deleted with the cluster. */
 export interface ClusterStore extends LabStore {
   /** Whether the cluster's disks have yet to be filled. */
   readonly isNew: boolean;
@@ -25,12 +25,13 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
   requireKnownFormat(version);
   const found = version > 0 ? await peekState(cluster) : undefined;
   if (found) requireKnownFormat(found.format);
-  // The lab reports a full storage itself, when its save is rejected.
+  // Don't report full storage here. The lab reports that itself when its save is rejected.
   const onFailure = (reason: string): void => void (reason !== STORAGE_FULL && onLost(reason));
   const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onFailure, STORED_FORMAT)).records('lab');
-  // The database version already locks out older builds. The state stays at format 1 until it's saved, so an interrupted migration resumes.
+  // Migrate the disk names of format 1. The stored format changes only with the next save, so an interrupted migration runs again. The
+  // database version already keeps older builds out.
   if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
-  // Skips the read on a first visit, where it would be delayed by rendering the map.
+  // For a new database, `load` skips the read, which would have to wait while the page renders the map.
   let isEmpty = version === 0;
   return {
     isNew: !found || found.isUnprepared === true,

@@ -1,7 +1,7 @@
 /** Loads the page's lazy modules and their style sheets. */
 import { download, missingFile, moduleLoader, succeedsWithin, supervise, type Manifest } from '#loader';
 
-/** scripts/lazy-imports.mjs writes these in. The dev server and the single file don't have them. */
+/** scripts/lazy-imports.mjs injects these two globals. They don't exist in the dev server or the single-file build. */
 declare const PAGE_MANIFEST: Manifest | undefined;
 declare const importFile: (url: string) => Promise<unknown>;
 
@@ -27,11 +27,11 @@ async function loadStyle(url: string): Promise<void> {
   if (links().some(hasRules)) return;
   const first = addStyle(url);
   if ((await supervise(first, () => download(url))) || (await succeedsWithin(first))) return;
-  // Under the same URL, the browser would wait for a request that has stalled.
+  // Retry under a new URL. With the same URL, the browser would keep waiting for the stalled request.
   if (!(await succeedsWithin(addStyle(`${url}?retry=${links().length}`), STYLE_RETRY_LIMIT_MS))) throw missingFile(url);
 }
 
-/** Call this before the first `import()`. */
+/** Installs the loader that the build's lazy imports go through. Call it before the first `import()`. */
 export function installLoader(): void {
   if (typeof PAGE_MANIFEST === 'undefined') return;
   const downloadText = async (url: string): Promise<string> => (await download(url)).text();

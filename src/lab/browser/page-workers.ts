@@ -22,15 +22,15 @@ function workerSource(idle: Promise<void>): StartWorker {
   return siteWorkers(idle);
 }
 
-/** The workers of all labs of one page. Nothing is fetched until one of these is called. */
+/** The Web Workers that all labs on a page share. No worker code is downloaded until `pool` or `startEarly` is called. */
 export interface PageWorkers {
-  /** Rejects if a script can't be downloaded. */
+  /** Returns the page's worker pool. Rejects if the pool's code can't be downloaded. */
   readonly pool: () => Promise<WorkerPool>;
-  /** Starts one worker of each kind, before the cluster's shape is known. */
+  /** Starts one worker of each kind in advance, before the cluster's spec is known. */
   readonly startEarly: (hasLoadBalancer: boolean) => Promise<void>;
   /** Terminates the early workers that no cluster has used. */
   readonly endUnused: () => void;
-  /** Downloads that the first cluster doesn't need wait for this, and `onIdle` resolves it. */
+  /** Resolves when `onIdle` is called. Downloads that the first cluster doesn't need wait for it. */
   readonly idle: Promise<void>;
   readonly onIdle: () => void;
 }

@@ -1,4 +1,4 @@
-/** The build of the page replaces this file (scripts/prepared/plugin.ts). Anywhere else there are no prepared clusters. */
+/** A placeholder for the URLs of the prepared clusters. The page's build replaces this file (scripts/prepared/plugin.ts). */
 import type { PreparedAddresses } from './prepared-clusters.ts';
 
 export const addresses: PreparedAddresses = {};

@@ -1,9 +1,13 @@
-/** Downloads the clusters that the build has prepared. Each file is JSON in snapshot format 1, without its long repetitions and gzipped. */
+/**
+ * Downloads the snapshots of booted clusters that the build has prepared. Each file is snapshot JSON, compressed by repeats.ts and gzip.
+ */
 import { decodeSnapshot, restoreRepeats, shapeKey, type ClusterSnapshot, type PreparedClusters } from '#lab';
 import { completeSpec, type ClusterSpec } from '#spec';
 import { download } from '#loader';
 
-/** The files of each shape, by its key. Each file is the base of the next, and the last one is the cluster. */
+/**
+ * The URLs of each prepared cluster, by `shapeKey`. Each of its `files` is a delta on the previous one, and the last yields the snapshot.
+ */
 export type PreparedAddresses = Readonly<Record<string, { readonly files: readonly string[]; readonly picture: string }>>;
 
 async function gunzipped(address: string): Promise<Uint8Array> {

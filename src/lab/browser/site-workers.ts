@@ -1,6 +1,6 @@
 /**
- * Starts workers from the lab's site, and again if their code doesn't arrive. A sandboxed frame can't start a worker from a URL, and
- * Chromium caches nothing for it. There, the page downloads each file once, and the workers import it from a blob.
+ * Starts workers from the lab's site, and retries if their code fails to load. A sandboxed frame can't start a worker from a URL, and
+ * Chromium caches nothing for such a frame, so there the page downloads each file once and the workers import it from a blob.
  */
 import type { WorkerEntry } from '#host/browser';
 import { missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
@@ -8,13 +8,16 @@ import { errorMessage, ignoreFailure } from '#stdlib';
 import { spareCopies } from './spare-copies.ts';
 import type { StartWorker } from './start-worker.ts';
 
-/** In each attempt, a worker has this long to run the files that have arrived. */
+/** The timeout of each attempt to start a worker, counted from when its files have been downloaded. */
 const START_LIMITS_MS = [10_000, 20_000, 40_000] as const;
 
-/** A worker sends `earlyFiles` when its entry runs, and `lazyFiles` when it's ready for messages. */
+/** A worker's loading progress. It sends `earlyFiles` when its entry script starts, and `lazyFiles` when it's ready for messages. */
 type LoaderMessage = MessageEvent<{ earlyFiles?: string[]; lazyFiles?: string[] }>;
 
-/** Holds back messages until a worker has loaded, because a port can be sent only once. */
+/**
+ * A Worker wrapper that retries a failed start. It queues messages until the worker has loaded, because a port can be transferred only
+ * once.
+ */
 class SiteWorker extends EventTarget {
   onerror: Worker['onerror'] = null;
   onmessage: Worker['onmessage'] = null;
@@ -28,7 +31,7 @@ class SiteWorker extends EventTarget {
 
   constructor(
     private readonly url: string,
-    /** Comlink would call a member named `start` with every message. */
+    /** Creates the real worker. Don't name this `start`: Comlink would call a member of that name with every message. */
     private readonly create: () => Worker | Promise<Worker>,
     private readonly copyOf: (url: string) => Promise<Blob>,
   ) {
@@ -99,7 +102,7 @@ class SiteWorker extends EventTarget {
   }
 }
 
-/** The page downloads the machines' lazy code after `idle`. */
+/** Returns the function that starts workers from the site. The code that machines load lazily is prefetched once `idle` resolves. */
 export function siteWorkers(idle: Promise<void>): StartWorker {
   const entries: Record<WorkerEntry, URL> = {
     'control-plane-host': new URL('../../../workers/control-plane-host.ts', import.meta.url),
@@ -112,7 +115,7 @@ export function siteWorkers(idle: Promise<void>): StartWorker {
   const isSandboxed = window.origin === 'null';
   const { copyOf, answer } = spareCopies(idle);
 
-  /** A worker from a blob can't start as a module. */
+  /** Starts a worker from a blob. Such a worker can't be a module, so a classic script imports the entry dynamically. */
   async function fromBlob(url: string, name: string): Promise<Worker> {
     const entry = scriptBlob(await (await copyOf(url)).text());
     return new Worker(scriptBlob(`self.entryUrl=${JSON.stringify(url)};import("${entry}").catch(reportError)`), { name });

@@ -2,12 +2,12 @@
 import { ignoreFailure } from '#stdlib';
 import { download } from '#loader';
 
-/** This leaves connections free for the files that a command is waiting for. */
+/** The limit on parallel prefetches, which leaves connections free for files that a command is waiting for. */
 const FETCHES_AT_ONCE = 4;
-/** A learner's first commands need these files. */
+/** Matches the files to prefetch first, because a learner's first commands need them. */
 const FIRST = /\/(all-commands|basic|utilities)-[^/]+$/;
 
-/** `answer` handles a worker's messages. Files are downloaded after `idle`, or earlier if a worker requests one. */
+/** Creates the cache. `answer` handles a worker's messages about its files, which are downloaded after `idle`, or at once on request. */
 export function spareCopies(idle: Promise<void>): { copyOf(url: string): Promise<Blob>; answer(event: MessageEvent): void } {
   const copies = new Map<string, Promise<Blob>>();
   const waiting: string[] = [];

@@ -5,7 +5,7 @@ import { HAS_ENDED } from '../machines/lab-machine.ts';
 export interface VoterCount {
   readonly members: number;
   readonly present: number;
-  /** Until a member has reported, the machines are counted by their role. */
+  /** Whether the counts come from etcd's member list. Until a member reports that list, machines are counted by their role. */
   readonly isReported: boolean;
 }
 
@@ -15,7 +15,7 @@ export const runsApiServer = ({ components }: MachineInfo): boolean =>
 export function countVoters(all: readonly MachineInfo[], namesOn: readonly string[], role: 'control-plane' | 'etcd'): VoterCount {
   const on = all.filter(({ name }) => namesOn.includes(name));
   const hasRole = ({ roles }: MachineInfo): boolean => roles.includes(role);
-  // An etcd on any other machine may belong to another cluster.
+  // Use the member list of the most up-to-date etcd on a control plane node or etcd host. Any other etcd may belong to another cluster.
   const [newest] = on
     .filter((machine) => hasRole(machine) || runsApiServer(machine))
     .flatMap(({ components }) => components.filter(({ membership, state }) => membership?.members.length && !HAS_ENDED.test(state)))

@@ -10,16 +10,16 @@ import { countVoters, runsApiServer, type VoterCount } from './boot-quorum.ts';
 import { continuationOf, continuationOnDisks, mayResume, type Continuation } from './continuation.ts';
 import { quorumOf } from '../facts/topology.ts';
 
-/** A resumed cluster that hasn't answered after this much lab time was broken when its snapshot was taken. */
+/** How much lab time a resumed cluster gets to respond. If it takes longer, it was already broken when its snapshot was taken. */
 const ANSWER_WITHIN_MS = 3_000;
-/** A stored cluster gets longer, because it may have been left in the middle of a restart. */
+/** The longer timeout for a cluster resumed from storage, because the page may have closed in the middle of a restart. */
 const RECOVER_WITHIN_MS = 45_000;
 /** etcd gets this many seconds to start and report its members. */
 const REPORT_WITHIN_SECONDS = 10;
 
 /** The source of the snapshot to resume from. */
 export interface Origin {
-  /** Puts a snapshot's disks in place and returns the snapshot. If it returns undefined, the machines boot from the disks that they have. */
+  /** Writes a snapshot's disks and returns the snapshot. If it returns undefined, the machines boot from their existing disks. */
   find(isCurrent: () => boolean): Promise<ClusterSnapshot | undefined>;
   /** Whether the machines' next incarnations (boot numbers) were already stored when the lab switched to the snapshot. */
   readonly isStored?: boolean;
@@ -37,7 +37,7 @@ export class ClusterBoot {
     private readonly capture: Capture,
   ) {
     this.#status = parts.bootStatus;
-    // The first boot replaces this promise before any caller can see it.
+    // Avoid an unhandled rejection. The first boot replaces this placeholder promise before any caller can see it.
     this.ready.catch(() => undefined);
     parts.power.onBooted.add(() => this.#keepSaving());
     // Clearing a disk fault may let that machine save its memory again.
@@ -119,7 +119,7 @@ export class ClusterBoot {
       // Resumed machines never report a new start, so only wait for the API server to respond.
       if (hasCluster) await (hasResumed ? this.#awaitStored(on, [], assertCurrent) : this.#bootAll(isCurrent));
     } finally {
-      // If a newer boot has begun, it owns these fields.
+      // Clean up only if no newer boot has begun, because that boot now uses these fields.
       if (isCurrent()) {
         this.#status.sinceWallMs = undefined;
         this.#status.isResuming = false;
@@ -145,7 +145,7 @@ export class ClusterBoot {
     const fastForwarding = time.fastForward(time.api.rate > 0);
     const names = on.map(({ name }) => name);
     const booted = power.switchOnCluster(names, Promise.all([fastForwarding, this.#warmUp(on, isCurrent, false)]));
-    // Its failure is thrown below, unless this boot has been superseded by then.
+    // Avoid an unhandled rejection. `booted` is awaited below, unless a newer boot has replaced this one by then.
     booted.catch(() => undefined);
     await fastForwarding;
     assertCurrent();
@@ -153,7 +153,9 @@ export class ClusterBoot {
     await booted.finally(() => time.begin());
   }
 
-  /** Time stands still until every machine has its state and its faults, so that none of them sees the others missing. */
+  /**
+   * Resumes the machines from a snapshot or their disks. Time is paused until all are restored, so that no machine sees its peers as down.
+   */
   async #resume(
     on: readonly PlannedMachine[],
     origin: Origin | 'stored',
@@ -179,11 +181,11 @@ export class ClusterBoot {
       this.#status.sinceWallMs = resumed ? resumed.bootWallMs : time.nowMs;
       this.#status.isResuming = this.#status.sinceWallMs === undefined;
       const { running } = power;
-      // A machine that has lost its power meanwhile has no fault to apply.
+      // Reapply freezes and clock skews. Failures are ignored, because a machine may have been powered off meanwhile.
       await Promise.allSettled([
         ...(resumed?.frozen ?? []).map((name) => power.signal(name, undefined, 'STOP')),
         ...(resumed?.skews ?? []).map(([name, skewMs]) => skews.set(name, skewMs)),
-        // Even a paused lab resumes far enough to answer.
+        // Fast-forward during a resume even if the lab is paused, so that the API server can respond.
         time.fastForward(time.api.rate > 0 || this.#status.isResuming),
         time.begin(),
       ]);
@@ -210,11 +212,14 @@ export class ClusterBoot {
     if (!state.stored.isResumable) return;
     this.#status.memories = new Map(names.filter((name) => mayResume(state.stored, name)).map((name) => [name, 'stored']));
     this.#status.isResuming = true;
-    // A resume takes no lab time, so its clock needs no head start.
+    // Move the clock up to real time. Unlike a boot, a resume takes no lab time, so the clock needn't start in the past.
     time.setWallClock(Math.max(time.nowMs, options.realWallMs()));
   }
 
-  /** Without a lab-built cluster, only ssh has to work. A cluster that the learner built gets time to resume, but may be broken. */
+  /**
+   * Waits for a lab that has only blank hosts, where just ssh has to work. If the learner has built a cluster on them, it gets a moment to
+   * resume, but isn't required to work.
+   */
   async #awaitHosts(): Promise<void> {
     const { power, roster } = this.parts;
     const refreshAll = () => Promise.allSettled([...roster.machines.values()].map((machine) => machine.refresh()));
@@ -229,7 +234,7 @@ export class ClusterBoot {
     await refreshAll();
   }
 
-  /** As after a boot, a stored cluster isn't ready until it works. */
+  /** Waits until a cluster resumed from storage works, including any machines that had to boot. Rejects if it doesn't respond. */
   async #awaitStored(on: readonly PlannedMachine[], booted: readonly string[], assertCurrent: () => void): Promise<void> {
     const hasAnswered = booted.length === 0 && (await this.#awaitAnswer(on));
     assertCurrent();
@@ -249,7 +254,7 @@ export class ClusterBoot {
       .workstation()
       .awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, this.#status.startFirst ? this.#status.startFirst.aheadMs + 1 : 0);
     const [hasAnswered] = await Promise.allSettled([answer]);
-    // The workstation may have been switched off. The cluster has resumed all the same.
+    // The call fails if the workstation was switched off, which isn't a failure of the resume.
     if (hasAnswered.status === 'rejected') return false;
     const restartedWallMs = hasAnswered.value ? await certificates.renewObjects() : undefined;
     if (restartedWallMs !== undefined) await power.workstation().awaitReady(expectedOf(on, restartedWallMs));
@@ -269,7 +274,7 @@ export class ClusterBoot {
 
   async #awaitAddons(cluster: ReturnType<typeof expectedOf>, assertCurrent: () => void): Promise<void> {
     const { power, state, events } = this.parts;
-    // Scripts can pass a single value instead of a list, and the spec is stored unchanged.
+    // Wrap and flatten, because a script may have passed a single add-on instead of a list, and the spec is stored as given.
     const addons = [state.stored.spec.addons ?? []].flat();
     if (addons.length === 0) return;
     assertCurrent();
@@ -287,7 +292,7 @@ export class ClusterBoot {
     );
   }
 
-  /** Only etcd knows whether the machines that are off are still its members. */
+  /** Waits up to `seconds` for etcd to report its members. The quorum check needs to know whether the powered-off machines are members. */
   async #awaitMembers(on: readonly PlannedMachine[], seconds: number, assertCurrent: () => void): Promise<void> {
     const { power, roster, time } = this.parts;
     for (let waited = 0; ; waited++) {

@@ -76,14 +76,14 @@ export class Clusters {
     await this.#inTurn(async () => {
       const saved = checkSaved(await options.file.read(file));
       await this.#discardHome();
-      // Time is paused so that the old cluster writes nothing while storage may be full.
+      // Pause time, so that the old cluster writes nothing while the new disks may be filling the browser's storage.
       await time.hold(() => this.#replaceBy(saved));
       this.#startAnother();
     });
     if (time.api.rate > 0) await ignoreFailure(this.#boot.ready, 'a cluster without a quorum is loaded all the same');
   }
 
-  /** `mayBePrepared` is false if the cluster has to boot. */
+  /** Replaces the cluster with a new one. If `mayBePrepared` is false, it boots from scratch instead of resuming a prepared snapshot. */
   async reset(spec: ClusterSpec, mayBePrepared: boolean): Promise<void> {
     await this.#inTurn(async () => {
       if (this.onDiscard) await this.#discardHome();
@@ -101,7 +101,7 @@ export class Clusters {
     });
   }
 
-  /** Takes a snapshot that the lab neither lists nor keeps. `isBusy` says that a user's command is running, which no snapshot holds. */
+  /** Takes a snapshot without adding it to the list. `isBusy` is true if a user's command was running, which a snapshot can't capture. */
   copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }> {
     return this.#inTurn(async () => {
       await this.#boot.started;
@@ -109,7 +109,7 @@ export class Clusters {
     });
   }
 
-  /** A workstation that is off or doesn't answer still has its disk. */
+  /** Returns the learner's files on the workstation. If the workstation is off or unresponsive, they're read from its disk. */
   async homeFiles(): Promise<HomeFile[]> {
     const { options, state, roster } = this.parts;
     const machine = roster.machines.get(WORKSTATION);
@@ -124,7 +124,10 @@ export class Clusters {
     return copyCourseFiles(() => power.running.get(WORKSTATION), events);
   }
 
-  /** Calls `onDiscard` with the home files that are missing or different on the `next` disk. */
+  /**
+   * Passes `onDiscard` the learner's files that are about to be lost: those that the `next` workstation disk lacks or has with other
+   * content.
+   */
   async #discardHome(next?: management.DiskContents): Promise<void> {
     if (!this.onDiscard) return;
     const staying = new Map(homeFilesIn(next).map(({ path, data }) => [path, data]));
@@ -151,12 +154,12 @@ export class Clusters {
     });
   }
 
-  /** Takes over the external clients' revision floor from another lab, when a lesson opens or closes. */
+  /** Called when a lesson opens or closes, to make external clients of the `previous` lab relist (see snapshots/revision-floor.ts). */
   takeClientsOf(previous: Clusters): void {
     this.revisions.raise(previous.revisions);
   }
 
-  /** Stops time without changing its rate. */
+  /** Pauses lab time until `until` settles, without changing the rate setting. */
   holdTime(until: Promise<void>): Promise<void> {
     return this.parts.time.hold(() => until);
   }
@@ -172,11 +175,14 @@ export class Clusters {
     });
   }
 
-  /** Ends the machines and keeps their workers for another lab, if `wake` can bring the cluster back without losing anything. */
+  /**
+   * Snapshots the cluster and stops its machines, so that another lab can use their workers. Does nothing if `wake` would lose running
+   * work.
+   */
   async suspend(): Promise<void> {
     await this.#inTurn(async () => {
       if (this.#suspended || this.parts.bootStatus.sinceWallMs !== undefined) return;
-      // A cluster that can't be copied keeps its workers, and stays paused.
+      // If the snapshot fails or the cluster is busy, it keeps its workers and simply stays paused.
       const [taken] = await Promise.allSettled([this.#capture.takeIfIdle()]);
       if (taken.status === 'rejected' || !taken.value) return;
       this.#suspended = taken.value;
@@ -195,7 +201,7 @@ export class Clusters {
       try {
         await this.#switchTo(snapshot);
       } catch (error) {
-        // Its own disks are as they were when it was suspended, so it boots as after a power cut.
+        // The snapshot couldn't be restored. Report that, and boot from the disks as they were at the suspend, as after a power cut.
         if (!(error instanceof LabError)) throw error;
         this.parts.events.emit('error', factEvent(error.fact));
         this.#start();
@@ -207,7 +213,7 @@ export class Clusters {
     });
   }
 
-  /** Ends the machines and closes the lab. With `keepsWorkers`, another lab may reuse their workers. */
+  /** Stops the machines and closes the lab. With `keepsWorkers`, another lab may reuse their workers. */
   close(keepsWorkers: boolean): void {
     const { options, state, roster } = this.parts;
     state.isClosed = true;
@@ -228,7 +234,7 @@ export class Clusters {
     this.#boot.emitRemarks();
     if (!parts.state.stored.isUnprepared) return this.#boot.begin();
     this.#boot.begin({ find: (isCurrent) => usePrepared(parts, isCurrent) });
-    // No other cluster may take the disks while they're being filled.
+    // Make later operations wait until the machines have started, so that none replaces the disks while they're being written.
     this.#lastTurn = Promise.all([this.#lastTurn, this.#boot.started]);
   }
 
@@ -253,7 +259,7 @@ export class Clusters {
     this.revisions.apply(this.parts.power.running.get(WORKSTATION) && this.parts.power.workstation());
   }
 
-  /** Ends every machine. None can be switched on until `#usePlan` is called. */
+  /** Stops every machine. None can be switched on until `#usePlan` is called. */
   #endCluster(): void {
     this.#boot.cancel();
     this.#capture.forget();
@@ -278,19 +284,19 @@ export class Clusters {
       });
       try {
         await writeDisks(options, after(), snapshot);
-        // The page may have opened the stored cluster again by now.
+        // Don't commit if the lab has closed, because the page may have reopened the same stored cluster by now.
         if (this.parts.state.isClosed) throw new Error('the lab was closed');
         await state.replace(after());
       } catch (cause) {
         await ignoreFailure(wipeDisks(options, after(), namesOf(snapshot.state.plan)), 'the first error is thrown below');
         throw new LabError({ what: 'not-restored', reason: errorMessage(cause) }, { cause });
       }
-      // This follows the commit at once, so no boot of the old cluster can continue with the new state.
+      // Stop the old cluster right after the commit, without an await, so that none of its boots continues with the new state.
       terminals.detach();
       this.#endCluster();
       time.setWallClock(snapshot.state.lastWallMs);
       this.#usePlan(snapshot.state.plan);
-      // The old disks are deleted after this turn.
+      // Queue the deletion of the old disks, to run after the current operation.
       void ignoreFailure(
         this.#inTurn(() => this.#wipeUnused(old, oldNames)),
         'the next restore overwrites the old disks',
@@ -303,7 +309,7 @@ export class Clusters {
     if (old.usesSecondDisks !== state.stored.usesSecondDisks) await wipeDisks(options, old, names);
   }
 
-  /** Resolves when the cluster answers, or when it's clear that it won't. */
+  /** Resumes the machines from a snapshot. Resolves when the API server responds, or when it's clear that it won't. */
   async #resume(snapshot: ClusterSnapshot): Promise<void> {
     this.#boot.begin({ find: () => Promise.resolve(snapshot), isStored: true });
     await (snapshot.bootWallMs === undefined ? ignoreFailure(this.#boot.ready, 'lab.ready reports a failed boot') : this.#boot.started);
@@ -315,7 +321,7 @@ export class Clusters {
     await beginLoad(options, saved, async () => {
       const replaces = namesOf(state.plan).map((name) => diskName(state.stored, name));
       await state.replace({ ...stateAfter(state.stored, loaded), replaces });
-      // This follows the commit at once, so no boot of the old cluster can continue with the new state.
+      // Stop the old cluster right after the commit, so that none of its boots continues with the new state.
       this.#endCluster();
     });
     time.setWallClock(Math.max(loaded.lastWallMs, freshWallMs(options)));
@@ -340,7 +346,7 @@ export class Clusters {
     await ignoreFailure(state.save({ machines, isResumable: undefined }), 'the lab reports it, and deleting the disks may make room');
     try {
       await time.fastForward(false);
-      // A restore that was interrupted may have left disks of machines that only the new cluster has.
+      // Wipe the new machines' disks too, because an interrupted restore may have left data under their names.
       await wipeDisks(options, state.stored, [...new Set(namesOf([...old, ...plan]))]);
     } catch (error) {
       state.isReplacing = false;

@@ -7,20 +7,20 @@ import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 
 export interface Continuation extends Pick<ClusterSnapshot, 'frozen' | 'skews' | 'bootWallMs'> {
-  /** The machines that had to boot instead. */
+  /** The machines that couldn't resume, and booted instead. */
   readonly booted: readonly string[];
 }
 
 export const continuationOf = ({ frozen, skews, bootWallMs }: ClusterSnapshot): Continuation => ({ frozen, skews, bootWallMs, booted: [] });
 
-/** A disk that refuses writes still has the memory from before its fault. */
+/** Whether a machine can save its memory. A full or read-only disk can't, so the saved memory on it is stale. */
 const canSave = ({ disks }: StoredLab, name: string): boolean => disks[name] !== 'full' && disks[name] !== 'read-only';
 
 /** Whether the saved memory on a machine's disk is current enough to resume from. */
 export const mayResume = (stored: StoredLab, name: string): boolean =>
   stored.isResumable === true && canSave(stored, name) && !stored.booting?.includes(name);
 
-/** Asks the machines of a stored cluster how they have started, and tells the user why some had to boot. */
+/** Asks each machine of a stored cluster whether it resumed or booted, and emits a notice that explains any boots. */
 export async function continuationOnDisks({ power, state, events, time }: ClusterParts): Promise<Continuation> {
   const asked = [...power.running].map(async ([name, machine]) => {
     const origin = await ignoreFailure(machine.origin(), 'the machine has been switched off again');

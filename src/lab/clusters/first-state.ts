@@ -48,7 +48,9 @@ function newState(options: LabOptions, spec: ClusterSpec): StoredLab {
   return isPrepared ? { ...fresh, ...awaitingPrepared({}, names) } : fresh;
 }
 
-/** Rejects with an InvalidSpecError if the spec in `options` is invalid, even if a stored cluster makes it unnecessary. */
+/**
+ * Returns the stored state, or else a new one. Rejects with InvalidSpecError for an invalid spec, even if a stored cluster is used instead.
+ */
 export async function firstState(options: LabOptions): Promise<StoredLab> {
   const spec = completeSpec(options.spec ?? {});
   const stored = await loadAndRecover(options);

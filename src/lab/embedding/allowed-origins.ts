@@ -1,6 +1,6 @@
 /**
- * Reads `embed.json`, which lists the origins that may control the lab. It can't be a URL parameter, because the embedding page picks
- * those.
+ * Reads `embed.json`, which lists the origins that may control the lab. The list can't be a URL parameter, because the embedding page
+ * chooses the URL and could then allow itself.
  */
 import { downloadOptional } from '#loader';
 

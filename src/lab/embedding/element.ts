@@ -7,7 +7,9 @@ import { runParameter } from './run-attribute.ts';
 import { siteTheme, watchSiteTheme } from './site-theme.ts';
 
 const TAG = 'tabernetes-lab';
-/** These attributes describe the cluster. An element without any takes them from another one with the same `cluster`. */
+/**
+ * The attributes that describe the cluster. An element with none of them inherits them from another element with the same `cluster` name.
+ */
 const SHARED: readonly string[] = [
   ...['kubernetesVersion', 'topology', 'controlPlanes', 'workers', 'etcdMembers', 'hosts'],
   ...['addons', 'proxyMode', 'cloudProvider', 'zones', 'seed', 'ephemeral'],
@@ -17,7 +19,9 @@ const PARAMETERS: readonly string[] = [
   ...['lesson', 'step', 'task', 'panels', 'theme', 'looks', 'lang', 'readonly', 'start', 'paused', 'speed', 'run', 'embed'],
   ...['cluster', 'resume', ...SHARED],
 ];
-/** This `cluster` value selects the lab's default cluster, which the dock of `live.js` shows. */
+/**
+ * The `cluster` value that selects the default cluster, which is also shown in the terminal panel (the dock) that `live.js` adds to a page.
+ */
 const DOCK = '@dock';
 /** Attributes that a running lab can apply, and the method for each. Changing other parameters reloads the frame. */
 const LIVE: Readonly<Record<string, string>> = { lang: 'setLang', lesson: 'load' };
@@ -50,7 +54,7 @@ export abstract class LabElement extends HTMLElement {
   #ids = 0;
   #isInPage = false;
   #hasRun = false;
-  /** The description of the cluster with which the frame was opened. */
+  /** The cluster attributes, as JSON, at the time the frame was opened. They're compared later to see if the frame is outdated. */
   #description = '';
   #themeInSource: string | null = null;
   #theme = '';
@@ -97,7 +101,7 @@ export abstract class LabElement extends HTMLElement {
     if (this.#targetOrigin && theme !== this.#theme) this.#send('setTheme', (this.#theme = theme));
   }
 
-  /** The elements that name this one's cluster, in the order of the page. */
+  /** Returns all lab elements with the same `cluster` attribute as this one, in document order. */
   #group(): Element[] {
     const cluster = this.getAttribute('cluster');
     const named = document.querySelectorAll(`${TAG}[cluster]:not([lesson],[task])`);
@@ -129,9 +133,10 @@ export abstract class LabElement extends HTMLElement {
 
   #address(): string | undefined {
     const source = this.getAttribute('src') || this.defaultSource;
-    // A browser without `URL.canParse` has to reach the frame, which says that it's too old. An invalid link has no protocol.
+    // Parse the URL with a link element, so that a browser without `URL.canParse` still loads the frame and sees its "too old" message. An
+    // invalid URL gives the link no protocol.
     const link = Object.assign(document.createElement('a'), { href: source });
-    // A `javascript:` address would run in the page around the lab.
+    // Allow only these protocols, because a `javascript:` URL would run in the host page.
     if (!/^(https?|file):$/.test(link.protocol)) return undefined;
     const address = new URL(link.href);
     const query = address.searchParams;
@@ -146,7 +151,7 @@ export abstract class LabElement extends HTMLElement {
     query.set('theme', this.#wantedTheme());
     const terminals = this.#group().filter((other) => other.matches(':not([panels]),[panels*=terminal]'));
     if (terminals.indexOf(this) > 0) query.set('shell', String(terminals.indexOf(this) + 1));
-    // Unnamed elements don't share a cluster. A lesson or task brings its own, and so needs none.
+    // Give an element without a `cluster` name a cluster of its own. A lesson or task creates its own cluster, so it needs no stored one.
     if (!query.has('cluster') && !query.has('ephemeral')) {
       if (query.has('lesson') || query.has('task')) for (const flag of ['ephemeral', 'keepAttempts']) query.set(flag, '');
       else query.set('cluster', this.#freeCluster());
@@ -172,7 +177,7 @@ export abstract class LabElement extends HTMLElement {
       return this.#emit('error', { message });
     }
     if (this.#targetOrigin) this.#end('the lab has restarted');
-    // A copy of the element has a copy of its frame.
+    // Remove any earlier frame. If this element was cloned, it contains a clone of the original's frame.
     this.querySelector('iframe[slot=lab]')?.remove();
     const frame = (this.#frame = Object.assign(document.createElement('iframe'), { src: address, allow: 'clipboard-write; fullscreen' }));
     frame.style.cssText = 'display:block;width:100%;max-width:none;max-height:none;margin:0;border:0';
@@ -191,8 +196,8 @@ export abstract class LabElement extends HTMLElement {
   }
 
   /**
-   * In a cross-origin page, frames that share a cluster can find each other only outside shadow roots. A lone frame stays in the shadow
-   * root, where scripts expect it.
+   * Whether the iframe must go in the light DOM. Cross-origin frames that share a cluster can't find each other inside shadow roots. Any
+   * other frame stays in the shadow root, where scripts expect it.
    */
   #needsSlot({ src }: HTMLIFrameElement): boolean {
     const group = this.#group();
@@ -243,10 +248,10 @@ export abstract class LabElement extends HTMLElement {
     const isFirst = !this.#targetOrigin;
     if (!isFirst && !hello?.keepsCalls) this.#rejectCalls('the lab has restarted');
     this.#targetOrigin = origin;
-    // Not every browser exposes the parent's origin, so the lab learns it from this first call.
+    // Send a harmless call, from which the frame learns this page's origin. Not every browser exposes the parent's origin to a frame.
     this.#post({ tabernetes: PROTOCOL, method: 'getProgress' });
     const waiting = isFirst ? [...this.#calls.values()] : [];
-    // A lab starts with the theme of its URL, and the site may have changed since.
+    // The frame starts with the theme in its URL. Send an update if the site's theme has changed since.
     this.#theme = new URL(this.#frame!.src).searchParams.get('theme')!;
     this.#followTheme();
     for (const { message } of waiting) this.#post(message);
@@ -256,7 +261,7 @@ export abstract class LabElement extends HTMLElement {
     if (this.#targetOrigin) this.#frame?.contentWindow?.postMessage(message, this.#targetOrigin);
   }
 
-  /** Events don't bubble, because listeners on the window would mistake `resize` and `error` for its own. */
+  /** Dispatches a DOM event. It doesn't bubble, because window listeners would mistake `resize` and `error` for the window's own events. */
   #emit(event: string, detail: unknown): void {
     this.dispatchEvent(new CustomEvent(event, { detail }));
   }

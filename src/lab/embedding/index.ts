@@ -1,4 +1,6 @@
-/** This module is the iframe's side of the embedding protocol. `element.ts` runs in the parent page and is built separately. */
+/**
+ * The iframe's side of the embedding protocol. Start reading at protocol.ts. `element.ts` runs in the parent page and is built separately.
+ */
 export { fetchAllowedOrigins } from './allowed-origins.ts';
 export type { FramedPage } from './methods.ts';
 export { ParentLink } from './parent-link.ts';

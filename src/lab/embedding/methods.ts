@@ -90,7 +90,7 @@ export const methods: Readonly<Record<string, Method<Frame>>> = {
   off: harmless('string', (frame, event: string) => frame.passOn(event, false)),
 };
 
-/** Methods that even an untrusted parent may call. It could get the same from the frame's URL or from the public events. */
+/** Methods that even an untrusted parent may call, because they offer nothing beyond the frame's URL parameters and public events. */
 export const OPEN_METHODS: readonly string[] = [
   ...['version', 'setTheme', 'setLang', 'getProgress'],
   ...['load', 'lessons.open', 'lessons.close', 'lessons.list', 'lessons.state'],

@@ -44,7 +44,7 @@ const ARGUMENTS_MAX = 64;
 export interface LinkOptions {
   readonly page: FramedPage;
   readonly parent: { postMessage(message: unknown, targetOrigin: string): void };
-  /** Undefined if the browser doesn't expose it. It's then taken from the parent's first call. */
+  /** The parent page's origin. If the browser doesn't expose it, it's undefined here and taken from the parent's first call. */
   readonly parentOrigin: string | undefined;
   readonly ownOrigin: string;
   readonly isReadonly: boolean;
@@ -52,7 +52,7 @@ export interface LinkOptions {
   allowedOrigins(): Promise<readonly string[]>;
 }
 
-/** Sandboxed pages and files have opaque origins, which don't identify them. */
+/** Whether an origin identifies a site. The opaque origins of sandboxed pages and local files don't. */
 const isHttpOrigin = (origin: string | undefined): origin is string => /^https?:/.test(origin ?? '');
 
 export class ParentLink implements Frame {

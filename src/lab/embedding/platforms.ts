@@ -3,7 +3,7 @@ import type { FrameEvents } from './protocol.ts';
 
 /** Returns the extra messages to post for an event. */
 export function platformMessages(event: keyof FrameEvents, detail: object): readonly unknown[] {
-  // OpenLearning uses the `action` format.
+  // Tell the OpenLearning platform that the activity is complete.
   if (event === 'lessonCompleted') return [JSON.stringify({ action: 'complete' })];
   if (event !== 'resize') return [];
   // Some LTI platforms, such as Canvas and Moodle plugins, expect an object and others a JSON string.

@@ -10,16 +10,16 @@ export interface Progress {
   /** Counts from 1. It stays at the last step when all are done. */
   readonly step: number;
   readonly steps: number;
-  /** The share of the steps that the learner has passed, 0 to 1. Those that the lab played do not count. */
+  /** The fraction of steps that the learner has passed, from 0 to 1. Steps that the lab solved for the learner don't count. */
   readonly score: number;
   readonly done: boolean;
 }
 
-/** The state of one call of `terminal.run`. It has `failed` if any of its commands has, and `exitCode` is then the first such code. */
+/** The state of one `terminal.run` call. It's `failed` if any of its commands failed, and `exitCode` is then that of the first failure. */
 export interface TerminalRun {
   readonly id: string;
   readonly state: 'queued' | 'running' | 'done' | 'failed' | 'stopped';
-  /** It's missing if the commands were stopped, or ran in a program that reports none. */
+  /** Missing if the commands were stopped, or were typed into a program that doesn't report exit codes. */
   readonly exitCode?: number;
 }
 
@@ -31,7 +31,7 @@ export type DockAppearance = Readonly<Partial<Record<'background' | 'text' | 'ac
 /** The argument of `dock.set`. A missing field keeps its value. */
 export interface DockSettings {
   readonly size?: DockSize;
-  /** The dock fills the screen unless it's collapsed. */
+  /** Whether the screen is narrow. The dock then fills the screen unless it's collapsed. */
   readonly isNarrow?: boolean;
   /** Moves the keyboard focus into the dock. */
   readonly focus?: boolean;
@@ -40,10 +40,10 @@ export interface DockSettings {
 
 /** Events by name, with their `detail`. */
 export interface FrameEvents extends LabEvents {
-  /** With `keepsCalls`, the frame has started over without a reload, and still answers every call. */
+  /** Sent when the frame starts. `keepsCalls` means that it restarted without a reload, so pending calls will still get their responses. */
   readonly hello: { readonly protocol: number; readonly keepsCalls?: true };
   readonly ready: { readonly version: string; readonly protocol: number };
-  /** CSS pixels. */
+  /** The height that the frame needs, in CSS pixels. */
   readonly resize: { readonly height: number };
   readonly progress: Progress;
   readonly stepChanged: { readonly lesson: string; readonly step: number };
@@ -64,7 +64,7 @@ export interface FrameEvents extends LabEvents {
   readonly leaderChanged: { readonly machine: string; readonly term: number };
   readonly stateSnapshot: { readonly state: Blob };
   readonly terminal: TerminalRun;
-  /** The dock asks its host for this size. A temporary one is for a view or a dialog, and isn't worth remembering. */
+  /** The dock asks the host page to resize it. `isTemporary` marks a size that is only for a view or dialog, and shouldn't be saved. */
   readonly dock: { readonly size: DockSize; readonly isTemporary?: true };
   /** The keyboard focus should return to the host page. */
   readonly leave: Record<string, never>;

@@ -1,4 +1,4 @@
-/** The element's `run` attribute holds commands as plain text or in base64url, and the lab's URL takes only base64url. */
+/** Converts the element's `run` attribute, which holds commands as plain text or base64url, to the base64url that the lab's URL takes. */
 
 function isEncoded(value: string): boolean {
   if (!/^([\w-]{4})*([\w-]{2,3})?={0,2}$/.test(value)) return false;
@@ -6,7 +6,7 @@ function isEncoded(value: string): boolean {
   return !new TextDecoder().decode(Uint8Array.from(bytes, (byte) => byte.charCodeAt(0))).includes('\ufffd');
 }
 
-/** The indentation of the HTML would keep a here-document from ending. The first line follows the quote, so it has none. */
+/** Removes the HTML's common indentation, which would keep a here-document from ending. The first line isn't indented, so it's ignored. */
 function dedent(text: string): string {
   const indents = (text.match(/\n[ \t]*(?=\S)/g) ?? []).map(({ length }) => length - 1);
   const least = Math.min(...indents);

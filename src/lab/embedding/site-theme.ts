@@ -16,7 +16,7 @@ export function siteBackground(element: Element): string | undefined {
   return undefined;
 }
 
-/** Without a background color, as with an image or `color-scheme`, light text means a dark site. */
+/** Returns the site's theme, judged by its background color. If it has none, as with a background image, light text means a dark site. */
 export function siteTheme(element: Element): 'light' | 'dark' {
   const background = siteBackground(element);
   const isDark = background ? readColor(background).lightness < 0.5 : readColor(getComputedStyle(element).color).lightness > 0.5;
@@ -31,7 +31,7 @@ export function watchSiteTheme(element: Element, listener: () => void): () => vo
   for (let at: Element | null = element; at; at = at.parentElement) observer.observe(at, { attributes: true });
   observer.observe(document.head, { attributes: true, childList: true, subtree: true });
   matchMedia('(prefers-color-scheme: dark)').addEventListener('change', listener, options);
-  // A theme can also fade in, come with a style sheet, or depend on a checkbox.
+  // These events can also signal a theme change: a finished CSS transition, a newly loaded style sheet, or a toggled checkbox.
   for (const type of ['transitionend', 'load', 'change']) document.addEventListener(type, listener, options);
   return () => {
     observer.disconnect();

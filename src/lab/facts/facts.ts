@@ -28,7 +28,7 @@ export type LabFact =
   | { readonly what: 'snapshot-too-large'; readonly mebibytes: number; readonly count: number }
   | { readonly what: 'snapshot-unreadable' }
   | { readonly what: 'snapshot-not-stored' | 'not-restored' | 'not-prepared'; readonly reason: string }
-  /** Without `machines`, it's about all of them. */
+  /** The listed `machines` had to boot instead of resuming. Without `machines`, all of them did. */
   | { readonly what: 'not-resumed'; readonly why: management.BootReason; readonly machines?: string }
   | { readonly what: 'not-booted'; readonly machine: string; readonly reason: string }
   | { readonly what: 'already-on' | 'off' | 'booting' | 'stuck'; readonly machine: string }

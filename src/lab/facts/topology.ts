@@ -14,13 +14,13 @@ export interface TopologyFacts {
   /** How many machines of each kind can be down at once while the API still accepts writes. */
   readonly survives: {
     readonly controlPlanes: number;
-    /** Hosts of etcd members; the same machines as the control plane nodes when stacked. */
+    /** The etcd hosts. With stacked etcd, they're the same machines as the control plane nodes. */
     readonly etcdHosts: number;
     readonly workers: number;
-    /** Whether it survives the loss of any one zone. */
+    /** Whether the cluster survives the loss of any one zone. */
     readonly zone: boolean;
   };
-  /** A sentence for each failure that it doesn't survive. */
+  /** One sentence for each failure that the cluster wouldn't survive. */
   readonly weaknesses: readonly string[];
 }
 

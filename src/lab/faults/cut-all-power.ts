@@ -1,4 +1,4 @@
-/** The whole data center loses its power for a moment. */
+/** The fault that briefly cuts the power of every machine, so that all of them reboot. */
 import type { Fault } from './fault.ts';
 
 export const cutAllPower: Fault = {

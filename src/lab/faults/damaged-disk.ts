@@ -1,4 +1,4 @@
-/** The newest part of a disk's logs cannot be read, as after a torn write. */
+/** The fault that corrupts the end of each log on a disk, as a torn write would. */
 import { diskFault } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 

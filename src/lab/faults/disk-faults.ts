@@ -1,4 +1,4 @@
-/** Shared code for disk faults. A disk has at most one fault at a time, and all have the same remedy. */
+/** Shared code for disk faults. A disk has at most one fault at a time, and the same repair action clears any of them. */
 import type { LabFault } from '../api/lab.ts';
 import type { Fault, FaultAct, FaultContext, InEachLanguage } from './fault.ts';
 import { isOn } from './machine-states.ts';

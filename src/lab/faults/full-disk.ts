@@ -1,4 +1,4 @@
-/** A disk has no room left. */
+/** The fault that fills a disk, so that every write fails. */
 import { diskFault, drawnDisk } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 

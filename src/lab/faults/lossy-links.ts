@@ -23,7 +23,7 @@ export const lossyLinks: Fault = {
     return { en: `${percent}% packet loss`, de: `${percent} % Paketverlust` };
   },
   remedy: healLinks,
-  /** Simulations degrade one direction, with latency as well as loss. */
+  /** Randomized simulations degrade only one direction of the link, with random latency as well as packet loss. */
   async draw(lab, { machine, other }, chance) {
     await lab.network.link(machine, other, { latencyMs: chance.below(150), jitterMs: chance.below(100), loss: chance.next() * LOSS });
     return () => lab.network.link(machine, other, {});

@@ -1,4 +1,4 @@
-/** An application floods the API server with expensive requests. */
+/** The fault that deploys an application which floods the API server with expensive requests. */
 import type { Fault, FaultContext } from './fault.ts';
 
 const isDeployed = ({ faults }: FaultContext): boolean => faults.some(({ kind }) => kind === 'client');

@@ -1,4 +1,4 @@
-/** The power of a machine is cut. */
+/** The fault that cuts a machine's power. */
 import type { Fault } from './fault.ts';
 import { isOn } from './machine-states.ts';
 

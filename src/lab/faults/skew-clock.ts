@@ -1,11 +1,11 @@
-/** The clock of one machine is so far ahead that every certificate looks expired to it. */
+/** The fault that sets one machine's clock so far ahead that it sees every certificate as expired. */
 import type { Fault, FaultContext, InEachLanguage } from './fault.ts';
 import { isOn } from './machine-states.ts';
 
 const DAY_MS = 24 * 60 * 60 * 1_000;
 const SKEW_DAYS = 400;
 
-/** Largest first. A unit is used once the skew is at least twice its size. */
+/** The units for displaying a skew, largest first. A unit is used once the skew is at least twice its size. */
 const UNITS: readonly (InEachLanguage<string> & { readonly ms: number })[] = [
   { ms: DAY_MS, en: 'days', de: 'Tage' },
   { ms: 3_600_000, en: 'h', de: 'h' },

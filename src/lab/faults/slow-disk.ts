@@ -1,4 +1,4 @@
-/** Every write to a disk takes much longer. */
+/** The fault that makes every write to a disk much slower. */
 import { DISK_LATENCY_MAX_MS } from '../storage/disk-latency.ts';
 import { diskFault, drawnDisk } from './disk-faults.ts';
 import type { Fault } from './fault.ts';

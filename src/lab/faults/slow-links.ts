@@ -1,4 +1,4 @@
-/** Adds enough latency to be visible, but not enough to look like an outage. */
+/** The fault that adds latency to links: enough to notice, but not enough to look like an outage. */
 import type { Fault } from './fault.ts';
 import { hasOthers, healLinks, setLinks } from './link-faults.ts';
 

@@ -1,10 +1,12 @@
-/** Makes lab time pass for the pending calls of a simulated lab: as fast as possible, or in real time while the lab listens. */
+/**
+ * Advances a simulated lab's time while API calls are pending: as fast as possible, or in real time while `lab.listen()` has a port open.
+ */
 import type { SimulatedLab } from '#lab/simulated';
 
 interface PendingCall {
   /** Names the call in errors. */
   readonly what: string;
-  /** It waits for the next part of a response, which for a watch may never come. */
+  /** Whether the call reads the next chunk of a response body. For a watch, that chunk may never come. */
   readonly isRead: boolean;
   deadlineMs: number;
   fail(error: unknown): void;
@@ -19,7 +21,9 @@ export class CallDriver {
     private readonly limitMs: number,
   ) {}
 
-  /** Settles as `promise` does. It rejects earlier if that takes too much lab time, or if the lab is closed. */
+  /**
+   * Runs the simulation until `promise` settles, and returns its result. Rejects if that takes too much lab time, or if the lab is closed.
+   */
   drive<T>(promise: Promise<T>, what: string, isRead = false): Promise<T> {
     const { simulation, time } = this.simulated;
     return new Promise((resolve, reject) => {
@@ -29,10 +33,10 @@ export class CallDriver {
       };
       const call: PendingCall = { what, isRead, deadlineMs: simulation.nowMs + this.limitMs, fail };
       this.#pending.add(call);
-      // In a paused lab, a call would otherwise wait forever.
+      // Advance time for this call even if the lab is paused, or the call would wait forever.
       const ignoresPause = (): boolean => !isRead && time.status().rate === 0;
       const running = !time.isPaced ? this.#run(call) : ignoresPause() ? this.#run(call, ignoresPause) : undefined;
-      // The caller continues only when the cluster is quiet, so that one seed gives one history.
+      // Return to the caller only after the simulation has stopped running, so that the same seed always gives the same run.
       const finish = async (): Promise<void> => {
         this.#pending.delete(call);
         await running;
@@ -50,7 +54,7 @@ export class CallDriver {
     if (this.#isClosed && this.#pending.has(call)) call.fail(new Error(`${call.what}: the lab was closed`));
   }
 
-  /** If the simulation itself fails from now on, no caller is there to get the error, so it's an unhandled rejection. */
+  /** Makes lab time follow real time. A later failure of the simulation has no caller to go to, so it becomes an unhandled rejection. */
   followRealTime(): void {
     const { simulation, time } = this.simulated;
     if (time.isPaced) return;

@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 import type { CallDriver } from './call-driver.ts';
 
-/** The parts of a lab that hold methods. `time` is left out: its steps move the simulation, and may be longer than any limit. */
+/** The members of `Lab` whose methods are wrapped too. `time` isn't, because `time.step` runs the simulation itself, with no time limit. */
 const PARTS: readonly PropertyKey[] = ['files', 'machines', 'network', 'disk', 'faults', 'snapshots'] satisfies (keyof Lab)[];
 
 /** Advances the simulation only while the body is being read, because a watch's body never ends. */
@@ -40,6 +40,6 @@ function drivenPart<Part extends object>(part: Part, driver: CallDriver, path: s
   });
 }
 
-/** Returns the same lab, with each of its promises handed to `driver`. The members of `overrides` are used as they are. */
+/** Wraps `lab` so that `driver` runs the simulation for every promise that it returns. The members of `overrides` aren't wrapped. */
 export const drivenLab = <Overrides extends object>(lab: Lab, driver: CallDriver, overrides: Overrides): Lab & Overrides =>
   drivenPart(lab, driver, 'lab', overrides) as Lab & Overrides;

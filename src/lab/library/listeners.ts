@@ -26,7 +26,7 @@ export class Listeners {
     private readonly driver: CallDriver,
   ) {
     lab.on('cluster', () => {
-      // `lab.ready` belongs to the new cluster only after this event.
+      // Wait a microtask first, because `lab.ready` refers to the new cluster only after this event.
       if (this.#open.size > 0)
         void ignoreFailure(
           Promise.resolve().then(() => this.#untilReady()),
@@ -35,7 +35,9 @@ export class Listeners {
     });
   }
 
-  /** With the option `realDate`, a boot or a restore leaves the lab's clock behind the clients' clocks, so it's set forward. */
+  /**
+   * Waits for the cluster, then sets its clock forward. With the `realDate` option, a boot or restore leaves it behind the clients' clocks.
+   */
   async #untilReady(): Promise<void> {
     await this.lab.ready;
     await catchUpClock(this.lab);
@@ -45,7 +47,7 @@ export class Listeners {
     const { lab, driver } = this;
     const port = portOf(options);
     const { openListener } = await import('#lab/bridge/listener');
-    // A client's request never moves the clock by itself.
+    // Pass `fetch` and `connect` unwrapped, so that a real client's request never fast-forwards the simulation.
     const listener = await openListener(drivenLab(lab, driver, { fetch: lab.fetch, connect: lab.connect }), port);
     const close = async (): Promise<void> => {
       if (this.#open.delete(close))

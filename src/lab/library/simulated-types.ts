@@ -8,7 +8,7 @@ export interface ListenOptions {
 
 /** A port on which real clients reach the cluster. Every request needs a token or a client certificate. */
 export interface LabListener {
-  /** `https://127.0.0.1:PORT`. The kubeconfig has its certificate. */
+  /** The server's URL, `https://127.0.0.1:PORT`. Its TLS certificate is in the kubeconfig. */
   readonly url: string;
   /** The text of the administrator's kubeconfig. */
   readonly kubeconfig: string;

@@ -14,20 +14,23 @@ export type { PreparedClusterCache };
 /** Returns an empty cache for the option `prepared`. */
 export const createPreparedClusters = (): PreparedClusterCache => createCache();
 
-/** Longer than Kubernetes takes to evict the pods of a lost node. */
+/** The default limit on one call's lab time. It's longer than Kubernetes takes to evict the pods of a lost node. */
 const LIMIT_MS = 600_000;
-/** A boot takes more lab time than real time. It starts this far in the past, and `listen()` sets the clock forward. */
+/** With `realDate`, the clock starts this far in the past, because a boot runs faster than real time. `listen()` then sets it forward. */
 const HEAD_START_MS = 60_000;
 
 /** The options of a simulated lab. */
 export interface SimulationOptions {
   /** A call that takes more lab time rejects. Default: ten minutes. */
   readonly limitMs?: number;
-  /** From `createPreparedClusters()`. Each shape boots once, and later labs resume it. A spec with a `seed` boots all the same. */
+  /** A cache from `createPreparedClusters()`, with which labs of the same spec boot only once. A spec with a `seed` always boots. */
   readonly prepared?: PreparedClusterCache;
-  /** Supplies the files at outside URLs. Lab time stands still while it works, so it must not wait for the lab. */
+  /** Supplies the files at external URLs. Lab time is paused while this function runs, so it must not wait for the lab. */
   readonly downloads?: Downloads;
-  /** Starts at the computer's date instead of a fixed one, for clients that compare timestamps with their clock. Runs then differ. */
+  /**
+   * Starts at today's date instead of a fixed one, for clients that compare timestamps with their own clock. Runs are then not
+   * reproducible.
+   */
   readonly realDate?: boolean;
 }
 

@@ -6,7 +6,7 @@ import type { MachineInfo } from '../api/lab.ts';
 import { diskName, type StoredLab } from '../storage/lab-store.ts';
 import type { ClusterParts } from './cluster-parts.ts';
 
-/** Stores a new plan and sends it to every running machine. */
+/** Stores a new plan (the list of the cluster's machines), and sends it to every running machine. */
 async function replan({ state, events, power }: ClusterParts, change: Partial<StoredLab> & Pick<StoredLab, 'plan'>): Promise<void> {
   const saved = state.save(change);
   events.emit('change', {});
@@ -20,7 +20,7 @@ async function wipe({ options, state, certificates }: ClusterParts, name: string
   await certificates.forget(name);
 }
 
-/** The command a new machine joins with, from the workstation's kubeadm. */
+/** Gets a `kubeadm join` command for a new machine, by creating a token on the workstation. */
 async function joinCommand(parts: ClusterParts): Promise<string> {
   const { stdout, stderr, exitCode } = await parts.terminals.run('kubeadm token create --print-join-command', { session: 'lab' });
   if (exitCode !== 0) throw new Error(`no machine can join: ${stderr.split('\n')[0]!}`);
@@ -42,7 +42,7 @@ function untilVoting(events: Events, name: string): Promise<void> {
 /** Matches the journal line for a join that failed in an etcd phase. */
 const ETCD_FAILURE = /^kubeadm-join: (?:error: )?(error execution phase [\w/-]*etcd.*)/;
 
-/** Waits for `joined`, but rejects once the machine reports that etcd won't take its member, which only an administrator can change. */
+/** Waits for `joined`, but rejects as soon as the machine logs that it couldn't join etcd, which only an administrator can fix. */
 function unlessEtcdFails(events: Events, name: string, joined: Promise<unknown>): Promise<unknown> {
   return new Promise((resolve, reject) => {
     const stop = events.on('log', ({ machine, message }) => {
@@ -55,7 +55,7 @@ function unlessEtcdFails(events: Events, name: string, joined: Promise<unknown>)
   });
 }
 
-/** Plans a machine, powers it on and waits until it has joined. Rejects if it can't be added. */
+/** Adds a machine to the plan, powers it on and waits until it has joined. Rejects if it can't be added. */
 export async function addMachine(parts: ClusterParts, wanted: AddedMachine): Promise<MachineInfo> {
   const assertCanAdd = (): void => {
     const why = whyNotAdded(wanted, parts.state.plan, parts.state.stored.spec);
@@ -71,7 +71,7 @@ export async function addMachine(parts: ClusterParts, wanted: AddedMachine): Pro
     ...(command !== undefined && { joinCommand: command }),
   };
   parts.roster.add(planned);
-  // A restore that was interrupted may have left a disk of this name.
+  // Wipe the machine's disk, because an interrupted restore may have left data under this name.
   await Promise.all([
     wipe(parts, planned.name),
     replan(parts, { plan: [...parts.state.plan, planned], removed: removed.filter((name) => name !== planned.name) }),

@@ -3,13 +3,13 @@ import type { management } from '#contracts';
 import type { LabOptions } from '../api/lab-options.ts';
 
 /**
- * The components that kubectl needs start first, so they don't compete for CPU with the rest. The time keeper grants lab time in slices,
- * each once every machine is idle. The head start spans two slices, during which etcd elects its leader.
+ * The components that kubectl needs start `aheadMs` before the rest, so that they don't compete for CPU. Lab time advances in slices, each
+ * once every machine is idle, and this head start covers the two slices in which etcd elects its leader.
  */
 export const START_FIRST = { components: ['etcd', 'kube-apiserver', 'load-balancer'], aheadMs: 120 } as const;
 
 export class BootStatus {
-  /** When the boot that is in progress began. */
+  /** When the current boot began, on the lab's wall clock. It's undefined when no boot is in progress. */
   sinceWallMs: number | undefined;
   /** Whether the machines are resuming from a snapshot, and the cluster hasn't answered yet. */
   isResuming = false;
@@ -26,7 +26,7 @@ export class BootStatus {
     return this.generation === 1 && !from && !mayStart ? START_FIRST : undefined;
   }
 
-  /** Returns the fields of a machine's boot message that say what it resumes from. They apply to one power-on only. */
+  /** Returns the boot message fields that tell a machine which saved memory to resume from. That memory is handed out only once. */
   takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'> {
     const { resume } = this.options;
     const { startFirst } = this;

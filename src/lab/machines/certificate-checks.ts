@@ -10,7 +10,7 @@ import type { LabTime } from '../state/lab-time.ts';
 import { diskName, type StoredCertificates } from '../storage/lab-store.ts';
 import { FILES } from '../storage/saved-cluster.ts';
 
-/** One third of the 90-day renewal window. */
+/** How often certificates are checked: three times within the 90 days before expiry in which they're renewed. */
 const CHECK_EVERY_MS = 30 * 24 * 60 * 60 * 1_000;
 /** How long new certificates need no renewal: about one year, minus the 90-day renewal window. */
 export const UNCHANGED_FOR_MS = 270 * 24 * 60 * 60 * 1_000;
@@ -37,7 +37,7 @@ export class CertificateChecks {
     private readonly time: LabTime,
   ) {}
 
-  /** Whether a check at this time is too old. Without one, the cluster's creation counts as the last check. */
+  /** Whether the last certificate check, at `checkedWallMs`, is too old. If there was none, the cluster's creation time is used. */
   isDue(checkedWallMs = this.state.stored.certificates.issuedWallMs): boolean {
     return checkedWallMs === undefined || Math.abs(this.time.nowMs - checkedWallMs) > CHECK_EVERY_MS;
   }
@@ -65,7 +65,7 @@ export class CertificateChecks {
     const found: management.AuthorityFiles[] = [];
     // The disks are read one at a time, because a few full ones together would exhaust the page's memory.
     for (const { name } of holders) {
-      // A disk that can't be read is reported by its own machine, and must not keep the others from booting.
+      // Skip an unreadable disk, so that it doesn't keep other machines from booting. Its own machine reports the error.
       const [disk] = await Promise.allSettled([dataCentre.readDisk(cluster, diskName(state.stored, name)).then(authoritiesOn)]);
       if (disk.status === 'fulfilled') found.push(...disk.value);
     }

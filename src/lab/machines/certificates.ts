@@ -29,10 +29,13 @@ function without<T>(record: Readonly<Record<string, T>>, name: string): Record<s
 export function createCertificates({ state, events, time, faults, roster, power, certificateChecks: checks }: MachineParts): Certificates {
   const stored = (): StoredCertificates => state.stored.certificates;
   const save = (change: Partial<StoredCertificates>): Promise<void> => state.save({ certificates: { ...stored(), ...change } });
-  /** While a clock is wrong, certificates with wrong dates can appear at any time, so no check is recorded. */
+  /**
+   * Whether any machine's clock is skewed. Checks aren't recorded then, because that machine can issue wrongly dated certificates at any
+   * time.
+   */
   const isAnyClockSkewed = (): boolean => faults.list().some(({ kind }) => kind === 'clock');
   const isExpiredOn = ({ name }: PlannedMachine): boolean => (stored().faults[name] ?? 'healing') !== 'healing';
-  /** Reports a failure, unless the machine has lost its power: then its next boot tries again. */
+  /** Reports a failed renewal, unless the machine has lost power since, in which case its next boot tries again. */
   const report = (name: string, machine: RunningMachine, error: unknown): void => {
     if (power.running.get(name) === machine) events.emit('error', factEvent({ what: 'not-renewed', reason: errorMessage(error) }));
   };
@@ -74,7 +77,7 @@ export function createCertificates({ state, events, time, faults, roster, power,
     if (power.running.get('workstation') !== workstation) return undefined;
     await save({ objectsCheckedWallMs: time.nowMs });
     if (!hasChanged) return undefined;
-    // Pods read their CA and their Secrets once, and may have started before the renewal.
+    // Restart the nodes, because pods read their CA and Secrets only once, and may have started before the renewal.
     const nodes = state.plan.filter(({ name, role }) => (role === 'control-plane' || role === 'worker') && power.running.has(name));
     const restartedWallMs = time.nowMs;
     await power.restartAll(nodes.map(({ name }) => power.machine(name)));

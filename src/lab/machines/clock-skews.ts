@@ -1,22 +1,22 @@
-/** The machines whose clocks are wrong. A skew lasts until the machine loses its power, so it isn't stored. */
+/** Tracks the machines whose clocks are skewed. A skew ends when the machine loses power, so it isn't stored. */
 import { ignoreFailure } from '#stdlib';
 import type { Certificates } from './certificates.ts';
 import type { MachineParts } from './machine-parts.ts';
 
-/** A `Date` can't hold much more. */
+/** The largest skew, 100,000 years, which keeps the time within the range of a `Date`. */
 const SKEW_MAX_MS = 100_000 * 365 * 24 * 60 * 60 * 1_000;
 
 export interface ClockSkews {
   list(): (readonly [machine: string, skewMs: number])[];
   /** Implements `lab.machines.skew`. */
   set(machine: string, ms: number): Promise<void>;
-  /** Follows a step of the lab's own clock on every running machine, as a time server would. That isn't a fault. */
+  /** Moves every running machine's clock by `ms` after the lab's own clock has jumped, as NTP would. This doesn't count as a skew fault. */
   stepAll(ms: number): Promise<void>;
 }
 
 export function createClockSkews({ roster, power, faults }: MachineParts, certificates: Certificates): ClockSkews {
   const skews = new Map<string, number>();
-  /** How far each machine's clock was stepped since it booted. */
+  /** The total that `stepAll` has moved each machine's clock since it booted. */
   const steps = new Map<string, number>();
   faults.addSource(() => [...skews].map(([machine, skewMs]) => ({ kind: 'clock', machine, skewMs })));
   roster.onPowerCut.add((name) => {

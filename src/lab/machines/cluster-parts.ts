@@ -1,6 +1,6 @@
 /**
- * Builds the parts of one lab, as its boots, resets and snapshots use them. Each part gets only parts that were built before it. Where an
- * earlier part has to notify a later one, the later one subscribes to its `Listeners`.
+ * Builds and connects the internal parts of a lab. Each part depends only on parts built before it. When an earlier part has to notify a
+ * later one, the later one subscribes to the earlier one's `Listeners`.
  */
 import type { LabOptions } from '../api/lab-options.ts';
 import type { StoredLab } from '../storage/lab-store.ts';

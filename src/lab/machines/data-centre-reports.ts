@@ -1,11 +1,11 @@
-/** Passes the data center's reports to the machines' lifecycles and to the lab's listeners. */
+/** Forwards the data center's telemetry, failures and crashes to the machines' state machines and to the lab's event listeners. */
 import { errorMessage } from '#stdlib';
 import { emitTelemetry } from '../api/events.ts';
 import type { Lab } from '../api/lab.ts';
 import { factEvent } from '../facts/facts.ts';
 import type { MachineParts } from './machine-parts.ts';
 
-/** Subscribes for the lab's lifetime. `switches` carries out a machine's own request to shut down or reboot. */
+/** Subscribes to the data center until the lab closes. `switches` is used when a machine itself asks to shut down or reboot. */
 export function subscribeToReports(parts: MachineParts, switches: Pick<Lab['machines'], 'powerOff' | 'restart'>): void {
   const { events, state, time, bootStatus } = parts;
   const { dataCentre } = parts.options;

@@ -22,12 +22,12 @@ function componentInfo(status: management.ComponentStatus): ComponentInfo {
 
 export const HAS_ENDED = /^(absent|stopped|exited|failed|back-off|removed)/;
 
-/** Lab time waits for a stuck machine, so a delay on the lab's clock could never end. The watchdog counts real rounds instead. */
+/** Forbids delayed transitions in a machine's lifecycle. Lab time stops while a machine is stuck, so such a delay might never end. */
 function rejectDelay(): never {
   throw new Error("the lifecycle of a machine can't have delays");
 }
 
-/** A machine is off at first. */
+/** A machine's state and its worker. It starts out powered off. */
 export class LabMachine {
   readonly planned: PlannedMachine;
   readonly #environment: MachineEnvironment;
@@ -72,12 +72,12 @@ export class LabMachine {
     return this.state === 'off' || this.state === 'down' ? 'off' : 'on';
   }
 
-  /** It is undefined unless the machine has booted. */
+  /** The management API of the machine's worker, or undefined unless the machine has booted. */
   get management(): RunningMachine | undefined {
     return this.#actor.getSnapshot().hasTag('booted') ? this.#worker?.management : undefined;
   }
 
-  /** Settles with the current boot. It is undefined while the machine has no worker. */
+  /** Settles when the current boot ends. It's undefined while the machine has no worker. */
   get booted(): Promise<void> | undefined {
     return this.#worker?.booted;
   }
@@ -103,7 +103,9 @@ export class LabMachine {
     return this.#actor.getSnapshot().can({ type } as MachineEvent);
   }
 
-  /** Sends an event without notifying the lab's listeners. A listener can call the lab, so the caller finishes its own changes first. */
+  /**
+   * Sends an event without notifying the lab's listeners, so that the caller can finish its own changes before a listener calls back in.
+   */
   send(event: MachineEvent): void {
     this.#actor.send(event);
   }
@@ -115,14 +117,17 @@ export class LabMachine {
     if (this.state !== before) this.publish();
   }
 
-  /** Switches the machine off because its cluster has ended. A stuck worker is never kept. */
+  /**
+   * Switches the machine off when its cluster closes or is replaced. `keepsWorker` lets another cluster reuse the worker, unless it's
+   * stuck.
+   */
   end(keepsWorker: boolean): void {
     this.#keepsWorker = keepsWorker && this.state !== 'stuck';
     this.send({ type: 'POWER_OFF' });
     this.#keepsWorker = false;
   }
 
-  /** Emits `change` if the number of user changes since power-on has grown. */
+  /** Takes the machine's count of user changes since power-on, and emits `change` if that count has grown. */
   countChanges(changeCount: number): void {
     if (changeCount <= this.#changeCount) return;
     this.#changeCount = changeCount;
@@ -145,14 +150,14 @@ export class LabMachine {
     events.emit('machine', this.info);
   }
 
-  /** Returns the management calls, or throws an error that says why there are none. */
+  /** Returns the worker's management API. Throws a LabError if the machine is off or still booting. */
   requireManagement(): RunningMachine {
     const { management } = this;
     if (!management) throw new LabError({ what: this.power === 'on' ? 'booting' : 'off', machine: this.planned.name });
     return management;
   }
 
-  /** Resolves when the worker has frozen or thawed. */
+  /** Freezes or thaws the whole machine, and resolves when its worker has done so. */
   async setFrozen(isFrozen: boolean): Promise<void> {
     this.requireManagement();
     if (this.state === 'stuck') throw new LabError({ what: 'stuck', machine: this.planned.name });
@@ -173,7 +178,7 @@ export class LabMachine {
     return [this.#actor.describe(), ...((this.management === management && inner) || [])];
   }
 
-  /** Records the components of a telemetry batch, and returns the changes in Raft that it contains. */
+  /** Updates the components' states from a telemetry batch, and returns a `raft` event for each etcd member whose Raft status changed. */
   receive({ machine, components, changeCount }: management.TelemetryBatch): LabEvents['raft'][] {
     if (this.power === 'off') return [];
     this.countChanges(changeCount);

@@ -36,7 +36,9 @@ const listFaults = ({ links, disks, diskLatencies }: StoredLab): LabFault[] => [
 
 export function createLinksAndDisks({ state, power, faults }: MachineParts): LinksAndDisks {
   const onChange = new Listeners();
-  /** Reads each fault from the current state, which may have changed since the caller started. */
+  /**
+   * Sends each link's fault to the receiving machine. It reads the latest stored faults, which may have changed since the caller started.
+   */
   const apply = async (links: Iterable<string>): Promise<void> => {
     await Promise.all(
       [...links].map((link) => {
@@ -93,7 +95,7 @@ function diskControls(state: LabState, power: Power, onChange: Listeners): Lab['
     fault: (machine, fault) => set(machine, fault),
     async latency(machine, ms) {
       if (!isDiskLatency(ms)) throw new Error(`a disk's latency must be a number from 0 to ${DISK_LATENCY_MAX_MS} ms, not ${String(ms)}`);
-      // Taking the latency away doesn't repair another fault.
+      // With `ms` of 0, keep any other fault that the disk has, such as `full`.
       await set(machine, ms > 0 ? 'slow' : diskSettingsOf(state.stored, machine)[0], ms);
     },
   };

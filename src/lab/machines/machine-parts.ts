@@ -29,7 +29,7 @@ export interface MachineParts {
   readonly power: Power;
 }
 
-/** The machines of `stored` are all off at first. */
+/** Builds the parts from the stored state. No machine is powered on yet. */
 export function createMachineParts(options: LabOptions, stored: StoredLab): MachineParts {
   const { dataCentre, course, realWallMs } = options;
   const version = new VersionChoice(options.spec, course?.cluster);

@@ -14,7 +14,7 @@ import type { CertificateChecks } from './certificate-checks.ts';
 import type { Provisioning } from './provisioning.ts';
 import type { StuckCalls } from './stuck-calls.ts';
 
-/** The management calls of a machine that has booted. */
+/** The management API of a machine that has booted. */
 export type RunningMachine = management.MachineManagement & Partial<workstation.WorkstationManagement>;
 
 export interface WorkerEnvironment {
@@ -32,7 +32,7 @@ export interface WorkerEnvironment {
 /** The result of a boot, as an event for the lifecycle. */
 type BootResult = { type: 'BOOTED' } | { type: 'BOOT_FAILED'; detail: { reason: string } };
 
-/** A worker boots as soon as it is created. Once it is terminated, it takes no further step and reports no result. */
+/** Starts booting as soon as it's constructed. After `terminate`, the boot stops at its next step and reports no result. */
 export class MachineWorker {
   /** Resolves when the worker has booted. Rejects if the boot fails or the worker is terminated first. */
   readonly booted: Promise<void>;
@@ -40,7 +40,7 @@ export class MachineWorker {
   readonly #environment: WorkerEnvironment;
   #management: RunningMachine | undefined;
   #isTerminated = false;
-  /** It is set once the data center has been asked for this worker. */
+  /** Powers the worker off. It's undefined until the worker has been requested from the data center. */
   #powerOff: ((keepsWorker: boolean) => void) | undefined;
 
   constructor(machine: PlannedMachine, request: BootRequest, environment: WorkerEnvironment, report: (result: BootResult) => void) {
@@ -53,12 +53,12 @@ export class MachineWorker {
     });
   }
 
-  /** It is undefined until the worker has booted. */
+  /** The worker's management API, or undefined until it has booted. */
   get management(): RunningMachine | undefined {
     return this.#management;
   }
 
-  /** With `keepsWorker`, the machine ends just the same, but its worker may run another one. */
+  /** Stops the machine. With `keepsWorker`, its Web Worker stays alive, to be reused for another machine. */
   terminate(keepsWorker: boolean): void {
     this.#isTerminated = true;
     this.#powerOff?.(keepsWorker);
@@ -91,12 +91,13 @@ export class MachineWorker {
     };
     const machine = await dataCentre.powerOn(message).catch((error: unknown) => {
       if (message.memory !== 'resume' || this.#isTerminated) throw error;
-      // Retry without the saved memory, which would otherwise fail on every visit. The lab reports it as damaged.
+      // Resuming failed, so boot without the saved memory, or every page load would fail the same way. The lab reports the memory as
+      // damaged.
       dataCentre.powerOff(name);
       return dataCentre.powerOn({ ...message, memory: 'save' });
     });
     this.#throwIfTerminated();
-    // The stored fault can change while it is being applied, and a booting machine isn't notified of that.
+    // Apply the stored disk fault, and repeat if it changed meanwhile, because a booting machine isn't notified of changes.
     let applied: ReturnType<typeof diskSettingsOf> = ['none', 0];
     while (applied.join() !== diskSettingsOf(state.stored, name).join()) {
       applied = diskSettingsOf(state.stored, name);

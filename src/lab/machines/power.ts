@@ -1,6 +1,6 @@
 /**
- * The power switches of the lab. They send events to the machines' lifecycles, which decide whether anything happens, and store the
- * outcome. Each boot gets a higher incarnation, which is stored before its worker starts, so two boots can never write to one disk.
+ * Powers machines on and off, by sending events to their state machines and storing the result. Each boot gets a higher incarnation (boot
+ * number), which is stored before its worker starts, so two boots can never write to one disk.
  */
 import type { management, workstation } from '#contracts';
 import { LabError } from '../facts/facts.ts';
@@ -31,7 +31,7 @@ export class Power {
     return new Map([...machines].flatMap(([name, { management }]) => (management ? [[name, management] as const] : [])));
   }
 
-  /** The boot of the latest `restart`, or undefined if there was none. */
+  /** Settles when the machine of the latest `restart` call has booted. It's undefined before the first call. */
   get lastRestart(): Promise<void> | undefined {
     return this.#lastRestart;
   }
@@ -43,7 +43,7 @@ export class Power {
     return machine;
   }
 
-  /** Throws if the machine is off or booting. */
+  /** Returns a machine's management API. Throws if the machine is off or booting. */
   management(name: string): RunningMachine {
     return this.machine(name).requireManagement();
   }
@@ -62,8 +62,8 @@ export class Power {
   }
 
   /**
-   * Switches on the machines of a cluster, whose workers start after `mayStart`. Listeners also learn of the machines that stay off. With
-   * `isStored`, the state already holds incarnations that no boot has used, so the machines start even if storage is full.
+   * Switches on a cluster's machines. Their workers start once `mayStart` resolves, and `machine` events are also emitted for the machines
+   * that stay off. `isStored` means that new boot numbers are already stored, so nothing is written and this works even if storage is full.
    */
   async switchOnCluster(names: readonly string[], mayStart: Promise<unknown>, isStored = false): Promise<void> {
     const machines = names.map((name) => this.machine(name));
@@ -88,12 +88,12 @@ export class Power {
     await (this.#lastRestart = this.restartAll([this.machine(name)]));
   }
 
-  /** Restarts machines together, for the lab's own purposes. It doesn't count as `lastRestart`. */
+  /** Restarts several machines together, as after a certificate renewal. Unlike a user's `restart`, it doesn't update `lastRestart`. */
   restartAll(machines: readonly LabMachine[]): Promise<void> {
     return this.#boot(machines, ['RESTART', 'POWER_ON']);
   }
 
-  /** Sends the current plan to every running machine. */
+  /** Sends the current cluster description (see provisioning.ts) to every running machine. */
   async announcePlan(): Promise<void> {
     await Promise.all([...this.running.values()].map((machine) => machine.planChanged(this.provisioning())));
   }
@@ -125,7 +125,7 @@ export class Power {
       return type ? { machine, name, type, incarnation: (state.stored.machines[name]?.incarnation ?? 0) + (isStored ? 0 : 1) } : [];
     });
     if (boots.length > 0) {
-      // One write stores all incarnations, so the last machine doesn't wait for a write for each of the others.
+      // Store all machines' boot numbers in a single write, so that the machines don't queue up behind one write each.
       const changed = Object.fromEntries(boots.map(({ name, incarnation }) => [name, { power: 'on' as const, incarnation }]));
       const { isResumable, booting = [] } = state.stored;
       const marks = isResumable && !after ? { booting: [...new Set([...booting, ...Object.keys(changed)])] } : {};
@@ -141,8 +141,8 @@ export class Power {
   }
 
   /**
-   * Sends the power states to the cloud provider, which lists running machines, and to the workstation, which routes through one. It
-   * doesn't wait. A machine that's off or broken gets them at its next boot.
+   * Sends the machines' power states, without waiting, to the two that need them: the workstation, which routes through a running machine,
+   * and the load balancer if it hosts the cloud provider. If either is off or broken, it gets them at its next boot.
    */
   #announcePower(): void {
     const names = this.state.plan[0]?.isInCloud ? ['load-balancer', 'workstation'] : ['workstation'];

@@ -1,4 +1,6 @@
-/** Describes the cluster to its machines. Each gets this at boot, and again when machines are added, removed or switched. */
+/**
+ * Builds the description of the cluster that each machine gets at boot, and again when machines are added, removed or powered on or off.
+ */
 import type { workstation } from '#contracts';
 import type { VersionChoice } from '#spec';
 import type { LabState } from '../state/lab-state.ts';

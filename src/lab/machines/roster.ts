@@ -4,17 +4,19 @@ import { LabMachine, type MachineEnvironment } from './lab-machine.ts';
 
 export interface Roster extends Pick<MachineEnvironment, 'onMachineBooted' | 'onPowerCut'> {
   readonly machines: ReadonlyMap<string, LabMachine>;
-  /** Replaces all machines with those of another cluster, which are off. It notifies no listener. */
+  /** Replaces all machines with those in `plan`, powered off. It emits no `machine` event. */
   replace(plan: readonly PlannedMachine[]): void;
   /** Adds a machine, which is off. */
   add(planned: PlannedMachine): void;
   /** Cuts the machine's power and forgets it. */
   remove(name: string): void;
-  /** Cuts the power of every machine. It stores nothing and notifies no listener, because the cluster is about to be replaced or closed. */
+  /**
+   * Cuts the power of every machine. It stores nothing and emits no `machine` event, because the cluster is about to be replaced or closed.
+   */
   cutPower(keepsWorkers: boolean): void;
 }
 
-/** Creates a roster that keeps its machines in the map `machines`. */
+/** Creates a roster on top of the caller's `machines` map, which it modifies in place. */
 export function createRoster(machines: Map<string, LabMachine>, environment: MachineEnvironment): Roster {
   const cutPower = (names: readonly string[], keepsWorkers = false): void => {
     for (const name of names) machines.get(name)?.end(keepsWorkers);

@@ -12,14 +12,14 @@ import { demandSize, FILES, type SavedCluster } from '../storage/saved-cluster.t
 import { STORED_FORMAT } from '../storage/stored-format.ts';
 
 /**
- * Disk names that no machine can have. `JOURNAL` holds the loaded disks, and `ROOM` holds a copy to prove that there is space to unpack
- * them.
+ * Two temporary disks, under names that no machine can have. `JOURNAL` holds the disks being loaded. `ROOM` holds a second copy, only to
+ * prove that there is enough space to unpack them.
  */
 const JOURNAL = '.journal';
 const ROOM = '.room';
 
 /**
- * Returns the disks' contents, including unsynced writes. Call it while time is held. It writes nothing, so it works when storage is full.
+ * Returns the disks' contents, including unsynced writes. Call it while lab time is paused. It writes nothing, so it works on full storage.
  */
 export async function copyDisks(
   { dataCentre, cluster }: LabOptions,
@@ -32,7 +32,7 @@ export async function copyDisks(
   let length = 0;
   const count = (records: management.DiskImage['records']): void =>
     demandSize((length += records.reduce((sum, { value }) => sum + value.length, 0)));
-  // A few full disks together would exhaust the page's memory, so they are copied one at a time and counted on the way.
+  // Copy one disk at a time and check the total size as it grows, because a few full disks together would exhaust the page's memory.
   for (const { name } of state.plan) {
     const cache = await running.get(name)?.pageCache();
     if (cache) count(cache.records);
@@ -63,7 +63,9 @@ export function savedStateOf(stored: StoredLab, nowMs: number): SavedState {
   };
 }
 
-/** Returns the lab's state after `saved` replaces `old`. Incarnations keep increasing, so no boot is mistaken for an earlier one. */
+/**
+ * Returns the lab's state after `saved` replaces `old`. Each machine's boot number increases, so no boot is mistaken for an earlier one.
+ */
 export function stateAfter(old: StoredLab, saved: SavedState): StoredLab {
   const machines = Object.keys({ ...old.machines, ...saved.machines }).map((name) => {
     const incarnation = Math.max(old.machines[name]?.incarnation ?? 0, saved.machines[name]?.incarnation ?? 0) + 1;
@@ -77,7 +79,7 @@ export function stateAfter(old: StoredLab, saved: SavedState): StoredLab {
   };
 }
 
-/** Writes the journal beside the old cluster, then calls `commit`. If either fails, it deletes the journal. */
+/** Writes the loaded disks to the journal, leaving the old cluster intact, then calls `commit`. If either fails, it deletes the journal. */
 export async function beginLoad(
   { dataCentre, cluster }: LabOptions,
   [{ plan }, ...disks]: SavedCluster,

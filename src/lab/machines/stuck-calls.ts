@@ -4,13 +4,13 @@ import { LabError } from '../facts/facts.ts';
 
 export interface StuckCalls {
   /**
-   * Wraps a machine so that its management calls don't hang while it's stuck. Queries and signals reject. Faults and plans stay queued, and
-   * apply when it recovers or reboots. Shell commands keep waiting, because it may recover.
+   * Wraps a machine's management API so that calls don't hang while the machine is stuck. Queries and signals reject. Calls that set a
+   * fault or plan resolve early, and take effect when the machine recovers or reboots. Shell commands keep waiting.
    */
   guard<Machine extends management.MachineManagement>(name: string, machine: Machine): Machine;
   /** Resolves with `work`, or as soon as any machine is stuck. */
   untilAnyStuck(work: Promise<unknown>): Promise<unknown>;
-  /** Ends the waits that depend on a machine. Its lifecycle calls this when it becomes stuck. */
+  /** Settles the guarded calls that are waiting for this machine. Called when the machine becomes stuck. */
   abandonCalls(name: string): void;
 }
 
@@ -18,7 +18,10 @@ export interface StuckCalls {
 export function createStuckCalls(machines: ReadonlyMap<string, { readonly state: string }>): StuckCalls {
   const stuckNames = (): string[] => [...machines].flatMap(([name, { state }]) => (state === 'stuck' ? name : []));
   const waits = new Set<{ readonly machine: string | undefined; readonly abandon: () => void }>();
-  /** Settles with `call`, or with `instead` once `machine` is stuck. Without a machine, any stuck one ends the wait. */
+  /**
+   * Settles like `call`, or with the result of `instead` as soon as `machine` is stuck. If `machine` is undefined, any stuck machine
+   * counts.
+   */
   const race = <T>(call: Promise<T>, machine: string | undefined, instead: () => T | Promise<T>): Promise<T> =>
     new Promise((resolve, reject) => {
       const abandon = (): void => {
@@ -46,7 +49,7 @@ export function createStuckCalls(machines: ReadonlyMap<string, { readonly state:
         origin: () => query(() => machine.origin()),
         inspect: (component, question) => query(() => machine.inspect(component, question)),
         logs: (component, tailLines) => query(() => machine.logs(component, tailLines)),
-        // Once sent, these take effect if the machine recovers, so their callers must learn the outcome.
+        // These calls are never abandoned once sent. They still take effect if the machine recovers, so the caller needs the real outcome.
         signal: (component, signal) => (isStuck() ? refuse() : machine.signal(component, signal)),
         clockSkew: (skewMs) => (isStuck() ? refuse() : machine.clockSkew(skewMs)),
         changeCertificates: (order) => (isStuck() ? refuse() : machine.changeCertificates(order)),

@@ -1,4 +1,4 @@
-/** Builds a link that replays a learner's work. The topology goes into URL parameters, and files and commands into `run`. */
+/** Builds a link that replays a learner's work. The topology goes into URL parameters, and files and commands into the `run` parameter. */
 /* eslint-disable no-control-regex -- the lines are typed into a terminal, to which control characters are keys */
 import { decodeBase64, encodeBase64Url } from '#stdlib';
 import { DEFAULT_SPEC } from '#spec';
@@ -8,7 +8,7 @@ import { printed } from './printed.ts';
 /** Common web servers refuse a request line of more than 8 KiB. */
 export const LINK_LENGTH_MAX = 8_000;
 
-/** Files are staged here, because replayed commands may overwrite files that the learner edited later. */
+/** The link unpacks the learner's files here and copies them home more than once, because replayed commands may overwrite later edits. */
 const SHARED = '/tmp/shared';
 const PUT_FILES = `cp -rp ${SHARED}/. ~`;
 
@@ -50,7 +50,7 @@ function fileLine(path: string, mode: string, base64: string): string {
 async function readFiles(lab: Lab): Promise<Work['files']> {
   // Skip keys, kubeconfig and caches, because the link's cluster has its own.
   const own = `-type f ! -path './.kube/*' ! -path './.ssh/*' ! -name .bash_history`;
-  // The samples' marker is the last file that the first boot writes.
+  // Find only files newer than ~/.samples, which is the last file that the workstation's first boot writes.
   const since = '$(ls .samples || echo /etc/hostname)';
   const found = await printed(lab, `cd; find . ${own} -newer ${since} -printf '%m %s ' -print0`);
   const files: Work['files'][number][] = [];
@@ -89,7 +89,7 @@ async function readShape(lab: Lab): Promise<Work['shape']> {
   };
 }
 
-/** Requires a running workstation and an unpaused lab. */
+/** Reads the cluster's topology and the learner's files and shell history. The workstation must be running and the lab unpaused. */
 export async function readWork(lab: Lab): Promise<Work> {
   const history = await printed(lab, 'if [ -f ~/.bash_history ]; then cat ~/.bash_history; fi');
   return { shape: await readShape(lab), files: await readFiles(lab), commands: history.trimEnd().split('\n').map(commandOf).join('\n') };

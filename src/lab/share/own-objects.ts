@@ -8,7 +8,7 @@ import { printed } from './printed.ts';
 const OF_THIS_CLUSTER = /^(events|nodes|csinodes|ipaddresses|leases|volumeattachments|certificatesigningrequests)(\.\w+\.k8s\.io)?$/;
 /** The field managers that install a cluster's built-in objects. */
 const INSTALLS = /^(addon-manager|kubeadm|kube-apiserver|api-priority-and-fairness-.*|kubernetes-service-cidr-controller)$/;
-/** Field managers that also update the learner's objects. */
+/** The field managers of Kubernetes components. They update the learner's objects too, so they don't mark an object as built in. */
 const CONTROLS = /^((kube|cloud)-controller-manager|kube-scheduler|kubelet)$/;
 /** Apply order: the kinds that others depend on come first, and those that could reject other objects come last. */
 const ORDER = [
@@ -36,7 +36,7 @@ function isOwn({ kind, metadata }: Listed): boolean {
   if (metadata.deletionTimestamp || metadata.ownerReferences?.some(({ controller }) => controller)) return false;
   if (metadata.annotations?.['pv.kubernetes.io/provisioned-by']) return false;
   const managers = (metadata.managedFields ?? []).filter(({ subresource }) => !subresource).map(({ manager }) => manager);
-  // An object that has only a name has no field manager.
+  // An object with nothing but a name has no field manager. Treat it as the learner's, unless it's a built-in ServiceAccount.
   if (managers.length === 0) return kind !== 'ServiceAccount' || (metadata.name !== 'default' && metadata.namespace !== 'kube-system');
   return !managers.some((manager) => INSTALLS.test(manager)) && !managers.every((manager) => CONTROLS.test(manager));
 }
@@ -47,7 +47,7 @@ export async function exportObjects(lab: Pick<Lab, 'run'>): Promise<{ readonly c
   const wanted = resources.filter((resource) => /^[\w.-]+$/.test(resource) && !OF_THIS_CLUSTER.test(resource));
   const { items } = JSON.parse(await printed(lab, `kubectl get ${wanted.join()} -A --show-managed-fields -o json`)) as { items: Listed[] };
   const own = items.filter(isOwn).sort((a, b) => rankOf(a) - rankOf(b));
-  // Kubernetes reads YAML 1.1, where an unquoted "yes" is a boolean.
+  // Use the lab's YAML writer, because Kubernetes reads YAML 1.1, where a string such as "yes" needs quotes.
   const documents = own.map((object) => writeYaml(portable(object)));
   return { count: own.length, yaml: documents.join('---\n') };
 }

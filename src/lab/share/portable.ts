@@ -43,7 +43,7 @@ function drop(from: object | undefined, ...fields: string[]): void {
 const unlessEmpty = <T extends object>(value: T | undefined): T | undefined => (Object.keys(value ?? {}).length > 0 ? value : undefined);
 const withoutToken = (named: readonly Named[] | undefined): readonly Named[] | undefined =>
   unlessEmpty(named?.filter(({ name }) => !name.startsWith('kube-api-access-')));
-/** Fields that admission or an allocator filled in have no field manager. */
+/** Whether any field manager has set this field. A field that admission or an allocator filled in has no manager. */
 const isManagedField = ({ metadata }: Listed, field: string): boolean =>
   JSON.stringify(metadata.managedFields ?? []).includes(`"f:${field}"`);
 const isBoundByController = ({ metadata }: Listed): boolean => metadata.annotations?.['pv.kubernetes.io/bound-by-controller'] !== undefined;
@@ -82,7 +82,7 @@ const BY_KIND: Readonly<Record<string, (object: Listed) => void>> = {
   },
 };
 
-/** The manifest of an object that was read with its managed fields. */
+/** Returns a manifest that another cluster can apply. `listed` must include its `managedFields`. */
 export function portable(listed: Listed): object {
   const object = structuredClone(listed);
   BY_KIND[object.kind]?.(object);

@@ -6,7 +6,9 @@ import { SimulatedTime } from './simulated-time.ts';
 
 const STATUS_PERIOD_MS = 250;
 
-/** Wraps each call to register its `reject` in `onEnd` while it's pending, because a powered-off machine would never respond. */
+/**
+ * Wraps each call so that its `reject` is in the set `onEnd` while it's pending. The owner can then fail calls to a powered-off machine.
+ */
 function endingWith<Calls extends object>(calls: Calls, onEnd: Set<(reason: Error) => void>): Calls {
   const wrap =
     (call: (...args: unknown[]) => Promise<unknown>) =>
@@ -22,7 +24,7 @@ function endingWith<Calls extends object>(calls: Calls, onEnd: Set<(reason: Erro
 
 export function simulatedDataCentre(simulation: Simulation, time = new SimulatedTime(simulation)): management.DataCentre {
   let onTelemetry: (batch: management.TelemetryBatch) => void = () => undefined;
-  /** These end the boots, and the workstation's commands and requests, when their cluster is replaced. */
+  /** The `reject` functions of pending boots and workstation calls, which are called when the cluster is replaced. */
   const pendingCalls = new Set<(reason: Error) => void>();
   const switches: Pick<management.DataCentre, 'powerOn'> = {
     async powerOn(boot) {

@@ -4,7 +4,7 @@ import { shapeKey, type ClusterSnapshot, type Lab, type PreparedClusterCache } f
 import type { ClusterSpec } from '#spec';
 import { simulatedLab, SIMULATED_START_MS } from './simulated-lab.ts';
 
-/** The last statuses are written within this time after a cluster is ready. */
+/** How long to keep running after the cluster is ready, so that the last status updates are in the snapshot. */
 const SETTLE_MS = 5_000;
 const DAY_MS = 24 * 60 * 60 * 1_000;
 
@@ -29,7 +29,7 @@ export async function prepareCluster(
   }
 }
 
-/** Returns an empty cache. It boots each shape when it's first needed, a day before simulated labs start. */
+/** Returns an empty cache. It boots a cluster for each spec on first use, with its clock one day before `SIMULATED_START_MS`. */
 export function createPreparedClusters(): PreparedClusterCache {
   const known = new Map<string, Promise<ClusterSnapshot>>();
   return {

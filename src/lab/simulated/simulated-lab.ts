@@ -44,22 +44,22 @@ function asset(name: string): Promise<string> {
 // eslint-disable-next-line no-restricted-globals -- the simulated host is handed its turn of Node's thread here
 const nodeTurn = (callback: () => void): void => void setImmediate(callback);
 
-/** A lab in a simulation, and the simulation that moves it. */
+/** A simulated lab, together with the simulation that advances its time. */
 export interface SimulatedLab {
   readonly lab: Lab;
   readonly simulation: Simulation;
   readonly time: SimulatedTime;
-  /** Runs the simulation until a promise of the lab has settled, at most `limitMs` of lab time. */
+  /** Runs the simulation until `promise` settles, for at most `limitMs` of lab time. `what` names the wait in the timeout error. */
   settle<T>(promise: Promise<T>, limitMs?: number, what?: string): Promise<T>;
   /** Runs a command line on the workstation and returns its output. */
   run(line: string, limitMs?: number): ReturnType<Lab['run']>;
 }
 
-/** How a simulated lab starts. Without these, it boots at a fixed date. */
+/** Options for starting a simulated lab. By default, it boots from scratch at a fixed date. */
 export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestFile' | 'resume' | 'course'> {
-  /** The simulation of a closed lab, whose disks this one takes over. */
+  /** The simulation of an earlier, closed lab. The new lab reuses it, and so finds that lab's disks. */
   readonly simulation?: Simulation;
-  /** The cluster starts from here, unless its spec names a seed. */
+  /** A cache of booted clusters to resume from. It's not used if the spec has a seed. */
   readonly prepared?: PreparedClusterCache | undefined;
   readonly from?: ClusterSnapshot;
   readonly wallMs?: number;
@@ -67,7 +67,7 @@ export interface SimulatedStart extends Pick<LabOptions, 'downloads' | 'requestF
   readonly clock?: Pick<LabOptions, 'realWallMs' | 'headStartMs'> | undefined;
 }
 
-/** Opens a lab on a simulation of its own. It boots while the simulation is driven (`settle(lab.ready)`). */
+/** Creates a lab with its own simulation. The cluster boots only while the simulation runs, so call `settle(lab.ready)` next. */
 export async function simulatedLab(
   seed: string,
   spec: Partial<ClusterSpec> = {},
@@ -75,7 +75,7 @@ export async function simulatedLab(
   { simulation: earlier, resume, prepared, from, downloads, requestFile, course, clock, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
 ): Promise<SimulatedLab> {
   const simulation = earlier ?? createSimulation({ seed, turn: nodeTurn, startWallMs: wallMs, asset });
-  // Simulated time would run on while another simulation prepares the cluster, so that comes first.
+  // Get the prepared snapshot before creating the lab, or this lab's time would advance while another simulation boots that cluster.
   const shape = completeSpec(spec);
   const snapshot = spec.seed === undefined && whySpecInvalid(shape).length === 0 ? await prepared?.get(shape) : undefined;
   const time = new SimulatedTime(simulation);

@@ -5,11 +5,13 @@
 import type { management } from '#contracts';
 import type { Simulation } from '#host/simulated';
 
-/** The clock of a quiet cluster is never further behind than this. */
+/** The longest real sleep, which limits how far an idle cluster's clock can lag. */
 const SLEEP_MAX_MS = 50;
-/** A change of the rate waits for at most this much lab time. */
+/** The most lab time to simulate in one go, which limits how long a rate change waits. */
 const SLICE_MS = 100;
-/** Lab time catches up on this much real time. The rest is dropped, so that no lease expires at a breakpoint or on a busy computer. */
+/**
+ * The most real time that the simulation catches up on. Longer gaps are skipped, so that a debugger pause or busy CPU expires no leases.
+ */
 const BACKLOG_MAX_MS = 2_000;
 const STATUS_PERIOD_MS = 1_000;
 
@@ -20,7 +22,7 @@ export class SimulatedTime implements TimeKeeper {
   #trueRate = 1;
   #isFastForwarding = false;
   #pacing: object | undefined;
-  /** The lab time that should have passed by the real time `atMs`, but hasn't. */
+  /** How far lab time is behind schedule (`labMs`), as of the real time `atMs`. */
   #backlog = { labMs: 0, atMs: 0 };
   #lastStatus = { labMs: 0, atMs: 0 };
   #slice: Promise<void> = Promise.resolve();
@@ -47,7 +49,7 @@ export class SimulatedTime implements TimeKeeper {
     }
   }
 
-  /** Resolves when the clock stands still. */
+  /** Stops following real time, and resolves when the simulation has stopped. */
   stopPacing(): Promise<void> {
     this.#pacing = undefined;
     this.#wake?.();
@@ -124,7 +126,9 @@ export class SimulatedTime implements TimeKeeper {
     return this.#slice;
   }
 
-  /** Does nothing. Simulated disks need lab time to pass, and a single thread copies all machines at the same instant anyway. */
+  /**
+   * Does nothing. Simulated disk operations need lab time to pass, and on one thread all machines are copied at the same instant anyway.
+   */
   setHeld(): Promise<void> {
     return Promise.resolve();
   }

@@ -1,4 +1,4 @@
-/** Takes a snapshot of a running cluster. Time stands still only while the machines note their state. They send it afterward. */
+/** Takes a snapshot of a running cluster. Time is paused only while each machine records its state, not while that state is transferred. */
 import type { management } from '#contracts';
 import { ignoreFailure } from '#stdlib';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
@@ -12,11 +12,14 @@ import { SNAPSHOT_BYTES_MAX, SNAPSHOT_LIMITS } from './snapshot-store.ts';
 
 type Cut = Omit<ClusterSnapshot, 'machines'>;
 
-/** Takes one snapshot at a time. */
+/** Takes the snapshots of one lab. Callers must not take two at once. */
 export class Capture {
   /** Whether a user's command was running at the latest snapshot. */
   hadCommands = false;
-  /** Per machine, the image builder if it's running, or its disk image if it's off. An entry is valid for one incarnation. */
+  /**
+   * What the last snapshot knew of each machine: an image builder if it was running, or its disk image if it was off. A reboot voids the
+   * entry.
+   */
   readonly #known = new Map<string, { readonly incarnation: number; readonly builder?: ImageBuilder; readonly image?: MachineImage }>();
 
   constructor(private readonly parts: ClusterParts) {}
@@ -25,7 +28,7 @@ export class Capture {
     this.#known.clear();
   }
 
-  /** The machines are resuming from this snapshot, so the next one only needs what changes from here. */
+  /** Uses the snapshot that the machines are resuming from as the baseline, so that the next snapshot transfers only the changes. */
   continueFrom({ machines }: ClusterSnapshot): void {
     for (const [name, image] of Object.entries(machines))
       this.#known.set(name, {
@@ -38,7 +41,7 @@ export class Capture {
     return (await this.#take(() => false)).snapshot;
   }
 
-  /** Takes a snapshot and leaves the machines held if a resume would lose nothing. Otherwise it returns undefined. */
+  /** Takes a snapshot and leaves the machines paused. If any has work that a resume would lose, it unpauses them and returns undefined. */
   async takeIfIdle(): Promise<ClusterSnapshot | undefined> {
     const { snapshot, staysHeld } = await this.#take((held) => held.every(({ hasWork }) => !hasWork));
     return staysHeld ? snapshot : undefined;
@@ -78,13 +81,14 @@ export class Capture {
   async #take(staysHeldIf: (held: management.HeldMachine[]) => boolean): Promise<{ snapshot: ClusterSnapshot; staysHeld: boolean }> {
     await this.#prepare();
     const taken = await this.parts.time.hold(async () => {
-      // A machine may have been switched on or off meanwhile.
+      // Start over if a machine was switched on or off since `#prepare`.
       if (!this.#machines.every((machine) => this.#isPrepared(machine))) return undefined;
       const cut = this.#cut();
       const all = this.#machines.map((machine) => ({ machine, running: machine.management, ...this.#knownOf(machine) }));
       const incarnations = all.map(({ machine }) => this.#incarnationOf(machine.planned.name));
       const running = all.flatMap((each) => (each.running ? [{ ...each, running: each.running }] : []));
-      // Until their changes have arrived, the builders are behind their machines.
+      // Forget the builders until the machines' changes have arrived, so that a failure doesn't leave an outdated builder for the next
+      // snapshot.
       for (const { machine } of running) this.#known.delete(machine.planned.name);
       let staysHeld = false;
       try {
@@ -96,7 +100,7 @@ export class Capture {
         staysHeld = staysHeldIf(held);
         return { cut, all, incarnations, staysHeld };
       } finally {
-        // A machine that has lost its power meanwhile needs no release.
+        // Unpause the machines. Failures are ignored, because a machine may have lost power meanwhile.
         if (!staysHeld) void Promise.allSettled(running.map((each) => each.running.release()));
       }
     });
@@ -120,7 +124,7 @@ export class Capture {
   #cut(): Cut {
     const { state, time, skews, bootStatus } = this.parts;
     const saved = savedStateOf(state.stored, time.nowMs);
-    // A machine whose worker has died is stored as on, so that a reload boots it.
+    // Record each machine's actual power. The stored state says "on" for a machine whose worker has died, so that a reload boots it.
     const powers = this.#machines.map(({ planned: { name }, power }) => [name, { power, incarnation: this.#incarnationOf(name) }] as const);
     return {
       state: { ...saved, machines: { ...saved.machines, ...Object.fromEntries(powers) } },

@@ -1,12 +1,12 @@
 /**
- * Puts the disks of a snapshot in place. No transaction spans the machines' databases, so each machine has two disks. A restore fills the
- * ones that aren't in use, and then one write of the lab's state switches to them. Until that write, the current cluster is untouched.
+ * Writes a snapshot's disks to storage. No transaction spans the machines' databases, so each machine has two disks. A restore fills the
+ * unused set, and then a single write of the lab's state switches to it. Until that write, the current cluster is untouched.
  */
 import type { LabOptions } from '../api/lab-options.ts';
 import { diskName, type StoredLab } from '../storage/lab-store.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
-/** Writes the disks under the names that `state` uses. If one fails, it deletes them all and rejects. */
+/** Writes each machine's disk to the set of disks that `state` selects. If a write fails, it deletes them all and rejects. */
 export async function writeDisks(
   { dataCentre, cluster, resume }: LabOptions,
   state: StoredLab,
@@ -21,7 +21,7 @@ export async function writeDisks(
   throw failed.reason;
 }
 
-/** Deletes the disks that these machines have under `state`. */
+/** Deletes these machines' disks from the set of disks that `state` selects. */
 export const wipeDisks = (
   { dataCentre, cluster }: Pick<LabOptions, 'dataCentre' | 'cluster'>,
   state: StoredLab,

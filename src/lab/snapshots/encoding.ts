@@ -1,6 +1,6 @@
 /**
- * Snapshot format 1 is a list of JSON values, for named snapshots and prepared clusters. It starts with a header, and continues with
- * tables of texts and with the machines. A machine names each text by its number, because machines have many texts in common.
+ * Encodes and decodes named snapshots and prepared clusters. Format 1 is a list of JSON values: a header, string tables, then the machines.
+ * Machines refer to strings by index, because they have many strings in common.
  */
 import type { management } from '#contracts';
 import { LabError } from '../facts/facts.ts';
@@ -8,7 +8,7 @@ import type { ClusterSnapshot, MachineImage } from '../storage/cluster-snapshot.
 import { migrateState } from '../storage/stored-format.ts';
 
 const FORMAT = 1;
-/** A table ends after about this many characters. */
+/** A new string table starts after about this many characters. */
 const TABLE_LENGTH = 1_000_000;
 
 type Header = Omit<ClusterSnapshot, 'machines'> & { readonly format: number; readonly isRelative?: true };
@@ -21,7 +21,7 @@ interface EncodedMachine {
   readonly memory?: { readonly uptimeMs: number; readonly entries: EncodedMachine['files'] } | undefined;
 }
 
-/** With `isRelative`, each number is the difference from the one before, which compresses better. Only prepared clusters use that. */
+/** Encodes a snapshot. With `isRelative`, used for prepared clusters, string indexes are stored as deltas, which compress better. */
 export function encodeSnapshot({ machines, ...header }: ClusterSnapshot, isRelative = false): unknown[] {
   const numbers = new Map<string, number>();
   const tables: string[][] = [];

@@ -17,13 +17,15 @@ function update(entries: Entries, changes: management.MachineChanges['files']): 
   return [...entries.values()];
 }
 
-/** Returns a function that maps equal texts to one string. The members of etcd have the same log, so a snapshot needs it only once. */
+/**
+ * Returns a function that deduplicates equal strings. etcd members have the same log entries, so a snapshot needs only one copy of each.
+ */
 export function createInterner(): (text: string) => string {
   const known = new Map<string, string>();
   return (text) => known.get(text) ?? (known.set(text, text), text);
 }
 
-/** The image of one boot of a machine. */
+/** Builds a machine's snapshot image from successive changes. It's valid until the machine reboots. */
 export class ImageBuilder {
   readonly #memory: Entries;
   readonly #files: Entries;
@@ -65,7 +67,7 @@ export class ImageBuilder {
       case 'append':
         return void this.#logOf(name).push({ log: name, ...write.batch, entries: write.batch.entries.map(intern) });
       case 'compact': {
-        // The newest batch always stays, because it holds the newest state.
+        // Drop the log batches up to the compaction index, but always keep the last batch, because it holds the latest state.
         const batches = this.#logOf(name);
         const kept = batches.findIndex(({ firstIndex, entries }) => firstIndex + entries.length > write.index);
         return void batches.splice(0, kept < 0 ? batches.length - 1 : kept);

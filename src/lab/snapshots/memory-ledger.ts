@@ -1,4 +1,4 @@
-/** Estimates the memory that a set of snapshots takes. A piece that several of them share counts once. */
+/** Estimates the memory that a set of snapshots takes. A string or record that several snapshots share is counted once. */
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
 /** The estimated overhead per reference, and per object or string including its ledger entry. */
@@ -25,7 +25,7 @@ export class MemoryLedger {
     }
   }
 
-  /** Returns whether that was the piece's first or last use. */
+  /** Adds or removes one reference to `piece`. Returns true if it was the first one added or the last one removed. */
   #use(piece: unknown, length: number, step: 1 | -1): boolean {
     const before = this.#uses.get(piece) ?? 0;
     const isOnlyUse = before === 0 || before + step === 0;

@@ -1,4 +1,4 @@
-/** Prepared clusters are snapshots that were taken right after a boot. A new cluster of the same shape resumes one instead of running kubeadm. */
+/** Starts a new cluster from a prepared cluster: a snapshot taken right after a boot with the same spec. That saves running kubeadm. */
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { freshCertificates, UNCHANGED_FOR_MS } from '../machines/certificate-checks.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
@@ -7,18 +7,21 @@ import type { StoredLab } from '../storage/lab-store.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import { writeDisks } from './disks.ts';
 
-/** The CAs are valid for ten years. */
+/** The maximum age of a prepared cluster: nine years, because its CAs expire after ten. */
 const USABLE_FOR_MS = 9 * 365 * 24 * 60 * 60 * 1_000;
 
-/** Marks a new cluster as one that will be prepared. Its machines continue the incarnations of the prepared ones, so their UIDs differ. */
+/**
+ * Returns the state of a new cluster that is waiting for its prepared snapshot. Boot numbers are at least 1, as in that snapshot, so that
+ * the next boot gets a new number and doesn't repeat the snapshot's UIDs.
+ */
 export function awaitingPrepared(machines: StoredLab['machines'], names: readonly string[]): Pick<StoredLab, 'machines' | 'isUnprepared'> {
   const continued = names.map((name) => [name, { power: 'on', incarnation: Math.max(1, machines[name]?.incarnation ?? 0) }] as const);
   return { machines: { ...machines, ...Object.fromEntries(continued) }, isUnprepared: true };
 }
 
 /**
- * A prepared cluster's certificates aren't valid before its build time. Once its CAs need renewal, every node has to restart, so a fresh
- * boot is faster.
+ * Whether a prepared cluster can be used at this time. Before its build time, its certificates aren't valid yet. Once its CAs need renewal,
+ * every node would have to restart, so a fresh boot is faster.
  */
 const isUsableAt = ({ state }: ClusterSnapshot, wallMs: number): boolean =>
   wallMs >= state.lastWallMs && wallMs < state.createdWallMs + USABLE_FOR_MS;
@@ -27,7 +30,7 @@ const isUsableAt = ({ state }: ClusterSnapshot, wallMs: number): boolean =>
 export async function usePrepared(parts: ClusterParts, isCurrent: () => boolean): Promise<ClusterSnapshot | undefined> {
   const { options, state, time, events } = parts;
   try {
-    // The stored state has to say that the disks are incomplete before any of them is written.
+    // Save the state, with `isUnprepared` set, before writing any disk, so that an interrupted write is detected after a reload.
     const [snapshot] = await Promise.all([options.prepared?.(state.stored.spec)?.(), state.save({})]);
     if (!isCurrent()) return undefined;
     if (snapshot && isUsableAt(snapshot, options.realWallMs())) {

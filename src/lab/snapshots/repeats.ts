@@ -1,17 +1,21 @@
 /**
- * Removes long repetitions from a prepared cluster before it's gzipped. gzip finds them only within 32 KiB and up to 258 bytes long, and
- * a cluster repeats whole objects megabytes apart. The result is two lengths, a list of instructions, and the bytes that remain.
- * With a `base`, which is another cluster, what repeats that is removed too, and restoring needs the same base.
+ * Compresses long repetitions in a prepared cluster before it's gzipped. gzip only finds matches within 32 KiB and of up to 258 bytes, but
+ * a cluster repeats whole objects megabytes apart. The output is two lengths, a list of copy instructions, and the literal bytes.
+ *
+ * Given another cluster as `base`, matches in the base are removed too, and restoring then needs the same base.
  */
 import { concatBytes } from '#stdlib';
 
-/** gzip is good enough for shorter repetitions. */
+/** The shortest repetition to remove. gzip handles shorter ones well enough. */
 const REPEAT_MIN = 32;
-/** Two objects often differ only in a UID or a time, so a repetition continues at the same distance. That costs less to store. */
+/**
+ * The lower minimum for a match at the same distance as the previous one, which is cheaper to store. Such matches are common, because
+ * objects often differ only in a UID or timestamp.
+ */
 const CONTINUED_MIN = 16;
 const HASHED = 32;
 const TABLE_BITS = 22;
-/** How many earlier places with the same hash are compared. */
+/** The most earlier positions with the same hash to try as a match. */
 const CANDIDATES_MAX = 64;
 const HEAD_BYTES = 8;
 /**

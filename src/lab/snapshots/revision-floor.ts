@@ -15,10 +15,12 @@ type Fetch = Workstation['fetch'];
 
 const FLOOR_HEADER = 'x-revision-floor';
 
-/** A watch sees revisions after the one in its response's header. No lab writes this many during one watch. */
+/**
+ * How far the floor jumps. A watch sees later revisions than its response header reports, so this exceeds what a lab writes in one watch.
+ */
 const GAP = 10_000_000;
 
-/** Matches the page's and the lessons' requests, which need no floor because they relist by themselves. */
+/** Whether a header marks a request from the page or a lesson. These clients relist by themselves, so they need no revision floor. */
 const isInternal = ([name, value]: readonly [string, string]): boolean =>
   name === 'x-lab-internal' || (name === 'user-agent' && /^(tabernetes-page|tabernetes-lesson|dashboard)$/.test(value));
 
@@ -29,10 +31,13 @@ export class RevisionFloor {
   /** The newest revision that the current cluster has reported. */
   #reached = 0;
   readonly #cancelWatches = new Set<() => void>();
-  /** The requests that wait for etcd to skip, by ID. */
+  /** The IDs of the requests that are waiting for etcd to jump to the floor revision. */
   readonly #waiting = new Set<string>();
 
-  /** Call this when the cluster is replaced. `previous` belongs to the lab that clients have reached so far. */
+  /**
+   * Raises the floor and cancels external watches after the cluster is replaced. `previous` is the floor of the lab that clients used
+   * before.
+   */
   raise(previous: RevisionFloor = this): void {
     for (const cancel of previous.#cancelWatches) cancel();
     previous.#cancelWatches.clear();
@@ -40,19 +45,19 @@ export class RevisionFloor {
     this.#reached = 0;
   }
 
-  /** Makes etcd skip now, so that a write from a terminal doesn't repeat a resource version either. */
+  /** Makes etcd jump to the floor revision now, so that even a write from a terminal doesn't reuse an old resource version. */
   apply(machine: Workstation | undefined): void {
     if (machine && this.#floor > 0) void this.#skip(machine, 'revision-floor');
   }
 
-  /** Returns the workstation's methods for requests, with the floor added. */
+  /** Wraps the workstation's `fetch` so that requests from external clients carry the revision floor. */
   guard(machine: Workstation): workstation.Fetcher {
     return {
       cancelFetch: (id) => this.#cancel(machine, id),
       fetch: (id, request, onHead, onChunk) => {
         if (request.headers.some(isInternal) && !request.headers.some(([name]) => name === FLOOR_HEADER))
           return machine.fetch(id, request, onHead, onChunk);
-        // A cluster that waits behind a lesson is only paused, so its watches wouldn't end by themselves.
+        // Track watches so that `raise` can cancel them. Opening a lesson only pauses the learner's cluster, which wouldn't end them.
         const cancel = (): void => void ignoreFailure(this.#cancel(machine, id), 'the workstation may be gone');
         if (/[?&]watch=|\/watch\//.test(request.path)) this.#cancelWatches.add(cancel);
         return this.#send(machine, id, request, onHead, onChunk).finally(() => this.#cancelWatches.delete(cancel));
@@ -83,7 +88,7 @@ export class RevisionFloor {
   async #send(machine: Workstation, ...[id, request, onHead, onChunk]: Parameters<Fetch>): Promise<void> {
     const carried = request.headers.find(([name]) => name === FLOOR_HEADER);
     if (carried && /^\d{1,15}$/.test(carried[1])) this.#floor = Math.max(this.#floor, Number(carried[1]));
-    // A request with a token of its own goes without the administrator's certificate, so it can't make etcd skip.
+    // Only the administrator can make etcd jump to the floor, so send a separate request first if this one has its own token.
     if (this.#reached < this.#floor && request.headers.some(([name]) => name === 'authorization')) {
       this.#waiting.add(id);
       await this.#skip(machine, id);

@@ -1,4 +1,4 @@
-/** Names the shape of a cluster, so that its prepared cluster can be found. */
+/** Computes the key under which the prepared cluster for a spec is found. */
 import type { ClusterSpec } from '#spec';
 
 const sorted = (_key: string, value: unknown): unknown =>
@@ -6,6 +6,6 @@ const sorted = (_key: string, value: unknown): unknown =>
     ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
     : value;
 
-/** Specs with the same key make the same cluster. `keepsRemoved` isn't on its disks: the machines get it each time they start. */
+/** Returns the same key for specs that produce the same disks. `keepsRemoved` is ignored, because machines get it at every start. */
 export const shapeKey = ({ keepsRemoved: _, hosts, ...spec }: ClusterSpec): string =>
   JSON.stringify({ ...spec, ...(spec.topology === 'stacked' && { etcdMembers: 0 }), ...(hosts?.length && { hosts }) }, sorted);

@@ -1,6 +1,6 @@
 /**
- * The snapshots of one lab. They live in the page's memory, up to a bound, beyond which the oldest ones without a name are dropped. A lab
- * that stores its cluster also stores each named snapshot, in a database of its own, and lists it in its state once it's durable.
+ * Holds a lab's snapshots in memory, and drops the oldest unnamed ones when a limit is reached. If the lab stores its cluster, each named
+ * snapshot is also written to its own database, and then listed in the lab's state.
  */
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { LabError } from '../facts/facts.ts';
@@ -18,7 +18,7 @@ const diskOf = (id: string): string => `.snapshot-${id}`;
 
 /** Callers must not run `add` and `remove` concurrently. */
 export class SnapshotStore {
-  /** Oldest first. */
+  /** The snapshots' IDs, names and times, oldest first. */
   #infos: readonly SnapshotInfo[];
   readonly #inMemory = new Map<string, ClusterSnapshot>();
   readonly #ledger = new MemoryLedger();
@@ -42,7 +42,7 @@ export class SnapshotStore {
     return { ...info };
   }
 
-  /** If it rejects, the snapshots are as they were. */
+  /** Adds a snapshot, which may evict older ones. If it rejects, nothing has changed. */
   async add(snapshot: ClusterSnapshot, name: string): Promise<SnapshotInfo> {
     const info = { id: this.#newId(), name, wallMs: snapshot.state.lastWallMs };
     const isStored = name !== '' && this.options.storage === 'indexeddb';
@@ -90,7 +90,7 @@ export class SnapshotStore {
     return this.#stored.some((info) => info.id === id);
   }
 
-  /** An ID from before a reload never names another snapshot. */
+  /** Returns a unique ID. It includes the real time, so that an ID from before a reload isn't reused. */
   #newId(): string {
     const id = `${Math.floor(this.options.realWallMs()).toString(36)}-${++this.#count}`;
     return this.#isStored(id) ? this.#newId() : id;
@@ -110,7 +110,9 @@ export class SnapshotStore {
     }
   }
 
-  /** Counts the snapshot, and returns the IDs that have to leave memory for it. If it can't fit, it returns undefined and counts nothing. */
+  /**
+   * Adds the snapshot to the memory estimate, and returns the IDs to evict for it. If it can't fit, returns undefined and changes nothing.
+   */
   #makeRoomFor(snapshot: ClusterSnapshot): string[] | undefined {
     const candidates = this.#infos.filter(({ id, name }) => this.#inMemory.has(id) && (name === '' || this.#isStored(id)));
     const dropped: string[] = [];

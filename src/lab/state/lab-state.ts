@@ -10,9 +10,9 @@ export type ClockMark = Pick<StoredLab, 'lastWallMs' | 'pace'>;
 
 export interface LabState {
   readonly stored: StoredLab;
-  /** The machines that can be switched on. There are none while `isReplacing` is set. */
+  /** The cluster's machines, or an empty list while `isReplacing` is set. */
   readonly plan: readonly PlannedMachine[];
-  /** Whether one cluster has ended, and the next one's disks aren't in place yet. */
+  /** True while the old cluster has stopped and the new cluster's disks aren't written yet. */
   isReplacing: boolean;
   isClosed: boolean;
   /** Sets the function that supplies the clock fields for every later save. */
@@ -23,7 +23,9 @@ export interface LabState {
   replace(stored: StoredLab): Promise<void>;
 }
 
-/** Injected faults never affect the lab's own store, so `full` means that the browser's storage is full. */
+/**
+ * Describes a failed save. Injected disk faults never affect the lab's own store, so the code `full` means that browser storage is full.
+ */
 function whyNotStored(error: unknown): LabFact {
   const isStorageFull = error instanceof Error && 'code' in error && error.code === 'full';
   return { what: 'not-stored', reason: errorMessage(error), ...(isStorageFull && { isStorageFull }) };

@@ -9,17 +9,19 @@ import type { Lab } from '../api/lab.ts';
 import type { ClockMark, LabState } from './lab-state.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 
-/** How far ahead the stored bound is at rates up to 1, where the time keeper reports every few seconds. */
+/** How far the stored upper bound is ahead of the clock at rates up to 1, where the time keeper reports the time every few seconds. */
 const FREE_AHEAD_MS = 15_000;
-/** At higher rates, the keeper reports every `labMs` of lab time, and a report may take `realMs` to reach the page. */
+/**
+ * The bound's lead at higher rates: the time keeper reports every `labMs` of lab time, and a report may take `realMs` to reach the page.
+ */
 const GRANTED_AHEAD = { labMs: 10_000, realMs: 1_000 } as const;
 /** The assumed top rate during a boot, when the machines' CPU load limits the speed. */
 const FAST_FORWARD_RATE = 20;
-/** The bound is raised when only this fraction of its lead remains. */
+/** The stored upper bound on the clock is raised when its lead over the clock has shrunk to this fraction. */
 const SAVE_AT = 0.5;
 /** A boot that takes more lab time than this is probably stuck, so fast-forwarding ends. */
 const FAST_FORWARD_MAX_MS = 2 * 60 * 1_000;
-/** Allows for corrections of the real clock, and for workers that run briefly after their page closes. */
+/** A safety margin for adjustments of the real clock, and for workers that keep running briefly after their page closes. */
 const PACE_SLACK_MS = 1_000;
 
 /** Returns how far ahead of the clock the stored bound must be. */
@@ -28,7 +30,7 @@ function aheadMs(rate: number): number {
   return rate <= 1 ? FREE_AHEAD_MS : GRANTED_AHEAD.labMs + rate * GRANTED_AHEAD.realMs;
 }
 
-/** The latest wall clock that a stored lab may have shown. */
+/** Returns the latest time that a stored lab's clock could have reached before its page closed. */
 export function latestWallMs({ lastWallMs, pace }: StoredLab, realWallMs: number): number {
   if (!pace || realWallMs < pace.realMs) return lastWallMs;
   return Math.min(lastWallMs, pace.wallMs + (realWallMs - pace.realMs) + PACE_SLACK_MS);
@@ -39,7 +41,7 @@ export interface LabTime {
   /** The public `lab.time` object. */
   readonly api: Lab['time'];
   readonly nowMs: number;
-  /** Wall clock at the keeper's lab time 0. */
+  /** The lab's wall clock time when the time keeper's counter was 0. */
   readonly baseMs: number;
   /** Runs time as fast as possible, for a boot. It switches itself off after `FAST_FORWARD_MAX_MS`. */
   fastForward(isOn: boolean): Promise<void>;
@@ -62,7 +64,7 @@ export interface LabTimeOptions {
   readonly untilAnyStuck: (step: Promise<unknown>) => Promise<unknown>;
 }
 
-/** `wallMs` is the wall clock at the keeper's lab time 0. */
+/** `options.wallMs` is the lab's wall clock time when the time keeper's counter is 0. */
 export function createLabTime(options: LabTimeOptions): LabTime {
   const { keeper, events, state, wallMs, realWallMs, rate: firstRate, untilAnyStuck } = options;
   let baseMs = wallMs;
@@ -80,7 +82,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
   const hold = async <T>(work: () => Promise<T>): Promise<T> => {
     holds++;
     try {
-      // A step in progress has to end before the hold begins, and no step can start during it.
+      // Pause the keeper, and wait for any `time.step` in progress. New steps wait until `work` is done.
       await Promise.all([keeper.setHeld(true), untilAnyStuck(stepping)]);
       return await work();
     } finally {
@@ -100,7 +102,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
     if (isOn === (fastForwardUntilMs !== undefined)) return;
     fastForwardUntilMs = isOn ? keeper.status().labMs + FAST_FORWARD_MAX_MS : undefined;
     if (isOn) await store();
-    // The boot may have ended meanwhile.
+    // Send the current setting rather than `isOn`, because the boot may have ended during the save.
     await syncFastForward();
     if (!isOn) void store();
   };
@@ -116,7 +118,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
   };
   keeper.onRate?.((shared) => void (rate = fastest = shared));
   keeper.onStatus((status) => {
-    // A hold is too short to be shown as a pause.
+    // Emit no `time` event during a brief internal pause, which the page would show as the lab being paused.
     if (holds === 0) events.emit('time', { ...status, wallMs: baseMs + status.labMs });
     if (fastForwardUntilMs !== undefined && status.labMs > fastForwardUntilMs) void fastForward(false);
     else if (baseMs + status.labMs > state.stored.lastWallMs - aheadMs(pace()) * SAVE_AT) void store();

@@ -4,19 +4,19 @@ import type { SavedState } from './lab-store.ts';
 
 export type { SnapshotInfo } from './lab-store.ts';
 
-/** A machine that was off has no memory. */
+/** One machine in a snapshot: its disk and, if it was running, its memory. */
 export interface MachineImage extends management.DiskContents {
   readonly memory?: management.MachineMemory | undefined;
 }
 
 /** A cluster at one instant. */
 export interface ClusterSnapshot {
-  /** `state.lastWallMs` is the time of the snapshot. */
+  /** The lab's state. Its `lastWallMs` is the time of the snapshot. */
   readonly state: SavedState;
   /** The machines that were frozen as a whole. */
   readonly frozen: readonly string[];
   readonly skews: readonly (readonly [machine: string, skewMs: number])[];
-  /** When the cluster's boot began, if it hadn't ended yet. */
+  /** When the cluster's boot began. It's set only if the snapshot was taken during that boot. */
   readonly bootWallMs?: number | undefined;
   readonly machines: Readonly<Record<string, MachineImage>>;
 }

@@ -1,4 +1,4 @@
-/** The latencies that a disk can be given. */
+/** The default and the limit for the write latency of a slow disk. */
 
 /** The default latency of a `slow` disk. */
 export const SLOW_DISK_MS = 400;

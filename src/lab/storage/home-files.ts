@@ -4,13 +4,13 @@ import { decodeBase64 } from '#stdlib';
 import { FILES } from './saved-cluster.ts';
 
 export interface HomeFile {
-  /** It's relative to the home directory. */
+  /** The path relative to the home directory. */
   readonly path: string;
   readonly data: string | Uint8Array;
   readonly modifiedMs: number;
 }
 
-/** A file has text in `c` or base64 in `b`, and was modified at `t` (src/os/host/storage/stored-files.ts). */
+/** A file on disk: `c` is its text or `b` its base64 content, and `t` its modification time (src/os/host/storage/stored-files.ts). */
 interface StoredNode {
   readonly c?: string;
   readonly b?: string;
@@ -18,9 +18,9 @@ interface StoredNode {
 }
 
 const HOME = '/home/student/';
-/** The first boot writes these two files first and last. */
+/** The first and the last file that the workstation's first boot writes. Files with a time between theirs came with the workstation. */
 const FIRST_BOOT = ['/etc/hostname', `${HOME}.samples`];
-/** If the last file is newer than the first by more than this, the learner has modified it. */
+/** The longest that the first boot is assumed to take. It limits the damage if the learner has since modified the boot's last file. */
 const FIRST_BOOT_WITHIN_MS = 10_000;
 /** Configuration and caches that programs write, which are useless on another cluster. */
 const INCIDENTAL = /^\.(?:kube\/(?:config$|cache\/)|ssh\/known_hosts$|cache\/|minikube\/|bash_history$)/;
@@ -37,7 +37,7 @@ export function homeFilesIn(contents: management.DiskContents | undefined): Home
     const { c, b, t: modifiedMs } = nodeAt(key);
     let text = c ?? b;
     if (text === undefined || (modifiedMs >= fromMs && modifiedMs <= Math.min(untilMs || fromMs, fromMs + FIRST_BOOT_WITHIN_MS))) return [];
-    // A snapshot holds a long file in pieces.
+    // A snapshot splits a long file into numbered chunks, so join them.
     for (let piece = 0; entries.has(`${key}\0${piece}`); piece++) text += entries.get(`${key}\0${piece}`)!;
     return { path, data: b === undefined ? text : decodeBase64(text), modifiedMs };
   });

@@ -16,23 +16,23 @@ export interface StoredMachine {
 
 /** When the certificates were last checked, by the lab's wall clock, and the progress of the `expire-certificates` fault. */
 export interface StoredCertificates {
-  /** When the cluster was created. It counts as a check of everything that has no check of its own. */
+  /** When the cluster was created. It's used as the time of the last check for a machine or object that was never checked. */
   readonly issuedWallMs?: number;
   /** The last check of each machine's files, by machine name. */
   readonly checkedWallMs: Readonly<Record<string, number>>;
   /** The last check of the certificates in API objects. */
   readonly objectsCheckedWallMs?: number;
-  /** By machine. With `expiring` and `healing`, the machine has yet to rewrite its files. */
+  /** The progress of the fault on each machine. `expiring` and `healing` mean that the machine has yet to rewrite its certificates. */
   readonly faults: Readonly<Record<string, 'expiring' | 'expired' | 'healing'>>;
 }
 
-/** Makes every machine check its certificates at its next boot. */
+/** A state without any recorded check, which makes every machine check its certificates at its next boot. */
 export const UNCHECKED_CERTIFICATES: StoredCertificates = { checkedWallMs: {}, faults: {} };
 
 /** A snapshot as `lab.snapshots` lists it. */
 export interface SnapshotInfo {
   readonly id: string;
-  /** It's empty for a snapshot without a name. */
+  /** The snapshot's name, or an empty string if it has none. */
   readonly name: string;
   /** The lab's clock when it was taken, in milliseconds since the epoch. */
   readonly wallMs: number;
@@ -46,18 +46,18 @@ export interface StoredLab {
   readonly createdWallMs: number;
   /** An upper bound on the lab's wall clock, so that the clock never goes backward after a reload. */
   readonly lastWallMs: number;
-  /** The lab's clock and the real clock at the same instant, stored only at rates up to 1. They can tighten the `lastWallMs` bound. */
+  /** A reading of the lab's clock and the real clock at the same instant, stored only at rates up to 1. `latestWallMs` uses it. */
   readonly pace?: { readonly wallMs: number; readonly realMs: number };
   readonly machines: Readonly<Record<string, StoredMachine>>;
   /** All machines, including those added later. */
   readonly plan: readonly PlannedMachine[];
-  /** The names of removed machines. A new machine gets one only if it's requested explicitly. */
+  /** The names of removed machines. They aren't reused for a new machine unless the user asks for that name. */
   readonly removed: readonly string[];
   /** Link faults, keyed by `from>to`. */
   readonly links: Readonly<Record<string, management.LinkFault>>;
   /** Disk faults by machine name. */
   readonly disks: Readonly<Record<string, DiskFault>>;
-  /** In milliseconds. A slow disk that isn't listed has the default. */
+  /** The write latency of slow disks in milliseconds, by machine name. A slow disk that isn't listed has the default latency. */
   readonly diskLatencies?: Readonly<Record<string, number>> | undefined;
   readonly certificates: StoredCertificates;
   /** The application of the fault `noisy-client` is deployed. */
@@ -66,19 +66,19 @@ export interface StoredLab {
   readonly refusesMistakes?: true | undefined;
   /** Set only during a load. It names the previous cluster's disks, which the journal's disks have yet to replace. */
   readonly replaces?: readonly string[] | undefined;
-  /** Each machine has two disks, and each restore of a snapshot switches between them. */
+  /** Whether the machines use their second set of disks. Each restore writes to the unused set and then flips this flag. */
   readonly usesSecondDisks?: true | undefined;
-  /** The cluster is new, and its disks are being filled from a prepared cluster. Until then, they count as empty. */
+  /** Set while a new cluster's disks are being copied from a prepared snapshot. Until the copy ends, the disks count as empty. */
   readonly isUnprepared?: true | undefined;
-  /** The cluster has finished its boot, and its machines keep their memory on their disks. */
+  /** Set once the cluster has booted and its machines save their memory to disk, so that it can resume after a reload. */
   readonly isResumable?: true | undefined;
   /** Machines that were power-cycled after the cluster's boot, and may still have stale saved memory on their disks. */
   readonly booting?: readonly string[] | undefined;
-  /** The named snapshots. They outlive the cluster that they were taken of. */
+  /** The named snapshots, which are kept when the cluster is reset or replaced. */
   readonly snapshots?: readonly SnapshotInfo[];
 }
 
-/** The name of the disk that a machine is using. A machine's own name can't contain a dot. */
+/** Returns the name of the disk that a machine is using. The suffix `.2` can't clash with a machine, because machine names have no dots. */
 export const diskName = ({ usesSecondDisks }: StoredLab, machine: string): string => (usesSecondDisks ? `${machine}.2` : machine);
 
 /** The lab state in a saved cluster or snapshot. `lastWallMs` is the time of the save. */
@@ -96,7 +96,7 @@ export function diskSettingsOf(stored: StoredLab, machine: string): Parameters<m
 /** Storage for the lab's state: IndexedDB, or memory for ephemeral labs. */
 export interface LabStore {
   load(): Promise<StoredLab | undefined>;
-  /** Resolves when it is durable. */
+  /** Stores the state, and resolves when the write is durable. */
   save(stored: StoredLab): Promise<void>;
 }
 

@@ -20,7 +20,7 @@ export type SavedCluster = readonly [SavedState, ...management.DiskImage[]];
 /** The record set in which a machine keeps its files. */
 export const FILES = 'files';
 
-/** Certificates issued before this time still expire in a four-digit year. */
+/** The latest accepted clock time, so that certificates issued then still expire in a four-digit year. */
 const WALL_MS_MAX = Date.UTC(9000, 0);
 const INCARNATION_MAX = 2 ** 30;
 
@@ -119,7 +119,7 @@ const fileFields = having({
   b: optional((bytes) => text(checkBase64(bytes as string))),
 });
 
-/** A machine does not boot with a file that it cannot read. */
+/** Whether a stored file record is well formed. A malformed one would keep its machine from booting. */
 function isFile(stored: string): boolean {
   try {
     return fileFields(JSON.parse(stored));

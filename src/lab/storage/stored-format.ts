@@ -4,8 +4,8 @@ import { LabError } from '../facts/facts.ts';
 import { UNCHECKED_CERTIFICATES, type SavedState, type StoredLab } from './lab-store.ts';
 
 /**
- * Raise it with every change to the disks or the lab's state that an earlier build would misread. It's also the IndexedDB version of a
- * cluster's state, so the browser keeps out even the builds that never look at the number.
+ * The version of the stored format. Raise it with every change to the disks or the lab's state that an earlier build would misread. It's
+ * also the version of the state's IndexedDB database, so the browser refuses older builds even if they never check the number.
  */
 export const STORED_FORMAT = 7;
 
@@ -15,13 +15,13 @@ export function requireKnownFormat(found: number, known = STORED_FORMAT): void {
 }
 
 /**
- * Fills in the fields that earlier formats lack. The fields decide and not the number, because builds up to 0.3.0 stored a 1 for formats 1
- * to 4. The disks aren't migrated here: each machine converts its own when it boots or resumes.
+ * Fills in the fields that earlier formats lack. It checks which fields exist rather than the format number, because builds up to 0.3.0
+ * stored a 1 for formats 1 to 4. Each machine migrates its own disk when it boots or resumes.
  */
 export function migrateState<State extends SavedState>(state: State): State {
   const { plan, removed = [], disks = {}, certificates = UNCHECKED_CERTIFICATES }: Partial<SavedState> = state;
   const spec = withStoredVersion(state.spec);
-  // A cluster without a stored plan isn't in the cloud, even if its spec names a provider.
+  // A state without a `plan` (its list of machines) gets one with no cloud machines, even if its spec names a cloud provider.
   return { ...state, spec, plan: plan ?? planMachines({ ...spec, cloudProvider: 'none' }), removed, disks, certificates };
 }
 

@@ -1,4 +1,4 @@
-/** The lab's side of an author's course. The workstation decides whether it needs the files, and does the copying. */
+/** Passes an author's course files to the workstation, which decides whether it needs them and copies them into the home directory. */
 import type { workstation } from '#contracts';
 import { errorMessage, fnv1a } from '#stdlib';
 import type { Events } from '../api/events.ts';
@@ -20,7 +20,7 @@ export const readCourseFiles = async (course: LabCourse): Promise<workstation.Co
   executables: course.executables,
 });
 
-/** Reports the outcome in events. A workstation that has lost its power tries again after its next boot. */
+/** Asks the workstation to copy the course's files, and reports the outcome in events. After a power loss, its next boot tries again. */
 export async function copyCourseFiles(
   running: () => Partial<workstation.WorkstationManagement> | undefined,
   events: Events,

@@ -11,7 +11,10 @@ const DEPLOYMENT_PATH = `/apis/apps/v1/namespaces/${NAMESPACE}/deployments/${NAM
 const METADATA = `metadata: {name: ${NAME}, namespace: ${NAMESPACE}}`;
 const CONTROL_PLANE = 'key: node-role.kubernetes.io/control-plane';
 
-/** A pod keeps one connection, so each has to be able to overload an API server. It runs on a control plane node only as a last resort. */
+/**
+ * The noisy client's manifest. A pod talks to one API server over a single connection, so each pod must be able to overload a server on its
+ * own. It runs on a control plane node only as a last resort.
+ */
 const MANIFEST = `apiVersion: v1
 kind: List
 items:
@@ -86,7 +89,7 @@ export function createNoisyClient(
       if ((await presenceOf(NAMESPACE_PATH)) === 'terminating') await kubectl(`wait --for=delete namespace/${NAMESPACE} --timeout=1m`);
       await kubectl('apply -f -', MANIFEST);
     } else if (state.stored.hasNoisyClient) {
-      // Without its RoleBinding, the client's requests are cheap at once, even if no controller or kubelet can stop its pods.
+      // Delete the RoleBinding first. The client's requests are then refused cheaply, even if no controller or kubelet can stop its pods.
       await kubectl(`delete -n ${NAMESPACE} rolebinding/${NAME} deployment/${NAME} namespace/${NAMESPACE} --ignore-not-found --wait=false`);
     }
     await save(isDeployed);

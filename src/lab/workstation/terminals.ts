@@ -9,7 +9,7 @@ const fireAndForget = (call: Promise<void>): void => {
 };
 
 export interface Terminals {
-  /** Returns the workstation that is on, connected to the lab. */
+  /** Returns the running workstation, after notifying `onFirstUse` if this is its first use since it booted. */
   readonly current: () => workstation.WorkstationManagement;
   /** Notified before the first use of the workstation after each of its boots. */
   readonly onFirstUse: Listeners<[workstation.WorkstationManagement], Promise<void>>;
@@ -17,9 +17,9 @@ export interface Terminals {
   readonly open: Lab['terminal'];
   /** Buffers keystrokes during `work`, which may call `detach`. Otherwise a half-typed line would be lost with the old shell. */
   holdInput<T>(work: () => Promise<T>): Promise<T>;
-  /** The cluster is about to be replaced by a snapshot. The open terminals wait for `reopen`, and keep what is typed meanwhile. */
+  /** Call this before a snapshot replaces the cluster. The open terminals then buffer their input until `reopen`. */
   detach(): void;
-  /** Connects those terminals to the workstation, where each shell continues as it was in the snapshot. */
+  /** Reconnects the detached terminals to the workstation, where each shell continues as it was in the snapshot. */
   reopen(): void;
 }
 
@@ -95,7 +95,7 @@ export function createTerminals(power: WorkstationPower): Terminals {
   const current = notifyingFirstUse(power, onFirstUse);
   const running = (): unknown => power.running.get('workstation');
   let nextId = 1;
-  // Scripts' terminals have numbers of their own, so that a script's first terminal is the same one after a reload.
+  // Terminals opened by scripts are numbered separately, so that a script's first terminal gets the same ID after a reload.
   let nextTerminal = 1;
   const terminals = new Set<OpenTerminal>();
   let isHeld = false;
@@ -110,7 +110,7 @@ export function createTerminals(power: WorkstationPower): Terminals {
     const { size } = terminal;
     await terminal.onOutput('\r\n');
     await connect(terminal, terminals);
-    // Another restore has begun, and it reconnects the terminal again.
+    // If the workstation was replaced again meanwhile, leave the terminal detached. That newer restore reconnects it.
     if (machine !== running()) return;
     terminal.isDetached = false;
     if (size !== terminal.size) fireAndForget(machine.terminalResize(terminal.id, terminal.size));
