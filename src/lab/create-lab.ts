@@ -2,7 +2,7 @@
  * Creates a lab: it loads or creates the cluster's state, builds the lab's parts (machines/cluster-parts.ts), and maps the public API
  * (api/lab.ts) onto them. It has no Kubernetes logic of its own.
  */
-import { faultActs } from '#lab/faults';
+import { faultActions } from '#lab/faults';
 import { assertValidSpec, completeSpec, withSupportedValues, type ClusterSpec, type MachineRole } from '#spec';
 import { lessonsFrom, tasksFrom, withLessons } from './api/classroom.ts';
 import { ASYNC_DISPOSE } from './api/dispose.ts';
@@ -89,7 +89,7 @@ function publicApi(parts: ClusterParts, clusters: Clusters): Lab {
     cluster: options.cluster,
     storage: options.storage,
     time: parts.time.api,
-    faults: { list: () => faults.list(), setNoisyClient: createNoisyClient(core, state, faults), ...faultActs(() => lab) },
+    faults: { list: () => faults.list(), setNoisyClient: createNoisyClient(core, state, faults), ...faultActions(() => lab) },
     get spec() {
       return version.effectiveSpec(state.stored.spec);
     },

@@ -3,7 +3,7 @@
  * serve as the checksum. It's a separate module because it needs the platform's Blob and streams.
  */
 import { LabError } from './facts/facts.ts';
-import { demandSize, type FileFormat } from './storage/saved-cluster.ts';
+import { requireSizeWithinLimit, type FileFormat } from './storage/saved-cluster.ts';
 
 /** Increase this for any change that older builds can't read, including changes to disk contents. Format 1 had no Kubernetes version. */
 const FORMAT = 3;
@@ -14,27 +14,27 @@ const LINES_MAX = 64;
 /**
  * The size of each chunk read from the file. gzip expands about 1,000 times at most, so one chunk can't overshoot the size limit by much.
  */
-const PIECE_BYTES = 64 * 1024;
+const CHUNK_BYTES = 64 * 1024;
 
 /** Streams a Blob in pieces, so that the main thread stays responsive. */
-function piecesOf(blob: Blob): ReadableStream<BufferSource> {
+function chunksOf(blob: Blob): ReadableStream<BufferSource> {
   let at = 0;
   return new ReadableStream({
     async pull(stream) {
       if (at >= blob.size) return stream.close();
-      stream.enqueue(new Uint8Array(await blob.slice(at, (at += PIECE_BYTES)).arrayBuffer()));
+      stream.enqueue(new Uint8Array(await blob.slice(at, (at += CHUNK_BYTES)).arrayBuffer()));
     },
   });
 }
 
 async function unpack(packed: Blob): Promise<unknown[]> {
-  const reader = piecesOf(packed).pipeThrough(new DecompressionStream('gzip')).getReader();
+  const reader = chunksOf(packed).pipeThrough(new DecompressionStream('gzip')).getReader();
   const decoder = new TextDecoder('utf-8', { fatal: true });
   const values: unknown[] = [];
   let line = '';
   let bytes = 0;
   for (let piece = await reader.read(); !piece.done; piece = await reader.read()) {
-    demandSize((bytes += piece.value.length));
+    requireSizeWithinLimit((bytes += piece.value.length));
     const [rest = '', ...begun] = decoder.decode(piece.value, { stream: true }).split('\n');
     line += rest;
     for (const next of begun) {
@@ -50,8 +50,8 @@ async function unpack(packed: Blob): Promise<unknown[]> {
 export const labFile: FileFormat = {
   async write(values) {
     const lines = new Blob(values.flatMap((value) => [JSON.stringify(value), '\n']));
-    demandSize(lines.size);
-    const packed = await new Response(piecesOf(lines).pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
+    requireSizeWithinLimit(lines.size);
+    const packed = await new Response(chunksOf(lines).pipeThrough(new CompressionStream('gzip'))).arrayBuffer();
     return new Blob([`tabernetes cluster ${FORMAT}\n`, packed], { type: 'application/octet-stream' });
   },
   async read(file) {

@@ -66,14 +66,14 @@ export const tasksFrom = (load: () => Promise<Tasks>): Tasks => ({
 });
 
 /** Returns a proxy that looks up each member on `current()` at every use, so even a stored `lab.run` follows a cluster switch. */
-function forwardingTo<T extends object>(present: () => T): T {
-  const first = present();
+function forwardingTo<T extends object>(current: () => T): T {
+  const first = current();
   const inherited = Object.getPrototypeOf(first) as object;
   const names = [...Object.keys(first), ...(inherited === Object.prototype ? [] : Object.getOwnPropertyNames(inherited))];
   const memberOf = (name: string): PropertyDescriptor => {
-    const now = (): unknown => Reflect.get(present(), name);
+    const now = (): unknown => Reflect.get(current(), name);
     if (typeof now() !== 'function') return { get: now };
-    return { writable: true, value: (...args: unknown[]): unknown => Reflect.apply(now() as () => unknown, present(), args) };
+    return { writable: true, value: (...args: unknown[]): unknown => Reflect.apply(now() as () => unknown, current(), args) };
   };
   const members = names
     .filter((name) => name !== 'constructor')
@@ -86,7 +86,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   const events = createEvents();
   /** The unsubscribe function for each event type that is forwarded from the active cluster. */
   const subscriptions = new Map<keyof LabEvents, () => void>();
-  let front = own;
+  let active = own;
   let ownRate = own.time.rate;
   let isBooted = false;
   let isClosed = false;
@@ -98,12 +98,12 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
     subscriptions.get(type)?.();
     subscriptions.set(
       type,
-      front.on(type, (event) => events.emit(type, event)),
+      active.on(type, (event) => events.emit(type, event)),
     );
   };
-  const bringToFront = (lab: Lab): void => {
-    internalsOf(lab).takeClientsOf(internalsOf(front));
-    front = lab;
+  const activate = (lab: Lab): void => {
+    internalsOf(lab).takeOverClients(internalsOf(active));
+    active = lab;
     for (const type of [...subscriptions.keys()]) subscribe(type);
     if (lab === own) bootOwn();
     events.emit('cluster', lab.spec);
@@ -111,7 +111,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   };
 
   /** The most recently requested lesson cluster. If undefined, the learner's own cluster is shown as soon as it has resumed. */
-  let wanted: Lab | undefined;
+  let lessonLab: Lab | undefined;
   let suspended: Promise<void> | undefined;
   /** Reopens the learner's own cluster. It's set only while `giveUpOwn` has that cluster closed. */
   let reopenOwn: (() => Promise<void>) | undefined;
@@ -120,28 +120,28 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   async function showOwn(): Promise<void> {
     while (reopenOwn) await reopenOwn();
     if (isClosed) return own.close();
-    if (wanted) return own.time.setRate(0);
-    await Promise.all([own.time.setRate(ownRate), internalsOf(own).wake(() => wanted || bringToFront(own))]);
+    if (lessonLab) return own.time.setRate(0);
+    await Promise.all([own.time.setRate(ownRate), internalsOf(own).wake(() => lessonLab || activate(own))]);
   }
 
   async function show(lab: Lab | undefined, keepsPrevious = false): Promise<void> {
     if (isClosed) return lab?.close();
-    const left = wanted;
-    wanted = lab;
-    if (lab === left) return;
-    if (!keepsPrevious) left?.close({ isReplaced: true });
+    const previous = lessonLab;
+    lessonLab = lab;
+    if (lab === previous) return;
+    if (!keepsPrevious) previous?.close({ isReplaced: true });
     if (!lab) return showOwn();
-    const leavesOwn = !left && !reopenOwn;
-    if (leavesOwn) ownRate = own.time.rate;
-    const paused = leavesOwn && own.time.setRate(0);
-    bringToFront(lab);
-    if (leavesOwn && isBooted) suspended = internalsOf(own).suspend();
+    const isLeavingOwn = !previous && !reopenOwn;
+    if (isLeavingOwn) ownRate = own.time.rate;
+    const paused = isLeavingOwn && own.time.setRate(0);
+    activate(lab);
+    if (isLeavingOwn && isBooted) suspended = internalsOf(own).suspend();
     // Wait until the learner's own cluster has freed its workers. `suspended` may still be pending from the previous lesson.
     await Promise.race([Promise.all([suspended, paused]), new Promise<void>((resolve) => (onGivenUp = resolve))]);
   }
 
   function giveUpOwn(reopen: () => Promise<Lab>): boolean {
-    if (!wanted) return false;
+    if (!lessonLab) return false;
     own.close({ isReplaced: true });
     suspended = undefined;
     onGivenUp?.();
@@ -149,20 +149,20 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
     async function replaceOwn(): Promise<void> {
       const lab = await reopen().finally(() => (reopening = undefined));
       // Discard the reopened lab if `giveUpOwn` was called again during the await.
-      if (reopenOwn === once) [own, isBooted, reopenOwn] = [lab, true, undefined];
+      if (reopenOwn === reopenOnce) [own, isBooted, reopenOwn] = [lab, true, undefined];
       else lab.close();
     }
-    const once = (): Promise<void> => (reopening ??= replaceOwn());
-    reopenOwn = once;
+    const reopenOnce = (): Promise<void> => (reopening ??= replaceOwn());
+    reopenOwn = reopenOnce;
     return true;
   }
 
-  async function countMachines(labs = wanted ? [own, wanted] : [own]): Promise<number> {
+  async function countMachines(labs = lessonLab ? [own, lessonLab] : [own]): Promise<number> {
     const machines = await Promise.all(labs.map((lab) => lab.machines.list()));
     return machines.flat().filter(({ power }) => power === 'on').length;
   }
 
-  const isOwnUnused = async (): Promise<boolean> => (await countMachines([own])) === 0 && wanted !== undefined;
+  const isOwnUnused = async (): Promise<boolean> => (await countMachines([own])) === 0 && lessonLab !== undefined;
 
   let onClosed = (): void => undefined;
   const closed = new Promise<void>((resolve) => (onClosed = resolve));
@@ -176,8 +176,8 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
     ));
   const lessonApi = { lessons: lessonsFrom(course), practice: tasksFrom(async () => (await course()).practice) };
   /** Saves the open lesson's cluster, then returns `result`. A lesson's disks are in memory, so a written file could otherwise be lost. */
-  async function saved<T>(result: T): Promise<T> {
-    if (wanted) await (await course()).save?.();
+  async function afterSaving<T>(result: T): Promise<T> {
+    if (lessonLab) await (await course()).save?.();
     return result;
   }
   const overrides: Partial<Lab> = {
@@ -186,16 +186,16 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
       return own.storage;
     },
     files: {
-      ...forwardingTo(() => front.files),
-      write: (...args) => front.files.write(...args).then(saved),
-      upload: (...args) => front.files.upload(...args).then(saved),
+      ...forwardingTo(() => active.files),
+      write: (...args) => active.files.write(...args).then(afterSaving),
+      upload: (...args) => active.files.upload(...args).then(afterSaving),
     },
-    machines: forwardingTo(() => front.machines),
-    network: forwardingTo(() => front.network),
-    disk: forwardingTo(() => front.disk),
-    faults: forwardingTo(() => front.faults),
-    time: forwardingTo(() => front.time),
-    snapshots: forwardingTo(() => front.snapshots),
+    machines: forwardingTo(() => active.machines),
+    network: forwardingTo(() => active.network),
+    disk: forwardingTo(() => active.disk),
+    faults: forwardingTo(() => active.faults),
+    time: forwardingTo(() => active.time),
+    snapshots: forwardingTo(() => active.snapshots),
     ...lessonApi,
     on(type, listener) {
       if (!subscriptions.has(type)) subscribe(type);
@@ -203,21 +203,21 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
     },
     close() {
       isClosed = true;
-      wanted?.close();
+      lessonLab?.close();
       own.close();
       onClosed();
     },
     [ASYNC_DISPOSE]: async () => overrides.close!(),
   };
   if (first)
-    await new Promise((inFront) => {
-      events.on('cluster', inFront);
+    await new Promise((onShown) => {
+      events.on('cluster', onShown);
       const open = (): Promise<unknown> => first.open(course).catch((error: unknown) => first.onRefused(error, open));
-      void open().then(inFront);
+      void open().then(onShown);
     });
-  if (front === own) bootOwn();
+  if (active === own) bootOwn();
   return Object.defineProperties(
-    forwardingTo(() => front),
-    { ...Object.getOwnPropertyDescriptors(overrides), [INTERNALS]: { get: () => internalsOf(front) } },
+    forwardingTo(() => active),
+    { ...Object.getOwnPropertyDescriptors(overrides), [INTERNALS]: { get: () => internalsOf(active) } },
   );
 }

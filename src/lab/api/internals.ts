@@ -14,7 +14,7 @@ export interface LabInternals {
   catchUp(): Promise<void>;
   suspend(): Promise<void>;
   wake(onBegun: () => void): Promise<void>;
-  takeClientsOf(previous: LabInternals): void;
+  takeOverClients(previous: LabInternals): void;
 }
 
 /**

@@ -32,7 +32,7 @@ export interface Bridge {
 /** How long to wait before trying again after the server went away. */
 const RETRY_MS = 2_000;
 /** The largest message to forward. The lab sends a whole file at once, but clients stall on messages much larger than real servers send. */
-const PIECE_BYTES = 32 * 1024;
+const CHUNK_BYTES = 32 * 1024;
 /** Matches exec, attach and port-forward requests, in whose streams the first byte of each message is a channel number. */
 const CHANNEL_PATH = /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)(\?|$)/;
 
@@ -68,16 +68,16 @@ export class Attachment {
     this.#transmit(JSON.stringify(message));
   }
 
-  async #pass(id: number, payload: Uint8Array, window: SendWindow): Promise<void> {
+  async #sendChunk(id: number, payload: Uint8Array, window: SendWindow): Promise<void> {
     await window.take(payload.length);
     this.#transmit(packChunk(id, payload));
   }
 
   /** Splits a large payload into several messages. Each repeats the payload's first `prefixBytes`, which hold the channel number. */
-  async #passInPieces(id: number, payload: Uint8Array, window: SendWindow, prefixBytes = 0): Promise<void> {
-    if (payload.length <= PIECE_BYTES) return this.#pass(id, payload, window);
-    for (let at = prefixBytes; at < payload.length; at += PIECE_BYTES)
-      await this.#pass(id, concatBytes([payload.subarray(0, prefixBytes), payload.subarray(at, at + PIECE_BYTES)]), window);
+  async #sendInChunks(id: number, payload: Uint8Array, window: SendWindow, prefixBytes = 0): Promise<void> {
+    if (payload.length <= CHUNK_BYTES) return this.#sendChunk(id, payload, window);
+    for (let at = prefixBytes; at < payload.length; at += CHUNK_BYTES)
+      await this.#sendChunk(id, concatBytes([payload.subarray(0, prefixBytes), payload.subarray(at, at + CHUNK_BYTES)]), window);
   }
 
   receive(data: string | ArrayBuffer | Uint8Array): void {
@@ -126,7 +126,7 @@ export class Attachment {
     });
     this.#send({ type: 'head', id, status: response.status, headers: pairsOf(response.headers) });
     const reader = response.body?.getReader();
-    for (let part = await reader?.read(); part && !part.done; part = await reader?.read()) await this.#passInPieces(id, part.value, window);
+    for (let part = await reader?.read(); part && !part.done; part = await reader?.read()) await this.#sendInChunks(id, part.value, window);
     this.#send({ type: 'end', id });
   }
 
@@ -139,7 +139,9 @@ export class Attachment {
       onHead: (status, answered) => this.#send({ type: 'head', id, status, headers: answered }),
       onMessage: (message) => {
         const payload = typeof message === 'string' ? encoder.encode(message) : message;
-        return CHANNEL_PATH.test(path) ? this.#passInPieces(id, payload, exchange.window, 1) : this.#pass(id, payload, exchange.window);
+        return CHANNEL_PATH.test(path)
+          ? this.#sendInChunks(id, payload, exchange.window, 1)
+          : this.#sendChunk(id, payload, exchange.window);
       },
     });
     exchange.send = (payload) => connection.send(payload);

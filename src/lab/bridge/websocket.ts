@@ -74,34 +74,34 @@ class ServerWebSocket implements WebSocketConnection {
   #isClosing = false;
   #isOver = false;
   readonly #socket: Duplex;
-  readonly #messages: ((message: WebSocketMessage) => void)[] = [];
-  readonly #ends: (() => void)[] = [];
+  readonly #messageListeners: ((message: WebSocketMessage) => void)[] = [];
+  readonly #closeListeners: (() => void)[] = [];
   #buffered: WebSocketMessage[] = [];
 
   constructor(socket: Duplex, head: Buffer) {
     this.#socket = socket;
     this.#input = head;
-    socket.on('data', (data: Buffer) => this.#take(data));
+    socket.on('data', (data: Buffer) => this.#receive(data));
     // Close our side too. Node would leave an upgraded connection half open after the peer disconnects.
     socket.on('end', () => socket.end());
     socket.on('close', () => this.#end());
     // Cleanup happens in the 'close' handler, which runs after every error.
     socket.on('error', () => socket.destroy());
-    if (head.length > 0) setImmediate(() => this.#take(Buffer.alloc(0)));
+    if (head.length > 0) setImmediate(() => this.#receive(Buffer.alloc(0)));
   }
 
-  #take(data: Buffer): void {
+  #receive(data: Buffer): void {
     this.#input = this.#input.length === 0 ? data : Buffer.concat([this.#input, data]);
     for (;;) {
       const frame = decodeFrame(this.#input);
       if (frame === undefined) return;
       if (typeof frame === 'string') return this.close(1002, frame);
       this.#input = this.#input.subarray(frame.size);
-      this.#takeFrame(frame);
+      this.#handleFrame(frame);
     }
   }
 
-  #takeFrame({ isLast, opcode, payload }: Frame): void {
+  #handleFrame({ isLast, opcode, payload }: Frame): void {
     if (opcode === OPCODE.ping) return void this.#write(OPCODE.pong, payload);
     if (opcode === OPCODE.pong) return;
     if (opcode === OPCODE.close) {
@@ -121,8 +121,8 @@ class ServerWebSocket implements WebSocketConnection {
   }
 
   #onMessage(message: WebSocketMessage): void {
-    if (this.#messages.length === 0) this.#buffered.push(message);
-    for (const listener of this.#messages) listener(message);
+    if (this.#messageListeners.length === 0) this.#buffered.push(message);
+    for (const listener of this.#messageListeners) listener(message);
   }
 
   #write(opcode: number, payload: Uint8Array): Promise<void> {
@@ -135,7 +135,7 @@ class ServerWebSocket implements WebSocketConnection {
   #end(): void {
     if (this.#isOver) return;
     this.#isOver = true;
-    for (const listener of this.#ends) listener();
+    for (const listener of this.#closeListeners) listener();
   }
 
   send(message: WebSocketMessage): Promise<void> {
@@ -160,12 +160,12 @@ class ServerWebSocket implements WebSocketConnection {
     this.#socket.resume();
   }
   onMessage(listener: (message: WebSocketMessage) => void): void {
-    this.#messages.push(listener);
+    this.#messageListeners.push(listener);
     for (const message of this.#buffered.splice(0)) listener(message);
   }
   onClose(listener: () => void): void {
     if (this.#isOver) listener();
-    else this.#ends.push(listener);
+    else this.#closeListeners.push(listener);
   }
 }
 

@@ -4,7 +4,7 @@ import { collectAfterResume } from '#host/browser';
 import { catchUpClock, type ClusterSnapshot, type Lab } from '#lab';
 import { download } from '#loader';
 import { hasLittleMemory, hasSpareMemory } from './device-memory.ts';
-import { makeLab, realWallMs, type MadeLab } from './make-lab.ts';
+import { makeLab, realWallMs, type MakeLabOptions } from './make-lab.ts';
 import { addressesOf } from './prepared-clusters.ts';
 
 /** The minimum interval between evaluations of a lesson's checks. */
@@ -17,8 +17,8 @@ export function after(ms: number, callback: () => void): () => void {
   /* eslint-enable no-restricted-globals */
 }
 
-type SharedOptions = Required<Pick<MadeLab, 'workers' | 'prepared'>> &
-  Pick<MadeLab, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
+type SharedOptions = Required<Pick<MakeLabOptions, 'workers' | 'prepared'>> &
+  Pick<MakeLabOptions, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
 
 /**
  * Returns the course options that depend on the browser. `isAlone` means that the page shows one lesson, so the next one isn't preloaded.

@@ -16,7 +16,7 @@ const HEAD_START_MS = 60_000;
 export const realWallMs = (): number => Date.now();
 
 /** The options of `makeLab`. */
-export interface MadeLab extends Pick<
+export interface MakeLabOptions extends Pick<
   LabOptions,
   'from' | 'resume' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'
 > {
@@ -53,7 +53,7 @@ export async function preparedPicture(spec: Partial<ClusterSpec>): Promise<strin
   return downloadPicture(addresses, spec);
 }
 
-export async function makeLab(made: MadeLab): Promise<Lab> {
+export async function makeLab(made: MakeLabOptions): Promise<Lab> {
   const [[{ createLab, memoryStore }, { labFetch }, { labFile }, { createBrowserDataCentre }, { preparedClustersAt }], addresses] =
     await Promise.all([labParts(), made.prepared?.()]);
   const { store = memoryStore(), clock, workers, ...options } = made;

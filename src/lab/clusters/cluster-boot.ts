@@ -3,11 +3,11 @@ import { errorMessage, ignoreFailure } from '#stdlib';
 import type { PlannedMachine } from '#spec';
 import { START_FIRST, type BootStatus } from '../machines/boot-status.ts';
 import type { ClusterParts } from '../machines/cluster-parts.ts';
-import { factEvent, LabError, remarksOn, remarksOnAddons } from '../facts/facts.ts';
+import { factEvent, LabError, topologyNotices, addonNotices } from '../facts/facts.ts';
 import type { Capture } from '../snapshots/capture.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import { countVoters, runsApiServer, type VoterCount } from './boot-quorum.ts';
-import { continuationOf, continuationOnDisks, mayResume, type Continuation } from './continuation.ts';
+import { continuationOf, continuationFromDisks, mayResume, type Continuation } from './continuation.ts';
 import { quorumOf } from '../facts/topology.ts';
 
 /** How much lab time a resumed cluster gets to respond. If it takes longer, it was already broken when its snapshot was taken. */
@@ -18,7 +18,7 @@ const RECOVER_WITHIN_MS = 45_000;
 const REPORT_WITHIN_SECONDS = 10;
 
 /** The source of the snapshot to resume from. */
-export interface Origin {
+export interface SnapshotSource {
   /** Writes a snapshot's disks and returns the snapshot. If it returns undefined, the machines boot from their existing disks. */
   find(isCurrent: () => boolean): Promise<ClusterSnapshot | undefined>;
   /** Whether the machines' next incarnations (boot numbers) were already stored when the lab switched to the snapshot. */
@@ -39,13 +39,13 @@ export class ClusterBoot {
     this.#status = parts.bootStatus;
     // Avoid an unhandled rejection. The first boot replaces this placeholder promise before any caller can see it.
     this.ready.catch(() => undefined);
-    parts.power.onBooted.add(() => this.#keepSaving());
+    parts.power.onBooted.add(() => this.#startSavingUnlessBooting());
     // Clearing a disk fault may let that machine save its memory again.
-    parts.links.onChange.add(() => void this.#keepSaving());
+    parts.links.onChange.add(() => void this.#startSavingUnlessBooting());
   }
 
   /** Makes the running machines of a stored cluster save their memory to disk. It's skipped during a boot, which it would slow down. */
-  async #keepSaving(): Promise<void> {
+  async #startSavingUnlessBooting(): Promise<void> {
     if (this.#status.sinceWallMs === undefined) await this.#startSaving();
   }
 
@@ -72,7 +72,7 @@ export class ClusterBoot {
   }
 
   /** Switches on every machine that is stored as on. With `stored`, each one resumes from its own disk if it can. */
-  begin(origin?: Origin | 'stored'): void {
+  begin(origin?: SnapshotSource | 'stored'): void {
     const generation = ++this.#status.generation;
     const isCurrent = (): boolean => generation === this.#status.generation;
     const { events } = this.parts;
@@ -85,12 +85,12 @@ export class ClusterBoot {
   }
 
   /** Emits notices about a new cluster's topology. */
-  emitRemarks(): void {
+  emitTopologyNotices(): void {
     const { events, state } = this.parts;
-    for (const fact of remarksOn(state.stored.spec)) events.emit('notice', factEvent(fact));
+    for (const fact of topologyNotices(state.stored.spec)) events.emit('notice', factEvent(fact));
   }
 
-  async #bootAll(isCurrent: () => boolean, origin?: Origin | 'stored'): Promise<void> {
+  async #bootAll(isCurrent: () => boolean, origin?: SnapshotSource | 'stored'): Promise<void> {
     const { state, power, time } = this.parts;
     const on = state.plan.filter(({ name }) => (state.stored.machines[name]?.power ?? 'on') === 'on');
     const assertCurrent = (): void => {
@@ -158,7 +158,7 @@ export class ClusterBoot {
    */
   async #resume(
     on: readonly PlannedMachine[],
-    origin: Origin | 'stored',
+    origin: SnapshotSource | 'stored',
     isCurrent: () => boolean,
     assertCurrent: () => void,
   ): Promise<Continuation | undefined> {
@@ -176,7 +176,7 @@ export class ClusterBoot {
       const [snapshot] = await Promise.all([found, ignoreFailure(booted, 'each machine reports its own failed boot')]);
       assertCurrent();
       this.#status.memories.clear();
-      const resumed = origin === 'stored' ? await continuationOnDisks(this.parts) : snapshot && continuationOf(snapshot);
+      const resumed = origin === 'stored' ? await continuationFromDisks(this.parts) : snapshot && continuationOf(snapshot);
       assertCurrent();
       this.#status.sinceWallMs = resumed ? resumed.bootWallMs : time.nowMs;
       this.#status.isResuming = this.#status.sinceWallMs === undefined;
@@ -196,7 +196,11 @@ export class ClusterBoot {
     });
   }
 
-  async #useSnapshot(names: readonly string[], found: ReturnType<Origin['find']>, assertCurrent: () => void): ReturnType<Origin['find']> {
+  async #useSnapshot(
+    names: readonly string[],
+    found: ReturnType<SnapshotSource['find']>,
+    assertCurrent: () => void,
+  ): ReturnType<SnapshotSource['find']> {
     const snapshot = await found;
     assertCurrent();
     if (!snapshot) return undefined;
@@ -279,7 +283,7 @@ export class ClusterBoot {
     if (addons.length === 0) return;
     assertCurrent();
     const report = await power.workstation().startAddons(addons, cluster);
-    for (const fact of remarksOnAddons(addons, report)) events.emit('notice', factEvent(fact));
+    for (const fact of addonNotices(addons, report)) events.emit('notice', factEvent(fact));
   }
 
   #countVoters(on: readonly PlannedMachine[]): VoterCount {

@@ -29,7 +29,7 @@ export class Clusters {
   readonly store: SnapshotStore;
   readonly revisions = new RevisionFloor();
   onDiscard: LabOptions['onDiscard'];
-  #lastTurn: Promise<unknown> = Promise.resolve();
+  #queueTail: Promise<unknown> = Promise.resolve();
   /** The snapshot to resume from, set while a lesson is using this cluster's workers. */
   #suspended: ClusterSnapshot | undefined;
 
@@ -54,7 +54,7 @@ export class Clusters {
     const { from } = options;
     const { isUnprepared, machines } = state.stored;
     if (options.resume && !from && !isUnprepared && Object.keys(machines).length > 0) {
-      this.#boot.emitRemarks();
+      this.#boot.emitTopologyNotices();
       return this.#boot.begin('stored');
     }
     if (!from) return this.#start();
@@ -68,24 +68,24 @@ export class Clusters {
       const images = await copyDisks(options, stored, power);
       return [savedStateOf(stored, time.nowMs), ...images];
     };
-    return options.file.write(await this.#inTurn(() => time.hold(copy)));
+    return options.file.write(await this.#enqueue(() => time.hold(copy)));
   }
 
   async load(file: Blob): Promise<void> {
     const { options, time } = this.parts;
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const saved = checkSaved(await options.file.read(file));
       await this.#discardHome();
       // Pause time, so that the old cluster writes nothing while the new disks may be filling the browser's storage.
       await time.hold(() => this.#replaceBy(saved));
-      this.#startAnother();
+      this.#startReplacement();
     });
     if (time.api.rate > 0) await ignoreFailure(this.#boot.ready, 'a cluster without a quorum is loaded all the same');
   }
 
   /** Replaces the cluster with a new one. If `mayBePrepared` is false, it boots from scratch instead of resuming a prepared snapshot. */
   async reset(spec: ClusterSpec, mayBePrepared: boolean): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       if (this.onDiscard) await this.#discardHome();
       await this.#replaceWithNew(spec, mayBePrepared);
     });
@@ -95,7 +95,7 @@ export class Clusters {
   async take(name: unknown = ''): Promise<SnapshotInfo> {
     if (typeof name !== 'string' || name.length > NAME_LENGTH_MAX)
       throw new TypeError(`a snapshot's name is a string of at most ${NAME_LENGTH_MAX} characters`);
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await this.#boot.started;
       return this.store.add(await this.#capture.take(), name.trim());
     });
@@ -103,7 +103,7 @@ export class Clusters {
 
   /** Takes a snapshot without adding it to the list. `isBusy` is true if a user's command was running, which a snapshot can't capture. */
   copy(): Promise<{ snapshot: ClusterSnapshot; isBusy: boolean }> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await this.#boot.started;
       return { snapshot: await this.#capture.take(), isBusy: this.#capture.hadCommands };
     });
@@ -136,11 +136,11 @@ export class Clusters {
   }
 
   remove(id: string): Promise<void> {
-    return this.#inTurn(() => this.store.remove(id));
+    return this.#enqueue(() => this.store.remove(id));
   }
 
   async restore(id: string): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const snapshot = await this.parts.terminals.holdInput(async () => {
         const stored = await this.store.read(id);
         await this.#discardHome(stored.machines[WORKSTATION]);
@@ -148,14 +148,14 @@ export class Clusters {
         return stored;
       });
       this.parts.events.emit('restore', this.store.infoOf(id));
-      this.#announce();
+      this.#announceNewCluster();
       await this.#resume(snapshot);
       this.#skipRevisions();
     });
   }
 
   /** Called when a lesson opens or closes, to make external clients of the `previous` lab relist (see snapshots/revision-floor.ts). */
-  takeClientsOf(previous: Clusters): void {
+  takeOverClients(previous: Clusters): void {
     this.revisions.raise(previous.revisions);
   }
 
@@ -167,7 +167,7 @@ export class Clusters {
   /** Sets the clocks of a paused cluster forward to the device's time. Timers and leases count elapsed time, so they don't notice. */
   async catchUp(): Promise<void> {
     const { options, time, skews } = this.parts;
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const behindMs = options.realWallMs() - time.nowMs;
       if (behindMs <= 0) return;
       time.setWallClock(time.nowMs + behindMs);
@@ -180,7 +180,7 @@ export class Clusters {
    * work.
    */
   async suspend(): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       if (this.#suspended || this.parts.bootStatus.sinceWallMs !== undefined) return;
       // If the snapshot fails or the cluster is busy, it keeps its workers and simply stays paused.
       const [taken] = await Promise.allSettled([this.#capture.takeIfIdle()]);
@@ -194,7 +194,7 @@ export class Clusters {
 
   /** Resumes a suspended cluster. Calls `onBegun` as soon as `lab.machines` and `lab.ready` refer to it. */
   async wake(onBegun: () => void): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       const snapshot = this.#suspended;
       this.#suspended = undefined;
       if (!snapshot) return onBegun();
@@ -222,32 +222,32 @@ export class Clusters {
     options.dataCentre.close();
   }
 
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
     const begin = (): Promise<T> => (this.parts.state.isClosed ? Promise.reject(new Error('the lab was closed')) : work());
-    const turn = this.#lastTurn.then(begin);
-    this.#lastTurn = ignoreFailure(turn, 'the caller gets the error').then(() => undefined);
+    const turn = this.#queueTail.then(begin);
+    this.#queueTail = ignoreFailure(turn, 'the caller gets the error').then(() => undefined);
     return turn;
   }
 
   #start(): void {
     const { parts } = this;
-    this.#boot.emitRemarks();
+    this.#boot.emitTopologyNotices();
     if (!parts.state.stored.isUnprepared) return this.#boot.begin();
     this.#boot.begin({ find: (isCurrent) => usePrepared(parts, isCurrent) });
     // Make later operations wait until the machines have started, so that none replaces the disks while they're being written.
-    this.#lastTurn = Promise.all([this.#lastTurn, this.#boot.started]);
+    this.#queueTail = Promise.all([this.#queueTail, this.#boot.started]);
   }
 
-  #announce(): void {
+  #announceNewCluster(): void {
     const { events, state, faults } = this.parts;
     this.revisions.raise();
     events.emit('cluster', state.stored.spec);
     faults.publish();
   }
 
-  #startAnother(): void {
+  #startReplacement(): void {
     this.parts.events.emit('change', {});
-    this.#announce();
+    this.#announceNewCluster();
     this.#start();
     void ignoreFailure(
       this.#boot.ready.then(() => this.#skipRevisions()),
@@ -298,7 +298,7 @@ export class Clusters {
       this.#usePlan(snapshot.state.plan);
       // Queue the deletion of the old disks, to run after the current operation.
       void ignoreFailure(
-        this.#inTurn(() => this.#wipeUnused(old, oldNames)),
+        this.#enqueue(() => this.#wipeUnused(old, oldNames)),
         'the next restore overwrites the old disks',
       );
     });
@@ -373,6 +373,6 @@ export class Clusters {
       replaces: undefined,
       ...origin,
     });
-    this.#startAnother();
+    this.#startReplacement();
   }
 }

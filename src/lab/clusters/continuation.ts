@@ -21,7 +21,7 @@ export const mayResume = (stored: StoredLab, name: string): boolean =>
   stored.isResumable === true && canSave(stored, name) && !stored.booting?.includes(name);
 
 /** Asks each machine of a stored cluster whether it resumed or booted, and emits a notice that explains any boots. */
-export async function continuationOnDisks({ power, state, events, time }: ClusterParts): Promise<Continuation> {
+export async function continuationFromDisks({ power, state, events, time }: ClusterParts): Promise<Continuation> {
   const asked = [...power.running].map(async ([name, machine]) => {
     const origin = await ignoreFailure(machine.origin(), 'the machine has been switched off again');
     return origin ? [{ name, ...origin }] : [];

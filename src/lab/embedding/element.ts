@@ -10,21 +10,21 @@ const TAG = 'tabernetes-lab';
 /**
  * The attributes that describe the cluster. An element with none of them inherits them from another element with the same `cluster` name.
  */
-const SHARED: readonly string[] = [
+const CLUSTER_ATTRIBUTES: readonly string[] = [
   ...['kubernetesVersion', 'topology', 'controlPlanes', 'workers', 'etcdMembers', 'hosts'],
   ...['addons', 'proxyMode', 'cloudProvider', 'zones', 'seed', 'ephemeral'],
 ];
 /** Attributes that become URL parameters of the lab. For example, `control-planes` becomes `controlPlanes`. */
 const PARAMETERS: readonly string[] = [
   ...['lesson', 'step', 'task', 'panels', 'theme', 'looks', 'lang', 'readonly', 'start', 'paused', 'speed', 'run', 'embed'],
-  ...['cluster', 'resume', ...SHARED],
+  ...['cluster', 'resume', ...CLUSTER_ATTRIBUTES],
 ];
 /**
  * The `cluster` value that selects the default cluster, which is also shown in the terminal panel (the dock) that `live.js` adds to a page.
  */
 const DOCK = '@dock';
 /** Attributes that a running lab can apply, and the method for each. Changing other parameters reloads the frame. */
-const LIVE: Readonly<Record<string, string>> = { lang: 'setLang', lesson: 'load' };
+const LIVE_ATTRIBUTES: Readonly<Record<string, string>> = { lang: 'setLang', lesson: 'load' };
 const FIRST_HEIGHT_PX = 560;
 const HEIGHT_MAX_PX = 4000;
 
@@ -81,7 +81,7 @@ export abstract class LabElement extends HTMLElement {
     if (!this.#isInPage || before === value) return;
     if (name === 'height' || name === 'title') return this.#applyTitleAndHeight();
     if (name === 'theme') return this.#followTheme();
-    const method = LIVE[name];
+    const method = LIVE_ATTRIBUTES[name];
     const isAlone = this.getAttribute('cluster') !== DOCK && this.#group().every((other) => other === this);
     const canFollow = name === 'lesson' ? this.#hasRun && isAlone && !this.hasAttribute('readonly') : this.#targetOrigin;
     if (method && value && canFollow) this.#send(method, value);
@@ -110,12 +110,12 @@ export abstract class LabElement extends HTMLElement {
 
   #describe(): string {
     const describer = this.#findDescriber();
-    return JSON.stringify(SHARED.map((name) => valueOf(describer, name)));
+    return JSON.stringify(CLUSTER_ATTRIBUTES.map((name) => valueOf(describer, name)));
   }
 
   #findDescriber(): Element {
     const group = this.#group();
-    const describes = (element: Element): boolean => SHARED.some((name) => valueOf(element, name) !== undefined);
+    const describes = (element: Element): boolean => CLUSTER_ATTRIBUTES.some((name) => valueOf(element, name) !== undefined);
     return (group.includes(this) && [this, ...group].find(describes)) || this;
   }
 
@@ -145,7 +145,7 @@ export abstract class LabElement extends HTMLElement {
     const describer = this.#findDescriber();
     this.#themeInSource = query.get('theme');
     for (const name of PARAMETERS) {
-      const value = valueOf(SHARED.includes(name) ? describer : this, name);
+      const value = valueOf(CLUSTER_ATTRIBUTES.includes(name) ? describer : this, name);
       if (value !== undefined) query.set(name, name === 'run' ? runParameter(value) : value);
     }
     query.set('theme', this.#wantedTheme());
@@ -229,9 +229,9 @@ export abstract class LabElement extends HTMLElement {
   readonly #onMessage = ({ source, origin, data }: MessageEvent<unknown>): void => {
     if (!this.#frame || source !== this.#frame.contentWindow || !isEnvelope(data) || data.tabernetes !== PROTOCOL) return;
     // The frame's origin is opaque if it inherits the page's sandbox or loads from a file.
-    const isNameless = this.#frame.src.startsWith('file:') || (origin === 'null' && window.origin === 'null');
-    if (!isNameless && origin !== new URL(this.#frame.src).origin) return;
-    if (data.event === 'hello') this.#onHello(isNameless ? '*' : origin, data.detail as FrameEvents['hello'] | undefined);
+    const isOpaqueOrigin = this.#frame.src.startsWith('file:') || (origin === 'null' && window.origin === 'null');
+    if (!isOpaqueOrigin && origin !== new URL(this.#frame.src).origin) return;
+    if (data.event === 'hello') this.#onHello(isOpaqueOrigin ? '*' : origin, data.detail as FrameEvents['hello'] | undefined);
     if (data.event === 'ready') this.#hasRun = true;
     if (data.event === 'resize') {
       this.#heightPx = Math.min((data.detail as { height: number }).height, HEIGHT_MAX_PX);

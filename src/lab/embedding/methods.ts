@@ -28,7 +28,7 @@ export interface Frame {
   readonly runOrder: RunOrder;
   emit<Name extends keyof FrameEvents>(event: Name, detail: FrameEvents[Name]): void;
   /** Starts or stops forwarding a lab event to the parent. */
-  passOn(event: string, isWanted: boolean): Promise<void>;
+  setForwarding(event: string, isWanted: boolean): Promise<void>;
 }
 
 type Call = Method<Frame>['call'];
@@ -86,8 +86,8 @@ export const methods: Readonly<Record<string, Method<Frame>>> = {
   save,
   getState: save,
   setState: changes('Blob', async ({ page }, state: Blob) => (await page.lab()).load(state)),
-  on: harmless('string', (frame, event: string) => frame.passOn(event, true)),
-  off: harmless('string', (frame, event: string) => frame.passOn(event, false)),
+  on: harmless('string', (frame, event: string) => frame.setForwarding(event, true)),
+  off: harmless('string', (frame, event: string) => frame.setForwarding(event, false)),
 };
 
 /** Methods that even an untrusted parent may call, because they offer nothing beyond the frame's URL parameters and public events. */

@@ -106,7 +106,7 @@ export class ParentLink implements Frame {
     if (this.#options.speaksToPlatforms) for (const other of platformMessages(event, detail)) this.#post(other);
   }
 
-  async passOn(name: string, isWanted: boolean): Promise<void> {
+  async setForwarding(name: string, isWanted: boolean): Promise<void> {
     const event = OPT_IN_EVENTS.find((each) => each === name);
     if (!event) throw new Error(`you can subscribe to ${OPT_IN_EVENTS.join(', ')}`);
     const lab = await this.page.lab();

@@ -116,14 +116,14 @@ export class LabError extends Error {
 }
 
 /** Returns a notice if the spec has an even number of etcd members. */
-export function remarksOn(spec: ClusterSpec): LabFact[] {
+export function topologyNotices(spec: ClusterSpec): LabFact[] {
   const members = spec.topology === 'external' ? spec.etcdMembers : spec.controlPlanes;
   if (members === 0 || members % 2 === 1) return [];
   return [{ what: 'even-members', members, losses: Math.floor((members - 1) / 2), quorum: quorumOf(members) }];
 }
 
 /** Returns notices for requested add-ons that are unknown or failed to start. */
-export function remarksOnAddons(asked: readonly string[], { known, problem }: workstation.AddonReport): LabFact[] {
+export function addonNotices(asked: readonly string[], { known, problem }: workstation.AddonReport): LabFact[] {
   const names = asked.filter((name) => !known.includes(name)).join(', ');
   const facts: LabFact[] = names ? [{ what: 'no-addon', names, known: known.join(', ') }] : [];
   return problem === undefined ? facts : [...facts, { what: 'addon-failed', reason: problem }];

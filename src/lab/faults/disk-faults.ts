@@ -31,7 +31,7 @@ export const diskFault = (
 });
 
 /** Returns the `draw` function, with which a randomized simulation injects and clears this disk fault. */
-export const drawnDisk =
+export const randomDiskFault =
   (state: DiskState): NonNullable<Fault['draw']> =>
   async (lab, { machine }) => {
     await lab.disk.fault(machine, state);

@@ -20,7 +20,7 @@ export interface InEachLanguage<Words> {
   readonly de: Words;
 }
 
-interface ActTexts {
+interface ActionTexts {
   /** The button label. */
   readonly title: string;
   /** A short description of the effect. */
@@ -29,7 +29,7 @@ interface ActTexts {
 
 /** An action that injects or clears a fault. */
 export interface FaultAct {
-  readonly texts: InEachLanguage<ActTexts>;
+  readonly texts: InEachLanguage<ActionTexts>;
   readonly isDestructive?: boolean;
   isPossible(context: FaultContext): boolean;
   act(lab: Lab, place: FaultPlace): Promise<void>;
@@ -49,7 +49,7 @@ export interface Fault extends FaultAct {
   /** The largest `latencyMs` that the fault accepts. If unset, it doesn't accept that option. */
   readonly maxLatencyMs?: number;
   /** The labels for applying the fault to a single link, if that's possible. */
-  readonly onLink?: InEachLanguage<ActTexts>;
+  readonly onLink?: InEachLanguage<ActionTexts>;
   /** Returns a status label for a matching entry in `lab.faults.list()`, such as `+300 ms` or `disk full`. */
   describe?(present: LabFault): InEachLanguage<string> | undefined;
   /** The action that clears the fault. It's undefined if the cluster recovers by itself. */

@@ -1,5 +1,5 @@
 /** The fault that fills a disk, so that every write fails. */
-import { diskFault, drawnDisk } from './disk-faults.ts';
+import { diskFault, randomDiskFault } from './disk-faults.ts';
 import type { Fault } from './fault.ts';
 
 export const fullDisk: Fault = {
@@ -11,5 +11,5 @@ export const fullDisk: Fault = {
       de: { title: 'Festplatte füllen', does: 'Jeder Schreibvorgang scheitert: no space left on device.' },
     },
   }),
-  draw: drawnDisk('full'),
+  draw: randomDiskFault('full'),
 };

@@ -59,7 +59,7 @@ function faultNamed(name: string, place: FaultPlace): Fault {
 }
 
 /** Implements `lab.faults.begin` and `lab.faults.end`. `lab` returns the lab that they belong to. */
-export const faultActs = (lab: () => Lab): Pick<Lab['faults'], 'begin' | 'end'> => ({
+export const faultActions = (lab: () => Lab): Pick<Lab['faults'], 'begin' | 'end'> => ({
   begin: async (name, place = EVERYWHERE) => faultNamed(name, place).act(lab(), place),
   async end(name, place = EVERYWHERE) {
     const { remedy } = faultNamed(name, place);

@@ -49,7 +49,7 @@ export function createCertificates({ state, events, time, faults, roster, power,
     await saved;
   };
   /** Records the action that a machine has completed, then runs any action that was requested in the meantime. */
-  const catchUp = async (name: string, machine: RunningMachine, done?: management.CertificateAction): Promise<void> => {
+  const runPendingActions = async (name: string, machine: RunningMachine, done?: management.CertificateAction): Promise<void> => {
     if (power.running.get(name) !== machine) return;
     if (done) {
       const { faults: before, checkedWallMs } = stored();
@@ -62,14 +62,14 @@ export function createCertificates({ state, events, time, faults, roster, power,
     const action = checks.pendingAction(name);
     if (action) {
       await machine.changeCertificates({ action, authorities: await checks.readAuthorities() });
-      await catchUp(name, machine, action);
+      await runPendingActions(name, machine, action);
     } else if (stored().faults[name] === 'expired') inBackground(name, machine, awaitRenewal(name, machine));
   };
-  const orderAll = async (fault: 'expiring' | 'healing'): Promise<void> => {
+  const requestOnAllMachines = async (fault: 'expiring' | 'healing'): Promise<void> => {
     const names = state.plan.flatMap(({ name, role }) => (role === 'load-balancer' ? [] : [name]));
     await save({ faults: Object.fromEntries(names.map((name) => [name, fault])) });
     faults.publish();
-    await Promise.all([...power.running].map(([name, machine]) => catchUp(name, machine)));
+    await Promise.all([...power.running].map(([name, machine]) => runPendingActions(name, machine)));
   };
   const renewObjects = async (): Promise<number | undefined> => {
     const workstation = power.workstation();
@@ -84,7 +84,7 @@ export function createCertificates({ state, events, time, faults, roster, power,
     return restartedWallMs;
   };
   faults.addSource(() => state.plan.filter(isExpiredOn).map(({ name }) => ({ kind: 'certificates', machine: name })));
-  roster.onMachineBooted.add((name, machine, done) => inBackground(name, machine, catchUp(name, machine, done)));
+  roster.onMachineBooted.add((name, machine, done) => inBackground(name, machine, runPendingActions(name, machine, done)));
   return {
     areExpiredOn: (machines) => machines.some(isExpiredOn),
     renewObjects() {
@@ -95,8 +95,8 @@ export function createCertificates({ state, events, time, faults, roster, power,
         return undefined;
       });
     },
-    expire: () => orderAll('expiring'),
-    heal: () => orderAll('healing'),
+    expire: () => requestOnAllMachines('expiring'),
+    heal: () => requestOnAllMachines('healing'),
     forgetChecks: () => state.save({ certificates: { ...UNCHECKED_CERTIFICATES, faults: stored().faults } }),
     forget: (name) => save({ faults: without(stored().faults, name), checkedWallMs: without(stored().checkedWallMs, name) }),
   };

@@ -8,7 +8,7 @@ import { LabError } from '../facts/facts.ts';
 import type { LabOptions } from '../api/lab-options.ts';
 import { type StoredLab, diskName, type SavedState } from '../storage/lab-store.ts';
 import type { Power } from './power.ts';
-import { demandSize, FILES, type SavedCluster } from '../storage/saved-cluster.ts';
+import { requireSizeWithinLimit, FILES, type SavedCluster } from '../storage/saved-cluster.ts';
 import { STORED_FORMAT } from '../storage/stored-format.ts';
 
 /**
@@ -31,7 +31,7 @@ export async function copyDisks(
   const images: management.DiskImage[] = [];
   let length = 0;
   const count = (records: management.DiskImage['records']): void =>
-    demandSize((length += records.reduce((sum, { value }) => sum + value.length, 0)));
+    requireSizeWithinLimit((length += records.reduce((sum, { value }) => sum + value.length, 0)));
   // Copy one disk at a time and check the total size as it grows, because a few full disks together would exhaust the page's memory.
   for (const { name } of state.plan) {
     const cache = await running.get(name)?.pageCache();

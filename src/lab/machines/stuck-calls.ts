@@ -38,7 +38,7 @@ export function createStuckCalls(machines: ReadonlyMap<string, { readonly state:
       const isStuck = (): boolean => stuckNames().includes(name);
       const refuse = (): Promise<never> => Promise.reject(new LabError({ what: 'stuck', machine: name }));
       const query = <T>(call: () => Promise<T>): Promise<T> => (isStuck() ? refuse() : race(call(), name, refuse));
-      const leave = (call: Promise<void>): Promise<void> => race(call, name, () => undefined);
+      const resolveIfStuck = (call: Promise<void>): Promise<void> => race(call, name, () => undefined);
       const guarded: management.MachineManagement = {
         components: () => query(() => machine.components()),
         counts: () => query(() => machine.counts()),
@@ -54,11 +54,11 @@ export function createStuckCalls(machines: ReadonlyMap<string, { readonly state:
         clockSkew: (skewMs) => (isStuck() ? refuse() : machine.clockSkew(skewMs)),
         changeCertificates: (order) => (isStuck() ? refuse() : machine.changeCertificates(order)),
         awaitCertificateCure: () => machine.awaitCertificateCure(),
-        linkFault: (peerAddress, fault) => leave(machine.linkFault(peerAddress, fault)),
-        release: () => leave(machine.release()),
-        startSaving: () => leave(machine.startSaving()),
-        diskFault: (...fault) => leave(machine.diskFault(...fault)),
-        planChanged: (provisioning) => leave(machine.planChanged(provisioning)),
+        linkFault: (peerAddress, fault) => resolveIfStuck(machine.linkFault(peerAddress, fault)),
+        release: () => resolveIfStuck(machine.release()),
+        startSaving: () => resolveIfStuck(machine.startSaving()),
+        diskFault: (...fault) => resolveIfStuck(machine.diskFault(...fault)),
+        planChanged: (provisioning) => resolveIfStuck(machine.planChanged(provisioning)),
       };
       return Object.setPrototypeOf(guarded, machine) as typeof machine;
     },

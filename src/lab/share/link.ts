@@ -9,12 +9,12 @@ import { printed } from './printed.ts';
 export const LINK_LENGTH_MAX = 8_000;
 
 /** The link unpacks the learner's files here and copies them home more than once, because replayed commands may overwrite later edits. */
-const SHARED = '/tmp/shared';
-const PUT_FILES = `cp -rp ${SHARED}/. ~`;
+const STAGING_DIRECTORY = '/tmp/shared';
+const COPY_FILES_HOME = `cp -rp ${STAGING_DIRECTORY}/. ~`;
 
-const EDITS = /^(vim?|nano|edit)\s/;
+const EDITOR_COMMAND = /^(vim?|nano|edit)\s/;
 /** Commands that wait for input or never end, and would block the rest of the replay. */
-const WAITS = [
+const BLOCKING_COMMANDS = [
   /(^|[|;&]\s*)(sudo )?(vim?|nano|edit|download|less|more|top|watch|exit|logout|while (true|:))(\s|;|$)/,
   /^(ssh \S+|sudo -[is]|(ba)?sh|cat|cat\s*>+\s*\S+|ping \S+)\s*$/,
   /\b(k|kubectl|etcdctl)\s(.*\s)?(edit|attach|proxy|port-forward|watch|-it|-ti|--tty|-w|--watch\S*)(\s|$)(?!.*&\s*$)/,
@@ -41,7 +41,7 @@ function quoted(text: string): string {
 /** Returns the command that recreates a file. Its leading space keeps it out of the shell history. */
 function fileLine(path: string, mode: string, base64: string): string {
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(decodeBase64(base64));
-  const place = `${SHARED}/${path}`;
+  const place = `${STAGING_DIRECTORY}/${path}`;
   const content = /[\0\ufffd]/.test(text) ? `echo ${base64} | base64 -d` : `printf %s ${quoted(text)}`;
   const made = ` mkdir -p ${quoted(place.slice(0, place.lastIndexOf('/')))}; ${content} > ${quoted(place)}`;
   return mode === '644' ? made : `${made}; chmod ${mode} ${quoted(place)}`;
@@ -64,8 +64,8 @@ async function readFiles(lab: Lab): Promise<Work['files']> {
 function commandOf(stored: string): string {
   const typed = stored.replaceAll('\\n', '\n').replaceAll('\\\n', '\\n');
   const line = /[\0-\x1f\x7f]/.test(typed) ? `eval ${quoted(typed)}` : typed;
-  if (EDITS.test(line)) return PUT_FILES;
-  return WAITS.some((waits) => waits.test(typed.split('\n')[0]!)) ? `# ${line}` : line;
+  if (EDITOR_COMMAND.test(line)) return COPY_FILES_HOME;
+  return BLOCKING_COMMANDS.some((waits) => waits.test(typed.split('\n')[0]!)) ? `# ${line}` : line;
 }
 
 async function readShape(lab: Lab): Promise<Work['shape']> {
@@ -98,8 +98,8 @@ export async function readWork(lab: Lab): Promise<Work> {
 /** Builds the link without checking its length. Its cluster is ephemeral, so the commands never touch the recipient's stored cluster. */
 export function linkTo(page: string, { shape, files, commands }: Work): string {
   const made = files.flatMap(({ line }) => line ?? []);
-  const typed = commands.split('\n').filter((line) => !/^\s*(#|$)/.test(line) && (made.length > 0 || line !== PUT_FILES));
-  const put = made.length > 0 ? [` ${PUT_FILES}`] : [];
+  const typed = commands.split('\n').filter((line) => !/^\s*(#|$)/.test(line) && (made.length > 0 || line !== COPY_FILES_HOME));
+  const put = made.length > 0 ? [` ${COPY_FILES_HOME}`] : [];
   const run = encodeBase64Url([...made, ...put, ...typed, ...(typed.length > 0 ? put : [])].join('\n'));
   return `${page.replace(/[?#].*/, '')}?${new URLSearchParams({ ...shape, ephemeral: '1', ...(run && { run }) }).toString()}`;
 }

@@ -7,17 +7,17 @@ import { SimulatedTime } from './simulated-time.ts';
 const STATUS_PERIOD_MS = 250;
 
 /**
- * Wraps each call so that its `reject` is in the set `onEnd` while it's pending. The owner can then fail calls to a powered-off machine.
+ * Wraps each call so that its `reject` is in the set `rejects` while it's pending. The owner can then fail calls to a powered-off machine.
  */
-function endingWith<Calls extends object>(calls: Calls, onEnd: Set<(reason: Error) => void>): Calls {
+function trackingRejects<Calls extends object>(calls: Calls, rejects: Set<(reason: Error) => void>): Calls {
   const wrap =
     (call: (...args: unknown[]) => Promise<unknown>) =>
     (...args: unknown[]): Promise<unknown> =>
       new Promise((resolve, reject) => {
-        onEnd.add(reject);
+        rejects.add(reject);
         void call(...args)
           .then(resolve, reject)
-          .finally(() => onEnd.delete(reject));
+          .finally(() => rejects.delete(reject));
       });
   return Object.fromEntries(Object.entries(calls).map(([name, call]) => [name, wrap(call as Parameters<typeof wrap>[0])])) as Calls;
 }
@@ -53,7 +53,7 @@ export function simulatedDataCentre(simulation: Simulation, time = new Simulated
       };
       if (boot.role === 'workstation' && (boot.provisioning.spec as { controlPlanes: number }).controlPlanes === 0) reportTime();
       return {
-        ...(boot.role === 'workstation' ? endingWith(control, pendingCalls) : control),
+        ...(boot.role === 'workstation' ? trackingRejects(control, pendingCalls) : control),
         linkFault(peerAddress: string, fault: management.LinkFault) {
           machine.card.setFault(peerAddress, fault);
           return Promise.resolve();
@@ -67,7 +67,7 @@ export function simulatedDataCentre(simulation: Simulation, time = new Simulated
     },
   };
   return {
-    ...endingWith(switches, pendingCalls),
+    ...trackingRejects(switches, pendingCalls),
     powerOff(name) {
       simulation.powerOff(name);
     },

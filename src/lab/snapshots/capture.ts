@@ -10,7 +10,7 @@ import type { ClusterSnapshot, MachineImage } from '../storage/cluster-snapshot.
 import { createInterner, ImageBuilder } from './image-builder.ts';
 import { SNAPSHOT_BYTES_MAX, SNAPSHOT_LIMITS } from './snapshot-store.ts';
 
-type Cut = Omit<ClusterSnapshot, 'machines'>;
+type ClusterFields = Omit<ClusterSnapshot, 'machines'>;
 
 /** Takes the snapshots of one lab. Callers must not take two at once. */
 export class Capture {
@@ -83,7 +83,7 @@ export class Capture {
     const taken = await this.parts.time.hold(async () => {
       // Start over if a machine was switched on or off since `#prepare`.
       if (!this.#machines.every((machine) => this.#isPrepared(machine))) return undefined;
-      const cut = this.#cut();
+      const fields = this.#clusterFields();
       const all = this.#machines.map((machine) => ({ machine, running: machine.management, ...this.#knownOf(machine) }));
       const incarnations = all.map(({ machine }) => this.#incarnationOf(machine.planned.name));
       const running = all.flatMap((each) => (each.running ? [{ ...each, running: each.running }] : []));
@@ -98,14 +98,14 @@ export class Capture {
           throw new LabError({ what: 'snapshot-too-large', ...SNAPSHOT_LIMITS });
         this.hadCommands = held.some(({ hasCommands }) => hasCommands);
         staysHeld = staysHeldIf(held);
-        return { cut, all, incarnations, staysHeld };
+        return { fields, all, incarnations, staysHeld };
       } finally {
         // Unpause the machines. Failures are ignored, because a machine may have lost power meanwhile.
         if (!staysHeld) void Promise.allSettled(running.map((each) => each.running.release()));
       }
     });
     if (!taken) return this.#take(staysHeldIf);
-    const { cut, all, incarnations, staysHeld } = taken;
+    const { fields, all, incarnations, staysHeld } = taken;
     const intern = createInterner();
     const images = all.map(async ({ machine: { planned }, running, image, builder = new ImageBuilder() }, at) => {
       if (!running) return [planned.name, image!] as const;
@@ -114,14 +114,14 @@ export class Capture {
       return [planned.name, built] as const;
     });
     try {
-      return { snapshot: { ...cut, machines: Object.fromEntries(await Promise.all(images)) }, staysHeld };
+      return { snapshot: { ...fields, machines: Object.fromEntries(await Promise.all(images)) }, staysHeld };
     } catch (error) {
       await Promise.allSettled([...images, ...all.map(({ running }) => running?.release())]);
       throw error;
     }
   }
 
-  #cut(): Cut {
+  #clusterFields(): ClusterFields {
     const { state, time, skews, bootStatus } = this.parts;
     const saved = savedStateOf(state.stored, time.nowMs);
     // Record each machine's actual power. The stored state says "on" for a machine whose worker has died, so that a reload boots it.

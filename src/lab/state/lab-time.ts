@@ -10,15 +10,15 @@ import type { ClockMark, LabState } from './lab-state.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 
 /** How far the stored upper bound is ahead of the clock at rates up to 1, where the time keeper reports the time every few seconds. */
-const FREE_AHEAD_MS = 15_000;
+const LEAD_MS = 15_000;
 /**
  * The bound's lead at higher rates: the time keeper reports every `labMs` of lab time, and a report may take `realMs` to reach the page.
  */
-const GRANTED_AHEAD = { labMs: 10_000, realMs: 1_000 } as const;
+const FAST_LEAD = { labMs: 10_000, realMs: 1_000 } as const;
 /** The assumed top rate during a boot, when the machines' CPU load limits the speed. */
 const FAST_FORWARD_RATE = 20;
 /** The stored upper bound on the clock is raised when its lead over the clock has shrunk to this fraction. */
-const SAVE_AT = 0.5;
+const RAISE_AT_FRACTION = 0.5;
 /** A boot that takes more lab time than this is probably stuck, so fast-forwarding ends. */
 const FAST_FORWARD_MAX_MS = 2 * 60 * 1_000;
 /** A safety margin for adjustments of the real clock, and for workers that keep running briefly after their page closes. */
@@ -27,7 +27,7 @@ const PACE_SLACK_MS = 1_000;
 /** Returns how far ahead of the clock the stored bound must be. */
 function aheadMs(rate: number): number {
   if (rate === 0) return 0;
-  return rate <= 1 ? FREE_AHEAD_MS : GRANTED_AHEAD.labMs + rate * GRANTED_AHEAD.realMs;
+  return rate <= 1 ? LEAD_MS : FAST_LEAD.labMs + rate * FAST_LEAD.realMs;
 }
 
 /** Returns the latest time that a stored lab's clock could have reached before its page closed. */
@@ -121,7 +121,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
     // Emit no `time` event during a brief internal pause, which the page would show as the lab being paused.
     if (holds === 0) events.emit('time', { ...status, wallMs: baseMs + status.labMs });
     if (fastForwardUntilMs !== undefined && status.labMs > fastForwardUntilMs) void fastForward(false);
-    else if (baseMs + status.labMs > state.stored.lastWallMs - aheadMs(pace()) * SAVE_AT) void store();
+    else if (baseMs + status.labMs > state.stored.lastWallMs - aheadMs(pace()) * RAISE_AT_FRACTION) void store();
   });
   return {
     get nowMs() {

@@ -166,6 +166,6 @@ export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster 
 const MEBIBYTES_MAX = 256;
 
 /** Throws a LabError if a saved cluster of this size is too large. */
-export function demandSize(bytes: number): void {
+export function requireSizeWithinLimit(bytes: number): void {
   if (bytes > MEBIBYTES_MAX * 1024 ** 2) throw new LabError({ what: 'file-too-large', mebibytes: MEBIBYTES_MAX });
 }
