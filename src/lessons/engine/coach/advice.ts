@@ -1,7 +1,7 @@
 /** The types of the coach's advice. The UI turns them into sentences. */
 import type { Play } from '../file/lesson.ts';
 
-/** The line is put at the prompt, where it waits for Enter. */
+/** A fix that puts a command at the learner's prompt without running it. */
 export interface PasteFix {
   readonly do: 'paste';
   readonly line: string;
@@ -9,7 +9,7 @@ export interface PasteFix {
   readonly inLogin?: Readonly<Record<string, string>>;
 }
 
-/** The one thing that the coach offers to do. Steps count from 0. */
+/** The action that the coach offers along with its advice. Step numbers start at 0. */
 export type Fix =
   | { readonly do: 'reset'; readonly step: number }
   | { readonly do: 'power-on' | 'unfreeze' | 'start' | 'delete' | 'fast-forward'; readonly play: Play }
@@ -24,9 +24,9 @@ export type Departure = { readonly fix: Fix } & (
       readonly kind: 'machine';
       readonly machine: string;
       readonly state: 'off' | 'frozen' | 'removed';
-      /** The machines that the step takes down. */
+      /** The machines that the step is supposed to take down instead. */
       readonly wanted: readonly string[];
-      /** It's set if etcd has no quorum. */
+      /** How many of etcd's members are running. Set only if etcd has lost its quorum. */
       readonly etcd?: { readonly running: number; readonly members: number };
     }
   | { readonly kind: 'machine-back'; readonly machine: string }
@@ -38,7 +38,7 @@ export type Departure = { readonly fix: Fix } & (
       readonly isMisplaced: boolean;
     }
   | { readonly kind: 'deleted'; readonly resource: string; readonly name: string }
-  /** With `namespace`, the name is right, but the lesson doesn't use that namespace. */
+  /** The learner created `name` instead of `wanted`. If `namespace` is set, the name is right but that namespace is wrong. */
   | { readonly kind: 'misnamed'; readonly resource: string; readonly name: string; readonly wanted: string; readonly namespace?: string }
 );
 
@@ -135,7 +135,7 @@ export type FailureReason =
   | 'no-page'
   | 'other';
 
-/** A part of a command line. A marked one without text is a gap. */
+/** A fragment of a command line, for display. A highlighted fragment with empty text marks where something is missing. */
 export interface Piece {
   readonly text: string;
   readonly isMarked?: boolean;
@@ -161,7 +161,7 @@ export interface Effect {
 interface Evidence {
   readonly typed: readonly Piece[];
   readonly effect: Effect | undefined;
-  /** How many objects it has affected. */
+  /** How many objects the command affected. */
   readonly count?: number;
   readonly error: string;
 }
@@ -210,7 +210,7 @@ type CommandAdvice = { readonly fix: Fix } & (
       readonly hasOtherTarget: boolean;
       readonly deletesFirst: boolean;
     })
-  /** Advice for a step that shows no command. `wanted` is empty unless the step's text names the value. */
+  /** A likely mistake in a step that doesn't show its solution. `wanted` is empty unless the step's text already names that value. */
   | (Evidence & {
       readonly kind: 'doubt';
       readonly about: 'value' | 'namespace' | 'machine' | 'spelling' | 'kind' | 'swapped' | 'file' | 'differs' | 'incomplete' | 'place';
@@ -222,24 +222,24 @@ type CommandAdvice = { readonly fix: Fix } & (
   | { readonly kind: 'leftover'; readonly error: string }
   | Note
   | { readonly kind: 'user'; readonly name: string }
-  /** A budget refuses the eviction of `pod`, which is `namespace/name`. */
+  /** A PodDisruptionBudget keeps refusing the eviction of `pod`, given as `namespace/name`. */
   | { readonly kind: 'blocked'; readonly pod: string }
   | { readonly kind: 'manifest'; readonly machine: string; readonly file: string; readonly error: string }
   | { readonly kind: 'not-restarted'; readonly machine: string }
-  /** `name` is what the error names, and `namespace` is where it wasn't found. Both may be empty. */
+  /** A command failed. `name` is the thing that its error mentions, and `namespace` is where that wasn't found. Both may be empty. */
   | { readonly kind: 'failed'; readonly reason: FailureReason; readonly name: string; readonly namespace: string; readonly error: string }
 );
 
 export type Advice =
   | Departure
   | CommandAdvice
-  /** The check's Found and Expected name the mistake. `name` is the object that the fix deletes, and `pod` is `namespace/name`. */
+  /** A check has found a mistake in the cluster. `name` is the object that the fix deletes, and `pod` is a stuck pod's `namespace/name`. */
   | { readonly kind: 'mismatch'; readonly check: string; readonly name: string; readonly pod?: string; readonly fix: Fix }
   /** A command failed because it ran in the remote shell that `login` opened, such as `ssh worker-1`. */
   | { readonly kind: 'elsewhere'; readonly login: string; readonly fix: Fix }
   /** A command such as `kubectl delete` has succeeded, but its selector matched no object. `namespace` is empty if it looked everywhere. */
   | { readonly kind: 'no-match'; readonly selector: string; readonly namespace: string; readonly fix: Fix }
-  /** The step's `command` ran before it was ready. `waiting` is set while it still isn't. */
+  /** The learner ran the step's `command` before its `ready` condition held. `waiting` describes that condition while it's still unmet. */
   | { readonly kind: 'early'; readonly command: string; readonly waiting?: string; readonly fix: Fix }
   | { readonly kind: 'spoiled'; readonly check: string; readonly hasNoQuorum?: boolean; readonly fix: Fix }
   | { readonly kind: 'idle'; readonly followsCommand?: boolean; readonly fix: Fix };
@@ -249,6 +249,6 @@ export interface FinishedCommand {
   readonly line: string;
   readonly exitCode: number;
   readonly output: string;
-  /** The command that opened the remote shell. It's undefined on the workstation. */
+  /** The command, such as `ssh worker-1`, that opened the remote shell in which this line ran. Undefined on the workstation. */
   readonly login?: string | undefined;
 }

@@ -1,7 +1,9 @@
 /**
- * Gives advice when the cluster departs from what the step expects (path.ts), when a typed line fails or differs from the step's
- * (typed-lines.ts), or when the learner is idle. Its rules are general, so they also work for a teacher's lesson.
- * A "call" is one simple command in a line, a "given" call appears in the step's text, and a "slip" is a mistyped try at one.
+ * The coach gives advice when the cluster departs from what the step expects (path.ts), when a typed line fails or differs from the step's
+ * command (typed-lines.ts), or when the learner is idle. Its rules are general, so they also work for a teacher's lesson.
+ *
+ * Terms used in this folder: a "call" is one simple command in a line, a "given" call appears in the step's text, a "secret" call belongs
+ * to a solution that the step doesn't show, and a "slip" is a mistyped attempt at a call.
  */
 import type { Lab } from '#lab';
 import type { CheckState } from '../check-run.ts';
@@ -25,11 +27,11 @@ import { planOf } from './plan.ts';
 import { TypedLines } from './typed-lines.ts';
 import { hasRun } from './verdict.ts';
 
-/** Real time without a command, a key, a click or a passed check. */
+/** The learner counts as idle after this much real time without a command, keystroke, click or passed check. */
 const IDLE_MS = 30_000;
-/** Mismatch advice is throttled, because explaining a check costs more than evaluating it. */
+/** The minimum interval between searches for why a check fails, which cost more than evaluating the check. */
 const MISMATCH_EVERY_MS = 1_000;
-/** A solution that waits this long is worth fast-forwarding. */
+/** The coach offers to fast-forward if the step's solution has a wait of at least this length. */
 const LONG_WAIT_MS = 20_000;
 
 /** The part of the open step's state that the coach reads. */
@@ -44,10 +46,12 @@ export interface Situation {
 export interface CoachMark {
   readonly path: PathMark;
   readonly ran: ReadonlySet<string>;
-  /** The namespace of the learner's context. Earlier releases didn't store it. */
+  /** The namespace of the learner's kubectl context. It's missing in state saved by earlier releases. */
   readonly namespace?: string;
   readonly isDisturbed: boolean;
-  /** The cluster was off its path when the step began, so the step's snapshot is too. */
+  /**
+   * Whether the cluster already differed from what the lesson expects when the step began. If so, the step's snapshot has the same problem.
+   */
   readonly beganOffPath: boolean;
   /** Whether the learner has run a command that isn't in the lesson, before this step or at any time. */
   readonly improvised: { readonly before: boolean; readonly ever: boolean };
@@ -55,15 +59,17 @@ export interface CoachMark {
 
 export class Coach {
   advice: Advice | undefined;
-  /** Whether the learner has run a command in this step that its text doesn't give. */
+  /** Whether the learner has run a command in this step that isn't in the step's text. */
   hasImprovised = false;
-  /** Whether the learner's last try differed from the step's commands. Running one of those clears it. */
+  /** Whether the learner's last attempt differed from the step's commands. Running one of the step's commands clears it. */
   isOffText = false;
-  /** It's set while the learner is still reading a step that has passed. */
+  /** The step that has passed but is still on screen, and whether the learner has run a command since. Otherwise undefined. */
   #held: { readonly step: number; readonly hasRun: boolean } | undefined;
-  /** The open step. After the last one, it's the number of steps. */
+  /** The index of the open step, or the number of steps once all have passed. */
   #index = -1;
-  /** The steps that were open and on screen when the running command started. */
+  /**
+   * The state when the running command started: the open step, the step on screen, and any static pod manifest that the kubelet rejected.
+   */
   #started: { readonly open: number; readonly shown: number; readonly rejection: Rejection | undefined } | undefined;
   readonly #typed = new TypedLines();
   readonly #early: EarlyLines;
@@ -82,13 +88,13 @@ export class Coach {
   #activeMs = 0;
   /** Caches the step's next command until there is new activity. */
   #next: { readonly line: string | undefined } | undefined;
-  /** The learner has run a command that comes after the step's button in the text. */
+  /** Whether the learner has run a command that comes after the step's action button in the text. */
   #isPastButton = false;
   #resetStep: number | undefined;
   /** The steps whose snapshots turned out to hold an earlier step's mistake. */
   readonly #tainted = new Set<number>();
 
-  /** `wake` makes the session consult the coach soon. Nothing else does while the cluster is paused. */
+  /** `wake` asks the session to recompute the advice soon. While the cluster is paused, nothing else would trigger that. */
   constructor(
     { lab, lesson, realNowMs, onChange }: SessionOptions,
     private readonly values: Values,
@@ -119,7 +125,7 @@ export class Coach {
     return this.#held?.step ?? this.#index;
   }
 
-  /** Whether something outside the step has affected its experiment. */
+  /** Whether an unplanned outage or deletion during this step may have changed the outcome that the learner was asked to predict. */
   get isDisturbed(): boolean {
     return this.#known.isDisturbed;
   }
@@ -129,7 +135,7 @@ export class Coach {
     return this.#typed.changedIn(this.#index);
   }
 
-  /** Whether the open step's command at this position makes a change that the learner hasn't made yet, in any way. */
+  /** Whether the open step's command at `position` makes a change that the learner has yet to make, with that command or their own. */
   isChangeMissing(position: number): boolean {
     const at = this.#index;
     if (!stepAt(this.#lesson, at) || this.#typed.hasOwnWayIn(at)) return false;
@@ -139,7 +145,7 @@ export class Coach {
 
   /** Opens a step. `isFresh` means that the learner hasn't changed this cluster yet. */
   begin(index: number, step: Step | undefined, isFresh: boolean): void {
-    // A step begins again when its button replaces the cluster, and the learner may have typed in the meantime.
+    // If the same step begins again because its button replaced the cluster, keep the advice on lines typed during this step.
     const before = isFresh && index === this.#index ? index : index - 1;
     this.#index = index;
     this.#typed.ranIn(index).clear();
@@ -179,8 +185,9 @@ export class Coach {
   }
 
   /**
-   * Whether restoring this mark's snapshot is enough to reset its step. It isn't if a background job or an earlier mistake is involved.
-   * Some mistakes go undetected, so a second reset in a row also rejects a snapshot taken after the learner ran commands of their own.
+   * Whether the step can be reset just by restoring this mark's snapshot. That isn't enough if the snapshot contains an earlier mistake, or
+   * if the lesson has a background job. Mistakes can go undetected, so a second reset in a row also distrusts any snapshot that was taken
+   * after the learner ran commands of their own.
    */
   trusts({ path, beganOffPath, improvised }: CoachMark): boolean {
     const isRepeated = this.#resetStep === path.step;
@@ -206,7 +213,7 @@ export class Coach {
     this.#onChange();
   }
 
-  /** Returns whether the learner ran a command while the coach was held. */
+  /** Ends `hold`. Returns whether the learner ran a command in the meantime. */
   release(): boolean {
     const held = this.#held;
     this.#held = undefined;
@@ -220,7 +227,7 @@ export class Coach {
     [this.#activeMs, this.#next] = [this.#realNowMs(), undefined];
   }
 
-  /** The lesson's own action is about to run. */
+  /** Called before the lesson runs one of its own actions, so that a machine it takes down isn't reported as the learner's mistake. */
   notePlay(play: Play): void {
     const machine = 'machine' in play ? this.textOf(play.machine) : undefined;
     const isPower = play.do === 'remove' || ('name' in play && TAKES_DOWN.includes(play.name));
@@ -231,13 +238,13 @@ export class Coach {
 
   noteProgress(): void {
     this.#path.noteProgress();
-    // The server may be back.
+    // A check has passed, so drop any advice about an unreachable server, which may be back.
     if (this.advice?.kind === 'failed' && /^(?:unreachable|no-ssh)$/.test(this.advice.reason)) this.#typed.forget();
     this.#mismatch = undefined;
     this.noteActivity();
   }
 
-  /** A command starts in one of the learner's terminals. */
+  /** Called when a command starts in one of the learner's terminals. */
   noteStart(): void {
     this.#started = { open: this.#index, shown: this.#shown, rejection: this.#rejection };
     this.#path.noteSpare(this.#typed.leftovers);
@@ -245,7 +252,7 @@ export class Coach {
     this.#early.noteStart(stepAt(this.#lesson, this.#shown));
   }
 
-  /** `isAnswered` says whether the open step's prediction has been made. */
+  /** Called when a command ends in a terminal. `isAnswered` says whether the learner has answered the open step's prediction question. */
   noteCommand(command: FinishedCommand, isAnswered: boolean): void {
     const { open, shown, rejection } = this.#started ?? { open: this.#index, shown: this.#shown, rejection: undefined };
     this.#started = undefined;
@@ -257,12 +264,12 @@ export class Coach {
     const line = this.#typed.noteEnd(command, shown, plan, hasOwnFault);
     const { calls, matched, unknown } = line;
     this.#early.noteEnd(line, ran);
-    // The command may have repaired the manifest.
+    // Forget the rejected static pod manifest, because this command may have repaired it.
     if (rejection === this.#rejection && !calls.every(onlyReads)) this.#rejection = undefined;
-    // The step has passed while the command was running.
+    // If the step passed while the command was running, drop the advice that no longer applies.
     if (open !== this.#index) this.#typed.forget(shown);
     this.#mismatch &&= { ...this.#mismatch, atMs: -Infinity };
-    // A command with another flag still counts as the step's, but it may have another result.
+    // Find the calls that differ from the step's. Even one that matched may have an extra flag, and so a different result.
     const altered = calls.filter((call) => !onlyReads(call) && matched.every((each) => differencesOf(call, each).length > 0));
     if (shown === this.#index && matched.length > 0)
       this.isOffText = altered.length > 0 && !isSameCommand(command.line, matched.at(-1)!.line, command.login);
@@ -273,7 +280,7 @@ export class Coach {
     );
     this.#isPastButton ||= shown === this.#index && (isAnswered || !this.#step?.guess) && isPastButton;
     if (unknown.length > 0) this.#known = { ...this.#known, improvised: { ...this.#known.improvised, ever: true } };
-    // After the last step, the session no longer consults the coach.
+    // Update the advice here, because the session stops calling `consult` after the last step.
     if (this.#held && !this.#lesson.isPage) {
       this.advice = this.#typed.adviceIn(this.#shown);
       this.#onChange();
@@ -292,7 +299,10 @@ export class Coach {
     this.#onChange();
   }
 
-  /** Gives no advice while the learner follows the text, because an apparent mistake is then part of the lesson. */
+  /**
+   * Returns advice on a mistake that a failing check has found. There is none while the learner follows the text, because an apparent
+   * mistake is then part of the lesson.
+   */
   #mismatchIn(step: Step): Advice | undefined {
     const { now, rate } = this.#lab.time;
     const followsText = !this.hasImprovised && (this.#typed.ranIn(this.#index).size > 0 || step.act !== undefined);
@@ -309,7 +319,7 @@ export class Coach {
     return advice;
   }
 
-  /** After the learner's own changes, the step's next command may no longer work. */
+  /** Returns the step's next command to suggest, or undefined if the learner's own changes may keep it from working. */
   #nextLine(): string | undefined {
     const [typed, at] = [this.#typed, this.#path.mark.step];
     if (typed.hasOwnWayIn(at) || this.#mismatch?.advice || this.#path.departures().length > 0) return undefined;
@@ -330,23 +340,23 @@ export class Coach {
     const [wait] = (waysOf(step)[0] ?? []).filter((play) => play.do === 'wait' && play.ms >= LONG_WAIT_MS);
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
     if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
-    // A button may test the learner's own work, which takes as long as it takes.
+    // Suggest the button, unless the learner is working on a file or their own solution, which the button may be meant to test.
     if (step.act && !hasActed) return step.scene?.file || this.#typed.hasOwnWayIn(this.#index) ? undefined : { do: 'act' };
     return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1 ? { do: 'fast-forward', play: wait } : undefined;
   }
 
-  /** The learner may have done the button's work by hand. */
+  /** Returns advice if the learner has skipped the step's button, unless they may have done its work by hand. */
   #skippedButton({ hasActed, isActing, checks }: Situation): Advice | undefined {
     if (!this.#isPastButton || hasActed || isActing || checks.some(({ passed }) => passed)) return undefined;
     if (this.#path.hasOtherOutages || this.#typed.hasOwnWayIn(this.#index)) return undefined;
-    // If the learner created objects before the button prepared the cluster, the step needs a reset. Waits and fault repairs prepare
-    // nothing.
+    // If the button prepares the cluster and the learner has already created objects, it's too late for the button, so advise a reset. A
+    // button that only waits or ends a fault prepares nothing.
     const prepares = this.#step?.act?.plays.some((play) => play.do !== 'wait' && play.do !== 'end');
     const isTooLate = prepares && ownObjects(this.values).length > 0;
     return { kind: 'idle', followsCommand: true, fix: isTooLate ? { do: 'reset', step: this.#index } : { do: 'act' } };
   }
 
-  /** The learner has clicked the button before the change that it waits for. */
+  /** Returns advice if the learner clicked a button that waits for a change before running the command that makes that change. */
   #earlyButton({ act, text, before }: Step, { hasActed, isActing, checks }: Situation): Advice | undefined {
     const onlyWaits = act?.plays.every((play) => play.do === 'wait') && commandsIn(text.slice(0, before.act)).length > 0;
     const hasBegun = this.hasImprovised || this.#started || this.#typed.ranIn(this.#index).size > 0 || checks.some(({ passed }) => passed);
@@ -381,8 +391,8 @@ export class Coach {
     if (departures.some(({ fix }) => fix.do === 'reset' && fix.step < at)) this.#tainted.add(at);
     if (step.guess && step.checks.length > 0 && departures.some(({ kind }) => kind !== 'misnamed'))
       this.#known = { ...this.#known, isDisturbed: true };
-    // Advise a reset for each check whose `never` condition was met, unless the condition depends on the learner's answer: answering again
-    // fixes that.
+    // Advise a reset for each check whose `never` condition was met. Skip conditions on the learner's answer, which answering again can
+    // fix.
     const spoiled = step.checks
       .filter(({ never }, at) => situation.checks[at]?.isSpoiled && !readsGuess(never))
       .map(({ id, never }): Advice => ({
@@ -392,9 +402,9 @@ export class Coach {
         fix: { do: 'reset', step: at },
       }));
     const typed = this.#typed.adviceIn(this.#shown);
-    // Advice on a typed line is more useful than advice on the wrong name or value that it left in the cluster.
+    // Misnamed objects get a lower priority, because advice on the command that created them is more useful.
     const [misnamed, serious] = [true, false].map((is) => departures.filter(({ kind }) => (kind === 'misnamed') === is));
-    // In a lesson with variants, a broken manifest may be the fault that the learner has to find.
+    // Don't report a rejected manifest in a lesson with variants, where it may be the fault that the learner has to find.
     const isRejected = this.hasImprovised && !this.#lesson.variant && this.#lab.time.now < (this.#rejection?.untilMs ?? 0);
     const rejected = isRejected ? this.#rejection?.advice : undefined;
     const button = !typed || typed.kind === 'failed' ? (this.#skippedButton(situation) ?? this.#earlyButton(step, situation)) : undefined;

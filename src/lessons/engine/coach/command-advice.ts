@@ -1,4 +1,4 @@
-/** Turns the verdict on a typed line, and the API requests that it has sent, into advice. Pure. */
+/** Turns the analysis of a typed line (verdict.ts), and the API requests that it sent, into advice. */
 import { hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { sourceOf } from '../command-lines/compare.ts';
 import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
@@ -14,17 +14,17 @@ import { objectKey } from './objects.ts';
 import type { Plan } from './plan.ts';
 import { isEmpty, tokensOnlyIn, type Verdict } from './verdict.ts';
 
-/** A line that has ended. Its requests can be reported later than its end, so their list may still grow. */
+/** A command line that has finished. `requests` may still grow, because API requests can be reported after the command ends. */
 export interface TypedLine extends Verdict {
   readonly command: FinishedCommand;
   readonly step: number;
   readonly plan: Plan;
   readonly requests: readonly SeenRequest[];
-  /** Its step has passed since. */
+  /** Whether the line's step has passed since the line ran. */
   readonly hasPassed?: boolean;
 }
 
-/** The writes that a line has made. A background job may write too, so the line's output has to name the object. */
+/** Returns the objects that a line changed. Only those named in its output count, because a background job may have sent requests too. */
 export function effectsOf({ requests, command }: TypedLine): Effect[] {
   const reports = command.output.split('\n', 200).filter((line) => !/^[Ee]rror|dry run\)|unchanged|no change|not labeled/.test(line));
   const names = new Set(reports.flatMap((line) => line.match(/[^\s/"]+/g) ?? []));
@@ -33,14 +33,14 @@ export function effectsOf({ requests, command }: TypedLine): Effect[] {
     .map(({ verb, code, resource: path, name, namespace }) => {
       const resource = path.split('/')[0]!;
       const did = verb === 'delete' || path === 'pods/eviction' ? 'deleted' : code === 201 && path === resource ? 'created' : 'changed';
-      // Only the output has a custom resource's singular.
+      // Take a custom resource's singular name from the output, because the request has only the plural.
       const singular = [...names].find((word) => word.includes('.') && word.startsWith(resource.slice(0, -3)))?.split('.')[0];
       const kind = kindOf(resource) === resource ? (singular ?? resource) : kindOf(resource);
       return { did, resource, kind, name, namespace: isClusterWide(resource) ? '' : namespace };
     });
 }
 
-/** In a chain that has failed, the calls before the failure have had their effect. */
+/** Whether the mistyped call changed anything. In a chain such as `a && b`, it may have done so even though a later call failed. */
 export function hasTakenEffect({ hasFailed, calls, command }: TypedLine, { typed }: Slip): boolean {
   if (!hasFailed) return !/^No resources found|\(no change\)/.test(command.output);
   const isFollowed = calls.some(({ pos, isPiped }) => pos > typed.pos && !isPiped);
@@ -55,7 +55,7 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
   const needsReset = [...skipped, expected].some(({ id }) => leftovers.spoiled.has(id));
   const shown = merged(slip);
   const headline = headlineOf(shown);
-  // The learner may only be looking around, or may have chosen a value that the checks accept.
+  // Use milder wording if the command may be fine: the learner may only be exploring, or may have chosen a value that the checks accept.
   const isLook = onlyReads(typed) && typed.program !== 'sed' && command.exitCode === 0 && !isEmpty(command.output);
   const mayBeValid = line.hasPassed || slip.isUncertain || slip.differences.every(({ key }) => key === 'host');
   const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) && slip !== line.nearDue ? isLook : mayBeValid);
@@ -99,7 +99,7 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
   };
 }
 
-/** Highlights the learner's own word without revealing the solution. */
+/** Returns advice that highlights the suspect word in the learner's command, without revealing the solution. */
 function nearSolutionAdvice({ nearSolution: slip, command, hasFailed }: TypedLine): Advice | undefined {
   if (!slip) return undefined;
   const { is, found } = headlineOf(slip);
@@ -136,7 +136,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const [misreading] = unknown.flatMap((call) => misreadingOf(call, plan) ?? []);
   if (misreading) return { ...misreading, fix: onSlip?.fix ?? misreading.fix };
   const { reason, name } = reasonOf(command.output);
-  // Adding the missing variable wouldn't help while the flag is there.
+  // A flag conflicts with an environment variable. Report that error rather than the difference from the step's command.
   if (onSlip && reason === 'variable') return { kind: 'failed', reason, name, namespace: '', error: '', fix: onSlip.fix };
   if (onSlip) return onSlip;
   const leftover = hasFailed && leftoverAdvice(line, leftovers);
@@ -144,7 +144,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
   if (first && !(hasFailed && /^(?:exists|fixed-pod|immutable)$/.test(reason))) {
     const again = matched.filter((call) => hasFailed || onlyReads(call) || /^(?:restart|apply)$/.test(call.verb));
-    // A skipped command can't find a file that has been moved since.
+    // If this line moved a file that a skipped command needs, that command can't run anymore, so the fix is a reset.
     const moved = hasFailed
       ? []
       : matched.flatMap(({ program, terms }) => (program === 'mv' ? valuesOf(terms, 'argument').slice(0, -1) : []));
@@ -164,7 +164,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const isVague = /^(?:other|unreachable|invalid)$/.test(failure?.reason ?? reason);
   if (hasFailed) return (isVague ? nearSolutionAdvice(line) : undefined) ?? failure;
   if (line.undoesUndo) return note('secondUndo');
-  // A value that the shell computes always matches the solution's, so `--rev` is checked even in matched calls.
+  // Also inspect matched calls with `--rev`. A shell-computed value always counts as a match, even if the revision is wrong.
   const own = calls.filter((call) => unknown.includes(call) || hasTerm(call, '--rev'));
   return (
     own.flatMap(

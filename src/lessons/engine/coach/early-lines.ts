@@ -1,4 +1,4 @@
-/** Follows the step's commands that the learner has typed before their `ready` condition held. A Run button would have waited. */
+/** Tracks step commands that the learner ran before their `ready` condition held. Only typing allows that, because the Run button waits. */
 import { commandsIn } from '../file/commands.ts';
 import type { Command, Step } from '../file/lesson.ts';
 import type { Advice } from './advice.ts';
@@ -6,7 +6,7 @@ import { effectsOf, type TypedLine } from './command-advice.ts';
 import { fixFor } from './fixes.ts';
 import type { GivenCall } from './plan.ts';
 
-/** Lab time in which the checks may still accept an early command that has succeeded. */
+/** How much lab time the checks get to pass anyway, before the coach mentions a command that ran too early but succeeded. */
 const SETTLE_MS = 4_000;
 
 interface EarlyLine {
@@ -18,7 +18,7 @@ interface EarlyLine {
 
 export class EarlyLines {
   #lines: EarlyLine[] = [];
-  /** By position, the commands that weren't ready when the running line started. */
+  /** For each of the step's commands, the command if it wasn't ready when the running line started, and otherwise undefined. */
   #unready: (Command | undefined)[] = [];
 
   constructor(private readonly isReady: (command: Command) => boolean) {}
@@ -31,7 +31,9 @@ export class EarlyLines {
     this.#unready = commandsIn(step?.text ?? [], false).map((command) => (this.isReady(command) ? undefined : command));
   }
 
-  /** `ran` has the given calls that had run before this line. A condition may have stopped holding since then. */
+  /**
+   * Records the line if it ran too early. A repeat of a call in `ran` doesn't count, because its condition may have stopped holding since.
+   */
   noteEnd(line: TypedLine, ran: ReadonlySet<string>): void {
     const call = line.matched.findLast(({ isPiped }) => !isPiped);
     const command = this.#unready.find((_, at) => call?.id.startsWith(`#${at}.`));
@@ -42,7 +44,7 @@ export class EarlyLines {
     if (command && isOpen) this.#lines.push({ line, call, command });
   }
 
-  /** A line that has succeeded is mentioned only if the step is stuck, with nothing else left to do. */
+  /** Returns advice on a command that ran too early. One that succeeded is mentioned only if the step is stuck. */
   adviceIn(step: number, nowMs: number, isStuck: () => boolean): Advice | undefined {
     const lines = this.#lines.filter(({ line }) => line.step === step);
     for (const each of lines) if (this.isReady(each.command)) each.readyMs ??= nowMs;
@@ -51,7 +53,7 @@ export class EarlyLines {
     const { line, call, command, readyMs } = early;
     const advice = { kind: 'early', command: call.line } as const;
     if (readyMs === undefined) return { ...advice, waiting: command.output!.ready!.says, fix: { do: 'nothing' } };
-    // The same change can't be made twice.
+    // If the early command already changed something, running it again wouldn't work, so advise a reset.
     if (!line.hasFailed && effectsOf(line).length > 0) return { ...advice, fix: { do: 'reset', step } };
     return { ...advice, fix: fixFor([call], { created: [], misapplied: new Set(), spoiled: new Set(), namespace: '' }) };
   }

@@ -9,7 +9,7 @@ import type { SeenRequest } from '../requests.ts';
 import type { Advice, FailureReason, FinishedCommand } from './advice.ts';
 import type { Plan } from './plan.ts';
 
-/** The first pattern that matches decides. Its first group is the name that the error is about. */
+/** Error patterns and their reasons. The first match wins, and its first captured group is the name that the error is about. */
 const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['no-command', /([^\s:]{1,80}): command not found$/m],
   ['no-type', /unknown flag: --(?:from-|tcp|node-port).*\s+See 'kubectl create (secret|service) --help'/],
@@ -92,7 +92,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
   ['invalid', /\bis invalid\b|error (?:validating|parsing)/],
 ];
 
-/** These errors can be the intended result of a test. */
+/** The failures that a learner may be causing on purpose, such as "forbidden" when testing RBAC. */
 const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'unverified', 'no-host', 'refused', 'other'];
 const UNKNOWN_NAMES: readonly FailureReason[] = [
   'no-command',
@@ -104,14 +104,14 @@ const UNKNOWN_NAMES: readonly FailureReason[] = [
   'no-machine',
   'no-host',
 ];
-/** Other programs' words for the subcommands of kubectl and etcdctl. */
+/** Maps subcommands that learners know from other programs to those of kubectl and etcdctl, such as `list` to `get`. */
 const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ list: 'get', ls: 'get', show: 'get', inspect: 'describe', remove: 'delete', rm: 'delete' }),
   ...Object.entries({ rollback: 'rollout undo', 'can-i': 'auth can-i' }),
   ...Object.entries({ 'etcdctl set': 'put', 'etcdctl delete': 'del', 'etcdctl rm': 'del', 'etcdctl compact': 'compaction' }),
   ...['undo', 'restart', 'history', 'pause', 'resume'].map((verb) => [verb, `rollout ${verb}`] as const),
 ]);
-/** How much of an output's end is read, and how much of its error is quoted. */
+/** Only this many characters at the end of the output are searched, and at most `QUOTED_MAX` of the error are quoted. */
 const READ_MAX = 4_000;
 const QUOTED_MAX = 240;
 
@@ -125,7 +125,7 @@ export function reasonOf(output: string): { readonly reason: FailureReason; read
 
 export const isTypingMistake = (output: string): boolean => !ANSWERS.includes(reasonOf(output).reason);
 
-/** The line of an output that reports an error, or nothing. A command that has failed to change something usually ends with it. */
+/** Returns the output line that reports an error, or an empty string. With `orLastLine`, it falls back to the last line of output. */
 export function errorOf(output: string, orLastLine = false): string {
   const lines = output.slice(-READ_MAX).split('\n');
   const line =
@@ -150,7 +150,10 @@ function spellingsFor(term: Term, { program }: Call, { known, named }: Plan): re
   return term.key === 'kind' ? KIND_NAMES : [...named];
 }
 
-/** Finds the word that the error names, if it resembles a program, a subcommand, a flag, a kind or a word of the step's text. */
+/**
+ * Suggests a correction if `name`, which the error complains about, looks like a misspelled program, subcommand, flag, kind or lesson
+ * value.
+ */
 function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined {
   const term = call.terms.find((each) => each.key === name || each.value === name || sourceOf(call, each) === name);
   const pos = term ? call.line.indexOf(name, term.pos) : -1;
@@ -170,7 +173,7 @@ function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined
   return { kind: 'misspelled', name, wanted, typed, fix: { do: 'paste', line: before + wanted + after } };
 }
 
-/** kubectl exits with 0 when a selector matches nothing, so it's easy to miss that nothing has changed. */
+/** Returns advice if a write's selector matched nothing. That's easy to miss, because kubectl still exits with 0. */
 export function noMatchOf(call: Call, output: string, current: string): Advice | undefined {
   const selector = valuesOf(call.terms, '--selector').join();
   if (onlyReads(call) || !selector || !output.startsWith('No resources found')) return undefined;
@@ -179,7 +182,7 @@ export function noMatchOf(call: Call, output: string, current: string): Advice |
   return { kind: 'no-match', selector, namespace, fix: { do: 'nothing' } };
 }
 
-/** The same error can have several causes, which the command and its machine tell apart. */
+/** Narrows a general failure reason to a more specific one, by looking at the command and the machine that it ran on. */
 function refined(
   reason: FailureReason,
   name: string,
@@ -226,7 +229,7 @@ function namespaceOfSolution({ resource, name }: SeenRequest, { secret }: Plan):
   return secret.filter(isAbout).flatMap(({ terms }) => valuesOf(terms, '--namespace'))[0];
 }
 
-/** `requests` are the command's API requests. Returns undefined if the failure is a normal result of exploring. */
+/** Returns advice on a failed command, or undefined if the failure is a normal result of exploring. `requests` are its API requests. */
 export function failureOf(
   command: FinishedCommand,
   calls: readonly Call[],
@@ -249,7 +252,8 @@ export function failureOf(
   if (reason === 'unreachable' && isOtherPort && !plan.known.some(({ line }) => line.includes(port)))
     return { kind: 'failed', reason: 'refused', name: port, namespace: '', error, fix: { do: 'nothing' } };
   const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
-  // A connection test may be meant to fail, and so may any read while the lesson's own commands fail.
+  // Give no advice on a probable test: a connection test may be meant to fail, as may any read with a program that the lesson expects to
+  // fail.
   const isTest = !call?.verb || call.verb === 'exec' || plan.meantToFail.some(({ program }) => program === call.program);
   if (isAnswer && (!error || (isLook && isTest && general !== 'other' && !error.startsWith('error:')))) return undefined;
   if (reason === 'closed-port' && isRemote) return undefined;

@@ -4,13 +4,15 @@ import { allSteps, type Command, type Lesson, type Play, type Step, type Templat
 
 export type TextOf = (template: Template) => string | undefined;
 
-/** Makes two ways of typing a command comparable. */
+/** Joins continuation lines and collapses whitespace, so that two ways of typing a command compare as equal. */
 export const normalized = (line: string): string => line.replaceAll('\\\n', ' ').trim().replace(/\s+/g, ' ');
 
 const filled = (template: Template, textOf: TextOf): string => template.map((part) => textOf([part]) ?? '').join('');
 const unfilled: TextOf = (template) => template.map((part) => (typeof part === 'string' ? part : part.text)).join('');
 
-/** Each way through a step as a list of actions, with the button's actions in place of `act`. */
+/**
+ * Returns each way to complete a step (its solutions, and its button) as a list of actions, with `act` expanded to the button's actions.
+ */
 export function waysOf({ solutions, act }: Step): Play[][] {
   return [...solutions, [{ do: 'act' } as const]].map((plays) => plays.flatMap((play) => (play.do === 'act' ? (act?.plays ?? []) : play)));
 }
@@ -45,7 +47,7 @@ export const tokensFrom = (lesson: Lesson, from: number): Set<string> =>
       .flatMap((step) => [...linesOf(step, unfilled), ...checkTexts(step)]),
   );
 
-/** Whether the setup or a step before `step` starts a background job. A restore ends most of them. */
+/** Whether the setup or a step before `step` starts a background job. Most such jobs don't survive a snapshot restore. */
 export function hasBackgroundJob(lesson: Lesson, step: number): boolean {
   const lines = [...setupLines(lesson), ...lesson.steps.slice(0, step).flatMap((each) => linesOf(each, unfilled))];
   return lines.some((line) => /[^&|>]&(?:\s|["')]|$)/.test(line));

@@ -1,4 +1,7 @@
-/** Compares two calls as text. Lost quotes, spaces or leading words change the role of every word, so a comparison by meaning fails. Pure. */
+/**
+ * Compares two commands as plain text. This is the fallback for when a lost quote, space or leading word makes every word parse
+ * differently.
+ */
 import { hasTerm, type Call } from '../command-lines/calls.ts';
 import { sourceOf, type Difference } from '../command-lines/compare.ts';
 import { KIND_NAMES, resourceOf } from '../command-lines/kinds.ts';
@@ -35,14 +38,14 @@ export function textDifference(typed: Call, expected: Call): Difference | undefi
   return own[0] || wanted[0] ? { key: 'text', typed: joined(own), ...(wanted[0] && { expected: joined(wanted) }) } : undefined;
 }
 
-/** Whether a call has gone wrong although all of its words occur in the expected call. */
+/** Whether a failed call is a garbled version of `wanted`: all of its words occur there, but are quoted, split or ordered differently. */
 export function isGarbled(own: Call, wanted: Call, { hasFailed, foundNothing, reason }: Ending): boolean {
   if (wanted.line.includes('<<')) return false;
   if (foundNothing && [own, wanted].every(({ program, verb }) => program === 'etcdctl' && verb === 'get')) {
     const [one, other] = [own, wanted].map(({ terms }) => valuesOf(terms, 'argument')[0]?.split('/').findLast(Boolean));
     return one === other;
   }
-  // Without quotes, the workstation's shell takes the redirection.
+  // Detect a missing quote in `kubectl exec … > file`, which makes the workstation's shell do the redirection instead of the pod's.
   const writesLocally = own.verb === 'exec' && hasTerm(own, '>') && !hasTerm(wanted, '>') && wanted.line.includes('>');
   if (!writesLocally && (!hasFailed || foundNothing || (/^(?:unreachable|refused)$/.test(reason) && own.program === wanted.program)))
     return false;

@@ -5,13 +5,13 @@ import type { Play, Step } from '../file/lesson.ts';
 import type { Departure } from './advice.ts';
 import { checkTexts, linesOf, waysOf, type TextOf } from './footprint.ts';
 
-/** Something that is wrong with a machine. Its key is the same for as long as it lasts. */
+/** A machine or component that is down, or an active fault. `key` identifies it for as long as it lasts. */
 export interface Outage {
   readonly key: string;
   readonly machine: string;
   readonly state: 'off' | 'frozen' | 'removed' | 'stopped' | LabFault['kind'];
   readonly component?: string;
-  /** The other end of a link. */
+  /** For a link fault, the machine at the other end. */
   readonly peer?: string;
 }
 
@@ -24,11 +24,11 @@ export const isDown = ({ key, machine }: Outage): boolean => key === machine;
 export const isOn = (names: readonly string[], { machine, peer }: Outage): boolean =>
   names.some((name) => name === machine || name === peer);
 
-/** `poweroff` stops all of a machine's services first. */
+/** Whether the machine's systemd units are all stopped, as they are briefly during `poweroff`. */
 export const mayBeShuttingDown = ({ components }: MachineInfo): boolean =>
   components.every(({ name, state }) => !UNITS.includes(name) || state !== 'running');
 
-/** `names` are the machines that there were when the step began. */
+/** Lists the current outages. `names` are the machines at the start of the step, and any that is missing now counts as removed. */
 export function outagesOf(machines: readonly MachineInfo[], faults: readonly LabFault[], names: readonly string[] = []): Outage[] {
   const ofMachine = ({ name: machine, state, components }: MachineInfo): Outage[] => {
     if (state === 'off' || state === 'frozen') return [{ key: machine, machine, state }];
@@ -48,7 +48,8 @@ export function outagesOf(machines: readonly MachineInfo[], faults: readonly Lab
     ...faults.map((fault) => {
       if (fault.kind === 'client') return { key: `client ${fault.name}`, machine: '', state: fault.kind };
       if (fault.kind !== 'link') return { key: `${fault.kind} ${fault.machine}`, machine: fault.machine, state: fault.kind };
-      // Isolating a machine also cuts the links that start at the others.
+      // Attribute a link fault to the end with more faulty links, because isolating a machine also cuts the links from the other machines
+      // to it.
       const [machine, peer] = [fault.from, fault.to].sort((a, b) => links.get(b)! - links.get(a)!);
       return { key: `link ${fault.from}`, machine: machine!, peer: peer!, state: fault.kind };
     }),
@@ -63,11 +64,13 @@ export interface Intent {
   readonly bringsBack: boolean;
   readonly components: readonly string[];
   readonly hasOtherFaults: boolean;
-  /** The machines that get those faults. Without it, any machine is fine. */
+  /** The machines that the step's link, disk or clock faults are meant for. If undefined, any machine is fine. */
   readonly faulty?: readonly string[] | undefined;
-  /** The step's only fault is in this component, and a check names its machine. */
+  /** Set if the step's only fault targets this component, and a check requires this machine. */
   readonly only?: { readonly machine: string; readonly component: string };
-  /** In a task that is solved with a fault, the learner may choose any fault on these machines. Earlier releases didn't store it. */
+  /**
+   * In a task that is solved by injecting a fault, the machines on which any fault is allowed. Missing in state saved by earlier releases.
+   */
   readonly free?: readonly string[] | 'all';
 }
 
@@ -102,7 +105,7 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   };
 }
 
-/** Whether the step asks for an outage of something other than a whole machine. */
+/** Whether the step calls for this component outage or fault. A whole machine being down is handled elsewhere. */
 export function intends({ only, components, hasOtherFaults, faulty }: Intent, outage: Outage): boolean {
   const { machine, component } = outage;
   if (component === undefined) return !isDown(outage) && hasOtherFaults && (!faulty || isOn(faulty, outage));

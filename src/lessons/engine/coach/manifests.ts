@@ -2,7 +2,7 @@
 import type { LabEvents } from '#lab';
 import type { Advice } from './advice.ts';
 
-/** The kubelet repeats its complaint every 20 seconds while the file is broken. */
+/** How long a rejection stays valid. The kubelet logs it again every 20 seconds while the file is broken. */
 const VALID_MS = 22_000;
 
 export interface Rejection {

@@ -1,4 +1,4 @@
-/** Prepares a slip for the card: both lines with their differences marked, and the first difference for the headline. Pure. */
+/** Prepares a mistyped command for display: the typed and the expected line with their differences highlighted, and a headline. */
 import type { Call } from '../command-lines/calls.ts';
 import { sourceOf, type Difference } from '../command-lines/compare.ts';
 import type { Term } from '../command-lines/terms.ts';
@@ -14,10 +14,10 @@ const WHOLE_MAX = 32;
 /** A command with more lines than this is shortened around its marked parts. */
 const LINES_MAX = 4;
 
-/** Several differences in this many neighboring words are one mistake. */
+/** Differences that span at most this many words, counting both lines, are shown as one mistake. */
 const MERGED_MAX = 4;
 
-/** Finds the pair of quotes that is all that the typed line lacks. */
+/** Returns a difference if the typed line equals the expected one except for a missing pair of quotes. */
 function lostQuotes({ typed: { line }, expected }: Slip): Difference | undefined {
   const quoted = [...expected.line.matchAll(/'[^']+'|"[^"]+"/g)].find(
     ([text]) => normalized(expected.line.replace(text, () => text.slice(1, -1))) === normalized(line) && line.includes(text.slice(1, -1)),
@@ -28,7 +28,7 @@ function lostQuotes({ typed: { line }, expected }: Slip): Difference | undefined
   return { key: 'quotes', typed: termAt(line.indexOf(bare), bare), expected: termAt(quoted.index, quoted[0]) };
 }
 
-/** Shows `job report` for `job/report`, or a missing `kubectl`, as one difference. */
+/** Merges the differences that come from a single mistake, such as `job report` for `job/report`, or a missing `kubectl`. */
 export function merged(slip: Slip): Slip {
   const { typed, expected, differences } = slip;
   const quotes = typed.host === expected.host && lostQuotes(slip);
@@ -43,17 +43,17 @@ export function merged(slip: Slip): Slip {
   return isOne ? { ...slip, differences: [text] } : slip;
 }
 
-/** The ranges of a difference in the typed and the expected line. */
+/** Returns the character ranges to highlight for a difference, in the typed line and in the expected line. */
 function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Range | undefined, Range | undefined] {
-  // A missing item of a list is a difference between the two lists.
+  // If an item of a comma-separated list is missing from one line, highlight that line's whole list.
   const listIn = (call: Call, other: Call, term: Term): Term | undefined =>
     sourceOf(other, term).includes(',') ? call.terms.find(({ key }) => key === term.key) : undefined;
   const own = difference.typed ?? listIn(typed, expected, difference.expected!);
   const wanted = difference.expected ?? listIn(expected, typed, difference.typed!);
-  // A space in place of a list's comma turns its last item into an argument.
+  // If a space was typed instead of a list's comma, the last item was parsed as an argument. Highlight the list together with that item.
   const list = own && wanted && own.key !== wanted.key ? listIn(typed, expected, wanted) : undefined;
   if (list && own && list.end < own.pos) return [{ pos: list.pos, end: own.end }, wanted];
-  // `run` stands for both words of `create deployment`.
+  // If `run` was typed instead of `create deployment`, highlight both expected words.
   const kind = difference.key === 'verb' && typed.verb === 'run' ? expected.terms.find(({ key }) => key === 'kind') : undefined;
   if (kind && wanted) return [own, { pos: wanted.pos, end: kind.end }];
   if (!own || !wanted || wanted.end - wanted.pos <= WHOLE_MAX) return [own, wanted];
@@ -64,7 +64,7 @@ function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Ran
   return [within(own, a![changed[0]!]!), within(wanted, b![changed[0]!]!)];
 }
 
-/** The gap comes after the same word as in the expected line. */
+/** Returns where to mark a missing word in the typed line: after the word that precedes it in the expected line. */
 function gapFor({ typed, expected }: Slip<Call>, missing: Range): Range {
   const before = expected.terms.filter(({ end }) => end <= missing.pos).sort((a, b) => b.end - a.end);
   const [same] = before.flatMap((term) => typed.terms.filter(({ key, value }) => key === term.key && value === term.value));
@@ -90,7 +90,7 @@ function piecesOf(line: string, ranges: readonly Range[], shown: Range = { pos: 
 
 export function typedPieces(slip: Slip<Call>): Piece[] {
   const ranges = slip.differences.map((each) => rangesOf(slip, each));
-  // In a login, the line doesn't name its machine, and neither does a line for the workstation.
+  // Skip differences with nothing to highlight, such as a wrong machine that neither line names, and gaps that another difference covers.
   const shown = ranges.filter(([own, wanted]) =>
     own ? own.end > 0 || wanted?.end !== 0 : !ranges.some(([a, b]) => a && b?.end === wanted?.end),
   );
@@ -100,13 +100,13 @@ export function typedPieces(slip: Slip<Call>): Piece[] {
   );
 }
 
-/** A learner who is logged in on the right machine sees the command without its `ssh`. */
+/** Returns the expected line with its differences highlighted. The `ssh` prefix is left out if the learner is logged in to that machine. */
 export function expectedPieces(slip: Slip<Call>, isLoggedIn: boolean): Piece[] {
   const ranges = slip.differences.flatMap((each) => rangesOf(slip, each)[1] ?? []).filter(({ end }) => end > 0);
   return piecesOf(slip.expected.line, ranges, isLoggedIn ? slip.expected : undefined);
 }
 
-/** The same field has two paths. If one parent is inside the other, a key is at the wrong depth. */
+/** Describes a manifest field that was set at the wrong path. If one path's parent contains the other's, it's an indentation mistake. */
 function pathHeadline(found: string, wanted: string): Headline {
   const [own, other] = [found.split('.'), wanted.split('.')];
   let key = '';

@@ -1,16 +1,18 @@
-/** Turns a check's finding into advice, if the learner has made a mistake that waiting won't repair. */
+/** Turns the explanation of a failing check into advice, if the learner has made a mistake that waiting won't repair. */
 import { objectOf, type Finding } from '../findings/finding.ts';
 import type { SeenRequest } from '../requests.ts';
 import type { Advice } from './advice.ts';
 import { deletionOf } from './objects.ts';
 
-/** A step may ask for a broken image, or its setup may have left one in the rollout history. */
+/**
+ * Whether the failing image comes from the lesson's own commands. A step may ask for a broken image, or its setup may have rolled one out.
+ */
 export function isLessonsImage({ miss, stuck }: Finding, lines: readonly string[]): boolean {
   const image = stuck?.detail ?? (miss.field.endsWith('image') ? miss.found : undefined);
   return lines.some((line) => line.split(/[\s='"]/).some((word) => word === image && word.includes(':')));
 }
 
-/** `created` has the learner's objects of this step. Only one of those can be deleted, and anything else needs a reset. */
+/** Builds the advice. The fix deletes the faulty object if the learner `created` it in this step, and otherwise resets the step. */
 export function mismatchOf(check: string, { miss, otherKind, stuck }: Finding, created: readonly SeenRequest[], step: number): Advice {
   const object = (objectOf(miss.item) ?? stuck?.pod)?.metadata;
   const owners = miss.source === 'endpointslices' ? /^services$/ : /^(?:deployments|statefulsets|daemonsets|jobs|cronjobs)$/;

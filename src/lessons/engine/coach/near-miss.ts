@@ -11,11 +11,11 @@ export interface Slip<Expected extends Call = GivenCall> {
   readonly typed: Call;
   readonly expected: Expected;
   readonly differences: readonly Difference[];
-  /** The two calls only look alike, so the difference may be no mistake. */
+  /** Whether the two calls are only loosely similar, so that the difference may not be a mistake. */
   readonly isUncertain?: boolean;
 }
 
-/** How a typed line has ended, and the namespace of its context. */
+/** The outcome of a typed line, along with the kubectl namespace and the variables that were in effect. */
 export interface Ending {
   readonly hasFailed: boolean;
   readonly foundNothing: boolean;
@@ -27,22 +27,22 @@ export interface Ending {
   readonly exports: readonly string[];
 }
 
-/** These change only how a command waits, asks or prints. */
+/** Flags that change only how a command waits, prompts or prints. */
 const COSMETIC =
   namesIn(`--silent --show-error --quiet --yes --wait --now --timeout --request-timeout --max-time --grace-period --stdin --tty
   --no-pager --no-headers --lines --tail --head --include --ignore-not-found`);
 /** Omitting one of these flags isn't a mistake if the command succeeded. */
 const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-emptydir-data --allow-change-held-packages --cacert --cert --key
   --endpoints --insecure --`);
-/** Adding one of these changes what a command does. Other extra flags are harmless. */
+/** Extra terms that change what a command does. Any other extra flag is considered harmless. */
 const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
-/** These choose objects or changes in another way, so a command with one can't be compared with a command without it. */
+/** Flags that select objects or changes in a different way. A command that adds one is an alternative solution, not a typo. */
 const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --server');
-/** These terms must match exactly, even in a script. */
+/** The terms that must match exactly, even in a command whose other words may vary, such as a script. */
 const EXACT = namesIn('host name --i > >> --out --container --subj');
 /** Equivalent verbs, as `typed/expected`. */
 const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/start'];
-/** These work the same on every machine on which they succeed. */
+/** Client programs, for which it doesn't matter on which machine they ran, as long as they succeeded. */
 const CLIENTS = ['kubectl', 'helm', 'etcdctl'];
 export const TARGETS = ['host', 'kind', 'name', '--namespace'];
 const GENERATED_SUFFIX = /-[b-df-hj-np-tv-z2-9]{5}$/;
@@ -53,7 +53,7 @@ const DIFFERENCES_MAX = 3;
 export const isMisspelling = ({ isTypo, typed, expected }: Difference): boolean =>
   isTypo === true && typed?.value.replace(/\d/g, '') !== expected?.value.replace(/\d/g, '');
 
-/** Whether each of two places has the other's value. */
+/** Whether there are exactly two differences, and their values are swapped with each other. */
 export const areSwapped = ([one, other, more]: readonly Difference[]): boolean =>
   !!one?.typed && !!other?.typed && !more && one.typed.value === other.expected?.value && other.typed.value === one.expected?.value;
 
@@ -102,11 +102,11 @@ function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted
 /** The differences that can explain why the typed call hasn't done what the expected one does. */
 export function relevantDifferences(own: Call, wanted: Call, ending: Ending): Difference[] {
   const all = differencesOf(own, wanted, ending.namespace).filter((each) => matters(each, own, wanted, ending));
-  // Without `--`, the words of the inner command have other roles too.
+  // If the `--` before an inner command is missing, report only that. The other differences follow from it.
   const dashes = own.verb === wanted.verb ? all.find(({ key, typed }) => key === '--' && !typed) : undefined;
   const inner = wanted.terms.find(({ isInner }) => isInner);
   if (dashes && own.terms.some(({ value }) => value === inner?.value)) return [dashes];
-  // A list or a group of shorthands is one word, which differs once.
+  // Report one difference per word, even if the word holds several terms, as `a,b` and `-it` do.
   const repeats = (a: Difference, b: Difference): boolean =>
     (!a.typed || a.typed.pos === b.typed?.pos) && (!a.expected || a.expected.pos === b.expected?.pos);
   return all.filter((each, at) => !all.slice(0, at).some((earlier) => repeats(each, earlier)));
@@ -127,7 +127,7 @@ function isOtherVerbMeant(own: Call, wanted: Call, count: number, { hasFailed, r
   );
 }
 
-/** A successful read counts as a slip only if it's very close to the step's next command. */
+/** Whether a read that succeeded is still a mistyped try at the step's command, as with a wrong namespace or selector. */
 function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foundNothing: boolean, isDue: boolean): boolean {
   if (key === '--namespace') return foundNothing || !typed;
   if (key === '--selector' || key === '--field-selector') return !!expected && (typed ? foundNothing : hasTerm(own, key));
@@ -135,7 +135,7 @@ function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foun
   if (key === '--as') return expected !== undefined;
   if (typed && expected && key !== 'kind') {
     if (foundNothing && own.program === 'jq') return true;
-    // A test's result depends on where it runs, and on what it asks for.
+    // For a connectivity test, a different pod, container, header or URL counts as a mistake, because it changes the result.
     const isTest = own.verb === 'exec' || own.program === 'curl';
     const isClose = isTypo === true || (own.line.includes('curl ') && expected.value.startsWith(`${typed.value}/`));
     if (isDue && ((key[0] === '$' && isTypo) || (isTest && (isClose || /^(?:name|--container|--header)$/.test(key))))) return true;
@@ -143,7 +143,7 @@ function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foun
   return typed ? foundNothing && isTypo === true && key !== 'kind' : isFlag({ key });
 }
 
-/** Detects slips that exit successfully, and would otherwise be mistaken for another valid way to do the step. */
+/** Detects mistyped commands that exit successfully, and would otherwise pass as another valid way to do the step. */
 function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[], isDue: boolean): boolean {
   if (own.verb === wanted.verb && /^(?:label|annotate)$/.test(own.verb))
     return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
@@ -155,14 +155,14 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
   if (key === 'kind') return own.verb === 'delete' && hasTerm(own, '--selector');
   if (key === 'program') return ['cp/mv', 'sh/source'].includes(`${own.program}/${wanted.program}`);
   if (/^(?:mv|cp|scp)$/.test(own.program)) {
-    // A file can be put aside anywhere, but a program reads its configuration at one path.
+    // A different path is a mistake only for a configuration file, which must be at one exact path. A backup can go anywhere.
     const isExact = [typed, expected].every((term) => term?.value.includes('/etc/')) || /(?:^|\/)\.\w+\//.test(expected?.value ?? '');
     return isExact && !!typed && !`${typed.value}${expected!.value}`.includes('*');
   }
   return key === '--decode' || (own.program === 'echo' && isTypo === true);
 }
 
-/** Whether the learner was trying to type `wanted`. `isDue` says that the step asks for it next. */
+/** Whether the call `own` was a mistyped attempt at `wanted`. `isDue` means that `wanted` is the step's next command. */
 export function isNearMiss(own: Call, wanted: Call, differences: readonly Difference[], ending: Ending, isDue: boolean): boolean {
   const { hasFailed, foundNothing } = ending;
   if (!hasFailed && isSilentSlip(own, wanted, differences, isDue)) return true;
@@ -197,14 +197,14 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
       isMisread(differences[0]!, own, foundNothing, isDue)
     );
   }
-  // Scripts and files can be written differently and still have the same effect.
+  // Don't flag a script or file command for different wording, because it can still have the same effect.
   const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => !EXACT.includes(key));
   return !isFreeText && !isOtherWay(own, wanted, differences);
 }
 
 /** Whether a call that has succeeded may do the work of `wanted` in another form, or be a part of it. */
 export function isOtherWay(own: Call, wanted: Call, differences: readonly Difference[]): boolean {
-  // A dry run that is saved is a step toward a manifest, and packages can be handled one at a time.
+  // Accept a dry run, which may be producing a manifest, and an apt command that handles only some of the packages.
   if (hasTerm(own, '--dry-run') || (own.program.startsWith('apt') && differences.every(({ typed, expected }) => !typed || !expected)))
     return true;
   const isOtherForm = OTHER_FORMS.some((key) => hasTerm(own, key) && !hasTerm(wanted, key)) || valuesOf(own.terms, '--type')[0] === 'json';

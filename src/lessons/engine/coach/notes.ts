@@ -1,4 +1,4 @@
-/** Says what a command has done if its output doesn't make that clear. Pure. */
+/** Produces notes that explain what a command really did, when its output doesn't make that clear. */
 import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { sourceOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
@@ -29,7 +29,7 @@ export function misreadingOf(call: Call, { named, known }: Plan): Note | undefin
   return variable && !call.line.includes('\\$') ? note('expanded', variable) : undefined;
 }
 
-/** Returns the path at which a patch sets the solution's field and value, if that's under another parent. */
+/** Detects a patch that sets the solution's field and value under the wrong parent, and returns that wrong path. */
 function otherPathOf(call: Call, solutions: readonly Call[]): string | undefined {
   const leaves = ({ terms }: Call): string[] => valuesOf(terms, '--patch').flatMap((patch) => patch.replace(/\[\d+\]/g, '').split(','));
   const [own, wanted] = [leaves(call), solutions.flatMap(leaves)];
@@ -41,7 +41,7 @@ function otherPathOf(call: Call, solutions: readonly Call[]): string | undefined
     .slice(1);
 }
 
-/** Returns the name of the lesson's object that the learner's own manifest has updated, if the solutions use only other names. */
+/** Detects a manifest that overwrote one of the lesson's objects where the solution creates a new one, and returns that object's name. */
 function overwrittenBy(call: Call, output: string, { secret, known, named }: Plan): string | undefined {
   const [, kind, name = ''] = /^(\w+)(?:\.[\w.-]+)?\/(\S+) configured$/.exec(output.trim()) ?? [];
   const same = secret.filter(({ terms }) => valuesOf(terms, '.kind').some((each) => each.toLowerCase() === `"${kind}"`));
@@ -52,14 +52,14 @@ function overwrittenBy(call: Call, output: string, { secret, known, named }: Pla
 
 const deletesPods = (call: Call): boolean => call.verb === 'delete' && valuesOf(call.terms, 'kind')[0] === 'pods' && !onlyReads(call);
 
-/** The step stops a workload by scaling it to zero, and deletes no pod itself. */
+/** Whether the learner deleted a pod where the step scales its workload to zero. The controller just replaces such a pod. */
 function deletesInsteadOfScaling(call: Call, output: string, { given, secret }: Plan): boolean {
   const wanted = [...given, ...secret];
   const stopped = wanted.filter(({ terms }) => valuesOf(terms, '--replicas')[0] === '0').flatMap(namesOf);
   return deletesPods(call) && !wanted.some(deletesPods) && stopped.some((name) => output.startsWith(`pod "${name}-`));
 }
 
-/** Notes about static pods, which apply whether the solution uses a command or a fault. */
+/** Returns a note if the learner deleted a mirror pod, or copied a static pod manifest to a directory that the kubelet doesn't watch. */
 function staticPodNote(call: Call, { secret }: Plan): Note | undefined {
   const mirror = namesOf(call).find((name) => COMPONENT.test(name));
   if (deletesPods(call) && mirror && valuesOf(call.terms, '--namespace')[0] === 'kube-system') return note('mirror', mirror);

@@ -1,4 +1,4 @@
-/** Finds the objects that a learner has deleted or misnamed, from the requests that API servers have answered. Pure. */
+/** Finds the objects that a learner has wrongly deleted or misnamed, by looking at API requests. */
 import { isClusterWide, resourceOf } from '../command-lines/kinds.ts';
 import { isTypo } from '../command-lines/spelling.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
@@ -19,14 +19,14 @@ export interface Expected {
   readonly step: number;
   /** The commands of this step and the one before, which the learner may still be finishing. */
   readonly lines: readonly string[];
-  /** Those of `lines` that prescribe names. A name that only an alternative solution uses is that solution's own choice. */
+  /** The commands whose object names are required. Alternative solutions are left out, because they may pick any name. */
   readonly naming: readonly string[];
   /** `known` has the words in all of the lesson's commands and checks, and `needed` those in the remaining steps. */
   readonly known: ReadonlySet<string>;
   readonly needed: ReadonlySet<string>;
   /** `resource/name` of each object that has been created during the lesson. */
   readonly created: ReadonlySet<string>;
-  /** The request deletes an object that the learner has created in this step, or by mistake. */
+  /** Whether the request only deletes an object that the learner created in this step or by mistake. */
   readonly isCleanup: boolean;
 }
 
@@ -35,7 +35,7 @@ export const objectKey = ({ resource, namespace, name }: Pick<SeenRequest, 'reso
 
 const isKind = (word: string, resource: string): boolean => resourceOf(word) === resource;
 
-/** The names that a command gives to new objects of a resource. */
+/** Returns the names of the objects of type `resource` that a command line creates. */
 function namesCreatedBy(line: string, resource: string): string[] {
   const all = (pattern: RegExp): string[][] => [...line.matchAll(pattern)].map((match) => match.slice(1));
   const pairs = [
@@ -44,7 +44,7 @@ function namesCreatedBy(line: string, resource: string): string[] {
     ...all(/\bcreate (\w+) (?:(?:generic|tls|clusterip|nodeport|loadbalancer) )?([a-z0-9][\w.-]*)/g),
     ...all(/\bkind"?: *"?(\w+)[^]*?\bname"?: *"?([a-z0-9][\w.-]*)/g),
   ];
-  // A name can't end with a hyphen. In `web-$RANDOM`, the shell completes it.
+  // Skip names that end with a hyphen. They're only the start of a name that the shell completes, as in `web-$RANDOM`.
   return pairs.flatMap(([kind, name]) => (isKind(kind!, resource) && !name!.endsWith('-') ? name! : []));
 }
 
@@ -60,26 +60,26 @@ function deletes(line: string, { resource, name }: SeenRequest): boolean {
 function strayOf(request: SeenRequest, { step, lines, naming, known, needed, created }: Expected): StrayObject | undefined {
   const { verb, resource, name, namespace } = request;
   if (verb === 'delete') {
-    // A controller replaces a pod that it owns, and a learner may remove what they have added.
+    // A deletion matters only for a node, a kube-system object or an object that a later step names. kube-system pods get recreated.
     const isNeeded = needed.has(name) || resource === 'nodes' || (namespace === 'kube-system' && resource !== 'pods');
     return isNeeded && !lines.some((line) => deletes(line, request)) ? { step, request } : undefined;
   }
   const isForeign = !['', 'default'].includes(namespace) && !known.has(namespace);
   if (isForeign && naming.some((line) => namesCreatedBy(line, resource).includes(name))) return { step, request, wanted: name };
-  // The shell completes a name such as `write-$RANDOM`.
+  // Accept any name that the lesson uses, including a generated one such as `write-$RANDOM`.
   if (known.has(name) || [...known].some((word) => word.endsWith('-') && name.startsWith(word))) return undefined;
-  // An object with a very different name may be the learner's own experiment.
+  // Report only a near miss of a required name. An object with a very different name may be the learner's own experiment.
   const wanted = naming
     .flatMap((line) => namesCreatedBy(line, resource))
     .find((each) => needed.has(each) && !created.has(`${resource}/${each}`) && isTypo(name, each));
   return wanted === undefined ? undefined : { step, request, wanted };
 }
 
-/** Returns the stray objects after a successful request to create or delete. */
+/** Updates the list of wrongly deleted or misnamed objects after a successful create or delete request. */
 export function straysAfter(strays: readonly StrayObject[], request: SeenRequest, expected: Expected): readonly StrayObject[] {
   const isRepaired = ({ request: old, wanted }: StrayObject): boolean =>
     old.resource === request.resource &&
-    // A namespace has no namespace when it's created, and its own name when it's deleted.
+    // Don't compare namespaces for a Namespace object: its create request has none, while its delete request has its own name.
     (old.namespace === request.namespace || old.resource === 'namespaces' || (wanted === old.name && request.verb === 'create')) &&
     request.name === (request.verb === 'create' ? (wanted ?? old.name) : wanted && old.name);
   const left = strays.filter((stray) => !isRepaired(stray));
@@ -88,7 +88,7 @@ export function straysAfter(strays: readonly StrayObject[], request: SeenRequest
   return stray ? [...left, stray] : left;
 }
 
-/** Deletes the object that a request has created. */
+/** Returns a fix that deletes the object that a request created. */
 export function deletionOf({ path, resource, name }: SeenRequest): Fix {
   const target = path.endsWith(`/${resource}`) ? `${path}/${encodeURIComponent(name)}` : path;
   // Without these options, a pod would keep its name for 30 seconds, and a Job would leave its pods behind.

@@ -1,5 +1,6 @@
 /**
- * Tracks whether the cluster is still in a state that the open step expects (its "path"). It reads spans and machines, and adds no watch.
+ * Tracks whether the cluster is still in a state that the open step expects (its "path"). It uses request spans and machine states, so it
+ * needs no API watch.
  */
 import { quorumOf, type Lab, type LabEvents, type MachineInfo } from '#lab';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
@@ -13,9 +14,9 @@ import { intends, intentOf, isDown, isOn, machineDeparture, mayBeShuttingDown, o
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 import { failingLines } from './plan.ts';
 
-/** The lab time that checks get to accept an outage on a different machine than the solution's. */
+/** If a different machine goes down than in the solution, the checks get this much lab time to pass before the coach objects. */
 const GRACE_MS = 3_000;
-/** Lab time in which a quorum elects a leader. */
+/** How much lab time etcd gets to elect a leader before it counts as having no quorum. */
 const ELECTION_MS = 15_000;
 
 /** The immutable state that is saved and restored with a snapshot. */
@@ -26,15 +27,18 @@ export interface PathMark {
   readonly naming: readonly string[];
   readonly needed: ReadonlySet<string>;
   readonly names: readonly string[];
-  /** The outages that belong to the lesson when the step begins. */
+  /** The outages that the lesson itself had caused before this step began. */
   readonly baseline: readonly Outage[];
   /** The machines that the lesson itself has taken down or brought back in this step, or that a check has accepted. */
   readonly accepted: readonly string[];
-  /** Those of `accepted` that the learner has chosen. */
+  /** The machines in `accepted` that the learner, not the lesson, took down. */
   readonly chosen: readonly string[];
   readonly strays: readonly StrayObject[];
   readonly created: ReadonlySet<string>;
-  /** The objects that the learner may delete, by `objectKey`. Each has its step, or Infinity if a slip created it. Earlier releases didn't store them. */
+  /**
+   * The objects that the learner may delete, by `objectKey`, each with the step that created it (Infinity if it was created by mistake).
+   * Missing in state saved by earlier releases.
+   */
   readonly deletable?: ReadonlyMap<string, number> | undefined;
 }
 
@@ -59,7 +63,7 @@ export class Path {
   /** When each outage was first seen, on the lab's clock. */
   #downSince = new Map<string, number>();
   #leaderlessSince = Infinity;
-  /** When the learner's work began, and when the open step began. A request's span can arrive after its step has passed. */
+  /** When the setup ended and when the open step began. Requests are assigned to steps by time, because their spans can arrive late. */
   #fromMs = Infinity;
   #stepFromMs = -Infinity;
 
@@ -93,22 +97,22 @@ export class Path {
     return outagesOf(this.#machines, this.lab.faults.list(), this.mark.names).length !== this.mark.baseline.length;
   }
 
-  /** Opens a step. Departures carry over from the previous step, unless `isFresh` says that the cluster is new. */
+  /** Opens a step. Unexpected outages and objects carry over from the previous step, unless `isFresh` says that the cluster is new. */
   begin(index: number, step: Step, isFresh = this.mark === START): void {
     const carried = isFresh ? [] : this.#strayOutages(true).map(({ key }) => key);
     const before = stepAt(this.lesson, index - 1);
     const recent = before ? [step, before] : [step];
     const needed = new Set([...tokensFrom(this.lesson, index), ...tokensOf(linesOf(step, this.textOf))]);
     const intent = intentOf(step, this.textOf);
-    // The button of the step before may still be at work.
+    // Also allow outages of the components that the previous step's button affects, because that action may still be running.
     const earlier = this.mark.step === index - 1 && before?.act ? intentOf(before, this.textOf).components : [];
     const refused = recent.flatMap((each) => failingLines(each, this.textOf)).filter((line) => / --(?:as|context|token|user)\b/.test(line));
-    // The setup may leave a namespace terminating, and deleting it again does no harm.
+    // Allow deleting a namespace that the setup has already started to delete, which does no harm.
     const pending = linesOf(step, this.textOf).flatMap((line) => /delete (?:namespace|ns) \S+ --wait=false/.exec(line)?.[0] ?? []);
     this.mark = {
       step: index,
       intent: { ...intent, components: [...intent.components, ...earlier] },
-      // The learner isn't meant to repeat deletions from the "Your turn" setup, or those that are forbidden to another user.
+      // The commands whose deletions are expected. That excludes the "Your turn" setup, and commands that the lesson shows being forbidden.
       lines: recent
         .flatMap((each) => linesOf({ ...each, setup: [] }, this.textOf))
         .filter((line) => !refused.includes(line))
@@ -138,7 +142,7 @@ export class Path {
     const verb = span.attributes['k8s.verb'];
     if (verb !== 'create' && verb !== 'delete' && verb !== 'patch') return;
     const seen = requestOf(span, 0);
-    // Server-side apply creates an object with a patch.
+    // Treat a patch that returns 201 as a create, because that's how server-side apply creates an object.
     const request = seen?.verb === 'patch' ? seen.code === 201 && { ...seen, verb: 'create' } : seen;
     if (!request || request.code >= 300 || request.name === '' || request.resource === 'events' || request.resource.includes('/')) return;
     const { mark } = this;
@@ -160,15 +164,15 @@ export class Path {
     };
   }
 
-  /** Slips have created these objects, so the lesson never needs them. */
+  /** Marks objects that were created by mistake as safe to delete. */
   noteSpare(objects: readonly Effect[]): void {
     const spare = objects.map((each) => [objectKey(each), Infinity] as const);
     this.mark = { ...this.mark, deletable: new Map([...(this.mark.deletable ?? []), ...spare]) };
   }
 
   /**
-   * Accepts an outage or recovery that the lesson itself causes. If too many machines are then down, the learner's choices are no longer
-   * accepted.
+   * Accepts that the lesson itself took `machine` down or brought it back. If that exceeds the step's limit of machines down, the outages
+   * that the learner chose are no longer accepted.
    */
   accept(machine: string): void {
     const { accepted, chosen, intent } = this.mark;
@@ -177,10 +181,10 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...kept.filter((each) => !isTooMany || !chosen.includes(each)), machine] };
   }
 
-  /** Called when a check passes. It accepts the faults' machines, and any that just went down, up to the step's limit. */
+  /** Called when a check passes. The outages that the learner just caused evidently work, so it accepts them, up to the step's limit. */
   noteProgress(): void {
     const { components, downMax } = this.mark.intent;
-    // A stopped kubelet can substitute for a powered-off machine.
+    // Accept a stopped unit such as the kubelet in place of a powered-off machine.
     const stopped = this.#unplanned().flatMap(({ state, component }) => (state === 'stopped' && downMax > 0 ? component! : []));
     this.mark = { ...this.mark, intent: { ...this.mark.intent, faulty: undefined, components: [...components, ...stopped] } };
     const down = this.#unplanned().filter(isDown);
@@ -191,7 +195,7 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...accepted, ...valid], chosen: [...chosen, ...valid] };
   }
 
-  /** The members may have changed since the lab built the cluster. */
+  /** The number of voting etcd members. It prefers a running member's own list, because members may have been added or removed. */
   get #voterCount(): number {
     const serving = this.#machines
       .flatMap(({ components }) => components)
@@ -203,7 +207,7 @@ export class Path {
     return this.#voterCount === 0 || (this.values('etcd') as { running: number }).running >= quorumOf(this.#voterCount);
   }
 
-  /** Members that are running but can't reach each other elect no leader. */
+  /** Whether a majority of etcd members is running and has had a leader recently. Running members that are partitioned elect none. */
   #hasQuorum(): boolean {
     const { leader } = this.values('etcd') as { leader: string };
     const { now } = this.lab.time;
@@ -227,7 +231,7 @@ export class Path {
     return outages.filter((outage) => !isFree(outage) && (!mayBeAccepted(outage) || isStray(outage)));
   }
 
-  /** The most serious comes first. */
+  /** Lists the ways in which the cluster differs from what the step expects, most serious first. */
   departures(): Departure[] {
     const { step, intent, baseline, accepted, strays } = this.mark;
     const { running } = this.values('etcd') as { running: number };

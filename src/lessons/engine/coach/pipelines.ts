@@ -1,4 +1,4 @@
-/** Finds a stage that is missing from one of the step's pipelines. Each typed stage may be right, so comparing calls doesn't show it. Pure. */
+/** Detects that the learner left out a stage of a pipeline. Comparing single commands misses that, because each typed stage is correct. */
 import type { Call } from '../command-lines/calls.ts';
 import { differencesOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
@@ -20,7 +20,7 @@ export function droppedStageOf(
   if (!first || !head || heads.length > 1) return undefined;
   const stages = given.filter(({ line }) => line === head.line);
   if (stages.length <= calls.length || !stages.slice(1).every(({ isPiped }) => isPiped) || stages.every(isDone)) return undefined;
-  // A file of the learner's own may stand in for `tee` or for the pipe.
+  // Give no advice if the learner redirects to a file of their own, which may replace the pipe or `tee`.
   const hasOwnFile = filesOf(calls).some((file) => !filesOf(stages).includes(file));
   if (hasOwnFile || !calls.every((call) => stages.some((stage) => isSameStage(call, stage)))) return undefined;
   const typed = { ...first, end: calls.at(-1)!.end, terms: calls.flatMap(({ terms }) => terms) };

@@ -1,25 +1,25 @@
-/** The commands of a step, sorted by what the coach may say about them. Pure. */
+/** Collects a step's commands into a `Plan`, grouped by whether the coach may show them to the learner. */
 import { callsOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { commandsIn } from '../file/commands.ts';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
 import { checkTexts, commandsOf, linesOf, waysOf, type TextOf } from './footprint.ts';
 
-/** A call in the step's text. */
+/** A command that the step's text shows to the learner. */
 export interface GivenCall extends Call {
-  /** Its position, which stays the same when a value in its line changes. */
+  /** Its position in the step, such as `#2.0` for the third line's first command. It stays the same when values in the line change. */
   readonly id: string;
-  /** Where the text has the learner type its line. */
+  /** The machine whose shell the learner is in when typing this line, according to the step's earlier `ssh` commands. */
   readonly typedOn: string;
   readonly followsButton: boolean;
 }
 
 export interface Plan {
-  /** The learner can see these, so the coach may show them. */
+  /** The commands that are visible in the step's text, so the coach may quote them. */
   readonly given: readonly GivenCall[];
   /** Calls that aren't mistakes, including those in hints, solutions, hidden text and the previous step. */
   readonly known: readonly Call[];
-  /** The solutions of a step that gives no commands. The coach never shows them. */
+  /** The commands of the solutions, for a step whose text shows none. The coach never reveals them. */
   readonly secret: readonly Call[];
   readonly meantToFail: readonly Call[];
   /** The ServiceAccounts that the checks name, as `namespace:name`. */
@@ -51,7 +51,9 @@ export function failingLines(step: Step, textOf: TextOf): string[] {
 
 export const tokensIn = (text: string): string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
 
-/** An ordinary word of a sentence may equal a solution's value by chance, so only code and words with digits count. */
+/**
+ * Collects the words in backticks and the words with digits. Other words are left out, because they may equal a solution's value by chance.
+ */
 function valuesIn(texts: readonly string[]): Set<string> {
   const parts = texts.flatMap((text) =>
     text.split(/`+/).map((part, at) => tokensIn(part).filter((word) => at % 2 === 1 || /\d/.test(word))),

@@ -1,4 +1,4 @@
-/** Recognizes a try at a command by textual similarity, for any program. A match is uncertain, so its advice is only an observation. */
+/** Recognizes a mistyped command of any program by textual similarity. Such a match is uncertain, so the advice on it is worded mildly. */
 import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { isFlag, type Difference } from '../command-lines/compare.ts';
 import { isOtherWay, relevantDifferences, type Ending, type Slip } from './near-miss.ts';
@@ -13,7 +13,7 @@ function areAlike(one: string, other: string): boolean {
 /** Whether a difference looks like an accident. A very different word counts as intentional. */
 function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { hasFailed, foundNothing, error }: Ending): boolean {
   const isFruitless = hasFailed || (foundNothing && onlyReads(own));
-  // Many programs take their files or objects in any order.
+  // A different argument order counts only if the command failed or copies files, because many programs accept any order.
   if (key === 'order') return isFruitless || /^(?:mv|cp|scp)$/.test(own.verb || own.program);
   if (key === 'kind' || key === 'program') return false;
   if (!expected) return hasFailed && error.includes(typed!.value);

@@ -1,4 +1,4 @@
-/** Follows the lines that the learner types, and keeps the advice on a slip until it has been corrected or cleaned up. */
+/** Tracks the lines that the learner types, and keeps the advice on a mistyped command until it has been corrected or cleaned up. */
 import { hasTerm, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { isFlag, sourceOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
@@ -12,10 +12,10 @@ import { misreadingOf, note } from './notes.ts';
 import { isMeantToFail, type Plan } from './plan.ts';
 import { filesWrittenBy, hasRun, isInterrupted, namesOf, verdictOf } from './verdict.ts';
 
-/** How many lines, and how many requests of each, are remembered. */
+/** How many typed lines are remembered, and how many API requests per line. */
 const LINES_MAX = 30;
 const REQUESTS_MAX = 100;
-/** A drain tries again every five seconds. One refusal is normal while a replacement pod starts. */
+/** How often an eviction must be refused before the coach mentions it. One refusal is normal while a replacement pod starts. */
 const REFUSALS_MIN = 2;
 
 const isSameObject = (a: Effect, b: Effect): boolean => a.resource === b.resource && a.name === b.name && a.namespace === b.namespace;
@@ -28,7 +28,7 @@ const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argum
  * the result.
  */
 function outlastsStep({ slip, nearDue, hasFailed, unknown, plan }: TypedLine): boolean {
-  // The learner still hasn't seen the output that the text describes.
+  // For a failed line, keep the advice if the learner has yet to see the output or error that the text describes.
   if (hasFailed) return slip !== undefined && (onlyReads(slip.expected) || isMeantToFail(slip.expected, plan));
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
   if (nearDue) return nearDue.typed.terms.every(({ key, value }) => valuesOf(nearDue.expected.terms, key).includes(value));
@@ -42,18 +42,18 @@ function outlastsStep({ slip, nearDue, hasFailed, unknown, plan }: TypedLine): b
 export class TypedLines {
   /** The namespace of the learner's context. */
   namespace = 'default';
-  /** The given calls that have run, by step. */
+  /** The IDs of the step's commands that the learner has run, by step. */
   #ran = new Map<number, Set<string>>();
-  /** The lines that were meant to change something. */
+  /** The recent lines that aren't read-only. */
   #lines: TypedLine[] = [];
-  /** The advice is about the last line, or else about the last that was meant to change something. */
+  /** The lines that advice can be about, newest first: the last line, and earlier ones whose mistakes are still uncorrected. */
   #recent: TypedLine[] = [];
   #advice: Advice | undefined;
   #requests: SeenRequest[] = [];
   #hasStarted = false;
   /** How often each pod's eviction has been refused, by `namespace/name`. */
   #refusals = new Map<string, number>();
-  /** The machine with a new kubelet package. It's overdue once the learner has turned to something else. */
+  /** The machine whose kubelet package was upgraded but not restarted. The restart is overdue once the learner moves on to kubectl. */
   #restart: { readonly machine: string; readonly isOverdue: boolean } | undefined;
 
   adviceIn(step: number): Advice | undefined {
@@ -64,7 +64,10 @@ export class TypedLines {
     return this.#advice ?? (this.#restart?.isOverdue ? { kind: 'not-restarted', machine: this.#restart.machine, fix } : undefined);
   }
 
-  /** The object that the learner's last change in a step was about, unless it was a try at a given command. */
+  /**
+   * Returns the object that the learner last created or changed in a step, unless that was with one of the step's commands, mistyped or
+   * not.
+   */
   changedIn(step: number): Effect | undefined {
     const line = this.#lines.findLast(({ hasFailed }) => !hasFailed);
     return line?.step === step && line.matched.length === 0 && !line.slip
@@ -72,7 +75,7 @@ export class TypedLines {
       : undefined;
   }
 
-  /** The objects that slips have created, and that haven't been deleted or corrected since. */
+  /** The objects that mistyped commands have created, and that haven't been deleted or corrected since. */
   get leftovers(): Effect[] {
     return this.#lines.reduce<Effect[]>((left, line) => {
       const effects = effectsOf(line);
@@ -101,7 +104,7 @@ export class TypedLines {
     this.forget();
   }
 
-  /** Drops the advice, but remembers what has run. Some advice stays for the step that has `passed`. */
+  /** Drops the advice, but remembers what has run. Advice on the step `passed` is kept if `outlastsStep` says so. */
   forget(passed?: number): void {
     const kept = this.#recent.filter((line) => line.step === passed && outlastsStep(line));
     [this.#recent, this.#restart] = [kept.map((line) => ({ ...line, hasPassed: true })), undefined];
@@ -124,7 +127,7 @@ export class TypedLines {
     if (this.#recent[0]?.requests === this.#requests) this.#advise();
   }
 
-  /** With `hasOwnFault`, the learner may have done a command's work in the Faults panel. */
+  /** Analyzes and records a finished line. `hasOwnFault` means that the learner may have used the Faults panel instead of a command. */
   noteEnd(command: FinishedCommand, step: number, plan: Plan, hasOwnFault = false): TypedLine {
     const ran = this.ranIn(step);
     const done = this.#lines.filter(({ hasFailed }) => !hasFailed);
@@ -146,7 +149,7 @@ export class TypedLines {
     this.#hasStarted = false;
     if (!line.hasFailed && !(isInterrupted(command) && writes(line))) this.#noteSuccess(line, ran);
     else {
-      // The calls before the one that failed have probably run.
+      // Mark the calls before the failed one as run, because they probably succeeded.
       const failedAt = line.slip ? line.calls.indexOf(line.slip.typed) : line.calls.findLastIndex(({ isPiped }) => !isPiped);
       for (const { id } of line.matched.slice(0, Math.max(0, failedAt))) ran.add(id);
     }
@@ -161,7 +164,7 @@ export class TypedLines {
       if (line.hasFailed && spoils(old)) return true;
       const { id } = old.slip.expected;
       if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;
-      // The step's other commands don't correct it, but a cleanup or an edit may.
+      // Keep the advice on the mistake, unless this line is a change of the learner's own that may have cleaned it up.
       return isLogout || (!onlyReads(old.slip.expected) && (line.hasFailed || line.unknown.every(onlyReads)));
     };
     this.#recent = [line, ...this.#recent.filter(stays).slice(0, 2)];
@@ -170,7 +173,7 @@ export class TypedLines {
   }
 
   #noteSuccess(line: TypedLine, ran: Set<string>): void {
-    // The other stages of a pipeline with a slip have to run again.
+    // Mark the matched calls as run, except the later stages of a mistyped pipeline, which have to run again.
     for (const { id, isPiped } of line.matched) if (!line.slip || !isPiped) ran.add(id);
     if (writes(line)) this.#refusals.clear();
     for (const call of line.calls) {
@@ -205,16 +208,16 @@ export class TypedLines {
   #advise(): void {
     const all = this.#recent.flatMap((line) => {
       const leftovers = this.#leftoversIn(line.step);
-      // A successful read doesn't count an earlier command as skipped if that ran with a wrong value.
+      // If this line only reads, don't report an earlier command as skipped when it did run, but with a wrong value.
       const skipped = line.skipped.filter(({ id }) => line.hasFailed || writes(line) || !leftovers.misapplied.has(id));
-      // After a slip that only a reset can undo, the step's command can't work.
+      // If this line is blocked by an earlier mistake that only a reset can undo, give advice on that mistake instead.
       const blocked = [...skipped, ...(line.hasFailed ? line.matched : [])].filter((call) => !hasRun(call, this.ranIn(line.step)));
       const cause = this.#lines.find(
         (old) => old.step === line.step && spoils(old) && blocked.some(({ id }) => id === old.slip!.expected.id),
       );
       return adviceOn(cause ?? { ...line, skipped }, leftovers) ?? [];
     });
-    // A command that has gone wrong hasn't been skipped, and it's the first cause of what fails after it.
+    // If the latest advice is only a consequence of an earlier mistyped command, show the advice on that command instead.
     const isConsequence =
       all[0]?.kind === 'skipped' ||
       (all[0]?.kind === 'failed' && (this.#recent[0]!.unknown.length === 0 || /^(?:forbidden|unreachable)$/.test(all[0].reason)));
@@ -227,7 +230,7 @@ export class TypedLines {
       this.#recent.flatMap((line) => fallbackOn(line, this.#leftoversIn(line.step)) ?? [])[0];
   }
 
-  /** The learner has edited containerd's configuration, but has only restarted the kubelet since. */
+  /** Returns a note if the learner edited containerd's configuration, but then restarted only the kubelet. */
   #unread(): Advice | undefined {
     const calls = this.#lines.flatMap((line) => (line.hasFailed ? [] : line.calls));
     const last = this.#recent.find(writes)?.calls.at(-1);
@@ -238,7 +241,7 @@ export class TypedLines {
     return latest && edits(latest) ? note('unread') : undefined;
   }
 
-  /** The learner has run only the start of a line such as `a && b`. In a login, it's usual to type one command at a time. */
+  /** Returns a note if the learner ran only the first part of `a && b`. In an ssh session that's normal, so there is no note. */
   #unfinished(): Advice | undefined {
     const line = this.#recent.find(writes);
     const last = line?.matched.at(-1);
@@ -248,7 +251,7 @@ export class TypedLines {
     return isLeft && !isInterrupted(line.command) ? note('unfinished', sourceOf(next, next)) : undefined;
   }
 
-  /** The learner looks for the result of a task, but their last change was only to a manifest file. */
+  /** Returns a note if the learner edited a manifest file and now looks for the result, without having applied the file. */
   #unapplied(): Advice | undefined {
     const [last, edit] = [this.#recent[0], this.#lines.at(-1)];
     const call = edit?.calls.findLast((each) => !onlyReads(each));

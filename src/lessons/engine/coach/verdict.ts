@@ -1,4 +1,4 @@
-/** Judges one typed line against a step's plan. Pure. */
+/** Analyzes one typed line: which of the step's commands it matches, mistypes or skips, and whether it failed. */
 import { callsOf, hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { differencesOf, isFlag, type Difference } from '../command-lines/compare.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
@@ -14,9 +14,9 @@ import { tryAt } from './resemblance.ts';
 
 /** The learner's commands so far. */
 export interface Progress {
-  /** The IDs of the given calls that have run. Earlier releases stored whole lines. */
+  /** The IDs of the step's commands that have run. State saved by earlier releases has whole lines instead. */
   readonly ran: ReadonlySet<string>;
-  /** The learner has changed something in their own way, which may have replaced a given command. */
+  /** Whether the learner has made a change with a command of their own, which may have replaced one of the step's commands. */
   readonly hasOwnWay: boolean;
   /** The calls that have created an object of the learner's own, or changed another object than the step's. */
   readonly strayCalls: readonly Call[];
@@ -27,19 +27,19 @@ export interface Progress {
 
 export interface Verdict {
   readonly calls: readonly Call[];
-  /** The line failed, and the lesson doesn't expect it to. */
+  /** Whether the line failed although the lesson doesn't expect it to. */
   readonly hasFailed: boolean;
   readonly matched: readonly GivenCall[];
   /** The line's calls that aren't in the lesson. */
   readonly unknown: readonly Call[];
   readonly slip: Slip | undefined;
-  /** It differs from a secret solution in something that the step's text names, or in its spelling. */
+  /** Set if the line differs from the step's hidden solution by a typo, or in a value that the step's text specifies. */
   readonly doubt: Slip<Call> | undefined;
-  /** It has failed or found nothing, and it looks like a secret solution's call. */
+  /** Set if the line failed or found nothing, and resembles a command of the step's hidden solution. */
   readonly nearSolution: Slip<Call> | undefined;
   /**
-   * Weak matches, used only if there is no other advice. `nearDue` names the same object as the step's next call, and `otherKind` makes a
-   * solution's change to the wrong kind.
+   * Two weak matches, used only if there is no other advice. `nearDue` is set if the line names the same object as the step's next command,
+   * and `otherKind` if it makes the solution's change to the wrong kind of object.
    */
   readonly nearDue: Slip | undefined;
   readonly otherKind: Slip<Call> | undefined;
@@ -47,7 +47,7 @@ export interface Verdict {
   readonly undoesUndo: boolean;
 }
 
-/** A signal, usually from Ctrl+C, ends a command with a code above this one. ssh's own errors have 255. */
+/** Exit codes above this mean that a signal ended the command, usually Ctrl+C. The exception is 255, which is ssh's own error. */
 const SIGNALED = 128;
 const UNIT_INACTIVE = 3;
 /** The maximum number of calls compared per line. */
@@ -59,7 +59,7 @@ export const isInterrupted = ({ exitCode }: FinishedCommand): boolean => exitCod
 export const isEmpty = (output: string): boolean => /^(?:No resources found.*|-- No entries --|CONTAINER .*|null)?$/.test(output.trim());
 export const hasRun = ({ id, line }: GivenCall, ran: Progress['ran']): boolean => ran.has(id) || ran.has(normalized(line));
 
-/** If a later command succeeds without one of these, it wasn't needed. */
+/** Whether a call only prepares for later ones. Skipping it is fine if the later command succeeds anyway. */
 const onlyPrepares = ({ program, verb }: Call): boolean =>
   ['source', 'export', 'apt-mark', 'mkdir', 'tee'].includes(program) || ['update', 'daemon-reload', 'pull'].includes(verb);
 
@@ -69,7 +69,7 @@ export const namesOf = ({ terms }: Call): string[] => [
   ...valuesOf(terms, '.metadata.name').map((name) => name.replaceAll('"', '')),
 ];
 
-/** Whether a call deletes or changes back what a slip has touched. Repeating the slip's values is no cleanup. */
+/** Whether a command that looks mistyped is really the learner undoing an earlier mistake, such as by deleting a misnamed object. */
 function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: Progress): boolean {
   const isThere = ({ host, program }: Call): boolean => host === typed.host && program === typed.program;
   const editOf = ({ terms }: Call): string[] => substitutionOf(valuesOf(terms, 'argument')[0]);
@@ -81,7 +81,7 @@ function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: 
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
 }
 
-/** A different subcommand on a different cluster machine doesn't count as a try at the step's command. */
+/** Whether both the subcommand and the cluster machine differ, in which case the line wasn't an attempt at the step's command. */
 const isUnrelated = ({ typed, expected }: Slip): boolean =>
   typed.verb !== expected.verb && new Set([typed.host, expected.host, WORKSTATION]).size === 3;
 
@@ -120,7 +120,7 @@ function expectsError(call: Call, { secret, meantToFail }: Plan, { earlier }: Pr
   return isAskedFor && ['forbidden', 'exists', 'value', 'choice'].includes(reason);
 }
 
-/** The words of one side of a difference that the other side lacks. */
+/** Returns the words in `one` that `other` lacks, ignoring leading zeros. */
 export function tokensOnlyIn(one: string, other: string): string[] {
   const plain = (word: string): string => word.replace(/^0+(?=\d)/, '');
   const others = new Set(tokensIn(other).map(plain));
@@ -155,7 +155,7 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
     const isPlace = key === 'host' || key === '--namespace' || (key === 'name' && /^(?:taint|drain|cordon)$/.test(typed.verb));
     // `kubectl run` with another name probably starts a test pod, which the solution doesn't need.
     if (key === 'name' && !isTypo && typed.verb === 'run') return false;
-    // The text may use the solution's name for another object. If a check needs the name, Found and Expected say so.
+    // Don't flag a different name in a successful command: it may be a valid choice, and a check that needs the name reports that itself.
     if (!ending.hasFailed && (key.endsWith('.name') || typed.verb === 'certificate approve')) return false;
     const mustMatch = typed.verb === 'label' || own?.value.toLowerCase() === expected.value.toLowerCase();
     if (isMisspelling(difference) && found.length === 1 && (mustMatch || ending.error.includes(`"${found[0]!}" not found`))) return true;
@@ -169,7 +169,7 @@ export const filesWrittenBy = (call: Call): string[] =>
     valuesOf(call.terms, key),
   );
 
-/** The learner has created the file that the solution passes to a flag, but has passed another. */
+/** Detects that the learner created the file that the solution passes to a flag, but then passed a different file. */
 function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { hasFailed }: Ending): Slip<Call> | undefined {
   const files = earlier.flatMap(filesWrittenBy);
   const isInput = (key: string): boolean => isFlag({ key }) && key !== '--out' && (hasFailed || key !== '--filename');
@@ -182,7 +182,7 @@ function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { has
   return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
 }
 
-/** Starting a service succeeds silently on a machine where it's already running. */
+/** Detects `systemctl start` on the wrong machine, which succeeds silently if the service is already running there. */
 function otherMachineOf(typed: Call, { secret, named }: Plan, { earlier }: Progress): Slip<Call> | undefined {
   const [unit = ''] = valuesOf(typed.terms, 'argument');
   const isOfUnit = ({ program, terms }: Call): boolean => program === 'systemctl' && valuesOf(terms, 'argument').includes(unit);
@@ -198,7 +198,7 @@ const doubtsOf = (calls: readonly Call[], plan: Plan, progress: Progress, ending
     (call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? otherMachineOf(call, plan, progress) ?? [],
   );
 
-/** The task asks for refused requests, but all of its commands are about another kind of object. */
+/** Detects a command with the same verb as every solution command, but for a different kind of object. */
 function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
   const slips = secret.map((expected) => ({
     typed,
@@ -208,18 +208,18 @@ function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
   return slips.every(({ expected, differences }) => expected.verb === typed.verb && differences.length > 0) ? slips[0] : undefined;
 }
 
-/** Whether a call that has succeeded would have had another result after `earlier`. */
+/** Whether skipping the command `earlier` may have changed the result of the successful `call`. */
 function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
   if (onlyReads(call)) {
     const isTest = call.program === 'curl' || call.verb === 'exec' || call.verb === 'auth can-i';
-    // A deletion has many forms, which don't count as the learner's own way.
+    // A test depends on any skipped change except a deletion, which the learner may have done in a form that isn't recognized.
     return (
       (isTest && earlier.verb !== 'delete') ||
       (foundNothing && namesOf(call).some((name) => earlier.terms.some(({ value }) => value === name)))
     );
   }
   const usesFile = filesWrittenBy(earlier).some((file) => call.terms.some(({ value }) => `${file}/`.startsWith(`${value}/`)));
-  // Objects can be created in any order, but a script or the work on a machine may need what comes before it.
+  // Creating objects works in any order. Order matters for a file that's used later, a script, work on a machine, or a drain.
   const isOnMachine = earlier.host !== WORKSTATION || earlier.program === 'scp';
   return usesFile || (call.program === 'sh' && earlier.verb === 'apply') || isOnMachine || earlier.verb === 'drain';
 }
@@ -233,7 +233,7 @@ function skippedBefore(
   const before = plan.given.slice(0, plan.given.indexOf(last));
   const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !isMeantToFail(call, plan));
   if (hasFailed) return open;
-  // A step may give the same test before and after its change.
+  // Report nothing as skipped if the step shows the same read twice, because the learner may be running the earlier one.
   if (onlyReads(last) && before.some(({ line }) => line === last.line)) return [];
   const lacksError = !error && last.program === 'kubectl' && isMeantToFail(last, plan);
   return open.filter((call) => !onlyPrepares(call) && (lacksError || dependsOn(last, call, foundNothing)));
@@ -241,12 +241,12 @@ function skippedBefore(
 
 function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace, earlier }: Progress): Ending {
   const error = errorOf(command.output);
-  // A pipeline or a list has the exit code of its last command, and `can-i` and `systemctl status` answer with their own.
+  // Detect a failure that the exit code hides, because a pipeline or list exits with the code of its last command.
   const isMasked =
     calls.length > 1 &&
     /^(?:error|Error|E|ssh|grep|unknown|\s*\[ERROR)\b|command not found$/.test(error) &&
     (isTypingMistake(command.output) || calls.at(-1)!.program === 'tee');
-  // A machine that shuts down ends its ssh connection, and a logout passes on the code of the command before it.
+  // Ignore the exit code of a shutdown, which drops the ssh connection, and of a logout, which returns the previous command's code.
   const isLeaving =
     calls.some(({ program, verb }) => /^(?:poweroff|shutdown|reboot|halt|exit|logout|ssh)$/.test(verb || program)) && !error;
   const isAnswer = calls.some((call) =>
@@ -254,7 +254,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
       ? /^no\b/m.test(command.output)
       : call.program === 'systemctl' && onlyReads(call) && command.exitCode === UNIT_INACTIVE,
   );
-  // curl succeeds whatever the server answers.
+  // Detect HTTP errors from the output, because curl exits with 0 whatever the status is.
   const isRefused =
     calls.some(({ program }) => program === 'curl') &&
     /"status": ?"Failure"|<title>40[04] |^404 page not found|^the cloud has \/|HTTP request to an HTTPS server/m.test(command.output) &&
@@ -273,7 +273,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
 
 function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call> | undefined {
   if (!ending.hasFailed && !(ending.foundNothing && onlyReads(call))) return undefined;
-  // While the API server is down, the solution would fail too.
+  // Don't blame the command if the API server is unreachable, because the solution would fail too.
   if (call.program === 'kubectl' && call.verb !== 'exec' && ending.reason === 'unreachable' && !hasTerm(call, '--server')) return undefined;
   const [closest] = secret.flatMap((each) => tryAt(call, each, ending) ?? []).sort((a, b) => weightOf(a) - weightOf(b));
   return closest?.differences.length === 1 ? closest : undefined;
@@ -285,7 +285,7 @@ const subjectsOf = ({ terms }: Call): string[] =>
 
 function nearDueOf(typed: Call, expected: GivenCall | undefined, ending: Ending): Slip | undefined {
   if (typed.program !== expected?.program || onlyReads(typed) !== onlyReads(expected)) return undefined;
-  // Scripts and files can be written differently with the same effect, and packages can be handled one at a time.
+  // Skip commands that may validly differ from the step's: scripts, file operations, package installs and dry runs.
   const isFree = /^(?:exec)?$/.test(typed.verb) || typed.program.startsWith('apt') || hasTerm(typed, '--dry-run', '--help');
   const isRemoval = (TAKES_BACK.test(typed.verb) && typed.verb !== expected.verb) || subjectsOf(typed).some((each) => each.endsWith('-'));
   const isLook = onlyReads(typed) && (typed.verb !== expected.verb || !(ending.hasFailed || ending.foundNothing));
@@ -296,18 +296,18 @@ function nearDueOf(typed: Call, expected: GivenCall | undefined, ending: Ending)
   return isShared && differences.length > 0 ? { typed, expected, differences, isUncertain: true } : undefined;
 }
 
-/** A change has a solution's verb and values, but no solution makes it to that kind of object. */
+/** Detects a change with the solution's verb and values, but made to the wrong kind of object. */
 function changedKindOf(typed: Call, plan: Plan): Slip<Call> | undefined {
   const hasValues = ({ terms }: Call): boolean => {
     const values = terms.filter(({ key }) => !TARGETS.includes(key) && !/^(?:program|verb|--all|--selector|--overwrite)$/.test(key));
     return values.length > 0 && values.every(({ key, value }) => valuesOf(typed.terms, key).includes(value));
   };
   const secret = plan.secret.filter((call) => call.verb === typed.verb && hasValues(call));
-  // Another kind of new object may solve the task too.
+  // Skip `create` and `expose`, because a different kind of new object may also solve the task.
   return onlyReads(typed) || /^(?:create|expose)$/.test(typed.verb) ? undefined : otherKindOf(typed, { ...plan, secret });
 }
 
-/** The call that the step asks for next. A learner may leave out those that only read or prepare. */
+/** Returns the step's next expected command. Commands that only read or prepare are passed over, because the learner may skip them. */
 function dueOf(ahead: readonly GivenCall[], calls: readonly Call[], hasFailed: boolean): GivenCall | undefined {
   const open = ahead.filter(({ isPiped }) => !isPiped);
   const tried = open.find((call) => hasFailed && calls.some(({ program, verb }) => program === call.program && verb === call.verb));
@@ -322,12 +322,12 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
   const closestTo = (call: Call): GivenCall | undefined => openFirst().sort((a, b) => distance(call, a) - distance(call, b))[0];
-  // Extra flags still match, unless the line failed and they belong to the step's most similar call.
+  // A call matches despite extra flags, unless it failed and those flags belong to a more similar command of the step.
   const passesFor = (call: Call, other: Call, closest: Call | undefined): boolean =>
     isLike(call)(other) &&
     !(ending.hasFailed && closest && call.terms.some((term) => isFlag(term) && hasTerm(closest, term.key) && !hasTerm(other, term.key)));
   const others = calls.filter((call) => {
-    // With a misspelled flag, a call would pass for a shorter one that has no such flag.
+    // Check for typos first, or a call with a misspelled flag would match a shorter command that lacks the flag.
     const closest = closestTo(call);
     const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
     const same = isMistyped ? undefined : openFirst().find((each) => passesFor(call, each, closest));
@@ -337,7 +337,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
   const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
   const mayFail = (call: Call): boolean => !call.isPiped && plan.meantToFail.some((each) => passesFor(call, each, closestTo(call)));
-  // Without its variables, etcdctl tries its default address, or doesn't use TLS.
+  // Detect a skipped `source` of etcdctl's variables, without which it tries its default address or doesn't use TLS.
   const lacksVariables =
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
   const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));
@@ -362,10 +362,10 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
     (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
   const doubt = isWanted ? otherKindOf(unknown[0]!, plan) : doubtsOf(unknown, plan, progress, ending).find(counts);
   const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
-  // The learner's own test may fail because of a gap in what they've run so far.
+  // If the learner's own test can't connect, look for skipped commands before the last step command that they ran.
   const tested = hasFailed && ending.reason === 'unreachable' ? plan.given.findLast(isDone) : undefined;
   const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped) ?? tested;
-  // Variables last from step to step.
+  // A `source` command from an earlier step doesn't count as skipped, because its variables are still set.
   const isInEffect = (call: Call): boolean => call.program === 'source' && progress.earlier.some(isLike(call)) && !lacksVariables;
   const skipped =
     last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...ending, hasFailed }) : [];

@@ -1,11 +1,14 @@
-/** Reads a command line as the programs that it calls, each with its machine. It uses the shell's parser, and runs nothing. */
+/**
+ * Parses a command line into its simple commands ("calls"), each with the machine that it runs on. It uses the shell's parser, and runs
+ * nothing.
+ */
 import { parse, type Command, type Pipeline, type Redirection, type SyntaxNode } from 'unbash';
 import { GRAMMARS, READING_PROGRAMS, READING_VERBS } from './programs.ts';
 import { corrected } from './spelling.ts';
 import { termsOf, valuesOf, type Term, type Word } from './terms.ts';
 import { leavesOf, plainArgument } from './values.ts';
 
-/** One simple command. Its range leaves out the `ssh` in front of it. */
+/** One simple command in a line. `pos` and `end` give its position, not including an `ssh HOST` prefix. */
 export interface Call {
   readonly line: string;
   readonly pos: number;
@@ -15,20 +18,20 @@ export interface Call {
   /** Its subcommands, such as `rollout undo`. */
   readonly verb: string;
   readonly terms: readonly Term[];
-  /** It reads the output of the call before it. */
+  /** Whether its input is piped from the previous command. */
   readonly isPiped: boolean;
 }
 
 interface Place {
   readonly line: string;
-  /** Where the script that is being read starts in the line. */
+  /** The position in `line` at which the script being parsed starts, such as the quoted argument of `ssh`. */
   readonly offset: number;
   readonly host: Word;
   readonly isPiped: boolean;
 }
 
 export const WORKSTATION = 'workstation';
-/** A longer line isn't read, which also bounds the work of comparing two. */
+/** The longest line that is parsed, which also bounds the cost of comparing two lines. */
 const LINE_MAX = 4_000;
 
 const isComputed = (text: string): boolean => /\$(?!HOME\b)[\w({]|`/.test(text);
@@ -72,7 +75,7 @@ function callsOfWords(words: readonly Word[], more: readonly Term[], place: Plac
   }
   if (!first) return [];
   const all = [{ ...host, key: 'host' }, ...termsOf(words), ...more];
-  // A manifest's namespace has the same effect as the flag.
+  // Treat a manifest's `metadata.namespace` as `--namespace`, because they have the same effect.
   const terms = all.flatMap((term) => {
     if (term.key !== '.metadata.namespace') return term;
     const value = term.value.replaceAll('"', '');
@@ -98,7 +101,7 @@ function callsOfCommand({ name, args, prefix, redirects, end }: Command, place: 
   return callsOfWords(words, more, place, offset + end);
 }
 
-/** `time` counts as a flag: the learner may add it, but not leave it out. */
+/** Returns a pipeline's calls. A leading `time` becomes a `--time` flag, so that adding it is harmless but omitting it is a difference. */
 function callsOfPipeline({ commands, prefixes }: Pipeline, place: Place): Call[] {
   const calls = commands.flatMap((each, at) => callsOfNode(each, at > 0 ? { ...place, isPiped: true } : place));
   const time = prefixes.find((each) => each.type === 'Time');
@@ -122,7 +125,7 @@ function callsOfScript(script: string, place: Place): Call[] {
   return tree.errors?.length ? [] : callsOfNode(tree, place);
 }
 
-/** `host` is where the line is typed. A line with a syntax error has no calls. */
+/** Parses a line typed on the machine `host` into its simple commands. Returns none if it has a syntax error. */
 export const callsOf = (line: string, host = WORKSTATION): Call[] =>
   line.length > LINE_MAX ? [] : callsOfScript(line, { line, offset: 0, host: { value: host, pos: 0, end: 0 }, isPiped: false });
 
@@ -134,7 +137,9 @@ export function hostOf(login: string | undefined): string {
 
 export const hasTerm = ({ terms }: Call, ...keys: string[]): boolean => terms.some(({ key }) => keys.includes(key));
 
-/** A request with curl or from a pod changes nothing, but it may be what a check waits for. */
+/**
+ * Whether a call may be an attempt to pass a check. That includes some reads, because a check may wait for a request from curl or a pod.
+ */
 export const isAttempt = (call: Call): boolean => !onlyReads(call) || /^(?:curl|wget|etcdctl)$/.test(call.program) || call.verb === 'exec';
 
 /** Whether a call is known to change nothing. */

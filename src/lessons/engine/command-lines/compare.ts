@@ -3,7 +3,7 @@ import { callsOf, hostOf, type Call } from './calls.ts';
 import { isTypo } from './spelling.ts';
 import { valuesOf, type Term, type Word } from './terms.ts';
 
-/** Without `typed`, something is missing. Without `expected`, something is extra. */
+/** One difference between a typed and an expected command. A missing term has no `typed`, and an extra term has no `expected`. */
 export interface Difference {
   /** The expected term's key, or else the typed one's. */
   readonly key: string;
@@ -18,11 +18,11 @@ export const isFlag = ({ key }: { readonly key: string }): boolean => /^--./.tes
 const isPositional = ({ key }: Term): boolean => /^(?:program|verb|kind|name|argument)$/.test(key);
 const fieldOf = ({ key }: Term): string => key.slice(key.lastIndexOf('.'));
 
-/** Single quotes have kept the shell from running a command substitution. */
+/** Whether the learner put `$(…)` in single quotes, so that the shell didn't expand it. */
 export const isUnexpanded = (typed: Term, expected: Term): boolean =>
   !!expected.isComputed && !typed.isComputed && typed.value.includes('$(');
 
-/** Arguments such as `a=1 b=2` and packages may come in any order. */
+/** Returns the arguments whose order matters. That excludes `a=1 b=2` pairs and package names. */
 const orderedTerms = ({ terms, program }: Call): Term[] =>
   program.startsWith('apt') ? [] : terms.filter(({ key, value }) => key === 'argument' && !value.includes('='));
 
@@ -31,9 +31,9 @@ function haveSameNamespace(typed: Call, expected: Call, current: string): boolea
   return wanted === undefined ? own === current || own === 'default' : own === wanted;
 }
 
-/** `namespace` is that of the current context. */
+/** Lists the differences between two commands. `namespace` is the current kubectl namespace, which applies if a command names none. */
 export function differencesOf(typed: Call, expected: Call, namespace = 'default'): Difference[] {
-  // A destination's value depends on its source, so swapped paths are compared as they're written.
+  // Detect a swapped source and destination first, from the raw text, because the parsed destination depends on the source's name.
   const [paths = [], wantedPaths = []] = [typed, expected].map((call) => (/^(?:mv|cp|scp)$/.test(call.program) ? orderedTerms(call) : []));
   const isOpposite = (path: Term, at: number): boolean => sourceOf(typed, path) === sourceOf(expected, wantedPaths[1 - at]!);
   if (paths.length === 2 && wantedPaths.length === 2 && paths.every(isOpposite))
@@ -54,7 +54,7 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
       ? isTypo(a.value, b.value) || (/^(?:kind|program)$/.test(a.key) && isTypo(sourceOf(typed, a), sourceOf(expected, b)))
       : (isFlag(a) && isFlag(b) && a.key.length > 4 && isTypo(a.key, b.key)) || isTypo(sourceOf(typed, a), sourceOf(expected, b));
   pair((a, b) => a.key === b.key && a.value === b.value && a.isInner === b.isInner && !isUnexpanded(a, b));
-  // A word that is left out changes the role of those after it.
+  // Pair up identical words that were parsed in different roles, as happens when an earlier word is missing.
   const moved = pair((a, b) => isPositional(a) && isPositional(b) && sourceOf(typed, a) === sourceOf(expected, b) && a.key !== b.key);
   const differences = [
     ...pair(isMisspelled).map((each) => ({ ...each, isTypo: true })),
@@ -76,12 +76,12 @@ export function differencesOf(typed: Call, expected: Call, namespace = 'default'
   return [...moved, ...swapped].map((each) => ({ ...each, key: 'order' }));
 }
 
-/** A second try, such as the coach's fix, may first remove what the first one has left. */
+/** Whether a call deletes something. A retry may start with such a call, to remove what the first attempt left behind. */
 const isRemoval = ({ verb }: Call): boolean => verb === 'delete' || verb === 'uninstall';
 /** Returns the header of a `for` loop, which isn't part of a call's terms. */
 const loopOf = ({ line }: Call): string | undefined => /\bfor \w+ in [^;\n]*/.exec(line)?.[0];
 
-/** A merge patch and a strategic one differ only in lists and directives. */
+/** Whether an added `--type` makes no difference to a patch. Merge and strategic patches differ only in lists and `$` directives. */
 const isSamePatchType = ({ key, typed, expected }: Difference, { verb, line }: Call): boolean =>
   verb === 'patch' &&
   key === '--type' &&
@@ -96,11 +96,11 @@ function startsWith(calls: readonly Call[], wanted: readonly Call[]): boolean {
   return wanted.length > 0 && !calls[wanted.length]?.isPiped && wanted.every((call, at) => isSame(calls[at], call));
 }
 
-/** Whether two lines mean the same. `login` is the line that opened the shell in which the first was typed. */
+/** Whether two lines mean the same. `login` is the command, such as `ssh worker-1`, that opened the shell in which `typed` ran. */
 export const isSameCommand = (typed: string, expected: string, login?: string): boolean =>
   typed.trim() === expected.trim() || chainedIn(typed, [expected], login).length > 0;
 
-/** Returns the positions of the `lines` that a chain such as `a && b` consists of, or none if it does anything else. */
+/** If `typed` is a chain such as `a && b` made only of the given `lines`, returns their indexes. Otherwise returns an empty list. */
 export function chainedIn(typed: string, lines: readonly string[], login?: string): number[] {
   const host = hostOf(login);
   const [calls, wanted] = [callsOf(typed, host), lines.map((line) => callsOf(line, host))];

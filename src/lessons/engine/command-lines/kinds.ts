@@ -1,6 +1,6 @@
 /** The names that kubectl accepts for the kinds of objects. */
 
-/** A short name follows its kind after a comma. */
+/** The cluster-scoped kinds, each followed by its short names after commas. */
 const CLUSTER_WIDE = `Namespace,ns Node,no PersistentVolume,pv ClusterRole ClusterRoleBinding CertificateSigningRequest,csr StorageClass,sc
   PriorityClass,pc IngressClass GatewayClass,gc RuntimeClass CustomResourceDefinition,crd,crds APIService`;
 const NAMESPACED = `Pod,po Service,svc Endpoints,ep ConfigMap,cm Secret ServiceAccount,sa Event,ev PersistentVolumeClaim,pvc Lease Role
@@ -27,7 +27,7 @@ export function resourceOf(word: string): string {
   return known?.resource ?? (KIND_NAMES.includes(pluralOf(name)) ? name : pluralOf(name));
 }
 
-/** A custom resource keeps its plural. */
+/** Returns `Deployment` for `deployments`. An unknown resource, such as a custom one, is returned unchanged. */
 export const kindOf = (resource: string): string => KINDS.find((each) => each.resource === resource)?.kind ?? resource;
 
 export const isClusterWide = (resource: string): boolean => KINDS.some((each) => each.resource === resource && each.isClusterWide);

@@ -5,27 +5,30 @@ import { GRAMMARS, PROGRAM_ALIASES, type Grammar } from './programs.ts';
 import { corrected, isTypo } from './spelling.ts';
 import { plainArgument, plainValues } from './values.ts';
 
-/** Something in a command line, with its value after quotes are removed. */
+/** A word of a command line: its position, and its value without quotes. */
 export interface Word {
   readonly value: string;
   readonly pos: number;
   readonly end: number;
-  /** The shell computes it, so its real value is unknown. */
+  /** Whether it contains a variable or substitution, so that its real value is unknown. */
   readonly isComputed?: boolean;
 }
 
 /** Two terms mean the same if their keys and values are equal. */
 export interface Term extends Word {
-  /** It's `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `overridden`, `unquoted`, `--flag`, `--`, `$VARIABLE`, `>` or a manifest's `.path`. */
+  /**
+   * The word's role: `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `overridden`, `unquoted`, `--flag`, `--`,
+   * `$VARIABLE`, `>`, or a manifest field's `.path`.
+   */
   readonly key: string;
-  /** It's part of the command after `--`. */
+  /** Whether it belongs to the inner command after `--`, as in `kubectl exec`. */
   readonly isInner?: boolean;
 }
 
 const TAKES_KIND = /^(?:get|describe|create|delete|edit|patch|expose|scale|autoscale|label|annotate|taint|top|wait|set|rollout)$/;
 const TAKES_POD = /^(?:run|logs|exec|attach|port-forward)$/;
 const TAKES_NODE = /^(?:drain|cordon|uncordon)$/;
-/** These take a list, but kubectl keeps only the last of two such flags. */
+/** Flags that take a comma-separated list, and of which kubectl uses only the last if they're repeated. */
 const LAST_WINS = /^--(?:selector|field-selector|labels|requests|limits)$/;
 /** A placeholder for the next word, used to detect whether a flag consumes it. */
 const NEXT = '\0';
@@ -47,7 +50,7 @@ function entriesOf(word: string, specs: readonly FlagSpec[] | undefined, program
   }
 }
 
-/** Splits `deployment/web`, and tells kinds and names from other arguments. */
+/** Classifies kubectl's positional words as kinds, names or other arguments. `deployment/web` becomes a kind and a name. */
 function objectTerms(verb: string, words: readonly Word[]): Term[] {
   const implied = TAKES_POD.test(verb) ? 'pods' : TAKES_NODE.test(verb) ? 'nodes' : undefined;
   const hasType = verb === 'create' && words.length > 2 && /^(?:secrets|services)$/.test(resourceOf(words[0]!.value));
@@ -73,13 +76,16 @@ function positionalTerms(words: readonly Word[], program: string, grammar: Gramm
   if (program === 'kubectl') return [...verbs, ...objectTerms(verb, words.slice(count))];
   const rest = words.slice(count).map((word) => ({ ...word, key: 'argument', value: plainArgument(word.value, program) }));
   const [from, to] = rest;
-  // A file's destination is the same with and without the file's name.
+  // Drop the file's name from a copy's destination, so that `cp a dir/a` and `cp a dir` compare as equal.
   const file = `/${from?.value.split(/[/:]/).at(-1)}`;
   if (/^(?:mv|cp|scp)$/.test(program) && to?.value.endsWith(file)) to.value = to.value.slice(0, -file.length);
   return [...verbs, ...rest];
 }
 
-/** A misspelled program or subcommand is read like the right one, so that it remains the only difference. */
+/**
+ * Parses a command's words into terms. A misspelled program or subcommand is parsed like the correct one, so the typo is the only
+ * difference.
+ */
 export function termsOf([first, ...words]: readonly Word[], isInner = false): Term[] {
   if (!first) return [];
   const name = PROGRAM_ALIASES.get(first.value) ?? first.value;

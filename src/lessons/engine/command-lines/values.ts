@@ -3,7 +3,7 @@ import { isMap, isNode, isScalar, isSeq, parseAllDocuments } from 'yaml';
 import { maybeParseQuantity } from '#apimachinery';
 import { resourceOf } from './kinds.ts';
 
-/** A scalar of a YAML document. Its range includes its key. */
+/** A scalar value in a YAML document, with its path. The range from `pos` to `end` includes its key. */
 interface Leaf {
   readonly path: string;
   readonly value: string;
@@ -27,7 +27,7 @@ function leavesBelow(node: unknown, path: string, keyPos?: number): Leaf[] {
   return [{ path, value, pos: keyPos ?? node.range[0], end: node.range[1] }];
 }
 
-/** Returns undefined unless the text is a valid YAML or JSON collection. */
+/** Flattens YAML or JSON into its scalar values. Returns undefined unless the text is a valid map or list. */
 export function leavesOf(text: string): Leaf[] | undefined {
   const documents = [...parseAllDocuments(text)];
   const isValid = documents.length > 0 && documents.every(({ errors, contents }) => errors.length === 0 && !isScalar(contents));
@@ -38,7 +38,7 @@ export function plainArgument(text: string, program: string): string {
   if (program === 'kubeadm') return text.replace(/^v(?=\d)/, '');
   if (program === 'systemctl' || program === 'journalctl') return text.replace(/\.service$/, '');
   if (program === 'sed' && /^s[/|#]/.test(text)) return text.replaceAll('\\', '').replaceAll(text[1]!, '/').replace(/\/g$/, '/');
-  // A key is taken literally, but a snapshot's file is a path.
+  // Don't normalize an etcd key as a path. A `.db` snapshot file is a real path.
   if (program === 'etcdctl' && !text.endsWith('.db')) return text;
   const isUrl = program === 'curl' || program === 'wget';
   const plain = isUrl
@@ -47,10 +47,10 @@ export function plainArgument(text: string, program: string): string {
   return plain.replace(/^(?:\.|~|\$HOME|\/home\/student)\/(?=.)/, '').replace(/(?<=.)\/$/, '');
 }
 
-/** The pattern and the replacement of a sed script, as `plainArgument` spells it. */
+/** Returns the pattern and the replacement of a sed script `s/a/b/`, which `plainArgument` must have normalized. */
 export const substitutionOf = (script = ''): string[] => /^s\/([^/]+)\/([^/]*)\/$/.exec(script)?.slice(1) ?? [];
 
-/** A list has one value for each item. */
+/** Normalizes a flag's value. A comma-separated list yields one value per item. */
 export function plainValues(flag: string, text: string, program: string): string[] {
   const leaves = /^(?:patch|overrides|data)$/.test(flag) && leavesOf(text);
   if (leaves) return [String(leaves.map(({ path, value }) => `${path}=${value}`).sort())];
