@@ -18,5 +18,5 @@ async function main(): Promise<void> {
   await endUnusedWorkers();
 }
 
-// A language's texts import this file's chunk, so a top-level await would never end.
+// Don't use a top-level await. The language chunks import this chunk, so waiting for one of them here would deadlock.
 void main();

@@ -1,9 +1,9 @@
 /** Classifies a command by its text, for example as a watch, an editor or a read-only query. */
 
-/** A command is judged by its start, which also bounds the cost of the patterns. */
+/** Only this many characters at the start of a command are examined, which bounds the cost of the patterns. */
 const JUDGED_LENGTH = 500;
 
-/** Leaves out a here-document's text and a comment. */
+/** Returns the start of a command, with continuation lines joined, and without here-document text or comments. */
 export const headOf = (command: string): string =>
   command
     .slice(0, JUDGED_LENGTH)

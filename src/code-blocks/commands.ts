@@ -11,7 +11,7 @@ interface Command {
 /** Returns the column at which a line's command starts, or undefined if it has none. */
 type FindStart = (line: string, index: number, previous: Command | undefined) => number | undefined;
 
-/** It matches `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
+/** Matches shell prompts: `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
 const PROMPT =
   /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:](?!#)\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
 /** Prompts that can also start a line of output, as with `curl -v`. */
@@ -20,7 +20,7 @@ const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(lin
 const UNLABELED = /^(|te?xt|plain(text)?|none|default|fallback)$/;
 const PRINTS_TEXT = /\b(env|printenv|cat|logs|echo|help|history)\b[^>]*$/;
 const OPENS_SHELL = /^(ssh|su|sudo (su|-[is]))\b| -(it|ti|i)\b/;
-/** More lines than these without one known program are output, such as that of `env`. */
+/** A block with more lines than this and no known program is taken for output, such as that of `env`. */
 const MAX_DOUBTFUL_LINES = 3;
 
 const isLikely = (line: string): boolean => ['known', 'likely'].includes(rate(line) ?? '');
@@ -28,7 +28,7 @@ const isLikely = (line: string): boolean => ['known', 'likely'].includes(rate(li
 function afterPrompt(whole: string): number | undefined {
   const line = whole.slice(0, RATED_LENGTH);
   const certain = PROMPT.exec(line)?.[0].length;
-  // In `./setup # first` and `/bin/sh # a shell`, the sign starts a comment.
+  // Don't mistake a path followed by a comment, as in `/bin/sh # a shell`, for a root prompt.
   if (certain && (!/^ *[~/]\S+ #/.test(line) || isLikely(line.slice(certain)))) return certain;
   const doubtful = DOUBTFUL_PROMPT.exec(line)?.[0].length;
   return doubtful && !isPowerShell(line) && isLikely(line.slice(doubtful)) ? doubtful : undefined;
@@ -69,7 +69,8 @@ function collect(lines: readonly string[], findStart: FindStart): Command[] {
 }
 
 /**
- * Once a prompt has appeared, lines without one are output. Until then, `rate` decides, with a stricter threshold after output has begun.
+ * Returns a function that finds where a line's command starts. Once a prompt has appeared, lines without one are output. Until then, it
+ * goes by how command-like a line is, and gets stricter after output has begun.
  */
 function startFinder(lines: readonly string[], isForced: boolean, isShell: boolean): FindStart {
   const lastLikely = lines.findLastIndex(isLikely);
@@ -79,7 +80,7 @@ function startFinder(lines: readonly string[], isForced: boolean, isShell: boole
     const before = previous?.text.slice(0, RATED_LENGTH) ?? '';
     const column = afterPrompt(line);
     hasPrompts ||= column !== undefined;
-    // Authors sometimes forget a prompt.
+    // Accept a kubectl or helm line without a prompt, because authors sometimes forget one.
     if (hasPrompts && /^(kubectl|helm) /.test(line) && isLikely(line) && !PRINTS_TEXT.test(before) && !before.startsWith('helm')) return 0;
     if (hasPrompts)
       return column ?? (OPENS_SHELL.test(before) || lines[previous?.line ?? -1]?.[0] === '#' ? afterRootPrompt(line) : undefined);
@@ -117,7 +118,7 @@ function startsWithCommand(lines: readonly string[], commands: readonly Command[
 }
 
 export function findCommands(lines: readonly string[], language: string, isForced: boolean): Command[] {
-  // A script is meant for a file: its `exit` or `set -e` would end the reader's shell.
+  // Don't run a script with a shebang. It's meant to be saved to a file, and its `exit` or `set -e` would end the reader's shell.
   if (!isForced && (lines[0]!.startsWith('#!') || /^(output|log|diff)$/.test(language))) return [];
   const commands = collect(lines, startFinder(lines, isForced, SHELL.test(language)));
   if (isForced && commands.length > 0) return commands;

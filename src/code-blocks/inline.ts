@@ -5,7 +5,7 @@ const LACKS_VALUE = / (-[fklnoc]|--(filename|namespace|output|selector|image)?|\
 const NEEDS_NO_OPERAND = /^(version|cluster-info|api-\w+|proxy|events|view|get-\w+|current-context|whoami|list|ls|ps|images|info|update)$/;
 const SUBCOMMAND_GROUPS = /^(repo|search|show|get|plugin|dependency|image|container|compose|addons|token|certs|upgrade|snapshot|remote)$/;
 
-/** The number of words that kubectl needs, counting its verb. */
+/** Returns how many words a kubectl command with this verb needs to be runnable, counting the verb. */
 function wordsNeeded([verb = '', object = '']: readonly string[]): number {
   if (/^(get|top|explain|logs|attach|drain|(un)?cordon|kustomize|completion)$/.test(verb)) return 2;
   if (verb === 'describe' && /[^s]s$/.test(object)) return 2;
@@ -16,7 +16,7 @@ export function isWholeCommand(command: string): boolean {
   const [name = '', ...args] = command.replace(/^sudo /, '').split(/ +/);
   if (name.startsWith('./')) return args.length > 0 || name.endsWith('.sh');
   if (rate(command) !== 'known' || args.length === 0) return false;
-  // In a sentence, these describe what a container runs.
+  // Inline `exit`, `sleep` and `while` usually describe what a container runs, so they aren't for the reader to run.
   if (/^(exit|sleep|while)$/.test(name) && !/kubectl|curl/.test(command)) return false;
   if (/^(ls|df|ps|free|uname|ss|netstat)$/.test(name) || / (--help|-h|--version)$/.test(command)) return true;
   const operands = args.filter((word, at) => !word.startsWith('-') && !/^-[no]$/.test(args[at - 1] ?? ''));

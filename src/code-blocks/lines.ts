@@ -1,4 +1,4 @@
-/** Indentation and comments, which shell and YAML write alike. */
+/** Helpers for indentation and `#` comments, which look the same in shell and YAML. */
 
 export const indentOf = (line: string): number => line.length - line.trimStart().length;
 

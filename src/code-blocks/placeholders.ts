@@ -4,7 +4,7 @@ import { contextsOf, unquotedPart } from './scanner.ts';
 const CANDIDATE =
   /<<[a-z][\w -]{0,60}>>|< [\w -]{1,60} >|\b(?:[a-z][a-z\d-]{0,60}-)?x{4,10}(?:-[xyz]{3,10})?\b|(?<= |pods?\/)[a-z][a-z\d-]{0,60}-(?:[\db-dfg]{8,10}-|(?=[a-z]*\d+[a-z]|\w*[4-9]\b)(?!\d{5}))[b-df-hj-np-tv-xz\d]{5}(?![\w./-])|(?<!<|\?P?)<\p{L}(?:[\p{L}\d_ .,*/:'|@#()-]{0,60}[\p{L}\d_*)])?>|(?<=[ =/:@])(?:\[[A-Za-z][\w /'-]{1,40}\]|\{[A-Za-z][\w-]{1,40}\})|(?<![\w$]|\$\{)[A-Z][A-Z_-]{2,60}(?![\w=])/gu;
 const NOT_PLACEHOLDERS = /^<(none|nil|pending|unknown|br ?\/?|hr|p|h\d|html|body)>$|^\[(\w-\w)+\]$/;
-/** A placeholder is judged by this many characters before it. */
+/** How many characters before a possible placeholder are examined for context. */
 const LOOK_BEHIND = 200;
 
 /** Calls `replace` with each placeholder and its context, as `contextsOf` gives it. */
@@ -15,10 +15,10 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
   function isPlaceholder(found: string, at: number): boolean {
     if (contexts[at] === '#' || NOT_PLACEHOLDERS.test(found)) return false;
     const before = command.slice(Math.max(0, at - LOOK_BEHIND), at);
-    // `sed s/<name>/web/` replaces a placeholder in a file.
+    // In `sed s/<name>/web/`, the placeholder is in the file being edited, so the reader has nothing to fill in.
     if (/\bsed\b.*\bs[/|#,@]$/.test(before)) return false;
     const isOperand = /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
-    // A generated name, such as web-4qk96, is from the author's cluster.
+    // A generated name, such as web-4qk96, is a placeholder only where a pod name is expected. It's then from the author's cluster.
     if (/^[a-z](?!.*xxx)/.test(found) && !/ (logs|exec|port-forward|attach|cp|pods?|po)[ /]/.test(before)) return false;
     if (/^(<[< ]|[a-z])/.test(found)) return isOperand && contexts[at] === '.' && !before.endsWith('=');
     if (found[0] === '<') {
@@ -28,7 +28,7 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     if (/^(YOUR[_-]|(REPLACE|CHANGE)[_-]?(ME|WITH))|[_-]HERE$/.test(found)) return true;
     if (contexts[at] !== '.') return false;
     if (!/^\w/.test(found)) return !/(jsonpath|template|--set \S+)=$/.test(before);
-    // After a pipe or `--`, such a word is the name of a variable, as in `printenv POD_NAME`.
+    // An uppercase word counts only as a client's argument. After a pipe or `--`, it's a variable name, as in `printenv POD_NAME`.
     return isOperand && /(NAME|^POD|^NAMESPACE|[_-](IP|ID|PORT))$/.test(found);
   }
 
@@ -44,7 +44,9 @@ export function placeholdersIn(command: string): string[] {
   return found;
 }
 
-/** Each value is escaped for its place. It stays one word, unless the placeholder stands for several, as `<command>` does. */
+/**
+ * Replaces placeholders with the reader's values, escaped for the shell. A value stays one word, except for a placeholder like `<command>`.
+ */
 export const fillPlaceholders = (command: string, values: ReadonlyMap<string, string>): string =>
   replacePlaceholders(command, (placeholder, context) => {
     const value = values.get(placeholder);
@@ -55,6 +57,6 @@ export const fillPlaceholders = (command: string, values: ReadonlyMap<string, st
     return /\b(command|cmd|args|arguments|options|flags)\b/i.test(placeholder) ? escaped : escaped.replace(/\s/g, '\\$&');
   });
 
-/** A synopsis shows a command's form, as in `kubectl get TYPE [-o wide] ...`. */
+/** Whether the text is a usage pattern rather than a runnable command, such as `kubectl get TYPE [-o wide] ...`. */
 export const isSynopsis = (command: string): boolean =>
   !/\becho /.test(command) && / (\[(--?[a-z]|flags\]|options\]|\.{3})|(\.{3}|…)(\s|$)|\(-[a-z])/i.test(unquotedPart(command));

@@ -14,7 +14,7 @@ const PROGRAMS = words(`ab alias awk base64 bash cat cd cfssl chmod chown clear 
   python python3 rm rmdir rsync scp sed seq sh sha256sum sleep ss ssh ssh-keygen stern su sudo swapoff tail tar tcpdump tee telnet tmux touch
   tr traceroute tree umount uname unset unzip uptime useradd usermod vi vim wc wget which whoami xargs yq zsh`);
 
-/** These names are also ordinary words, or common names of pods. */
+/** Program names that are also ordinary words or common pod names. */
 const AMBIGUOUS = words(`code command complete cut date dd exec fg file find free go head history host http id install ip java jobs less
   man more mount mysql node open read set sort source stat test time timeout top type wait watch .`);
 
@@ -26,7 +26,7 @@ const SENTENCE = /^[^|;&=]*? (the|an|is|are|was|has|have|will|your|you|this|that
 const MESSAGE = /^\S+ (version:? \D{0,2}\d|v?\d+\.\d+\.\d+( |$)|\w+: )|^\S+( \S+)? ([a-z]{3,}ed|rolled (out|back))$/;
 const ASSIGNMENTS = /^([A-Za-z_]\w*=(?!=|$)\S*( +|$))+/;
 
-/** The start of a line decides, which bounds the cost of every pattern. */
+/** Only this many characters at the start of a line are rated, which bounds the cost of every pattern. */
 export const RATED_LENGTH = 300;
 
 /** `known` starts with a known program or with shell syntax, `likely` has a command's shape, and `possible` could also be output. */

@@ -8,12 +8,12 @@ import { isSynopsis, placeholdersIn } from './placeholders.ts';
 export type Block =
   | {
       readonly kind: 'commands';
-      /** `line` counts from 0. */
+      /** The commands, each with the index of its first line in the block, from 0. */
       readonly commands: readonly { readonly text: string; readonly line: number }[];
-      /** Each appears once, as it's written: `<pod-name>`. */
+      /** The distinct placeholders in the commands, as they're written, such as `<pod-name>`. */
       readonly placeholders: readonly string[];
     }
-  /** `name` is a file name for it. */
+  /** A manifest, with a suggested file name. */
   | { readonly kind: 'manifest'; readonly name: string }
   | { readonly kind: 'text' };
 

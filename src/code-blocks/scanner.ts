@@ -21,7 +21,7 @@ export class Scanner {
     return this.#closers.length + this.#documents.length === 0 && !['\\', '|', '&&'].includes(this.#last);
   }
 
-  /** Whether spaces at the end of this line would be data. */
+  /** Whether the line is part of a here-document's body, where trailing spaces must be kept. */
   isData(line: string): boolean {
     return this.#isInDocument && line.trim() !== this.#documents[0]!.end;
   }

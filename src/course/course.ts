@@ -6,7 +6,7 @@ export type CourseFiles = Readonly<Record<string, Uint8Array>>;
 
 /** The settings from `course.yaml`, with the defaults filled in. */
 export interface CourseSettings {
-  /** The name of the course's stored cluster. It stays the same from build to build. */
+  /** The course's ID, which also names its stored cluster. It stays the same from build to build. */
   readonly id: string;
   readonly title?: string;
   /** `url` is like `https://github.com/OWNER/NAME`. `folder` is where the course's files are in it, or empty for its root. */
@@ -18,7 +18,7 @@ export interface CourseSettings {
   /** The paths of the author's lessons and tasks, in their order. */
   readonly content: readonly { readonly kind: 'lesson' | 'task'; readonly path: string }[];
   readonly builtInContent: boolean;
-  /** `tabernetes dev` sets it, and the page then shows the author's tools. */
+  /** Set by `tabernetes dev`, to make the page show the author's tools. */
   readonly isPreview?: boolean;
   /** The language tag of the author's interface texts. */
   readonly language?: string;
@@ -35,15 +35,18 @@ export type CoursePart = 'files' | 'content' | 'texts';
 
 /** The JSON in the element `#course` of a built `index.html`. */
 export interface CourseManifest extends CourseSettings {
-  /** Each part is a zip archive, because site generators convert or drop loose files. `url` is relative to the page, or a `data:` URL. */
+  /**
+   * The course's files, as one zip archive per part, because site generators convert or drop loose files. `url` is relative or a `data:`
+   * URL.
+   */
   readonly archives: Partial<Record<CoursePart, { readonly url: string; readonly hash: string }>>;
 }
 
 export interface AuthorCourse extends CourseSettings {
-  /** Changes whenever the `files` part does. */
+  /** A hash of the files that go into the home directory. */
   readonly filesHash: string;
-  /** A part that the course lacks has no files. */
+  /** Returns the files of one part of the course, or none if the course lacks that part. */
   read(part: CoursePart): Promise<CourseFiles>;
-  /** Returns the `files` part as a zip archive. A page offers it so that the workstation's worker does the unpacking. */
+  /** Returns the home directory's files still zipped, so that the workstation's worker can unpack them instead of the page. */
   readonly zippedFiles?: () => Promise<Uint8Array>;
 }

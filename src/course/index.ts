@@ -1,2 +1,2 @@
-/** An author's course, as the build, the page and the checker share it. */
+/** The types of an author's course, shared by the build, the page and `tabernetes check`. They're all in course.ts. */
 export type { AuthorCourse, CourseFiles, CourseManifest, CoursePart, CourseSettings } from './course.ts';

@@ -1,6 +1,6 @@
 /**
- * Marks the elements that would stay hidden behind the dock even after scrolling, such as fixed sidebars. `page.css` has a fix for each
- * mark. Elements are found by their layout, so no theme needs its own rules.
+ * Marks the site's elements that the lab's bottom panel (the dock) would hide even after scrolling, such as fixed sidebars. `page.css` has
+ * a fix for each mark. Elements are found by their layout, so no theme needs its own rules.
  */
 
 const MARK = 'data-tabernetes-clear';
@@ -25,7 +25,7 @@ function findMarks(element: Element, dockTop: number, isInPinned: boolean, marks
   } else if (element.querySelector('a[href]')) marks.set(element, 'overflow');
 }
 
-/** Marks stay until the dock closes. Once its CSS fix applies, an element would no longer be detected as covered. */
+/** Marks the covered elements. Marks stay until the dock closes, because an element that has been fixed no longer looks covered. */
 export function keepClear(dockHeight: number): void {
   if (dockHeight === 0) return document.querySelectorAll(`[${MARK}]`).forEach((element) => element.removeAttribute(MARK));
   const { body } = document;

@@ -1,4 +1,4 @@
-/** The button and the state that one block or piece of inline code gets. */
+/** The Run button and status text that `live.js` adds to one code block or piece of inline code. */
 import { fillPlaceholders, type Block } from '#code-blocks';
 import { siteBackground, siteTheme, type TerminalRun } from '#lab/embedding';
 import type { Dock } from './dock.ts';
@@ -29,7 +29,7 @@ export class Control {
   readonly #options: ControlOptions;
   readonly #fields: readonly Field[];
   readonly #status = create('span', { role: 'status' });
-  // The second click of a double click would stop what the first has started.
+  // Ignore the second click of a double click, which would stop the command that the first one started.
   readonly #button = createButton(({ detail }) => detail < 2 && this.#activate());
   readonly #jump = createButton(() => this.#options.dock.show(this.#button, true), 'jump');
   readonly #bar = create('span', { className: 'bar' }, this.#status, this.#button, this.#jump);
@@ -96,10 +96,10 @@ export class Control {
       this.#render();
       this.#options.onResize();
     };
-    // Some themes move the focus when a code block is clicked or a key is pressed.
+    // Keep these events from the site, because some themes move the focus when a code block is clicked or a key is pressed.
     input.onclick = input.onkeypress = input.onkeyup = (event: Event) => event.stopPropagation();
     input.onkeydown = (event) => {
-      // Sites have shortcuts such as / and n, and can't see that an input has the focus.
+      // Keep the key from the site's shortcuts, such as / and n. The site can't see that an input in a shadow root has the focus.
       event.stopPropagation();
       if (event.key === 'Enter' && event.isTrusted && !event.isComposing && !this.#isBusy) this.#activate();
     };

@@ -1,4 +1,4 @@
-/** Keeps one control on each piece of the page's code that needs one, while the page changes. */
+/** Adds and removes the Run buttons as the page's code blocks change. */
 import { markerIn, readBlock } from '#code-blocks';
 import { Control, type ControlOptions } from './control.ts';
 import { readAppearance } from './appearance.ts';
@@ -18,10 +18,10 @@ function createControl(code: HTMLElement, text: string, shared: Shared): Control
 /** Returns a function that brings the controls up to date. */
 export function trackControls(shared: Shared): () => void {
   const known = new Map<HTMLElement, { readonly text: string; readonly control: Control | undefined }>();
-  // A block in a closed tab gets its size when the tab opens.
+  // Observe sizes, because a block in a hidden tab gets its size only when the tab opens.
   const sizes = new ResizeObserver(shared.onResize);
   return () => {
-    // Routers that cache pages as clones lose the shadow roots.
+    // Unwrap the hosts that have lost their shadow roots, as happens when a router restores a page from a clone.
     for (const host of document.querySelectorAll('tabernetes-control,tabernetes-field'))
       if (!host.shadowRoot) host.replaceWith(...host.childNodes);
     for (const [code, { text, control }] of known) {

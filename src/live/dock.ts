@@ -1,4 +1,4 @@
-/** The frame at the bottom of the page: its start, size and failures. The lab draws everything inside it. */
+/** The dock: the lab's iframe at the bottom of a course page. This file starts and sizes it, and shows load failures. */
 import { isEnvelope, type DockSize, type TerminalRun } from '#lab/embedding';
 import { keepClear } from './clearance.ts';
 import { create, createButton, createHost, createSheet, setText, setVariables } from './elements.ts';
@@ -8,10 +8,13 @@ import type { Texts } from './texts.ts';
 
 const HEIGHTS = { closed: 0, collapsed: 38, narrow: 44, normal: 224 } as const;
 const TALL_SHARE = 0.65;
-/** Browsers fire no error event for a frame, so a timeout is the only sign of failure. A lab that responds later still opens. */
+/**
+ * How long to wait for the lab's `hello` before showing an error, because iframes have no error event. A later response still opens the
+ * lab.
+ */
 const HELLO_LIMIT_MS = 20_000;
 
-/** Without storage, the dock opens at the first click on each page. */
+/** Calls `use` with sessionStorage, or returns undefined if that's blocked. The dock then doesn't reopen by itself on the next page. */
 function withStorage<Result>(use: (storage: Storage) => Result): Result | undefined {
   try {
     return use(sessionStorage);
@@ -27,7 +30,7 @@ export class Dock {
   readonly #texts: Texts;
   readonly #host: HTMLElement;
   readonly #narrow = matchMedia('(width < 900px), (height < 480px)');
-  /** Routers replace the attributes of the root element, so its variables are in a style sheet. */
+  /** Holds the dock's CSS variables for `:root`. An inline style wouldn't do, because routers replace the root element's attributes. */
   readonly #pageSheet = createSheet('');
   readonly #message = create('span', { role: 'alert' });
   readonly #retry = createButton(() => this.#load());
@@ -49,7 +52,7 @@ export class Dock {
     addEventListener('message', (event) => this.#receive(event));
   }
 
-  /** Opens the dock as the tab's previous page left it. On a phone it stays collapsed, because it would hide the new page. */
+  /** Reopens the dock at the size that it had on this tab's previous page. On a phone it stays collapsed, or it would hide the new page. */
   restore(): void {
     const stored = withStorage((storage) => storage.getItem(this.#storageKey));
     const size = (['collapsed', 'normal', 'tall'] as const).find((each) => each === stored);
@@ -67,7 +70,7 @@ export class Dock {
     this.update();
   }
 
-  /** The focus later returns to `opener`. */
+  /** Opens the dock. When it's left, the keyboard focus returns to `opener`. */
   show(opener: HTMLElement, takesFocus: boolean): void {
     this.#opener = opener;
     if (this.#size !== 'tall') this.#resize('normal');
@@ -140,11 +143,11 @@ export class Dock {
     const src = `${this.#url.href}?dock&${new URLSearchParams({ theme: readAppearance().theme, lang: this.#texts.language() })}`;
     const frame = (this.#frame = create('iframe', { src, title: this.#texts.get('lab'), allow: 'clipboard-write; fullscreen' }));
     const fail = (): void => this.#showNotice('notLoaded', this.#url.href);
-    // On the page's own origin, an error page can be recognized at once.
+    // If the lab is on the page's own origin, detect an error page at once instead of waiting for the timeout.
     frame.onload = () => this.#url.origin === origin && !frame.contentDocument?.getElementById('page') && fail();
     this.link.reset();
     this.#host.replaceChildren(frame);
-    // Outside the body, the frame survives a router that replaces the body.
+    // Append outside the body, so that the frame survives a router that replaces the body.
     if (!this.#host.isConnected) document.documentElement.append(this.#host);
     this.#showNotice('loading');
     this.#timer = setTimeout(fail, HELLO_LIMIT_MS);
@@ -160,7 +163,10 @@ export class Dock {
     setText(this.#close, this.#texts.get('close'));
   }
 
-  /** The first call shows whether the lab accepts this origin. The lab says hello again after a reload or a takeover. */
+  /**
+   * Makes a first call, whose reply shows whether the lab accepts this origin. It runs on every `hello`, including after a reload or
+   * takeover.
+   */
   #greet(): void {
     const onReply = ({ result, error }: Reply): void => {
       if (error) this.#showNotice('refused', error);

@@ -10,7 +10,7 @@ export function create<Tag extends keyof HTMLElementTagNameMap>(
   return element;
 }
 
-/** A site's script can't press the button, and the site doesn't see the click. */
+/** Creates a button that ignores clicks from scripts, and hides its clicks from the site's listeners. */
 export function createButton(onClick: (event: MouseEvent) => void, className = ''): HTMLButtonElement {
   function onclick(event: MouseEvent): void {
     event.stopPropagation();
@@ -19,7 +19,9 @@ export function createButton(onClick: (event: MouseEvent) => void, className = '
   return create('button', { type: 'button', className, onclick });
 }
 
-/** A shadow root keeps the site's styles out, and its texts out of what the site copies or searches. */
+/**
+ * Creates an element with a shadow root, which keeps the site's styles out, and hides its text from the site's copy and search features.
+ */
 export function createHost(name: string, sheet: CSSStyleSheet, ...children: Node[]): HTMLElement {
   const host = document.createElement(name);
   const root = host.attachShadow({ mode: 'open' });
@@ -34,7 +36,7 @@ export function createSheet(css: string): CSSStyleSheet {
   return sheet;
 }
 
-/** Setting the same text again would make a screen reader repeat it. */
+/** Sets the text only if it differs, because setting the same text again would make a screen reader repeat it. */
 export function setText(element: Element, text: string): void {
   if (element.textContent !== text) element.textContent = text;
 }

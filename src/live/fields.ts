@@ -25,7 +25,7 @@ function replaceText(code: Element, start: number, end: number, host: Element): 
   }
 }
 
-/** Each placeholder gets one field, at its first place from `firstLine` on. */
+/** Replaces the first occurrence of each placeholder, from `firstLine` on, with an input field. */
 export function addFields(code: Element, placeholders: readonly string[], firstLine: number, sheet: CSSStyleSheet): Field[] {
   let text = textOf(codeParts(code)).replaceAll('\u00a0', ' ');
   const from = text.split('\n', firstLine).join('\n').length;
@@ -36,7 +36,7 @@ export function addFields(code: Element, placeholders: readonly string[], firstL
     const start = text.indexOf(placeholder, from);
     if (start < 0) code.append(host);
     else replaceText(code, start, start + placeholder.length, host);
-    // A later placeholder, such as POD_NAME, must not be found inside <POD_NAME>.
+    // Blank this placeholder out, so that a later one, such as POD_NAME, isn't found inside <POD_NAME>.
     if (/^\W/.test(placeholder)) text = text.replaceAll(placeholder, ' '.repeat(placeholder.length));
     return { placeholder, input, host };
   });

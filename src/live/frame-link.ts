@@ -1,7 +1,7 @@
-/** The page's end of the embedding protocol. Calls wait, in their order, until the lab has accepted the page. */
+/** The course page's end of the embedding protocol. Calls are queued until the lab has accepted the page's origin. */
 import { PROTOCOL, type TerminalRun } from '#lab/embedding';
 
-/** A call that was abandoned has neither field. */
+/** The response to a call. It has neither field if the call was abandoned because the frame reloaded. */
 export interface Reply {
   readonly result?: unknown;
   readonly error?: string;
@@ -38,7 +38,7 @@ export class FrameLink {
     return call;
   }
 
-  /** Returns a function that stops the commands, or takes them out of the queue. */
+  /** Runs commands in the lab's terminal. Returns a function that stops them, or removes them from the queue. */
   run(commands: readonly string[], onState: (state: TerminalRun['state'], error?: string) => void): () => void {
     const id = `block-${++this.#lastId}`;
     const update: typeof onState = (state, error) => {
@@ -47,7 +47,8 @@ export class FrameLink {
     };
     this.#runs.set(id, update);
     update('queued');
-    // The call's result looks the same for a stopped run and one without an exit code, so the final state comes from the last event.
+    // Use the reply only to detect an error or an abandoned call. The final state comes from events, because the result can't tell a
+    // stopped run from one without an exit code.
     const call = this.call(
       'terminal.run',
       [commands, { id }],
@@ -66,7 +67,7 @@ export class FrameLink {
     this.#runs.get(id)?.(state);
   }
 
-  /** The calls that `configure` makes go ahead of those that are waiting. */
+  /** Sends the queued calls, after any calls that `configure` makes. */
   open(configure: () => void): void {
     this.isOpen = true;
     configure();
@@ -74,7 +75,7 @@ export class FrameLink {
     this.#waiting.clear();
   }
 
-  /** Abandons the calls that a former page of the frame received. They aren't repeated, because they may have run. */
+  /** Abandons the calls that were sent before the frame reloaded. They aren't repeated, because they may have run. */
   reset(): void {
     this.isOpen = false;
     for (const id of this.#sent.keys()) this.receiveReply(id, {});

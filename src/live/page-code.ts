@@ -1,7 +1,7 @@
 /** Reads code out of the markup that site generators make: its text, language and file name, and the author's marker. */
 import { fileNameNear, markerIn } from '#code-blocks';
 
-/** Line numbers, annotations and buttons. */
+/** Selects the parts of a code block that aren't code: line numbers, annotations and buttons. */
 const NOT_CODE = 'button,.linenos,.lineno,.ln,.line-number,.line-numbers-rows,.md-annotation,.conum,.conum+b,[style*="user-select"]';
 const WRAPPER = /highlight|chroma|language-|code-?block|literal-block|sourceCode/i;
 const TITLE = '.filename,.caption-text,figcaption,[class*=title i]';
@@ -12,7 +12,7 @@ export const findCode = (): HTMLElement[] =>
     (element) => !element.querySelector('pre') && !element.closest('a[href],button,summary,label,nav,h1,h2,h3,h4,h5,h6,[contenteditable]'),
   );
 
-/** Lists the text nodes of the code, and the line breaks that only its markup has. */
+/** Lists the code's text nodes, with a newline wherever the markup implies one, as for `<br>` or a `<div>` per line. */
 export function codeParts(element: Element): (Text | '\n')[] {
   const parts: (Text | '\n')[] = [];
   function visit(node: Node): void {
@@ -28,14 +28,14 @@ export function codeParts(element: Element): (Text | '\n')[] {
 export const textOf = (parts: readonly (Text | string)[]): string =>
   parts.map((part) => (part instanceof Text ? part.data : part)).join('');
 
-/** The code together with its line numbers, which may be in the neighboring cell of a table. */
+/** Returns the element that holds both the code and its line numbers, which may be in a neighboring table cell. */
 export function boxOf(code: HTMLElement): HTMLElement {
   const numbers = code.matches('pre') && code.closest('td')?.previousElementSibling?.querySelector('pre');
   const table = numbers && !/[^\d\s]/.test(numbers.textContent) && code.closest('table');
   return table ? (table.closest('pre') ?? table) : code;
 }
 
-/** The elements that belong to this block alone, from the inside out. */
+/** Returns the code element and the wrappers around it that hold nothing but this block, innermost first. */
 export function wrappersOf(code: HTMLElement): Element[] {
   const wrappers = [code.querySelector('code') ?? code, code, boxOf(code)];
   for (let at = wrappers[2]!.parentElement; at && WRAPPER.test(at.className) && !at.querySelector(':scope>p'); at = at.parentElement)
@@ -66,7 +66,7 @@ export function fileNameOf(code: HTMLElement): string | undefined {
   const block = wrappersOf(code).at(-1)!;
   const contentOf = (element?: Element | null): string => (element ? textOf(codeParts(element.querySelector('pre code') ?? element)) : '');
   const title = [...block.querySelectorAll(TITLE)].find((element) => !code.contains(element)) ?? tabLabel(block);
-  // A block may be the last thing in a disclosure or a list item.
+  // Look past the parent too, because a block may be the last child of a `<details>` or a list item.
   const next = block.nextElementSibling ?? block.parentElement!.nextElementSibling;
   return fileNameNear({
     title: block.getAttribute('title') ?? title?.textContent,

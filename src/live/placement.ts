@@ -1,10 +1,12 @@
-/** Finds the place for a block's bar: beside the first lines if neither code nor a button of the site is there, and otherwise below. */
+/**
+ * Decides where a code block's button bar goes: beside the first lines if that covers neither code nor the site's buttons, or else below.
+ */
 import { boxOf, codeParts, wrappersOf } from './page-code.ts';
 
 const BAR_HEIGHT = 38;
-/** Reserves room for the status text, so that a click doesn't move the bar. */
+/** The width to reserve for the button bar, including its status text, so that a click doesn't move the bar. */
 const MIN_BAR_WIDTH = 230;
-/** A copy button may have no size until the pointer is over its block. */
+/** The assumed width of the site's copy button, which may have no size until the pointer is over its block. */
 const COPY_BUTTON_WIDTH = 48;
 
 /** Returns the bar's offsets from the top right corner of `host`, or undefined if it has to go below the code. */

@@ -8,23 +8,25 @@ import shadowCss from './shadow.css?inline';
 import { createTexts, type CourseTexts } from './texts.ts';
 
 const REFRESH_DELAY_MS = 50;
-/** If a site's own script fails, the buttons still appear after this time. */
+/** The longest wait for the site's framework to hydrate. If the site's own script fails, the buttons still appear after this time. */
 const HYDRATION_LIMIT_MS = 20_000;
 
-/** Vue and React compare the page with what they would render, so nothing may be added until they have. */
+/** Whether Vue or React has yet to hydrate the page. Adding elements before that would cause a mismatch with what they render. */
 function isHydrating(): boolean {
   const vueRoot = document.querySelector(':root:has(meta[name=generator]:is([content^=VitePress],[content^="VuePress 2"])) #app,#__nuxt');
   const waitsForVue = vueRoot !== null && !('__vue_app__' in vueRoot) && document.querySelector('script[type=module]') !== null;
   return waitsForVue || document.documentElement.dataset['hasHydrated'] === 'false';
 }
 
-/** Despite `user-select`, browsers copy an input's value and the line breaks around a button. So hide both until the next paint. */
+/**
+ * Hides the inputs and inline buttons until the next paint. Despite `user-select`, browsers would copy their values and extra line breaks.
+ */
 function hideWhileCopying(sheet: CSSStyleSheet): void {
   const index = sheet.insertRule('input:not(:focus),:host([data-place=inline]) .bar{display:none!important}');
   requestAnimationFrame(() => sheet.deleteRule(index));
 }
 
-/** In a course, localhost means the reader's workstation. */
+/** Opens a clicked localhost link in the lab's browser, because in a course, localhost means the simulated workstation. */
 function browseInLab(event: MouseEvent, dock: Dock): void {
   const link = (event.target as Element).closest?.('a');
   if (!event.isTrusted || !link || link.origin === origin || !/^https?:..(localhost|127\.0\.0\.1)[:/]/.test(link.href)) return;
@@ -65,14 +67,14 @@ function enhancePage(scriptUrl: string, course: CourseTexts): void {
   addEventListener('resize', schedule);
   addEventListener('copy', () => hideWhileCopying(sheet), true);
   addEventListener('toggle', schedule, true);
-  // A page in the back/forward cache must not keep the cluster, which the next page needs.
+  // Unload the dock when the page enters the back/forward cache, so that the next page can open the cluster.
   addEventListener('pagehide', ({ persisted }) => persisted && dock.unload());
   addEventListener('pageshow', ({ persisted }) => persisted && dock.restore());
   refresh();
   dock.restore();
 }
 
-/** Only the first call in a page has an effect, because some routers run a page's scripts again. */
+/** Starts `live.js`. Only the first call in a page has an effect, because some routers run a page's scripts again. */
 export function startLive(scriptUrl: string, course: CourseTexts): void {
   if (customElements.get('tabernetes-dock')) return;
   customElements.define('tabernetes-dock', class extends HTMLElement {});

@@ -24,7 +24,7 @@ export const LIVE_TEXTS = {
 
 type TextKey = keyof typeof LIVE_TEXTS;
 
-/** The last line of the built script. `tabernetes build` replaces it. */
+/** A course's own translations. `tabernetes build` writes them into the last line of the built script. */
 export interface CourseTexts {
   readonly language?: string;
   /** The translations by primary language tag. */
@@ -38,7 +38,7 @@ export interface Texts {
 
 const primaryTag = (language: string): string => language.toLowerCase().split(/[-_]/)[0]!;
 
-/** The page's language decides. If there are no texts in it, the course's language does. */
+/** Returns the texts in the page's language, or in the course's language if there are none for the page's. */
 export function createTexts(course: CourseTexts, pageLanguage: () => string): Texts {
   function language(): string {
     const own = course.language ?? 'en';

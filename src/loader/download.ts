@@ -4,10 +4,13 @@
 const SILENCE_LIMITS_MS = [5_000, 10_000, 20_000] as const;
 const RETRY_AFTER_MS = 300;
 
-/** Data for any download restarts all time limits, because a request may be waiting for a connection that another one is using. */
+/**
+ * The functions that restart each download's idle timeout. Data for any download restarts all, because they may be queued for one
+ * connection.
+ */
 const restarts = new Set<() => void>();
 
-/** The page recognizes this message (src/ui/components/missing-files.ts). */
+/** Creates the error for a failed download. Keep its message, which src/ui/components/missing-files.ts matches. */
 export const missingFile = (url: string, cause?: unknown): Error => new Error(`the file ${url} could not be loaded`, { cause });
 
 async function fetchWhole(url: string, init: RequestInit, limitMs: number): Promise<Response> {
@@ -21,7 +24,7 @@ async function fetchWhole(url: string, init: RequestInit, limitMs: number): Prom
   restart();
   try {
     const response = await fetch(url, { ...init, signal: silence.signal });
-    // Reading a clone to its end leaves the whole body in the original.
+    // Read a clone to watch the progress. The original response keeps its whole body for the caller.
     const reader = response.clone().body?.getReader();
     while (reader && !(await reader.read()).done) if (response.ok) for (const each of restarts) each();
     return response;
@@ -36,7 +39,7 @@ async function fetchUntil(url: string, init: RequestInit, isFinal: (response: Re
   for (const [attempt, limitMs] of SILENCE_LIMITS_MS.entries()) {
     if (attempt > 0) await new Promise((resolve) => setTimeout(resolve, attempt * RETRY_AFTER_MS));
     try {
-      // The browser's cache may hold the failure, or make this request wait for one that has stalled.
+      // Bypass the cache on a retry, because it may hold the failure, or make this request wait for the stalled one.
       const response = await fetchWhole(url, attempt > 0 ? { ...init, cache: 'reload' } : init, limitMs);
       if (isFinal(response)) return response;
       cause = `HTTP ${response.status}`;
@@ -47,7 +50,9 @@ async function fetchUntil(url: string, init: RequestInit, isFinal: (response: Re
   throw missingFile(url, cause);
 }
 
-/** Resolves when the whole body has arrived. Some hosts answer for a missing file with their start page, which counts as a failure. */
+/**
+ * Downloads a whole file. An unexpected HTML response counts as a failure, because some hosts serve their start page for a missing file.
+ */
 export const download = (url: string, init: RequestInit = {}): Promise<Response> =>
   fetchUntil(url, init, ({ ok, headers }) => ok && (/\.html?$/.test(url) || !headers.get('content-type')?.includes('text/html')));
 

@@ -1,12 +1,12 @@
 /**
- * Stands in for `import()` in built code (scripts/lazy-imports.mjs).
+ * Replaces `import()` in the built code (scripts/lazy-imports.mjs), to add retries.
  *
- * A browser never repeats an import that has stalled, and an older one also remembers a failure. Such a module is imported under
- * another URL. Every module that imports it then needs that URL in its text, and so comes from a blob.
+ * A browser never repeats a stalled import, and older ones also cache a failure, so a retry needs a new URL. Every module that imports the
+ * retried one must then use that URL, so its text is rewritten and loaded from a blob.
  */
 import { succeedsWithin, supervise } from './supervise.ts';
 
-/** Lists each file as modules name it, with the indexes of the earlier files that it imports. */
+/** The built files. Each entry has a file's import path, followed by the indexes of the earlier entries that it imports. */
 export type Manifest = readonly (readonly [path: string, ...imports: number[]])[];
 
 interface LoaderOptions {
@@ -16,11 +16,11 @@ interface LoaderOptions {
   readonly importFile: (url: string) => Promise<unknown>;
   readonly downloadText: (url: string) => Promise<string>;
   readonly loadStyle?: (url: string) => Promise<void>;
-  /** Every module comes from a blob. */
+  /** Set in a sandboxed frame, where every module has to be loaded from a blob. */
   readonly isSandboxed?: boolean;
 }
 
-/** The URL is never revoked, because a module or a worker can need it at any time. */
+/** Returns a blob URL for a script. It's never revoked, because a module or a worker can need it at any time. */
 export const scriptBlob = (...pieces: string[]): string => URL.createObjectURL(new Blob(pieces, { type: 'text/javascript' }));
 
 export function moduleLoader(options: LoaderOptions): (path: string) => Promise<unknown> {
@@ -36,7 +36,7 @@ export function moduleLoader(options: LoaderOptions): (path: string) => Promise<
     const imports = importsByPath.get(path) ?? [];
     let downloading: Promise<string> | undefined;
     const text = (): Promise<string> => (downloading ??= downloadText(url));
-    // All imports start at once. The browser would find them one level at a time.
+    // Start loading all dependencies at once. The browser would discover them one level at a time.
     const [urls, isImported] = await Promise.all([
       Promise.all(imports.map(locate)),
       isSandboxed ? text().then(() => false) : supervise(importFile(url), text),
@@ -52,7 +52,7 @@ export function moduleLoader(options: LoaderOptions): (path: string) => Promise<
     return blob;
   }
 
-  /** Resolves to the one URL under which all importers get this module. */
+  /** Loads a module once, and resolves to the URL that all importers must use for it. */
   function locate(path: string): Promise<string> {
     const locating = located.get(path) ?? load(path);
     located.set(path, locating);

@@ -3,17 +3,20 @@ import { UNVERSIONED } from '#releases';
 
 /** A cluster's version, topology and settings. */
 export interface ClusterSpec {
-  /** The cluster is created with this minor version, such as `'1.34'`. An upgrade doesn't change it. */
+  /** The Kubernetes minor version that the cluster is created with, such as `'1.34'`. Upgrading the cluster doesn't change this field. */
   readonly kubernetesVersion: string;
-  /** Commands, flags and APIs that were removed after 1.33 still work, with a warning. The page sets it when it picks the version. */
+  /**
+   * Keeps commands, flags and APIs that were removed after 1.33 working, with a warning. It's set when the lab, not the user, picks the
+   * version.
+   */
   readonly keepsRemoved?: boolean;
   readonly topology: 'stacked' | 'external';
-  /** With 0, the lab builds no cluster and has only its `hosts` and the workstation. */
+  /** The number of control plane nodes. With 0, the lab builds no cluster, and has only the blank `hosts` and the workstation. */
   readonly controlPlanes: number;
   readonly workers: number;
   /** The names of blank machines, which have only a shell, ssh, systemd and apt. */
   readonly hosts?: readonly string[];
-  /** External topology only. */
+  /** The number of etcd hosts. It applies only to the external topology. */
   readonly etcdMembers: number;
   readonly addons: readonly string[];
   readonly proxyMode: 'iptables' | 'ipvs' | 'nftables';

@@ -14,13 +14,13 @@ export interface PlannedMachine {
   readonly address: string;
   readonly zone: string;
   /**
-   * Whether it runs in the simulated cloud. Use this instead of the spec, because a stored cluster may name a provider that it was built
-   * without.
+   * Whether the machine runs in the simulated cloud. Use this instead of the spec, which in an old stored cluster may name an unused
+   * provider.
    */
   readonly isInCloud?: true;
-  /** Added to the running cluster, which it joins at its first boot. */
+  /** Set if the machine was added to a running cluster, which it joins at its first boot. */
   readonly joins?: true;
-  /** `kubeadm join …`, for machines of the cluster that join. */
+  /** The `kubeadm join` command that an added node runs at its first boot. */
   readonly joinCommand?: string;
 }
 
@@ -53,7 +53,7 @@ export interface AddedMachine {
 }
 
 const FIRST_ADDRESS = { 'control-plane': 11, etcd: 31, worker: 41, host: 101 } as const;
-/** The addresses above this one are free for virtual IPs. */
+/** The highest last octet for a machine's address. Higher ones are reserved for virtual IPs. */
 const LAST_ADDRESS = 199;
 
 /** Returns the reason that a machine can't be added, or undefined if it can. */

@@ -6,7 +6,10 @@ export type SpecParameter =
   | { readonly type: 'choice'; readonly choices: readonly string[] }
   | { readonly type: 'number'; readonly least: number; readonly most: number };
 
-/** Keep this order: the page stores a choice under a key that lists the parsed fields. */
+/**
+ * The parameters and their types. Don't reorder them: the page stores the user's choice of cluster under a key that lists them in this
+ * order.
+ */
 export const SPEC_PARAMETERS: { readonly [Field in keyof ClusterSpec]?: SpecParameter } = {
   hosts: { type: 'list' },
   topology: { type: 'choice', choices: ['stacked', 'external'] },

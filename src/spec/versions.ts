@@ -10,11 +10,11 @@ import { FIRST_CLUSTER, type ClusterSpec } from './cluster-spec.ts';
 
 type Spec = Partial<ClusterSpec>;
 
-/** Gives a spec without a version the current release. */
+/** Sets the current Kubernetes release on a spec that has no version. */
 export const withCurrentVersion = (spec: Spec): Spec =>
   spec.kubernetesVersion ? spec : { ...spec, kubernetesVersion: CURRENT, keepsRemoved: true };
 
-/** Gives a spec without a version the course's, or else the current release. */
+/** Sets the course's Kubernetes version, or else the current release, on a spec that has no version. */
 export const withCourseVersion = (spec: Spec, { cluster }: { readonly cluster: Spec }): Spec =>
   withCurrentVersion({ ...spec, kubernetesVersion: spec.kubernetesVersion ?? cluster.kubernetesVersion });
 
@@ -32,7 +32,7 @@ export const withStoredVersion = (stored: ClusterSpec): ClusterSpec => ({
 export const matchesVersion = (stored: ClusterSpec, kubernetesVersion: string | undefined): boolean =>
   kubernetesVersion === undefined || kubernetesVersion === stored.kubernetesVersion;
 
-/** Returns the version that a lesson's or task's file names, if its cluster runs another one. */
+/** Returns the Kubernetes version that a lesson's or task's file asks for, but only if its cluster is running a different one. */
 export const neededVersion = (written: Spec, actual: Spec): string | undefined =>
   written.keepsRemoved || written.kubernetesVersion === actual.kubernetesVersion ? undefined : written.kubernetesVersion;
 
@@ -63,8 +63,8 @@ export function pageSpec({ spec, courseVersion }: UrlSpec, courseCluster: Spec |
 }
 
 /**
- * Tracks whether the caller of an open lab named its version. That isn't stored: a link that names the version makes a stored cluster
- * strict only until the page closes.
+ * Tracks whether the caller of an open lab chose its Kubernetes version explicitly. The choice isn't stored, so a link with a version turns
+ * off a stored cluster's `keepsRemoved` only until the page closes.
  */
 export class VersionChoice {
   #isNamed: boolean;
@@ -73,7 +73,7 @@ export class VersionChoice {
 
   constructor(requested: Spec = {}, courseCluster?: Spec) {
     this.#isNamed = requested.kubernetesVersion !== undefined && !requested.keepsRemoved;
-    // A course's version applies only to its new clusters.
+    // A version that comes from the course doesn't override a stored cluster. It applies only to new clusters.
     this.#overridesStored = this.#isNamed && requested.kubernetesVersion !== courseCluster?.kubernetesVersion;
   }
 
@@ -88,7 +88,7 @@ export class VersionChoice {
     return this.#overridesStored && stored.keepsRemoved ? { ...stored, keepsRemoved: false } : stored;
   }
 
-  /** Whether the stored cluster's version is only a default. */
+  /** Whether the cluster's Kubernetes version is only a default, rather than one that somebody chose. */
   isUnversioned(stored: ClusterSpec): boolean {
     const { keepsRemoved, kubernetesVersion } = this.effectiveSpec(stored);
     return keepsRemoved || (kubernetesVersion === UNVERSIONED && !this.#isNamed);

@@ -7,7 +7,7 @@ const host = () => import('#host/browser').then(({ claimCluster, peekVersion, va
 
 export const claim = async (name: string): Promise<Ownership> => (await host()).claimCluster(name);
 
-/** Each call has its own connection. Writes take turns, so that one that is repeated after a lost connection can't undo a later one. */
+/** Wraps a store so that each call opens its own connection. Writes are serialized, so that a retried write can't overwrite a later one. */
 function lazyStore(open: () => Promise<ValueStore>): ValueStore {
   let lastWrite = Promise.resolve();
   const afterWrites = (): Promise<ValueStore> => lastWrite.then(open, open);
@@ -20,10 +20,10 @@ function lazyStore(open: () => Promise<ValueStore>): ValueStore {
 
 export const valuesIn = (database: string): ValueStore => lazyStore(async () => (await host()).valueStore(database));
 
-/** The IndexedDB version of the attempts. Raising it keeps earlier builds out, including their open tabs. */
+/** The IndexedDB version of the lesson attempts' database. Raising it locks out earlier builds, including their open tabs. */
 const ATTEMPTS_VERSION = 2;
 
-/** Every call is refused once a build with a newer format has stored an attempt. */
+/** Opens the store of lesson and task attempts. Its calls reject if a newer build has upgraded the database. */
 export const attemptsIn = (database: string): ValueStore =>
   lazyStore(async () => {
     const { peekVersion, valueStore } = await host();
@@ -32,7 +32,7 @@ export const attemptsIn = (database: string): ValueStore =>
     try {
       requireKnownFormat(version, ATTEMPTS_VERSION);
     } catch (cause) {
-      // The course shows only an error's message, so that has to be in the page's language.
+      // Translate the error here, because the course displays its message as it is.
       throw new Error(reasonOf(cause), { cause });
     }
     return valueStore(database, ATTEMPTS_VERSION);

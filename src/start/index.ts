@@ -13,7 +13,7 @@ import { claim, valuesIn } from './browser-storage.ts';
 export { installLoader } from '#lab/browser';
 export { endUnusedWorkers, prefetchLab } from './open-lab.ts';
 
-/** A page from the back/forward cache has lost its claim on the cluster, and its connections to the workers. */
+/** Reloads a page that returns from the back/forward cache, because it has lost its lock on the cluster and its workers' connections. */
 export function reloadIfCached(): void {
   addEventListener('pageshow', ({ persisted }) => persisted && location.reload());
 }
@@ -36,8 +36,9 @@ export function showPage(parameters: PageParameters): MountedPage {
 }
 
 /**
- * A lesson or task doesn't need the learner's own cluster, so it keeps running while another tab has that. When it's left, the tab gets
- * the stored cluster back if that is unused, and a temporary one otherwise. Any other page ends when it loses the cluster.
+ * Opens a stored cluster, and handles another tab taking it over. An open lesson or task keeps running, because it has its own cluster.
+ * When it's closed, this tab gets the stored cluster back if it's free, or else a temporary one. Any other page stops and offers to take it
+ * back.
  */
 async function openClaimed(page: MountedPage, parameters: PageParameters, ownership: Ownership, show: typeof showPage): Promise<void> {
   let classroom: Classroom | undefined;
@@ -57,7 +58,7 @@ async function openClaimed(page: MountedPage, parameters: PageParameters, owners
     lab?.close();
     page.close();
     Reflect.deleteProperty(window, 'lab');
-    // The learner has left the lesson or task that the page began with.
+    // Read the URL again, because the learner has left the lesson or task that the page began with.
     const current = { ...readParameters(location.search), cluster: parameters.cluster };
     offerToTakeOver(show(current), current, ownership, 'moved', show);
   }
@@ -92,14 +93,14 @@ const bringsCluster = ({ task, lesson, exam, readonly }: PageParameters): boolea
 async function runCluster(page: MountedPage, parameters: PageParameters, show: typeof showPage): Promise<void> {
   if (parameters.ephemeral) return void (await openLab(page, parameters, false));
   const ownership = await claim(parameters.cluster);
-  // The next page needs the cluster, and this one reloads if it returns from the back/forward cache.
+  // Release the cluster when this page enters the back/forward cache, so that the next page can open it. This page reloads if it returns.
   addEventListener('pagehide', ({ persisted }) => persisted && void ownership.release());
   if (!bringsCluster(parameters)) await ownership.takeIfUnused();
   if (ownership.isOwner || bringsCluster(parameters)) await openClaimed(page, parameters, ownership, show);
   else offerToTakeOver(page, parameters, ownership, 'open', show);
 }
 
-/** Lessons, the Learn view and the bridge need a lab of their own. Any other frame can share one. */
+/** Opens the page's cluster. A frame shares one with its sibling frames, unless it needs its own lab for lessons or the bridge. */
 export async function openCluster(page: MountedPage, requested: PageParameters): Promise<void> {
   const { embed, panels, bridge } = requested;
   if (parent === window || bringsCluster(requested) || bridge || (!embed && panels.includes('lesson')))

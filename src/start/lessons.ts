@@ -47,13 +47,13 @@ export function lessonsOf(
     async open(load) {
       const loaded = (await load()) as Course;
       if (!task && lesson === undefined) return loaded.exam.resume();
-      // The architecture test has no cluster, so a lesson or task may be open behind it.
+      // Also resume a running multiple-choice test. It has no cluster, so a lesson or task can be open at the same time.
       if (exam && !readonly && loaded.exam.running?.kind === 'architecture') await loaded.exam.resume();
       if (task) return loaded.practice.resume(task.id, task.seed, page.isReturning ? 'never' : 'other-seed');
-      // If a frame replayed a finished lesson to its end, its host page would get the completion event twice.
+      // In a frame, start a finished lesson over instead of showing its end, or the host page would get the completion event again.
       return loaded.resume(lesson!, step, page.isReturning && parent === window && !readonly);
     },
-    // A task that is on screen reports its own failure.
+    // Show the error, unless an open task is already showing it.
     onRefused: (error, retry) => void ((task && course?.practice.present) || page.notify(errorMessage(error), retry)),
   };
   return {

@@ -38,14 +38,16 @@ async function untilIdle(page: MountedPage): Promise<void> {
 
 const { pool: workers, startEarly, endUnused, idle, onIdle } = pageWorkers();
 
-/** Failures are ignored here, because the code that needs a file or worker requests it again and reports the error. */
+/**
+ * Starts loading the lab's code and workers. Failures are ignored, because whatever needs a file requests it again and reports the error.
+ */
 export function prefetchLab(parameters: PageParameters): void {
   const { controlPlanes = 1 } = newClusterSpec(parameters, false);
   const expectsLoadBalancer = controlPlanes > 1 && !parameters.lesson && !parameters.task;
   void Promise.allSettled([startEarly(expectsLoadBalancer), labParts(), prepared()]);
 }
 
-/** The page may have no lab, or one that doesn't need every kind of worker. */
+/** After the boot, terminates the workers that were started early but not used, as when the page has no lab or a smaller cluster. */
 export async function endUnusedWorkers(): Promise<void> {
   await ignoreFailure(window.lab?.ready, 'the page reports a failed boot');
   endUnused();
@@ -57,8 +59,8 @@ export async function buildLab(
   isStored: boolean,
   course: Pick<LabOptions, 'lessons'> = {},
 ): Promise<Lab> {
-  // Frames don't default to the current Kubernetes release, because their URL may be older. A SCORM frame ships with its lab, so it's
-  // exempt.
+  // A frame doesn't default to the current Kubernetes release, because its URL may predate it. SCORM frames do, as they ship with their
+  // lab.
   const spec = newClusterSpec(parameters, parent !== window && !platformProgress());
   const newPicture = ignoreFailure(preparedPicture(spec), 'the map then shows the machines as they start');
   let store: ClusterStore | undefined;
@@ -129,9 +131,9 @@ export async function openLab(
       .then(() => untilIdle(page))
       .then(onIdle);
   awaitIdle();
-  // A lesson can pause the first cluster before that is ready.
+  // Start waiting again whenever the cluster is replaced, because a lesson can pause the first cluster before it's ready.
   void idle.then(lab.on('cluster', awaitIdle));
-  // The lessons are fetched before the learner asks for one.
+  // Prefetch the lessons, so that they're loaded before the learner opens one.
   if (!parameters.embed && parameters.panels.includes('lesson'))
     void ignoreFailure(
       Promise.all([lab.ready, idle]).then(() => lab.lessons.list()),

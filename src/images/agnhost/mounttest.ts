@@ -8,14 +8,14 @@ const LOOK_AGAIN_MS = 2_000;
 const TMPFS_MAGIC = 16914836;
 const EXT4_MAGIC = 61267;
 
-/** `-rw-r--r--`, `drwxrwxrwx`; Go writes a sticky directory as `dtrwxrwxrwx`. */
+/** Formats a file mode as Go does: `-rw-r--r--`, `drwxrwxrwx`, or `dtrwxrwxrwx` for a sticky directory. */
 function modeText(mode: number, isDirectory: boolean): string {
   const bits = [6, 3, 0].map((shift) => ['r', 'w', 'x'].map((letter, at) => ((mode >> shift) & (4 >> at) ? letter : '-')).join(''));
   const special = `${isDirectory ? 'd' : ''}${mode & 0o4000 ? 'u' : ''}${mode & 0o2000 ? 'g' : ''}${mode & 0o1000 ? 't' : ''}`;
   return `${special || '-'}${bits.join('')}`;
 }
 
-/** Whether the mount that a path is in is kept in memory. */
+/** Whether a path is on a tmpfs mount. */
 function isInMemory(files: Files, path: string): boolean {
   const mounts = files.stat('/proc/mounts') ? files.readText('/proc/mounts').split('\n') : [];
   const holding = mounts

@@ -11,7 +11,9 @@ export function commandOf(programs: Image['programs'], command: string): Program
   return path === undefined ? undefined : executables[path];
 }
 
-/** `wordsOf` turns the script's arguments into the command line. An unknown command exits with 127, as in a shell. */
+/**
+ * Returns an entrypoint script. `wordsOf` turns its arguments into the command to run. An unknown command exits with 127, as in a shell.
+ */
 export function entrypoint(
   scriptName: string,
   programs: () => Image['programs'],

@@ -1,7 +1,7 @@
 /** The lines that Go's log package and klog write. */
 import type { Process } from '#host';
 
-/** 2026/11/20 10:50:10 */
+/** Formats a time as Go's log package does: `2026/11/20 10:50:10`. */
 export const goLogTime = (wallMs: number): string => new Date(wallMs).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
 
 /** A line of Go's log package, on standard error. */

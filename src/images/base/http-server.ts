@@ -54,7 +54,7 @@ export const untilTerminated = (process: Process): Promise<void> =>
     for (const signal of ['TERM', 'INT'] as const) process.onSignal(signal, () => resolve());
   });
 
-/** If the port is in use, prints Go's error to stderr and returns undefined. */
+/** Starts an HTTP server. If the port is in use, it prints Go's error to stderr and returns undefined. */
 export async function listenOn(process: Process, port: number, handler: HttpHandler, address?: string): Promise<Listener | undefined> {
   try {
     return await listenHttp(
@@ -71,7 +71,7 @@ export async function listenOn(process: Process, port: number, handler: HttpHand
   }
 }
 
-/** Resolves to 0 after SIGTERM or SIGINT, or to 1 if the port is in use. */
+/** Serves HTTP until SIGTERM or SIGINT, and resolves to the exit code: 0, or 1 if the port is in use. */
 export async function serveUntilTerminated(process: Process, port: number, handler: HttpHandler): Promise<number> {
   const terminated = untilTerminated(process);
   const listener = await listenOn(process, port, handler);

@@ -20,7 +20,7 @@ const BUSYBOX: FilesByPath = {
     'root:x:0:\ndaemon:x:1:\nbin:x:2:\nsys:x:3:\nadm:x:4:\ntty:x:5:\ndisk:x:6:\nlp:x:7:\nmail:x:8:\nkmem:x:9:\nwheel:x:10:root\ncdrom:x:11:\ndialout:x:18:\nfloppy:x:19:\nvideo:x:28:\naudio:x:29:\ntape:x:32:\nwww-data:x:33:\noperator:x:37:\nutmp:x:43:\nplugdev:x:46:\nstaff:x:50:\nlock:x:54:\nnetdev:x:82:\nusers:x:100:\nnobody:x:65534:\n',
 };
 
-/** Scripts source this file, and sh exits if it's missing. */
+/** The content of /etc/profile. It has to exist, because scripts source it, and sh exits if it's missing. */
 const PROFILE = 'for part in /etc/profile.d/*.sh; do [ ! -r "$part" ] || . "$part"; done\nunset part\n';
 
 const alpine = (version: string): FilesByPath => ({
@@ -101,7 +101,7 @@ function debian(isUbuntu: boolean, version: string): FilesByPath {
   };
 }
 
-/** The base versions for application images. */
+/** The distribution versions that application images are built on. */
 const ALPINE_BELOW = '3.22.2';
 const DEBIAN_BELOW = '12.12';
 const UBUNTU_BELOW = '24.04';

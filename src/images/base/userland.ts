@@ -14,7 +14,7 @@ export interface UserlandOptions {
   readonly system: System;
   /** The image's own programs by path. */
   readonly own?: Readonly<Record<string, Program>>;
-  /** These are like `own`, but they start other programs of the container. */
+  /** Like `own`, but for programs that start other programs, and so need the container's program table. */
   readonly launchers?: (programs: Programs) => Readonly<Record<string, Program>>;
   /** Programs to install in addition to the distribution's, such as `curl`. */
   readonly with?: readonly string[];
@@ -49,14 +49,16 @@ function pathOf(system: System, name: string, extra: readonly string[]): string 
   return has ? `/usr/bin/${name}` : undefined;
 }
 
-/** Returns whether there is something at a path for a shell to read. A well-known image's own scripts are programs in the lab. */
+/**
+ * Whether a shell should try to read this path as a script. That's false if it's missing, or is a stub file for one of the lab's programs.
+ */
 export function isScriptFile(files: Files, path: string): boolean {
   try {
     const kind = files.stat(path)?.kind;
     return kind === 'file' ? executableKey(files.readText(path)) === undefined : kind !== undefined;
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    // The shell reports why it can't read the file.
+    // Let the shell try, so that it reports why it can't read the file.
     return true;
   }
 }
@@ -86,7 +88,7 @@ function assemble({ system, own = {}, launchers, with: extra = [], unknownComman
       ? undefined
       : (programs[key] ?? programs[key.slice(key.lastIndexOf('/') + 1)] ?? (machineExecutable(text) && fromMachine(text)));
   };
-  // A shell, and whatever else starts programs, looks for them in the files of the container.
+  // The program table for shells and other launchers. It's empty, because they find programs through the container's files (`ofFile`).
   const byFile: Programs = Object.assign(new Map<string, Program>(), { ofFile }, unknownCommand ? { unknownCommand } : {});
   const generic = genericPrograms(byFile);
   Object.assign(programs, Object.fromEntries(generic));

@@ -1,4 +1,7 @@
-/** The catalog: every image the lab's registries know. It takes the place of Docker Hub, registry.k8s.io and the rest of the Internet. */
+/**
+ * Resolves image references against the catalog of all images that the lab knows. It replaces Docker Hub, registry.k8s.io and other
+ * registries.
+ */
 import { RpcError, type Crypto, type Files, type Importer } from '#host';
 import {
   formatReference,
@@ -17,7 +20,7 @@ import { isPrivate, isRegistry, servedReference } from './registries.ts';
 import { allReleases, releaseOfTag } from './version-lines.ts';
 
 export interface CatalogOptions {
-  /** An image for a repository the catalog does not hold (a generic server, marked as such). */
+  /** Returns a generic placeholder image for a repository that isn't in the catalog. */
   readonly fallback?: (reference: ImageReference, toleratesMistakes?: boolean) => CatalogImage | undefined;
   /** See `Release.toleratesMistakes` in the table of releases. */
   readonly toleratesMistakes?: boolean;
@@ -30,7 +33,7 @@ function unresolved(code: 'Unknown' | 'NotFound', reference: ImageReference, cau
   return new RpcError(code, `failed to pull and unpack image "${name}": failed to resolve reference "${name}": ${cause}`);
 }
 
-/** Registries return the same error for a missing repository and a private one. */
+/** The error for a missing or private repository, which registries don't tell apart. */
 const accessDenied = (reference: ImageReference): RpcError =>
   unresolved(
     'Unknown',
@@ -74,7 +77,7 @@ function referenceOf(text: string): ImageReference {
 /** The size of the cache of resolved references. */
 const RESOLVED_MAX = 256;
 
-/** If two images have the same repository, the later one wins. */
+/** Creates a catalog. If two images have the same repository, the later one wins. */
 export function createCatalog(images: readonly CatalogImage[], { fallback, toleratesMistakes, lazy = [] }: CatalogOptions = {}): Catalog {
   const byRepository = new Map(images.map((image) => [image.repository, image]));
   const unloaded = new Set(lazy);

@@ -18,7 +18,7 @@ function userFiles(user: string, groups: readonly string[], files: Readonly<Reco
 export function layerEntries(resolved: ResolvedImage): LayerEntries {
   const { programs, links = {}, files = {}, user, groups = [] } = resolved.image;
   const paths = Object.keys(executablesOf(programs));
-  // An image without programs holds only data.
+  // An image without programs holds only data, so it gets no base system.
   const system = paths.length > 0 ? systemFiles(resolved) : {};
   return [
     ...Object.entries(system),

@@ -9,10 +9,10 @@ export interface Line {
   readonly highest: readonly number[];
 }
 
-/** A minor version or a patch may be this far ahead. That still refuses typos such as `1.91` and `1.161`. */
+/** How far a minor or patch number may exceed the newest known one. That still rejects typos such as `1.91` and `1.161`. */
 const STEPS_MAX = 20;
 const NEW_MAJORS_MAX = 10;
-/** Only the newest lines still get patches. */
+/** How many of the newest release lines are assumed to still get patches. */
 const MAINTAINED_LINES = 4;
 
 const numbersOf = ({ name, highest }: Line): number[] => [...name.split('.').map(Number), ...highest];
@@ -25,7 +25,7 @@ function follows(given: readonly number[], known: readonly number[], majorsMax: 
   return step > 0 && step <= (at === 0 ? majorsMax : STEPS_MAX) && given.slice(at + 1).every((value) => value <= STEPS_MAX);
 }
 
-/** Returns the full version that a newer version stands for, such as `1.30.0` for `1.30`. Returns undefined if it's implausible. */
+/** Completes a version that is newer than the lab knows, such as `1.30` to `1.30.0`. Returns undefined if it's implausible. */
 export function newerVersion(text: string, lines: readonly Line[], isExact: boolean): string | undefined {
   const [given, newest] = [text.split('.').map(Number), numbersOf(lines[0]!)];
   if (given.length > newest.length || (isExact && given.length < newest.length)) return undefined;
@@ -33,7 +33,7 @@ export function newerVersion(text: string, lines: readonly Line[], isExact: bool
   const isDate = isExact && lines[0]!.highest.length === 0;
   const isWellFormed = isDate ? lines.some(({ name }) => name.slice(-3) === text.slice(-3)) : given.join('.') === text;
   if (!isWellFormed) return undefined;
-  // Software that has rarely changed its major version, such as nginx or Python, isn't expected to do so.
+  // Allow a new major version only for software that has had at least three. Others, such as nginx or Python, rarely get one.
   const majors = new Set(lines.map((line) => numbersOf(line)[0])).size;
   const isNewLine = follows(given, newest, majors < 3 ? 0 : NEW_MAJORS_MAX);
   const isNewPatch = lines

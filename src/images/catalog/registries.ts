@@ -3,7 +3,7 @@ import { repositoryOf, type ImageReference } from '#containerd/oci';
 
 /** Old names and mirrors. The prefix `from` is replaced with `to`. */
 const REDIRECTS: readonly (readonly [from: string, to: string])[] = [
-  // kubeadm expects CoreDNS at the top of every repository but the official one.
+  // CoreDNS needs its own rule, because kubeadm uses `coredns/coredns` only in the official registry, and plain `coredns` in mirrors.
   ['registry.aliyuncs.com/google_containers/coredns', 'registry.k8s.io/coredns/coredns'],
   ['registry.aliyuncs.com/google_containers/', 'registry.k8s.io/'],
   ['registry.cn-hangzhou.aliyuncs.com/google_containers/coredns', 'registry.k8s.io/coredns/coredns'],

@@ -7,7 +7,10 @@ import { newerVersion, type Line } from './newer-versions.ts';
 
 /** A repository's tagging scheme. */
 export interface VersionLines {
-  /** Lines, newest first, with the highest patch of each: `1.29:4 1.28:1` has 1.29, 1.29.0 … 1.29.4; `22:21.1` has every 22.x.y up to 22.21.1. */
+  /**
+   * The release lines, newest first, as `line:highest patch`. `1.29:4` means 1.29.0 to 1.29.4, and `22:21.1` means every 22.x.y up to
+   * 22.21.1.
+   */
   readonly lines: string;
   /** Aliases for release lines, such as `stable=1.28 lts=24`. */
   readonly names?: string;
@@ -20,7 +23,7 @@ export interface VersionLines {
   readonly variants?: string;
   /** With `v`, tags need a `v` before the version. With `v?`, it's optional. */
   readonly prefix?: 'v' | 'v?';
-  /** Only whole versions are tags: no `1`, no `1.29`. */
+  /** Whether only full versions are tags, so that `1` and `1.29` don't exist. */
   readonly isExact?: boolean;
   /** The software is still being released, so plausible newer versions exist too. */
   readonly isMaintained?: boolean;
@@ -34,7 +37,7 @@ interface TagParts {
 const DEBIAN = '(?:(?:slim-)?(?:duke|forky|trixie|bookworm|bullseye|buster|stretch|jessie|wheezy)(?:-slim)?|slim)';
 const UBUNTU = '(?:resolute|noble|jammy|focal|bionic|xenial)';
 const ALPINE = '(?:alpine(?:3\\.[1-4]?\\d)?)';
-/** The highest patch number that's accepted for an older minor version, in a line that spans several. */
+/** The highest patch number accepted for an older minor version, when a release line such as `22` covers several minor versions. */
 const PATCHES_MAX = 40;
 
 const linesOf = (text: string): Line[] =>

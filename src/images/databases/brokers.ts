@@ -14,7 +14,7 @@ import { clientOf, isUnreachable, Refusal, serve, unknown } from './wire.ts';
 /** rabbitmqctl connects to Erlang's distribution port. */
 const [AMQP_PORT, DISTRIBUTION_PORT] = DATABASES['library/rabbitmq'].ports;
 
-/** These commands succeed without an effect, because lifecycle hooks use them and a failed hook kills its container. */
+/** The rabbitmqctl commands that succeed without doing anything. Lifecycle hooks use them, and a failed hook kills its container. */
 const SETUP_VERB = /^(set_|add_|enable_|import_|wait$|await_)/;
 
 const rabbitTool: Program = async (process) => {

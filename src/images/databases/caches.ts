@@ -64,7 +64,7 @@ export const memcached = (edition: Edition): Software => ({
     ).then(() => undefined),
 });
 
-/** Redis and its forks. The followers of the guestbook have their leader's name built in. */
+/** Redis and its forks. The guestbook's follower images have their leader's host name built in. */
 export function redis(edition: Edition): Software {
   const { publisher, repository, version = '8.2.1' } = edition;
   const directory = dataDirectoryOf(edition);

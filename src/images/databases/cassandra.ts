@@ -9,7 +9,7 @@ import { openStore } from './data-directory.ts';
 import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
 import { clientOf, isUnreachable, Refusal, serve, unknown } from './wire.ts';
 
-/** A node's ID is stored on its volume. If an ID appears with two addresses, the later start wins. */
+/** A node in the Cassandra ring. Its ID is stored on its volume, so if an ID appears with two addresses, the later start wins. */
 interface Member {
   readonly id: string;
   readonly address: string;

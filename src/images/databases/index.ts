@@ -18,7 +18,7 @@ import { zookeeper } from './zookeeper.ts';
 
 export type { Software };
 
-/** Patterns match the end of the name, so mongo-express and mysqld-exporter don't count. */
+/** Maps image names to simulated servers. Patterns match the end of the name, so mongo-express and mysqld-exporter don't count. */
 const KNOWN: readonly (readonly [RegExp, (edition: Edition) => Software, official: string, bitnami?: string])[] = [
   [/(mongo(db)?(-community)?|weaveworksdemos\/user-db)$/, mongo, 'mongo', 'mongodb'],
   [/(mysql(db)?|percona(-xtradb-cluster)?|catalogue-db)$/, mysql, 'mysql', 'mysql'],
@@ -32,7 +32,7 @@ const KNOWN: readonly (readonly [RegExp, (edition: Edition) => Software, officia
   [/cassandra$/, cassandra, 'cassandra'],
 ];
 
-/** The table has no row for Kafka, which has no official image. */
+/** The default facts for software without an entry in src/images/facts, such as Kafka, which has no official image. */
 const NO_FACTS: ImageFacts = { source: 'unconfirmed', memoryMiB: 0 };
 
 /** Matches applications that only use a database, such as gb-frontend-php-redis or ui-for-kafka. */
@@ -44,7 +44,9 @@ const reportingRefusals =
   (process: Process): Promise<Code | number> =>
     program(process).catch((error: unknown) => complain(process, refusalOf(error).message));
 
-/** The software of a repository (`docker.io/library/mysql`); `tag` is its tag or the release that the tag stands for. */
+/**
+ * Returns the simulated server for a repository such as `docker.io/library/mysql`, if there is one. `tag` may also be the resolved version.
+ */
 export function softwareOf(repository: string, tag: string, own: ImageFacts | undefined): Software | undefined {
   const name = repository.replace(/(-server|(?<!catalogue|user|accounts|ledger)-db|-\d+(-\w+)?)$/, '');
   const [, make, official = '', bitnami] = KNOWN.find(([names]) => names.test(name)) ?? [];

@@ -1,4 +1,4 @@
-/** A stored attempt keeps its Kubernetes release, so a lesson that names versions has to name other ones there. */
+/** Text replacements for lessons that mention version numbers, for use when a stored attempt still runs an earlier Kubernetes release. */
 type Replacements = Readonly<Record<string, string>>;
 
 const REPLACEMENTS: Readonly<Partial<Record<string, Replacements>>> = {

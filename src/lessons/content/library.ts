@@ -1,4 +1,4 @@
-/** The lessons of the lab in a language. Texts are fetched once, when the first lesson is asked for. */
+/** Loads the built-in lessons in a given language. The files are fetched once, on first use. */
 import { withCurrentVersion } from '#spec';
 import type { Lesson, LessonHead } from '../engine/file/lesson.ts';
 import { readLesson, readLessonHead } from '../engine/file/read-lesson.ts';

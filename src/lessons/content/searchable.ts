@@ -7,15 +7,15 @@ export interface Searchable {
   readonly id: string;
   readonly title: string;
   readonly question: string;
-  /** This holds answers, so it isn't for display. */
+  /** The text to search. It includes the answers, so don't display it. */
   readonly text: string;
 }
 
-/** A translation lists the sentences of its marks without `says`. */
+/** Strips the keys and search patterns from an `output` block. It doesn't select by `says`, because translations omit that key. */
 const sentencesOf = (output: string): string =>
   output.replace(/^[ -]*(?:mark|pattern|below|every|fails|ready|runs-until-stopped):.*$|\b(?:marks|says|waiting):/gm, '');
 
-/** With `hasFault`, hints and explanations are excluded, because a search hit there would give the fault away. */
+/** Extracts a file's prose. With `hasFault`, it omits hints and explanations, because a search hit there would give the fault away. */
 function proseOf(file: string, hasFault: boolean): string {
   const body = file
     .replace(/^---$[^]*?^---$/m, '')

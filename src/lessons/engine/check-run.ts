@@ -9,9 +9,9 @@ const PROBE_EVERY_S = 2;
 
 export interface CheckState {
   readonly id: string;
-  /** Depends only on the cluster's state, never on the typed text. */
+  /** Whether the check has passed. That depends only on the cluster's state, never on the typed text. */
   readonly passed: boolean;
-  /** The check's `never` condition has held, so the step must be reset. */
+  /** Whether the check's `never` condition has been true, in which case the step must be reset. */
   readonly isSpoiled: boolean;
   /** The expression's current value, shown to authors. */
   readonly value: string;
@@ -30,7 +30,7 @@ export interface CheckMark {
 
 export class CheckRun {
   readonly check: Check;
-  /** The second of the step at which the last finished probe began. */
+  /** When the last finished probe command started, in lab seconds since the step began. */
   printedAt = Number.NEGATIVE_INFINITY;
   readonly #lab: Lab;
   #state: CheckState;
@@ -86,7 +86,7 @@ export class CheckRun {
     return (name) => (name === 'printed' ? (this.#printed ?? NOT_PRINTED) : values(name));
   }
 
-  /** Keeps the same state object unless a field changes. */
+  /** Updates the state, but keeps the same object if nothing changes, so that callers can compare by identity. */
   #setState(change: Partial<CheckState>): void {
     const next = { ...this.#state, ...change };
     if (JSON.stringify(next) !== JSON.stringify(this.#state)) this.#state = next;

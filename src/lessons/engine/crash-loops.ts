@@ -1,6 +1,6 @@
 /**
- * Early in a back-off, a pod's status shows how the container ended instead of `CrashLoopBackOff`. A check or a grade must not depend on
- * that moment, so checks see the waiting reason during the whole back-off, beside `state.terminated`.
+ * Makes crash-looping pods look stable to checks. Early in a back-off, a pod's status shows `terminated` instead of `CrashLoopBackOff`. A
+ * check must not depend on that timing, so checks see both states during the whole back-off.
  */
 import { isCrashLooping, type RestartingPod, type RestartingStatus } from '#apimachinery';
 

@@ -26,7 +26,9 @@ export class History {
   etcdCalls: SeenEtcdCall[] = [];
   inspections: { readonly text: string; readonly seconds: number }[] = [];
   ownSpans: Span[] = [];
-  /** Applications call each other all the time. These spans have their own list, so that they don't push out the others. */
+  /**
+   * The spans of calls between applications. They have a separate list, because there are so many that they would evict all other spans.
+   */
   traffic: Span[] = [];
 
   /** `sinceMs` is the lab's wall clock when the step began. */
@@ -61,8 +63,8 @@ export class History {
   }
 
   /**
-   * Returns a function that copies the history as it is now, for a snapshot of `wallMs`. The copy includes what had ended before that
-   * snapshot although its span arrives later. A request can take no time at all, so one from the snapshot's own millisecond is left out.
+   * Returns a function that copies the history for a snapshot taken at `wallMs`. The copy also includes requests that ended before the
+   * snapshot but were reported later. Those from the snapshot's own millisecond are left out, because they may have come after it.
    */
   mark(): (wallMs: number) => History {
     const newest = new Set(

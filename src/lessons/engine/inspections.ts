@@ -2,7 +2,7 @@
 import type { LabEvents } from '#lab';
 import type { SeenRequest } from './requests.ts';
 
-/** Watches don't count, because they follow a list and reconnect without any action by the learner. */
+/** The verbs that count as inspecting an object. Watches don't, because they reconnect without any action by the learner. */
 const READS = ['get', 'list'];
 /** Matches the user names of the cluster's own components. */
 export const COMPONENT_USERS = /^system:|^node-network$/;

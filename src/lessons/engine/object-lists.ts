@@ -33,7 +33,7 @@ interface Definition extends Seen {
   };
 }
 
-/** Where a custom resource is listed, if one of these definitions serves it. The plural may end in `.group`. */
+/** Returns a custom resource's list path, or undefined if none of these CRDs serves it. `plural` may also be `plural.group`. */
 export function customPathOf(definitions: readonly Seen[], plural: string): string | undefined {
   const { spec } =
     (definitions as readonly Definition[]).find((each) => [each.spec.names.plural, each.metadata.name].includes(plural)) ?? {};
@@ -112,7 +112,7 @@ export class ObjectLists {
       } catch {
         // The server is unreachable or the watch has expired. Keep the cached objects, and list again.
         const nudged = this.#nudged();
-        // If the learner has to build the cluster, nothing may wait for its first answer.
+        // If the learner has yet to build the cluster, count the list as loaded, so that the lesson doesn't wait for an API server.
         if (this.#lab.spec.controlPlanes === 0 && !signal.aborted && !this.#listed.has(plural)) {
           this.#listed.add(plural);
           this.#onChange();
@@ -122,7 +122,7 @@ export class ObjectLists {
     }
   }
 
-  /** Resolves when a custom resource is defined. Until then its list is empty, as it is again when the definition is deleted. */
+  /** Waits until a custom resource's CRD exists, and returns its list path. Until then, checks see an empty list. */
   async #customPath(plural: string): Promise<string> {
     while (!this.#aborter.signal.aborted) {
       const path = customPathOf(this.of(DEFINITIONS), plural);
@@ -150,7 +150,10 @@ export class ObjectLists {
     return { objects: new Map([...this.#lists.keys()].map((plural) => [plural, this.peek(plural)])), gone: this.gone };
   }
 
-  /** Ends these lists and returns new ones for the same kinds, because resource versions belong to one cluster. They start from `mark`, or empty. */
+  /**
+   * Stops these watches and starts new ones for the same kinds, as is needed after the cluster is replaced. The lists start from `mark`, or
+   * empty.
+   */
   recreate(mark?: ListsMark): ObjectLists {
     this.close();
     const next = new ObjectLists(this.#lab, this.#onChange, this.#paths);

@@ -80,7 +80,7 @@ function membersOf(machines: Machines): Pick<EtcdFact, 'leader' | 'term' | 'memb
   return { leader: leader?.machine ?? '', term, members, running: serving.length };
 }
 
-/** The machines and etcd at one moment, without their history. */
+/** The current state of the machines and etcd, without any history. */
 export interface MachineFacts extends Pick<Before, 'machines' | 'machine'> {
   readonly etcd: ReturnType<typeof membersOf>;
 }
@@ -112,7 +112,7 @@ export class Observer {
   #spansFromMs: number;
   #led: EtcdFact['led'] = [];
   #served: EtcdFact['served'][number][] = [];
-  /** The term in which the leader of a restored snapshot continued. */
+  /** The Raft term that began when a restored snapshot resumed. */
   #resumedTerm = 0;
   #goneBefore: readonly Gone[] = [];
   #before: Before | undefined;
@@ -134,7 +134,7 @@ export class Observer {
         onChange();
       }),
       lab.on('machine', (machine) => {
-        // The workstation reports when it has switched to another kubeconfig.
+        // Retry the failed lists at once if the workstation's kubeconfig now points to another server.
         if (machine.name === 'workstation' && serverOf(this.#machines.get(machine.name)) !== serverOf(factOf(machine)))
           this.#lists.nudge(true);
         this.#machines.set(machine.name, factOf(machine));
@@ -154,7 +154,7 @@ export class Observer {
         this.#machines.clear();
         if (this.#restoring) return;
         this.#lists = this.#lists.recreate();
-        // A new cluster has a new clock, which may be behind the old one.
+        // Restart the step's timing, because the new cluster's clock may be behind the old one.
         this.#countFromNow();
       }),
       lab.on('faults', onChange),
@@ -167,7 +167,7 @@ export class Observer {
     this.#led = [...this.#led, { machine, term, seconds: this.seconds }];
   }
 
-  /** Role events arrive late. The member's log line, which follows in the same batch, has the exact time of the election. */
+  /** Corrects the time of the latest election from the leader's log line, which is exact, while the `raft` event arrives late. */
   #dateElection({ component, machine, attributes, wallMs }: LabEvents['log']): void {
     const last = this.#led.at(-1);
     if (component !== 'etcd' || attributes?.['role'] !== 'leader' || last?.machine !== machine) return;
@@ -187,7 +187,7 @@ export class Observer {
     for (const plural of this.#plurals) if (words.has(plural)) this.#lists.follow(plural);
   }
 
-  /** Asks for the machines instead of waiting for their events. */
+  /** Refreshes the machines' states now, instead of waiting for their events. */
   async listMachines(): Promise<void> {
     for (const machine of await this.#lab.machines.list()) this.#machines.set(machine.name, factOf(machine));
   }
@@ -251,8 +251,8 @@ export class Observer {
   }
 
   /**
-   * Goes back to a mark, because its snapshot of `wallMs` is being restored. A resume restarts every process and holds an election, and
-   * checks must not take that for the learner's work. So spans count only from `onAnswering`, and machines only from `endRestore`.
+   * Resets the observer to `mark`, whose snapshot from `wallMs` is being restored. Resuming restarts every process and holds an election,
+   * which checks must not mistake for the learner's work. So spans are ignored until `onAnswering`, and machine events until `endRestore`.
    */
   beginRestore(mark: ObserverMark, wallMs: number): void {
     this.#restoring = mark.machines;

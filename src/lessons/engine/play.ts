@@ -3,10 +3,10 @@ import type { Lab, LabFact } from '#lab';
 import type { Play, Template } from './file/lesson.ts';
 import { isTrue, textOf, type Values } from './values.ts';
 
-/** How fast time passes while a lesson waits. */
+/** The lab time rate while a lesson fast-forwards through a wait. */
 const FORWARD_RATE = 60;
 
-/** How fast time passes while a lesson is being prepared. */
+/** The lab time rate during a lesson's setup. */
 export const PREPARING_RATE = 10;
 
 /** A wait up to this long isn't fast-forwarded. It exists to let events arrive, which takes real time. */
@@ -21,7 +21,7 @@ export interface PlayContext {
   until(isMet: () => boolean): Promise<void>;
 }
 
-/** A command of a setup, a button, a solution or a trick has failed. */
+/** Thrown when a command in a setup, a button, a solution or a wrong solution (a "trick") fails. */
 export class PlayError extends Error {
   constructor(
     readonly play: Play,
@@ -82,11 +82,11 @@ export async function doPlay(play: Exclude<Play, { do: 'guess' | 'act' | 'cluste
         ...(play.other && { other: filled(play.other, values) }),
         ...(play.latencyMs !== undefined && { latencyMs: play.latencyMs }),
       };
-      // A learner may have switched it on already, and the rest of the button's work still has to be done.
+      // Skip powering on a machine that the learner has already switched on, so that the button's remaining actions still run.
       if (play.do === 'end' && play.name === 'power-off' && (await isRunning(lab, place.machine))) return;
       if (play.do === 'fault') return lab.faults.begin(play.name, place);
       return lab.faults.end(play.name, place).catch((error: unknown) => {
-        // A component that hasn't started yet, as on a machine that was just powered on, isn't frozen.
+        // Ignore a failed thaw of a component that hasn't started yet, as on a machine that was just powered on.
         if (play.name !== 'freeze' || (error as { fact?: LabFact }).fact?.what !== 'no-component') throw error;
       });
     }

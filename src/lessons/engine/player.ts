@@ -7,14 +7,14 @@ import { doPlay } from './play.ts';
 import type { Values } from './values.ts';
 import type { Waits } from './waits.ts';
 
-/** The session's interface to its player. */
+/** The parts of a lesson session that the player uses. */
 interface Stage {
   readonly lab: Lab;
   readonly values: Values;
   readonly waits: Waits;
   /** The open step, and how often the session has gone back to a snapshot. */
   position(): { readonly step: number; readonly restores: number };
-  /** A list of actions has continued after its step had passed, so the next step's snapshot lacks the rest. */
+  /** Called if a list of actions continues after its step has passed, which makes the next step's snapshot outdated. */
   onOverrun(): void;
   /** Resolves when the next action may begin, and rejects if the session is closed. */
   turn(): Promise<unknown>;
@@ -37,7 +37,9 @@ export class Player {
     return this.#lists > 0;
   }
 
-  /** Runs commands in the shell `session`. A restore ends the list, which isn't a failure. */
+  /**
+   * Runs the actions in order, with their commands in the shell `session`. If a snapshot is restored meanwhile, it stops without an error.
+   */
   async play(plays: readonly Play[], session: string): Promise<void> {
     const { stage } = this;
     const { step, restores } = stage.position();

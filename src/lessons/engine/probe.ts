@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 import { errorMessage } from '#stdlib';
 
-/** This marks the spans of a probe's kubectl, so that the page doesn't take them for the learner's commands. */
+/** Labels the spans of a probe's kubectl, so that the page doesn't mistake them for the learner's commands. */
 const AS_LESSON = 'export OTEL_SERVICE_NAME=tabernetes-lesson';
 
 export interface Printed {
@@ -18,7 +18,7 @@ export async function runProbe(lab: Lab, id: string, line: string, signal?: Abor
     const { stdout, stderr, exitCode } = await lab.run(`${AS_LESSON}; ${line}`, { session: `check ${id}`, ...(signal && { signal }) });
     return { out: stdout, err: stderr, code: exitCode };
   } catch (error) {
-    // The workstation is off, so the check fails.
+    // The command couldn't run, as when the workstation is off. Return a result that fails the check.
     return { ...NOT_PRINTED, out: errorMessage(error) };
   }
 }

@@ -39,7 +39,7 @@ export class SessionLife {
     for (const type of types) this.actor.send({ type });
   }
 
-  /** Begins a restore, and repeats the events that had happened by the time of the mark. */
+  /** Begins a restore, and replays the state machine events that bring it to the saved position. */
   goBack({ passed, hasActed, yourTurn }: Mark, stepCount: number): void {
     this.send('RESTORE');
     if (hasActed) this.send('ACTION_DONE');

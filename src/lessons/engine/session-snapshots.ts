@@ -6,10 +6,10 @@ import type { PassedStep, YourTurnResult } from './session-state.ts';
 import type { RunMark } from './step-run.ts';
 import type { History } from './history.ts';
 
-/** Where a session was when a snapshot was taken. */
+/** A session's position and state at the time of a snapshot. */
 export interface Mark {
   readonly passed: readonly PassedStep[];
-  /** It's missing if no step was open. */
+  /** The open step's answer and checks, or undefined if no step was open. */
   readonly run: RunMark | undefined;
   readonly hasActed: boolean;
   /** A restore never removes entries from `hints` or `refused`, so undoing doesn't erase the help that the learner has had. */
@@ -17,7 +17,7 @@ export interface Mark {
   readonly refused: readonly number[];
   readonly observed: ObserverMark;
   readonly coach: CoachMark;
-  /** It's missing until "Your turn" has opened. */
+  /** The state of the final "Your turn" exercise, or undefined until it has opened. */
   readonly yourTurn: 'open' | YourTurnResult | undefined;
 }
 
@@ -44,11 +44,11 @@ interface Marked {
   onTaken(): void;
 }
 
-/** The snapshots of one session. A mark lasts as long as its snapshot. */
+/** Takes and tracks the snapshots of one session. The session state saved for a snapshot is dropped along with that snapshot. */
 export class SessionSnapshots {
   /** The session's own snapshots that still exist and haven't been collected, oldest first. */
   #own: LessonSnapshot[] = [];
-  /** Resolves when the latest of them has been taken. */
+  /** Resolves when the latest snapshot has been taken. */
   taking: Promise<unknown> = Promise.resolve();
   isTaking = false;
   #starts: Starts = [];
@@ -67,18 +67,18 @@ export class SessionSnapshots {
       lab.on('restore', (info) => {
         const known = this.#known.get(info.id);
         this.#starts = known?.starts ?? this.#starts;
-        // A snapshot that is older than the session begins the open step again.
+        // If the snapshot predates this session, no state was saved for it, so restart the open step.
         session.goBack(known?.mark ?? { ...session.mark(), run: undefined }, info);
       }),
     ];
   }
 
-  /** A resumed attempt has no snapshots of this step and the ones before it. */
+  /** Records that there are no snapshots up to and including `step`, as is the case for a resumed attempt. */
   skipThrough(step: number): void {
     this.#starts = Array.from({ length: step + 1 }, () => Promise.resolve(undefined));
   }
 
-  /** A step that is begun again keeps its first snapshot. */
+  /** Takes the snapshot at the start of a step, unless that step already has one. */
   takeBeforeStep(mark: Mark): void {
     if (this.#starts.length !== mark.passed.length) return;
     const starts = [...this.#starts];
@@ -86,7 +86,7 @@ export class SessionSnapshots {
     this.#starts = starts;
   }
 
-  /** Replaces the open step's snapshot, because the learner has only now finished the step before. */
+  /** Replaces the open step's snapshot, to include work that the learner did on the previous step after it passed. */
   retakeBeforeStep(mark: Mark): void {
     this.#starts = this.#starts.slice(0, mark.passed.length);
     this.takeBeforeStep(mark);
@@ -96,7 +96,7 @@ export class SessionSnapshots {
     void this.#take('button', mark, this.#starts);
   }
 
-  /** Resolves to undefined if the lab can't take one, as when a machine is stuck. The lesson continues without it. */
+  /** Takes a snapshot. Resolves to undefined if that fails, as when a machine is stuck, and the lesson continues without it. */
   #take(before: LessonSnapshot['before'], mark: Mark, starts: Starts): Promise<SnapshotInfo | undefined> {
     const taking = Promise.allSettled([this.lab.snapshots.take()]).then(([taken]) => {
       this.isTaking = this.taking !== taking;

@@ -14,11 +14,11 @@ export interface PassedStep {
   readonly seconds: number;
   /** Maps each expression in the step's text to the value it displayed when the step passed. */
   readonly shown: Readonly<Record<string, string>>;
-  /** The lab played the solution instead of the learner. */
+  /** Set if the lab ran the solution instead of the learner. */
   readonly isSkipped?: true;
-  /** Something outside the step affected its experiment, so its prediction isn't graded. */
+  /** Set if an unplanned outage or deletion may have changed the step's outcome, so its prediction isn't graded. */
   readonly isDisturbed?: true;
-  /** How many answers it took, if the checks refused the first. Only a first answer counts as right. */
+  /** The number of answers given, if the checks rejected the first. Only a first answer counts as right. */
   readonly tries?: number;
 }
 
@@ -44,18 +44,21 @@ export interface SessionState {
   readonly checks: readonly CheckState[];
   /** How often the session has gone back to a snapshot. */
   readonly restores: number;
-  /** While it's open or passed, `checks` are its checks. */
+  /** The state of the final "Your turn" exercise. While it's open or passed, `checks` holds that exercise's checks. */
   readonly yourTurn: 'none' | 'closed' | 'preparing' | 'open' | 'passed';
   readonly yourTurnResult?: YourTurnResult;
   readonly advice?: Advice;
   readonly isDisturbed: boolean;
 }
 
-/** The step to begin at, from 0. The ones before it are played by their solutions, and `passed` is what the learner did in them. */
+/**
+ * Where a session starts. The steps before the index `step` are replayed from their solutions, and `passed` has the learner's results for
+ * them.
+ */
 export interface Beginning {
   readonly step: number;
   readonly passed: readonly PassedStep[];
-  /** The steps in which a check has refused an answer of this attempt. */
+  /** The indexes of the steps in which a check has rejected an answer in this attempt. */
   readonly refused?: readonly number[] | undefined;
   readonly hints?: readonly string[] | undefined;
 }
@@ -67,7 +70,7 @@ export interface SessionOptions {
   readonly seed?: number;
   /** Called after each state change. `check` is the ID of a check that has just passed. */
   readonly onChange: (check?: string) => void;
-  /** Calls back soon, once for many changes. */
+  /** Runs `callback` after a short delay, so that many changes cause only one evaluation. */
   schedule(callback: () => void): void;
   /** The clock for the coach's idle detection. The default is the lab's. */
   readonly realNowMs?: () => number;

@@ -4,11 +4,11 @@ import type { PassedStep, SessionOptions } from './session-state.ts';
 import type { StepRun } from './step-run.ts';
 import { isTrue, textOf, type Values } from './values.ts';
 
-/** The second at which each check of the open step passed. */
+/** Returns the `ticked` variable: when each of the open step's checks passed, in seconds since the step began. */
 const tickedIn = ({ checks }: StepRun): unknown =>
   Object.fromEntries(checks.filter((run) => run.state.passed).map((run) => [run.check.id, run.passedAt]));
 
-/** A learner may still be running the commands of a step that has passed. Its checks count as ticked when the open step began. */
+/** Evaluates a command's `ready` condition. Earlier steps' checks count as passed at second 0, because their commands can still be run. */
 export function isReadyIn(passed: readonly Pick<PassedStep, 'checks'>[], { output }: Command, values: Values): boolean {
   if (!output?.ready) return true;
   const earlier = Object.fromEntries(passed.flatMap(({ checks }) => checks.map((id) => [id, 0])));
@@ -21,14 +21,14 @@ function guessesIn({ steps }: Lesson, passed: readonly PassedStep[], run: StepRu
   return Object.fromEntries([...answers, [steps[passed.length]?.guess?.id ?? '', run.answer ?? '']]);
 }
 
-/** Returns undefined for a name that the observer knows. */
+/** Returns the value of `seed`, `ticked` or `guess`, or undefined for any other variable. */
 export function sessionValue(name: string, { lesson, seed = 0 }: SessionOptions, passed: readonly PassedStep[], run: StepRun): unknown {
   if (name === 'seed') return seed;
   if (name === 'ticked') return tickedIn(run);
   return name === 'guess' ? guessesIn(lesson, passed, run) : undefined;
 }
 
-/** A step that has passed shows its values as they were then. */
+/** Fills in a template. For a step that has `passed`, it uses the values from that time. */
 export function textIn(passed: PassedStep | undefined, template: Template, values: Values): string | undefined {
   return textOf(
     template.map((part) => (typeof part === 'string' ? part : (passed?.shown[part.text] ?? part))),

@@ -30,7 +30,9 @@ export class LessonSession {
   readonly lesson: Lesson;
   /** The hints that the learner has opened, as `step/hint`. */
   readonly hintsOpened = new Set<string>();
-  /** The steps in which a check has refused an answer. Resetting a step doesn't give the learner a new first answer. */
+  /**
+   * The steps in which a check has rejected an answer. They stay listed after a step reset, so the next answer doesn't count as the first.
+   */
   readonly refused = new Set<number>();
   readonly coach: Coach;
   readonly life: SessionLife;
@@ -50,7 +52,7 @@ export class LessonSession {
   #restores = 0;
   /** How many calls of `reopen` are waiting for their cluster. */
   #reopenings = 0;
-  /** The step whose solution was asked for. */
+  /** The index of the step that the learner asked the lab to solve. */
   #skippedAt = -1;
   #isScheduled = false;
 
@@ -82,7 +84,7 @@ export class LessonSession {
     this.life = new SessionLife(options.lesson.id, options.lab.time);
     this.#unsubscribe = options.lab.on('change', ({ machine }) => {
       if (this.#run.isAttempted || (machine && hasBackgroundJob(this.lesson, this.#passed.length))) return;
-      // Taking a snapshot flushes change events from before the step, which don't count as an attempt.
+      // Mark the step as attempted, except while a snapshot is being taken, which flushes `change` events from before the step.
       if (this.life.isStepOpen && !this.life.isRestoring && !this.#snapshots.isTaking) this.#run.isAttempted = true;
     });
   }
@@ -90,24 +92,24 @@ export class LessonSession {
   /** The value of a name in an expression of the lesson. */
   readonly values: Values = (name) => sessionValue(name, this.#options, this.#passed, this.#run) ?? this.#observer.value(name);
 
-  /** The text of a template now; in a `step` that has passed, as it was then. It's undefined while one of its values is missing. */
+  /** Fills in a template with current values or, for a `step` that has passed, its values from then. Undefined while a value is missing. */
   readonly textOf = (template: Template, step = this.#passed.length): string | undefined =>
     textIn(this.#passed[step], template, this.values);
 
-  /** Whether a command has nothing to wait for. */
+  /** Whether a command's `ready` condition is met, or it has none. */
   readonly isReady = (command: Command): boolean => isReadyIn(this.#passed, command, this.values);
 
   /** Returns why a check of the open step hasn't passed. It's undefined in a lesson with variants, where it could reveal the answer. */
   readonly findingOf = (id: string): ReturnType<StepRun['findingOf']> =>
     this.lesson.variant || !this.life.isStepOpen || this.life.isRestoring ? undefined : this.#run.findingOf(id, this.values);
 
-  /** `check` is in the given language. */
+  /** Explains why a check fails. Pass the `check` from the lesson as translated into `language`. */
   explain(check: Check, language: string): Explanation | undefined {
     const finding = this.findingOf(check.id);
     return finding && { ...explanationOf(finding, check, finding.values, language), isInterim: isInterim(finding, check, finding.values) };
   }
 
-  /** A command has ended in one of the learner's terminals. */
+  /** Called when a command ends in one of the learner's terminals. */
   noteCommand(command: FinishedCommand): void {
     if (callsOf(command.line).some(isAttempt))
       this.#run.noteAttempt(this.life.isStepOpen && !this.life.isRestoring ? this.#observer.seconds : 0);
@@ -153,7 +155,9 @@ export class LessonSession {
     return this.#passed.length + (this.#yourTurnResult ? 1 : 0);
   }
 
-  /** Waits for the cluster, brings it into the lesson's first state, and opens the step. With `stored`, it continues from there instead. */
+  /**
+   * Waits for the cluster, runs the lesson's setup, and opens the starting step. With `stored`, it resumes from that saved state instead.
+   */
   async begin(from = this.#from, stored?: StoredMark): Promise<void> {
     this.#from = from;
     this.#addHelp(from);
@@ -195,14 +199,14 @@ export class LessonSession {
     if (!this.#step) this.life.send('FINISHED');
   }
 
-  /** Returns where the session is, for a snapshot of `wallMs` that has just been taken. */
+  /** Returns the session state to store with a snapshot that was just taken at `wallMs`. */
   storedMark(wallMs: number): StoredMark {
     const {
       observed: { historyAt, ...observed },
       ...mark
     } = this.#mark();
     const history = historyAt(wallMs);
-    // Spans would be most of the data, and few steps look at them.
+    // Drop the spans unless this step uses them, because they would be most of the stored data.
     if (!/\bspans\b/.test(JSON.stringify(this.#step ?? ''))) [history.ownSpans, history.traffic] = [[], []];
     return { ...mark, observed, history };
   }
@@ -227,7 +231,7 @@ export class LessonSession {
     this.#options.onChange();
   }
 
-  /** Brings the cluster into the lesson's first state, once. It may be called long before `begin`. */
+  /** Runs the lesson's setup, only once. It may be called long before `begin`, to prepare a lesson in advance. */
   setUp(): Promise<void> {
     return (this.#settingUp ??= setUpLesson(this.lesson, this.#options.lab, this.#observer, this.#waits, this.#player));
   }
@@ -243,7 +247,7 @@ export class LessonSession {
     return this.#passed.map((played, at) => this.#from.passed[at] ?? skipped(played));
   }
 
-  /** `isFresh` means that the changes so far weren't made by the learner. */
+  /** Opens the current step. `isFresh` means that the learner hasn't changed the cluster yet. */
   async #open(isFresh = this.life.isBeginning): Promise<void> {
     this.life.send('OPEN_STEP');
     this.#run = new StepRun(this.#step, this.#options.lab);
@@ -300,7 +304,7 @@ export class LessonSession {
     this.#observer.beginRestore(mark.observed, wallMs);
     this.#waits.abandon();
     this.#options.onChange();
-    // The lab's `ready` belongs to the restored cluster only after this event.
+    // Wait a microtask first, because `lab.ready` refers to the restored cluster only after this event.
     await ignoreFailure(
       Promise.resolve().then(() => this.#options.lab.ready),
       'lab.ready reports a failed boot',
@@ -316,7 +320,8 @@ export class LessonSession {
   }
 
   /**
-   * Waits for a restore to finish, so that the next action isn't taken for part of it. A paused lab can't finish one, so it doesn't wait.
+   * Waits until any restore has finished, so that the next action isn't mistaken for part of it. In a paused lab, a restore can't finish,
+   * so it doesn't wait.
    */
   async #turn(): Promise<void> {
     await this.#waits.until(() => !this.life.isRestoring || this.#options.lab.time.rate === 0);
@@ -331,7 +336,7 @@ export class LessonSession {
   }
 
   #scheduleEvaluation(): void {
-    // Only a `wait` action evaluates an expression. Other waits are cheap, so they're tested immediately.
+    // Test the waiting conditions at once, because they're cheap. The exception is a `wait` action's expression, which is tested later.
     if (this.#player.forwardSinceMs === undefined) this.#waits.test();
     if (this.#isScheduled || this.life.isClosed) return;
     this.#isScheduled = true;
@@ -351,10 +356,11 @@ export class LessonSession {
     if (run.isRefused) this.refused.add(this.#passed.length);
     if (changed.some(({ passed }) => passed)) this.coach.noteProgress();
     for (const { id, passed } of changed) this.#options.onChange(passed ? id : undefined);
-    // An ordinary page doesn't say which failures and deletions it intends, so the coach can't judge them.
+    // Don't consult the coach for an ordinary Markdown page, which doesn't say which failures and deletions are intended.
     if (!this.life.isBeginning && !this.lesson.isPage && this.coach.consult(this.state)) this.#options.onChange();
     if (run.passedAt === undefined) return;
-    // Machine events and watches arrive at different times, so checks can pass before all values for the step's record are available.
+    // Wait briefly for the values that the step's record needs. Machine events and watches arrive at different times, so checks can pass
+    // first.
     const hasWaited = seconds - run.passedAt >= VALUES_WITHIN_S * Math.max(1, this.#options.lab.time.rate);
     if (hasWaited || !lacksValues(step, this.textOf)) this.#pass(step);
   }
@@ -421,7 +427,7 @@ export class LessonSession {
     if (!this.life.now.can({ type: 'PRESS' })) return;
     const mark = this.#mark();
     const restores = this.#restores;
-    // Its checks may pass meanwhile, and the next step has a button of its own.
+    // The step may pass while the actions run. The button's state must then be left alone, because it belongs to the next step.
     const isSameStep = (): boolean => mark.passed.length === this.#passed.length && restores === this.#restores;
     this.life.send('PRESS');
     this.#options.onChange();
@@ -460,7 +466,7 @@ export class LessonSession {
     return this.#player.play(plays, session);
   }
 
-  /** The learner has arrived at the open step. What they ran until now belongs in its snapshot. */
+  /** Called when the learner moves on to the open step. If they ran commands since the last step passed, its snapshot is taken again. */
   enterStep(): void {
     if (this.coach.release()) this.#retakeSnapshot();
   }

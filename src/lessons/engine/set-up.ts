@@ -8,7 +8,7 @@ import type { Player } from './player.ts';
 import { shownIn } from './values.ts';
 import { LISTED_WITHIN_MS, RESUMED_WITHIN_MS, type Waits } from './waits.ts';
 
-/** A text that has every expression of a step in it. */
+/** Serializes the parts of a step that contain expressions, so that they can be searched for resource names. */
 const expressionsOf = (step: Step): string =>
   JSON.stringify([step.checks, step.guess, step.act?.plays, step.scene, shownIn(step), commandsOf(step).map(({ output }) => output)]);
 
@@ -22,7 +22,7 @@ export async function setUpLesson(lesson: Lesson, lab: Lab, observer: Observer, 
   await lab.ready;
   followKinds(lesson, observer);
   await observer.listMachines();
-  // A resumed cluster answers before its last member has reported. A step would take that for an outage.
+  // Wait for all etcd members to report. A resumed cluster is ready before that, and a step would mistake the gap for an outage.
   await waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
   await observer.begin();
   if (lesson.setup.length > 0) await atPreparingRate(lab, () => player.play(lesson.setup, 'lesson'));

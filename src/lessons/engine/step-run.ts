@@ -15,15 +15,15 @@ export interface RunMark {
   readonly checks: readonly CheckMark[];
 }
 
-/** After the last step, there is a run without a step. */
+/** The state of one step. After the lesson's last step, there is an instance whose `step` is undefined. */
 export class StepRun {
   answer: Answer | undefined;
   /** How many answers the checks have judged, counting the present one. */
   tries: number;
   checks: readonly CheckRun[];
-  /** Whether the learner has done more than look around. */
+  /** Whether the learner has tried anything in this step beyond read-only commands. */
   isAttempted: boolean;
-  /** The seconds of the step at which the learner's last two tries ended. */
+  /** When the learner's last two attempts ended, in seconds since the step began. */
   #attempts = { previous: -Infinity, last: -Infinity };
 
   constructor(
@@ -45,11 +45,11 @@ export class StepRun {
     return this.checks.some(hasRefused);
   }
 
-  /** Throws if the answer doesn't fit the step's question. */
+  /** Records the learner's answer. Throws if it doesn't fit the step's question. */
   guess(answer: Answer): void {
     const why = this.step?.guess ? whyNoAnswer(this.step.guess, answer) : 'this step asks nothing';
     if (why !== undefined) throw new Error(why);
-    // A check that a wrong answer has spoiled gets another chance with the next answer.
+    // Count another try if the last answer was rejected. The checks that rejected it are restarted below.
     if (this.isRefused && String(answer) !== String(this.answer)) this.tries++;
     this.answer = answer;
     this.restartChecks(hasRefused);
@@ -59,7 +59,7 @@ export class StepRun {
     this.checks = this.checks.map((run) => (isRestarted(run) ? new CheckRun(run.check, this.lab) : run));
   }
 
-  /** Evaluates the checks whose turn it is, and returns the states that have changed. */
+  /** Evaluates the checks that aren't waiting for another check, and returns the states that have changed. */
   evaluate(values: Values, seconds: number, onProbed: () => void): CheckState[] {
     const before = this.checks.map((run) => run.state);
     for (const run of this.checks) {
@@ -69,7 +69,7 @@ export class StepRun {
     return this.checks.map((run) => run.state).filter((state, at) => state !== before[at]);
   }
 
-  /** Returns undefined while the check waits for another one. */
+  /** Returns the variables for a check, or undefined while the check that it comes `after` hasn't passed. */
   #valuesFor(run: CheckRun, values: Values): Values | undefined {
     const first = this.checks.find(({ check }) => check.id === run.check.after);
     return first && !first.state.passed ? undefined : (name) => (name === 'since' ? (first?.openAt ?? 0) : values(name));
@@ -82,7 +82,7 @@ export class StepRun {
     if (!this.step || !known || !this.isAttempted) return undefined;
     const finding = run.state.isSpoiled ? violationOf(run.check, known) : findingOf(run.check, known, this.step.checks);
     const mayBeShown = finding?.isMistake || !this.step.guess || this.answer !== undefined;
-    // Ignore a request or probe result that predates the last command. An author's `found` text selects its own request.
+    // Ignore a request or probe result from before the last command, unless the author's `found` text picks its own request.
     const { seconds = Infinity } = (finding?.miss.item ?? {}) as { seconds?: number };
     const isOutdated =
       finding?.miss.source === 'printed' && !finding.stuck
@@ -101,7 +101,7 @@ export class StepRun {
     return this.checks.flatMap(({ state }) => (state.passed ? [] : `${state.id} (${state.value})`)).join(', ');
   }
 
-  /** The second of the step at which its last check passed. It's undefined until then, and for a step without checks. */
+  /** When the step's last check passed, in seconds since the step began. It's undefined until then, and for a step without checks. */
   get passedAt(): number | undefined {
     const hasPassed = this.checks.length > 0 && this.checks.every(({ state }) => state.passed);
     return hasPassed ? Math.max(...this.checks.map(({ passedAt = 0 }) => passedAt)) : undefined;

@@ -47,7 +47,7 @@ export function textOf(template: Template, values: Values): string | undefined {
   return text;
 }
 
-/** The expressions whose values a piece of a lesson shows to its reader, including those that pick a command's marked line. */
+/** Collects the expressions whose values are displayed in part of a lesson, including those that select the output to highlight. */
 export function shownIn(piece: unknown): CelProgram[] {
   if (typeof piece !== 'object' || piece === null || 'evaluate' in piece) return [];
   if ('kind' in piece && 'text' in piece && Array.isArray(piece.text)) {

@@ -7,12 +7,10 @@ export const SOLVED_WITHIN_MS = 10 * 60 * 1_000;
 /** The lab time to wait for the initial lists when a lesson begins. */
 export const LISTED_WITHIN_MS = 10 * 1_000;
 
-/** Lab time in which the components of a resumed cluster have to be as they were in its snapshot. */
+/** The lab time that a resumed cluster's components get to return to their state in the snapshot. */
 export const RESUMED_WITHIN_MS = 3_000;
 
-/**
- * How long a passed step waits for the values in its answers and text, in real seconds. The limit keeps a missing value from blocking it.
- */
+/** The longest that a passed step waits, in real seconds, for the values that its answers and text display. */
 export const VALUES_WITHIN_S = 5;
 
 export class Waits {

@@ -1,7 +1,7 @@
-/** Stops a cluster's time while nothing needs it. It holds time and leaves the rate alone, so the reader's own pause and speed stay. */
+/** Pauses an embedded cluster's time while nothing needs it. It doesn't change the rate, so the reader's own pause and speed are kept. */
 import type { Lab } from '#lab';
 
-/** Scrolling past a figure doesn't pause it, and the events that follow `ready` have time to arrive. */
+/** The delay before pausing, so that a quick scroll away doesn't pause the cluster, and the events after `ready` can arrive. */
 const GRACE_MS = 2_000;
 
 export class AutoPause {
@@ -16,7 +16,7 @@ export class AutoPause {
     const awaitBoot = (): void => {
       endBoot?.();
       endBoot = this.keepRunning();
-      // `ready` belongs to a new cluster only a moment after its event.
+      // Wait a microtask first, because `lab.ready` refers to the new cluster only after the `cluster` event.
       void Promise.resolve()
         .then(() => lab.ready)
         .then(endBoot, endBoot);

@@ -1,6 +1,6 @@
 /**
- * The first frame of a page to open a cluster is its host, and runs the workers. The others call the host's lab directly, which frames
- * of one origin can do even if the page has another.
+ * Shares a running cluster between iframes. The first frame to open the cluster is its host, and runs the workers. The other frames call
+ * the host's lab directly, which works because they have the same origin, even if the parent page doesn't.
  */
 import type { Lab } from '#lab';
 import type { MountedPage } from '#ui';
@@ -10,7 +10,7 @@ import type { AutoPause } from './auto-pause.ts';
 export interface Viewer {
   readonly frame: Window;
   readonly page: MountedPage;
-  /** The number of its set of shells, if it has a terminal. */
+  /** The number that identifies this frame's own set of shells, or undefined if it has no terminal. */
   readonly shells: number | undefined;
 }
 
@@ -18,15 +18,15 @@ export interface RunningCluster {
   readonly lab: Lab;
   readonly pause: AutoPause;
   readonly viewers: Set<Viewer>;
-  /** The `run` parameters of the frames that have joined. */
+  /** The setup commands (`run` URL parameters) of the frames that have joined so far. */
   readonly setups: Set<string>;
-  /** The host has created the cluster, and the reader hasn't typed in it yet. */
+  /** Whether the host frame has just created the cluster, and the reader hasn't typed in it yet. */
   isNew: boolean;
-  /** Sets a timer in the host, which outlives a frame that is leaving. */
+  /** Sets a timer in the host frame, so that it still fires if the calling frame is removed. */
   later(work: () => void, ms: number): void;
 }
 
-/** It's empty while the host is opening the cluster. */
+/** The state that the host frame shares with the others. All fields are unset while it's still opening the cluster. */
 interface HostState {
   readonly running?: RunningCluster;
   readonly elsewhere?: Parameters<MountedPage['runsElsewhere']>[0];
@@ -34,7 +34,7 @@ interface HostState {
   readonly isGone?: true;
 }
 
-/** A window of another origin hides its prototype. */
+/** Whether a window has this frame's origin. A cross-origin window reports its prototype as null. */
 const isReachable = (other: Window): boolean => Object.getPrototypeOf(other) !== null;
 
 export class ClusterHost {

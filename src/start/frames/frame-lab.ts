@@ -1,29 +1,29 @@
-/** One frame's access to a cluster. It has its own shells, and whatever it has opened ends when it leaves. */
+/** Wraps a shared lab for one frame. The frame gets its own shells, and its requests and subscriptions end when it leaves the cluster. */
 import type { Lab, TerminalTab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 
 export interface FrameAccess {
-  /** It aborts when the frame stops showing the cluster. */
+  /** Aborts when the frame stops showing the cluster. */
   readonly left: AbortSignal;
   readonly shells: number;
   keepRunning(): () => void;
   onTyped(): void;
-  /** Runs `close` a little later, unless the whole page has gone by then. The next page continues the shells that stay open. */
+  /** Runs `close` after a short delay. If the whole page is unloading, it never runs, so the next page can continue the shells. */
   closeLater(close: () => void): void;
 }
 
 const TABS_PER_SET = 100_000;
-/** A shell turns bracketed paste on at each prompt. */
+/** The escape sequence that turns on bracketed paste. A shell sends it at each prompt, so it shows that a command has ended. */
 const PROMPT_START = '\x1b[?2004h';
 
-/** Set 0 has the numbers that the full page uses. The other sets are negative, so that they don't affect its numbering. */
+/** Maps a frame's terminal tab to its stored number. Shell set 0 shares the full page's numbers, and other sets get negative ones. */
 const storedTab = (tab: TerminalTab, set: number): TerminalTab => (set ? { ...tab, number: -set * TABS_PER_SET - tab.number } : tab);
 
-/** `storedTab` is its own inverse. */
+/** Returns the stored tabs of one shell set, with their numbers mapped back. `storedTab` is its own inverse. */
 const tabsOfSet = (tabs: readonly TerminalTab[], set: number): TerminalTab[] =>
   tabs.map((tab) => storedTab(tab, set)).filter(({ number }) => number > 0 && number < TABS_PER_SET);
 
-/** Returns `end`, which is also called when the signal aborts. */
+/** Calls `end` when the signal aborts. Returns a function that calls it earlier. */
 export function endWith(signal: AbortSignal, end: () => void): () => void {
   if (signal.aborted) end();
   else signal.addEventListener('abort', end);
@@ -38,7 +38,7 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
     let endCommand: (() => void) | undefined;
     const show = (data: string): Promise<void> => {
       if (data.includes(PROMPT_START)) endCommand?.();
-      // A promise of a removed frame never settles, but the lab's own does.
+      // After the frame has left, return one of the lab's promises, because a removed frame's promises never settle.
       return left.aborted ? lab.ready : onOutput(data);
     };
     const exit = (exitCode: number): void => {
@@ -72,7 +72,7 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
 
 export function frameLab(lab: Lab, access: FrameAccess): Lab {
   const { left, keepRunning } = access;
-  // Watches and other long requests come with a signal.
+  // Abort long requests such as watches when the frame leaves. They're the ones that come with a signal.
   const untilLeft = <Options extends { readonly signal?: AbortSignal | null } | undefined>(options: Options): Options =>
     options?.signal ? { ...options, signal: AbortSignal.any([options.signal, left]) } : options;
   const own: Partial<Lab> = {
@@ -82,7 +82,7 @@ export function frameLab(lab: Lab, access: FrameAccess): Lab {
     connect: (path, options) => lab.connect(path, untilLeft(options)),
     run(line, options) {
       const running = lab.run(line, { signal: left, ...untilLeft(options) });
-      // The views poll in sessions of their own, which must not keep the cluster running.
+      // Keep time running during a command, unless it has its own session, as the views' background polling does.
       if (options?.session === undefined) void ignoreFailure(running, 'the caller gets the error').then(keepRunning());
       return running;
     },

@@ -9,21 +9,23 @@ import { AutoPause } from './auto-pause.ts';
 import { ClusterHost, findHost, type RunningCluster } from './cluster-host.ts';
 import { viewCluster } from './view-cluster.ts';
 
-/** The steps that any page takes to start. */
+/** The page's startup steps, which src/start/index.ts passes in. */
 interface Steps {
   showPage(parameters: PageParameters): MountedPage;
-  /** Runs the cluster here. After another tab has taken it over, the new page comes from `showPage`. */
+  /** Runs the cluster in this frame. If another tab takes it over, `showPage` is called to create the replacement page. */
   runCluster(page: MountedPage, parameters: PageParameters, showPage: Steps['showPage']): Promise<void>;
   endUnusedWorkers(): Promise<void>;
 }
 
-/** The browser releases a removed frame's lock in this time. If the whole page is going, no frame gets to start over. */
+/**
+ * The delay before the remaining frames restart. It lets the browser release the removed frame's lock, or finish unloading the whole page.
+ */
 const RESTART_AFTER_MS = 200;
 
 // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
 const later = (work: () => void, ms: number): void => void setTimeout(() => work(), ms);
 
-/** An ephemeral cluster is shared only if it has a name. */
+/** Returns the key under which frames find a shared cluster. An ephemeral cluster without a name gets a unique key, so it isn't shared. */
 function keyOf({ ephemeral, cluster }: PageParameters): symbol {
   if (ephemeral && !new URLSearchParams(location.search).has('cluster')) return Symbol();
   return Symbol.for(scoped(`tabernetes/${ephemeral ? 'ephemeral' : 'stored'}/${cluster}`));
@@ -82,7 +84,7 @@ function followHost(page: MountedPage, parameters: PageParameters, host: Cluster
     unfollow();
     leave?.();
     Reflect.deleteProperty(window, 'lab');
-    // A frame that was still waiting keeps its page, and with it the calls that wait for a lab.
+    // Keep the page if this frame never got a lab, so that the calls that are waiting for one aren't lost.
     const isUsed = leave !== undefined || hasFailed;
     if (isUsed) page.close();
     else page.runsElsewhere(undefined);
@@ -94,7 +96,7 @@ function followHost(page: MountedPage, parameters: PageParameters, host: Cluster
 
   async function join(running: RunningCluster): Promise<void> {
     shown = running;
-    // The host may have created the cluster since this frame chose the name, and with another spec.
+    // Choose the cluster again. Since this frame picked the name, the host may have created that cluster with a different spec.
     const cluster = await page.chooseCluster(running.lab.spec);
     if (!host.listeners.has(update)) return;
     if (cluster !== parameters.cluster) {

@@ -5,7 +5,7 @@
 import type { Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 
-/** These methods have no effects to wait for. */
+/** The read-only methods, after which there are no effects to wait for. */
 const READING = ['list', 'state', 'stat', 'read', 'readText', 'logs', 'inspect', 'lifecycles', 'counts', 'on'];
 const DATA: readonly string[] = ['spec', 'topology', 'ready'] satisfies (keyof Lab)[];
 

@@ -4,7 +4,7 @@ import type { RunningCluster } from './cluster-host.ts';
 import { endWith, frameLab } from './frame-lab.ts';
 import { scriptedLab } from './scripted-lab.ts';
 
-/** The dock's fixed shell set number, so that its shells persist from page to page. The `shell` URL parameter is always lower. */
+/** The dock's fixed shell set number, so that its shells persist from page to page. It's higher than any `shell` URL parameter. */
 const DOCK_SHELLS = 1_000;
 const CLOSE_AFTER_MS = 5_000;
 
@@ -15,7 +15,9 @@ function freeShells({ viewers }: RunningCluster, { dock, shell }: PageParameters
   return number;
 }
 
-/** Returns a function that keeps the cluster running until the frame next leaves the view. */
+/**
+ * Keeps the cluster's time running while the frame is in view. The returned function also starts it, until the frame next leaves the view.
+ */
 function runWhileInView(keepRunning: () => () => void, left: AbortSignal): () => void {
   let end: (() => void) | undefined;
   let wasInView = false;
@@ -32,7 +34,7 @@ function runWhileInView(keepRunning: () => () => void, left: AbortSignal): () =>
   return run;
 }
 
-/** Returns a function that leaves the cluster. */
+/** Shows the cluster in this frame, and returns a function that stops showing it. */
 export function viewCluster(
   page: MountedPage,
   parameters: PageParameters,
@@ -53,7 +55,7 @@ export function viewCluster(
   addEventListener('pagehide', () => leaving.abort(), { signal: left });
 
   const noteWork = (): void => void (running.isNew = false);
-  // The editor, forms and uploads don't go through a terminal.
+  // Count these events as the reader's work too, because the editor, forms and uploads don't go through a terminal.
   for (const type of ['input', 'paste', 'drop']) addEventListener(type, noteWork, { capture: true, signal: left });
 
   const lab = frameLab(running.lab, {

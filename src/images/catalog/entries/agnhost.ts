@@ -34,7 +34,7 @@ const VERSION = '2.53';
 /** A shell of the image's own, for netexec's /shell. */
 const shellOfImage: Program = (process) => programs()['/bin/sh']!(process);
 
-/** A subcommand with its flags. Older images used Go's `flag` package, so a long name after a single dash selects that dialect. */
+/** Wraps a subcommand with flag parsing. A single-dash long flag, such as `-port`, selects Go's `flag` syntax, which older images used. */
 const flagged =
   (names: FlagNames, main: FlagProgram): Program =>
   (process) => {

@@ -1,4 +1,4 @@
-/** Most pods in a course run one of these images. They have little code, and a node loads them without the rest of the catalog. */
+/** The images that most course pods run. They have little code, so a node loads them without the rest of the catalog. */
 import type { CatalogImage } from '../catalog-image.ts';
 import { alpine } from './alpine.ts';
 import { busybox } from './busybox.ts';

@@ -49,7 +49,7 @@ function answer({ files }: Process, { method, path }: IncomingRequest): HttpAnsw
   };
 }
 
-/** 20/Nov/2026:10:50:10 +0000. */
+/** Formats a time for Apache's access log: `20/Nov/2026:10:50:10 +0000`. */
 const logTime = (wallMs: number): string =>
   new Date(wallMs).toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) ([\d:]+) GMT$/, '$1/$2/$3:$4 +0000');
 

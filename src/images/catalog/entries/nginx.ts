@@ -76,7 +76,7 @@ export const nginxUnprivileged: CatalogImage = {
   ...imageConfig(requireFacts('nginxinc/nginx-unprivileged')),
   files: {
     ...nginx.files,
-    // The real image gives these to its user. The lab's image files all belong to root, so they are open to everyone instead.
+    // The real image makes its user the owner of these paths. The lab's image files all belong to root, so they're world-writable instead.
     '/var/cache/nginx': { directory: true, mode: 0o777 },
     '/etc/nginx/conf.d': { directory: true, mode: 0o777 },
     '/etc/nginx/conf.d/default.conf': { content: defaultConf.replace('80;', '8080;'), mode: 0o666 },

@@ -8,7 +8,7 @@ import { userland } from '../../base/userland.ts';
 import { knownVersions } from '../official-versions.ts';
 import { imageConfig, requireFacts } from '../../facts/image-config.ts';
 
-/** The time that bpi(n) takes, in milliseconds per n². */
+/** How long `bpi(n)` takes to compute n digits: this many milliseconds times n². */
 const MS_PER_SQUARE = 0.001;
 
 /** π with `digits` significant digits, by Machin's formula. */

@@ -38,7 +38,7 @@ export const redis: CatalogImage = {
   envOfVersion: (version) => ({ REDIS_VERSION: version }),
   sizeBytes: 46_019_312,
   usage: { cpuMillis: 2, memoryBytes: 9_437_184 },
-  // The real script switches from root to the owner of /data. The lab's doesn't, so the directory is open to everyone instead.
+  // /data is world-writable, because the lab's entrypoint doesn't switch from root to its owner as the real one does.
   files: { '/data': { directory: true, mode: 0o777 } },
   programs: programsOn('debian'),
   variants: [{ versions: ON_ALPINE, differs: { programs: programsOn('alpine'), sizeBytes: 17_252_480 } }],

@@ -1,4 +1,4 @@
-/** The lab's tasks in a language. Their texts are fetched when the first task is asked for. */
+/** Loads the built-in practice tasks in a given language. The files are fetched once, on first use. */
 import { withCurrentVersion } from '#spec';
 import { DOMAINS } from '../../engine/file/curriculum.ts';
 import { readTask, readTaskHead, translateTask, translateTaskHead } from '../../engine/file/read-task.ts';
@@ -20,7 +20,7 @@ export async function textsOf(language: string): Promise<ReadonlyMap<string, rea
 
 const bothTexts = (language: string) => Promise.all([textsOf('en'), language === 'en' ? undefined : textsOf(language)]);
 
-/** Sorted by domain, and then from short to long. A task that a language lacks is in English. */
+/** Returns each task's metadata, sorted by domain and then by duration. A task without a translation falls back to English. */
 export async function taskHeads(language = 'en'): Promise<readonly TaskHead[]> {
   const [english, translations] = await bothTexts(language);
   const heads = [...english].map(([id, file]) => {
@@ -31,7 +31,7 @@ export async function taskHeads(language = 'en'): Promise<readonly TaskHead[]> {
   return heads.sort((one, other) => DOMAINS.indexOf(one.domain) - DOMAINS.indexOf(other.domain) || one.minutes - other.minutes);
 }
 
-/** Returns the variant of this seed, or undefined if there is no such task. */
+/** Loads the variant of a task that `seed` selects. Returns undefined for an unknown ID. */
 export async function taskOf(id: string, language = 'en', seed = 0): Promise<Task | undefined> {
   const [english, translations] = await bothTexts(language);
   const [file, translation] = [english.get(id), translations?.get(id)];

@@ -1,6 +1,7 @@
 /**
- * Stores attempts, each as a small head and a body with its cluster. One that storage refuses stays in memory until a later write
- * succeeds. Before an attempt is deleted, the learner's files on its cluster go to Recovered files.
+ * Stores the learner's attempts at lessons and tasks, each as a small metadata record (the head) and a body with the cluster. An attempt
+ * that can't be written stays in memory until a retry succeeds. Before an attempt is deleted, the learner's files on its cluster are copied
+ * to the page's "Recovered files".
  */
 import { decodeSnapshot, encodeSnapshot, homeFilesIn, type ClusterSnapshot, type HomeFile } from '#lab';
 import { errorMessage } from '#stdlib';
@@ -8,7 +9,7 @@ import { isRecord, problemOf } from '../progress/records.ts';
 import type { Device } from './device.ts';
 
 const FORMAT = 1;
-/** This many lessons and tasks are kept. The tasks of a running exam don't count. */
+/** The most attempts to keep in storage, not counting the tasks of a running exam. */
 export const ATTEMPTS_MAX = 10;
 
 /** The UI state that is saved with an attempt. */
@@ -20,13 +21,13 @@ export interface AttemptView {
 }
 
 export interface AttemptHead {
-  /** It's `lesson/ID`, `task/ID` or `exam/START/INDEX`. */
+  /** The storage key: `lesson/ID`, `task/ID` or `exam/START/INDEX`. */
   readonly key: string;
   readonly title: string;
   readonly seed: number;
-  /** An attempt can't be resumed once the fingerprint of its lesson or task has changed. */
+  /** A hash of the lesson's or task's content. The attempt can't be resumed once that has changed. */
   readonly fingerprint: number;
-  /** The progress reset count when the attempt began. Another reset invalidates the attempt. */
+  /** How often the learner had reset their progress when the attempt began. A later reset invalidates the attempt. */
   readonly resets: number;
   /** The real time of the save, which also identifies it. */
   readonly atMs: number;
@@ -41,7 +42,7 @@ export interface StoredAttempt<State = unknown> {
   readonly head: AttemptHead;
   readonly snapshot: ClusterSnapshot;
   readonly state: State;
-  /** The map to show while the cluster resumes. The UI validates its format. */
+  /** A picture of the cluster map, to show while the cluster resumes. The UI validates its format. */
   readonly picture?: unknown;
 }
 
@@ -49,7 +50,7 @@ export const isExamKey = (key: string): boolean => key.startsWith('exam/');
 
 const isHead = (value: unknown): value is AttemptHead => isRecord(value) && value.format === FORMAT;
 
-/** Returns undefined for a damaged snapshot. The learner is told that their cluster is gone. */
+/** Decodes a stored attempt's snapshot. Returns undefined if it's damaged, and the learner is then told that their cluster is gone. */
 export function snapshotIn({ snapshot }: Record<string, unknown>): ClusterSnapshot | undefined {
   let decoded: ClusterSnapshot | undefined;
   problemOf(() => (decoded = decodeSnapshot(snapshot as unknown[])));
@@ -67,7 +68,7 @@ export class AttemptStore {
   /** The error that kept the latest change from being stored. */
   problem = '';
   readonly #unstored = new Map<string, StoredAttempt>();
-  /** The time of the stored save that this tab's work builds on, by key. */
+  /** For each attempt key, the time of the stored save that this tab continued from. It reveals whether another tab has saved since. */
   readonly #basedOn = new Map<string, number | undefined>();
   #lastTurn: Promise<void> = Promise.resolve();
 
@@ -86,7 +87,7 @@ export class AttemptStore {
     return this.#lastTurn;
   }
 
-  /** Resolves to undefined if there is none, or if it's damaged or has another format. Rejects if storage fails. */
+  /** Reads an attempt. Resolves to undefined if it's missing, damaged or in another format, and rejects if storage fails. */
   async read(key: string): Promise<StoredAttempt | undefined> {
     if (this.#unstored.has(key)) return this.#unstored.get(key);
     const body = await this.device.values.read(`body/${key}`);
@@ -95,7 +96,10 @@ export class AttemptStore {
     return snapshot && { head: body.head, snapshot, state: body.state, picture: body.picture };
   }
 
-  /** Deletes the key's stored attempt unless it's `from`, and evicts other attempts above the limit. */
+  /**
+   * Makes room for a starting attempt. It deletes the one stored under `key`, unless that's the one being resumed (`from`), and any over
+   * the limit.
+   */
   begin(key: string, from: AttemptHead | undefined): Promise<void> {
     return this.#inTurn(async () => {
       const unstored = this.#unstored.get(key)?.head;
@@ -140,7 +144,10 @@ export class AttemptStore {
     return [await this.device.values.read(`head/${key}`)].find(isHead);
   }
 
-  /** Where storage can't be read, the attempts in memory still have to be deleted. The next write reports the failure. */
+  /**
+   * Lists the attempts' metadata. If storage can't be read, it lists only those in memory, and leaves the error for the next write to
+   * report.
+   */
   async #heads(): Promise<AttemptHead[]> {
     const [listed] = await Promise.allSettled([this.device.values.list('head/')]);
     const stored = listed.status === 'fulfilled' ? listed.value.filter(isHead) : [];

@@ -1,4 +1,4 @@
-/** Keeps the attempts at lessons, tasks and exam tasks, all in the same way. One of them is open at a time. */
+/** Opens, saves and resumes the learner's attempts at lessons, tasks and exam tasks. One attempt is open at a time. */
 import { errorMessage } from '#stdlib';
 import { AttemptStore, type StoredAttempt } from './attempt-store.ts';
 import { OpenAttempt, type AttemptHost, type Subject } from './open-attempt.ts';
@@ -8,7 +8,7 @@ const RETRY_AFTER_MS = 10_000;
 export class Attempts {
   readonly store: AttemptStore;
   current: OpenAttempt | undefined;
-  /** The attempts that have been left and still hold their locks, by key. */
+  /** The attempts that the learner has left, but that haven't released their locks yet, by key. */
   readonly #ending = new Map<string, { readonly attempt: OpenAttempt; readonly ended: Promise<void> }>();
   /** The error from the latest `find`. */
   #readProblem = '';
@@ -32,7 +32,7 @@ export class Attempts {
     return this.current?.problem || this.store.problem;
   }
 
-  /** Whether the open attempt began after the latest reset, so that its results may be saved. */
+  /** Whether the open attempt's results may be saved, which they may not if the learner has reset their progress since it began. */
   get counts(): boolean {
     return this.current?.head.resets === this.progress.resets;
   }
@@ -41,7 +41,10 @@ export class Attempts {
     return this.current?.isUnsaved === true || this.store.isUnsaved;
   }
 
-  /** Finds the stored attempt at a lesson or task. If storage fails, the next attempt is temporary, so that it can't replace that one. */
+  /**
+   * Finds the stored attempt at a lesson or task. If the read fails, the next attempt isn't saved, so that it can't overwrite the stored
+   * one.
+   */
   async find<State>(key: string): Promise<StoredAttempt<State> | undefined> {
     if (!this.host.device.keepsAttempts) return undefined;
     if (this.current?.head.key === key) await this.current.save();
@@ -63,7 +66,8 @@ export class Attempts {
   }
 
   /**
-   * Asks whether a link may replace this attempt. If not, call `find` again, because another tab may have saved while the dialog was open.
+   * Asks the learner whether an opened link may replace their stored work. If they decline, call `find` again, because another tab may have
+   * saved while the dialog was open.
    */
   async mayReplace({ head }: StoredAttempt): Promise<boolean> {
     return !head.hasWork || ((await this.host.device.mayReplace?.(head.title)) ?? true);
@@ -84,7 +88,7 @@ export class Attempts {
     return this.current;
   }
 
-  /** The caller has waited for `current.save()`, unless the cluster is gone already. */
+  /** Ends the open attempt. Await `current.save()` first, unless the cluster is already gone. */
   end(): void {
     const attempt = this.current;
     if (!attempt) return;
@@ -99,7 +103,7 @@ export class Attempts {
     for (const { attempt } of this.#ending.values()) attempt.writePostponed();
   }
 
-  /** Deletes the attempts from before the latest reset. */
+  /** Deletes the attempts that began before the learner last reset their progress. */
   deleteReset(): Promise<void> {
     this.#writePostponed();
     return this.store.delete(({ resets }) => resets < this.progress.resets);

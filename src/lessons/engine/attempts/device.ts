@@ -6,7 +6,7 @@ import type { TextStore } from '../progress/records.ts';
 export interface ValueStore {
   read(key: string): Promise<unknown>;
   list(prefix: string): Promise<unknown[]>;
-  /** Makes all changes or none. Undefined deletes a key. */
+  /** Applies all changes atomically. A value of undefined deletes its key. */
   write(changes: Readonly<Record<string, unknown>>): Promise<void>;
 }
 
@@ -14,25 +14,27 @@ export interface ValueStore {
 export interface Claim {
   readonly isOwner: boolean;
   takeOver(): Promise<void>;
-  /** The tab that takes the lock waits until the listener has finished. */
+  /** Registers a listener for when another tab takes the lock. That tab waits until the listener has finished. */
   onTakenOver(listener: () => Promise<void>): void;
   release(): Promise<void>;
 }
 
 export interface Device {
-  /** If false, only exam tasks are stored. */
+  /** Whether attempts at lessons and tasks are stored. Exam tasks always are. */
   readonly keepsAttempts: boolean;
-  /** A frame whose URL names a step or seed has an attempt of its own, which is named `ID~VALUE`. */
+  /** `ID~VALUE` for an embedded frame whose URL names a step or seed. Such a frame gets a separate stored attempt under this name. */
   readonly link?: string | undefined;
   /** Asks whether a link to another step or seed may replace the learner's work. If it's missing, links always may. */
   readonly mayReplace?: ((title: string) => Promise<boolean>) | undefined;
   readonly values: ValueStore;
-  /** Writing is synchronous, so a reload can't interrupt it. */
+  /** Stores the running exam's record. Its writes are synchronous, so a reload can't interrupt one. */
   readonly runningExam: TextStore;
-  /** An exam stored in format 1 isn't scoped to a site folder or a student. `needsQuestion` is true if it may be another student's. */
+  /**
+   * The storage of format 1 exams, which was shared by the whole site. `needsQuestion` is true if such an exam may be another student's.
+   */
   readonly oldExam: { readonly record: TextStore; readonly clusters: ValueStore; readonly needsQuestion: boolean };
   claim(key: string): Promise<Claim>;
-  /** Adds files to Recovered files, which reports its own failures. */
+  /** Copies the learner's files to the page's "Recovered files". It reports its own failures. */
   recover(files: readonly HomeFile[], origin: string): Promise<void>;
   /** Returns the serialized map of the visible cluster, which the page draws while that cluster resumes. */
   picture?(): string | undefined;

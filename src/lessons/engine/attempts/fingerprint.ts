@@ -1,4 +1,7 @@
-/** Notices when a lesson or task has changed so much that a stored attempt no longer fits it. Wording and language don't count. */
+/**
+ * Computes a hash that changes when a lesson or task changes too much for a stored attempt to continue. Wording and language don't affect
+ * it.
+ */
 import { fnv1a } from '#stdlib';
 import { EARLIER_FINGERPRINTS } from '../../content/earlier-fingerprints.ts';
 import { isOwnLesson } from '../course/course-options.ts';
@@ -6,18 +9,18 @@ import { allSteps, type Guess, type Lesson } from '../file/lesson.ts';
 import { problemText } from '../file/lesson-error.ts';
 import type { Task } from '../file/task.ts';
 
-/** It's added to the 32-bit hash of a teacher's file, to tell it from the first format. */
+/** Added to the 32-bit hash of a teacher's file, so that it can be told from a fingerprint in the first format. */
 const SECOND_FORMAT = 2 ** 32;
 
 const hashOf = (parts: unknown): number => fnv1a(JSON.stringify(parts));
 
-/** A stored attempt keeps its own version, so it stays valid when a built-in lesson or task moves to another one. */
+/** Drops the version from a spec. A stored attempt keeps its own version, so it stays valid when a built-in lesson moves to a new one. */
 const shapeOf = ({ kubernetesVersion: _version, keepsRemoved: _keeps, ...shape }: Lesson['cluster']): Lesson['cluster'] => shape;
 
 const conditionsOf = ({ checks }: { readonly checks: readonly Pick<Task['checks'][number], 'id' | 'when'>[] }): unknown =>
   checks.map(({ id, when }) => [id, when.text]);
 
-/** A stored answer refers to these IDs. */
+/** Returns the parts of a question that a stored answer depends on: its kind, and the IDs of its choices and rows. */
 const answersOf = (guess: Guess): unknown => [
   guess.kind,
   'choices' in guess && guess.choices.map(({ id }) => id).sort(),
@@ -40,7 +43,7 @@ export function fingerprintOf(file: Lesson | Task): number {
   return isOwnLesson(file.id) ? SECOND_FORMAT + hashOf([parts, detailsOf(file)]) : hashOf(parts);
 }
 
-/** The fields that blocks and their text have gained since the first release that stored attempts, by `kind`. */
+/** The fields that parsed Markdown nodes have gained since the first release that stored attempts, by `kind`. */
 const LATER_FIELDS: Readonly<Partial<Record<string, readonly string[]>>> = {
   commands: ['line', 'placeholders'],
   sample: ['shownAs', 'fileName'],
@@ -49,7 +52,7 @@ const LATER_FIELDS: Readonly<Partial<Record<string, readonly string[]>>> = {
   text: ['isBreak'],
 };
 
-/** Returns the JSON of a file as that release parsed it. */
+/** Returns the JSON of a parsed file as the first release that stored attempts would have produced it. */
 function firstJsonOf(file: Lesson | Task): string {
   const warnings = 'steps' in file ? file.warnings.map(problemText) : undefined;
   return JSON.stringify({ ...file, ownPart: undefined, warnings }, function (this: { kind?: unknown }, key, value: unknown) {
@@ -58,8 +61,8 @@ function firstJsonOf(file: Lesson | Task): string {
 }
 
 /**
- * The first release that stored attempts hashed all of a teacher's file, as it was parsed. If the file is now parsed differently, that hash
- * can't be checked, and the learner keeps their work. The next save replaces it.
+ * Whether a stored fingerprint still fits the file. The first fingerprint format hashed all of a teacher's parsed file. If the file now
+ * parses differently, that hash can't be checked, so it's accepted and the learner keeps their work.
  */
 export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
   [fingerprintOf(file), ...(EARLIER_FINGERPRINTS[file.id] ?? [])].includes(stored) ||

@@ -1,4 +1,4 @@
-/** Saves the attempt that is on screen right after each change, for as long as this tab has its lock. */
+/** Saves the open attempt soon after each change, as long as this tab holds the attempt's lock. */
 import { internalsOf, type HomeFile, type Lab } from '#lab';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { problemOf, timeAfter } from '../progress/records.ts';
@@ -31,7 +31,7 @@ export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'f
   state(wallMs: number): unknown;
   /** Returns a small value that changes whenever the state needs to be saved. */
   summary(): unknown;
-  /** No snapshot is taken while this returns false. */
+  /** Whether it's safe to take a snapshot now. Saving waits while this returns false. */
   isAtRest?(): boolean;
 }
 
@@ -42,7 +42,7 @@ export interface AttemptHost {
   onChange(): void;
 }
 
-/** A malformed object that was written straight to etcd can break the picture. The attempt is then saved without one. */
+/** Returns the map's picture, or undefined if drawing fails, as it can after a malformed object was written straight to etcd. */
 function pictureFrom(device: Device): string | undefined {
   let picture: string | undefined;
   problemOf(() => (picture = device.picture?.()));
@@ -51,7 +51,10 @@ function pictureFrom(device: Device): string | undefined {
 
 export class OpenAttempt {
   head: AttemptHead;
-  /** With `elsewhere` and `moved`, another tab has the lock, and this one shows a copy that isn't saved. */
+  /**
+   * Whether the attempt is being saved (`kept`). With `elsewhere` or `moved`, another tab holds the lock and this tab shows an unsaved
+   * copy.
+   */
   status: 'kept' | 'temporary' | 'elsewhere' | 'moved';
   /** The error from the latest attempt to take a snapshot. */
   problem = '';
@@ -63,18 +66,18 @@ export class OpenAttempt {
   #savedChanges = 0;
   #idleSaves = 0;
   #summary = '';
-  /** A command has started or ended since the latest snapshot. */
+  /** Whether a command has started or ended since the latest snapshot. */
   #hasNewCommand = false;
   #savedView = '';
-  /** It's set while a write is postponed. */
+  /** Performs the postponed write. It's undefined if there is none. */
   #writeLast: (() => void) | undefined;
   #onLastWrite: (() => void) | undefined;
-  /** These go to Recovered files if the attempt ends now. */
+  /** The learner's files that no snapshot has yet. They're copied to "Recovered files" if the attempt ends now. */
   #unsavedFiles: readonly HomeFile[] = [];
   #cancelTimer: (() => void) | undefined;
   #lastTurn: Promise<void>;
   readonly #cleanups: (() => void)[] = [];
-  /** Abandons the current save. A call to a cluster never settles if the cluster closes during it. */
+  /** Stops waiting for the current save, whose call to the cluster would never settle if the cluster closes. */
   #giveUp: (() => void) | undefined;
 
   /** `previous` resolves when an earlier attempt with its key has released its lock. */
@@ -88,7 +91,7 @@ export class OpenAttempt {
     const { keepsAttempts } = host.device;
     this.head = { key, seed, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title, fingerprint };
     this.status = keepsAttempts || isExamKey(key) ? 'kept' : 'temporary';
-    // An exam has one lock for all of its tasks.
+    // Take the attempt's lock, except for an exam task, because the exam holds one lock for all of its tasks.
     this.#lastTurn = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;
   }
 
@@ -122,7 +125,9 @@ export class OpenAttempt {
     await this.#claim?.takeOver();
   }
 
-  /** Starts saving after setup, when changes become the learner's work. An earlier attempt isn't replaced until now. */
+  /**
+   * Starts saving once the setup is done, because only later changes are the learner's work. An earlier stored attempt is kept until then.
+   */
   start(): void {
     if (this.#phase !== 'preparing') return;
     this.#phase = 'working';
@@ -150,7 +155,7 @@ export class OpenAttempt {
     this.#saveAfter(FIRST_SAVE_AFTER_MS);
   }
 
-  /** Saves soon if the lesson or task has changed. */
+  /** Schedules a save if the state of the lesson or task has changed. */
   follow(): void {
     const summary = this.#summary;
     this.#summary = JSON.stringify(this.subject.summary());
@@ -163,7 +168,7 @@ export class OpenAttempt {
     if (!this.isUnsaved && JSON.stringify(view) !== JSON.stringify(this.head.view)) this.#saveAfter(0);
   }
 
-  /** A command has started or ended in a terminal. It may have changed only its shell, which the lab doesn't report. */
+  /** Schedules a save when a command starts or ends. A command such as `cd` changes only its shell, which emits no `change` event. */
   noteCommand(): void {
     if (!this.isUnsaved && !this.#hasNewCommand) this.#saveAfter(SAVE_AGAIN_AFTER_MS);
     this.#hasNewCommand = true;
@@ -184,7 +189,10 @@ export class OpenAttempt {
     );
   }
 
-  /** Resolves when the cluster may be closed without a loss. The store may still be writing. With `leaving`, another attempt is opening. */
+  /**
+   * Saves the attempt, and resolves when its cluster can be closed safely, even if storage is still writing. Pass `leaving` if another
+   * attempt is opening.
+   */
   save(reason?: 'leaving'): Promise<void> {
     return this.#inTurn(async () => {
       const canSave = this.status === 'kept' && this.subject.isAtRest?.() !== false;
@@ -195,7 +203,7 @@ export class OpenAttempt {
     });
   }
 
-  /** A file has just been written. If no snapshot can be taken now, the learner's files go to Recovered files. */
+  /** Saves after a file was written. If no snapshot can be taken now, it copies the learner's files to "Recovered files" instead. */
   async saveFiles(): Promise<void> {
     if (this.subject.isAtRest?.() === false) this.#noteChange();
     await this.save();
@@ -215,7 +223,7 @@ export class OpenAttempt {
       const view = JSON.stringify(this.head.view);
       const hasNews = this.isUnsaved || hadNewCommand || view !== this.#savedView;
       this.writePostponed();
-      // An exam grades what is in the store.
+      // When leaving, postpone a write that has no new work. Never do so in an exam, which is graded from storage.
       if (isLeaving && !hasNews && !isExamKey(this.head.key)) this.#postpone(attempt);
       else void store.write(attempt);
       [this.#savedChanges, this.#savedView, this.problem] = [changes, view, ''];

@@ -1,4 +1,4 @@
-/** Remembers what `load` returns for each language. A failure is forgotten, because the texts may be available at the next try. */
+/** Caches what `load` returns for each language. Failures aren't cached, so the next call tries again. */
 export function cachedByLanguage<T>(load: (language: string) => Promise<T>): (language: string) => Promise<T> {
   const cache = new Map<string, Promise<T>>();
   return (language) => {

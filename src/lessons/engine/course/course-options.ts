@@ -11,25 +11,24 @@ export const isOwnLesson = (id: string): boolean => /[./:]/.test(id);
 
 export interface CourseOptions {
   readonly classroom: Classroom;
-  /** Returns the store for one kind of progress. It's the device's, or a learning platform's. */
+  /** Returns the store for one kind of progress, which is either in the browser or on a learning platform. */
   readonly storeOf: (key: string) => TextStore;
   readonly device: Device;
   /** A language tag, as in HTML's `lang` attribute. */
   readonly language: string;
-  /** The URL's version for lessons and tasks. It overrides their own version and a stored attempt's. */
+  /** The Kubernetes version that the URL sets for lessons and tasks. It overrides the version in their files and in a stored attempt. */
   readonly kubernetesVersion?: string | undefined;
   /**
-   * Opens a cluster that isn't saved. Its machines get their workers after `mayStart`. With `isOwn`, it uses the author's files and
-   * version.
+   * Opens an in-memory cluster, whose workers start once `mayStart` resolves. With `isOwn`, it gets the author's course files and version.
    */
   openLab(spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot, isOwn?: boolean): Promise<Lab>;
-  /** Without it, no lesson is prepared in advance. */
+  /** The options for preparing the next lesson's cluster in advance. Without them, nothing is prepared. */
   readonly standby?: StandbyOptions | undefined;
   /** Loads a teacher's own lesson. Rejects with a user-facing message. */
   readonly ownText?: (id: string) => Promise<string>;
   /** The author's course, which has its own lessons, tasks and translations, and can disable the built-in ones. */
   readonly course?: Pick<AuthorCourse, 'content' | 'builtInContent' | 'read'> | undefined;
-  /** Calls back soon. */
+  /** Schedules `callback` to run after a short delay. */
   schedule(callback: () => void): void;
   realWallMs(): number;
 }

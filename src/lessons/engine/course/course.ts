@@ -22,7 +22,7 @@ import { LessonAttempts, subjectOf, type Opening } from './lesson-attempts.ts';
 import { LessonReporter, publicStateOf } from './lesson-reporter.ts';
 import { recentLessons } from './recent-lessons.ts';
 
-/** Whether two readings of a lesson set up the same cluster and pose the same tasks. A teacher's file may have changed in between. */
+/** Whether two parsed copies of a lesson have the same setup and steps. A teacher's file may have changed between two loads. */
 function isSameAttempt(one: Attempt, other: Attempt): boolean {
   if (one.lesson.id !== other.lesson.id) return false;
   const text = JSON.stringify(one.lesson);
@@ -30,7 +30,9 @@ function isSameAttempt(one: Attempt, other: Attempt): boolean {
   return (one.seed === other.seed || !dependsOnSeed) && text === JSON.stringify(other.lesson);
 }
 
-/** Says whether the open lesson's cluster may go back to a snapshot. A `reset` does that only if the coach trusts the snapshot. */
+/**
+ * How a lesson gets its cluster: `new` starts one, `reopen` may restore a snapshot, and `reset` may only if the coach trusts that snapshot.
+ */
 type ClusterUse = 'new' | 'reopen' | 'reset';
 
 export interface OpenLesson {
@@ -38,7 +40,7 @@ export interface OpenLesson {
   readonly lesson: Lesson;
   readonly session: LessonSession;
   readonly seed: number;
-  /** How often it was restarted or opened again on the same cluster. */
+  /** How often the lesson was restarted or reopened on the same cluster. */
   readonly reopenings: number;
 }
 
@@ -60,7 +62,9 @@ export class Course implements Lessons {
   /** Counts the calls that open or close a lesson, so that a call can detect that a later one has superseded it. */
   #requests = 0;
   #opening: Promise<unknown> = Promise.resolve();
-  /** Resolves when the open lesson is left. Calls race against it, because they never settle if their cluster closes. */
+  /**
+   * Resolves when the learner leaves the open lesson. Calls to its cluster race against this, because they never settle once that closes.
+   */
   #left: Promise<void> = Promise.resolve();
   #onLeft: (() => void) | undefined;
 
@@ -89,7 +93,7 @@ export class Course implements Lessons {
     this.review = new Review(progress, realWallMs, hasBuiltIn(options));
     this.#reporter = new LessonReporter(options, this);
     this.exam = new Exam({ device, progress, attempts, practice: this.practice, review: this.review, realWallMs, onChange });
-    // This may announce a change, so it comes after everything that follows changes.
+    // Do this last, because it can call the change listeners, which use the fields above.
     progress.refresh();
     this.review.collect();
     this.#standby = options.standby && new Standby(options.standby, options.classroom, (attempt) => this.#start(attempt));
@@ -145,13 +149,13 @@ export class Course implements Lessons {
     return this.attempts.isUnsaved || this.exam.isUnsaved || this.progress.isUnsaved;
   }
 
-  /** After a reset in another tab, the open attempt would bring its results back. */
+  /** If another tab has reset the progress, closes the open attempt, which would otherwise save its results again. */
   #onProgress(wasReset: boolean): void {
     if (wasReset && this.attempts.current) void this.close().then(() => this.attempts.deleteReset());
     this.#changed();
   }
 
-  /** Resolves when the open attempt is stored, or `attempts.problem` says why not. */
+  /** Saves the open attempt. If that fails, it still resolves, and `attempts.problem` has the reason. */
   async save(): Promise<void> {
     if (this.attempts.current?.status === 'kept') await this.attempts.current.saveFiles();
     await this.attempts.store.settled;
@@ -181,7 +185,8 @@ export class Course implements Lessons {
   }
 
   open(id: string, step?: number): Promise<void> {
-    // A resumed attempt has no snapshot of its step, so going back to that would discard its cluster.
+    // Reopening the open lesson restarts its step, unless its attempt was resumed. That has no snapshot of the step, and would lose its
+    // cluster.
     const isReplayed = step !== undefined || (id === this.#present?.lesson.id && !this.attempts.current?.subject.isResumed);
     return this.#begin(
       () => (isReplayed ? this.#openings.replay(id, step) : this.#openings.resume(id, 'after-steps')),
@@ -194,7 +199,7 @@ export class Course implements Lessons {
     return this.#begin(() => this.#openings.resume(id, 'after-your-turn'), 'new');
   }
 
-  /** Returns to where the learner was, even in a finished lesson. Without `showsEnd`, one that is finished and not stored starts over. */
+  /** Opens a lesson where the learner left off. If `showsEnd` is false, a finished lesson without a stored cluster starts over instead. */
   resume(id: string, step?: number, showsEnd = true): Promise<void> {
     return this.#begin(() => this.#openings.resume(id, 'never', step, showsEnd), 'new');
   }
@@ -236,7 +241,7 @@ export class Course implements Lessons {
     await this.open(this.#demandOpen().lesson.id, 1);
   }
 
-  /** Puts a step back to how it began. The default is the open step, and "Your turn" counts as the step after the last. Steps count from 1. */
+  /** Resets a step, by default the open one. Step numbers start at 1, and "Your turn" counts as the step after the last. */
   async resetStep(step?: number): Promise<void> {
     const { lesson, seed, session } = this.#demandOpen();
     const { passed, yourTurn } = session.state;
@@ -304,7 +309,7 @@ export class Course implements Lessons {
     return { lab, session };
   }
 
-  /** Also resolves if a later call supersedes this one. */
+  /** Opens the lesson that `choose` returns. If a later call supersedes this one, it resolves without opening anything. */
   async #open(choose: () => Promise<Opening>, cluster: ClusterUse): Promise<void> {
     const { classroom } = this.#options;
     const request = ++this.#requests;
@@ -335,14 +340,14 @@ export class Course implements Lessons {
     if (session === this.#present?.session && !isOwnLesson(id)) this.#standby?.prepare(() => this.#attemptAfter(id));
   }
 
-  /** Takes the open lesson back to a step that it has been at. Resolves to false if the attempt needs a new cluster. */
+  /** Restores the open lesson to an earlier step from that step's snapshot. Resolves to false if a new cluster is needed instead. */
   async #reopen(attempt: Attempt, step: number, cluster: ClusterUse): Promise<boolean> {
     const present = this.#present;
     if (!present || cluster === 'new' || !this.#reporter.hasReported || !isSameAttempt(present, attempt)) return false;
     const { session } = present;
     const isReopened = await Promise.race([session.reopen(step, cluster === 'reset'), this.#left.then(() => true)]).catch(
       (error: unknown) => {
-        // Leaving the lesson interrupts the restore.
+        // Ignore the error if the learner has left the lesson, which interrupts the restore.
         if (session === this.#present?.session) throw error;
         return true;
       },

@@ -50,8 +50,8 @@ export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, 
 
 /** Whether the saved progress is ahead of the stored cluster, as after work on another device or in an ephemeral tab, or after a crash. */
 function isFurther(kept: LessonProgress, { head, state }: StoredAttempt<StoredMark>): boolean {
-  // When a learner repeats a lesson, SCORM 1.2 may keep only their best attempt. So a finished attempt older than the stored cluster
-  // doesn't count as ahead.
+  // A finished attempt that is older than the stored cluster doesn't count as ahead. It may be the best attempt, which is all that a SCORM
+  // 1.2 platform keeps when the learner repeats a lesson.
   const isEarlierAttempt = kept.isDone && kept.atMs < head.atMs;
   return (
     !isEarlierAttempt &&
@@ -64,7 +64,10 @@ function isFurther(kept: LessonProgress, { head, state }: StoredAttempt<StoredMa
 export class LessonAttempts {
   constructor(private readonly source: LessonSource) {}
 
-  /** Replays the latest attempt, or begins a new one if that was finished or the first step is asked for. Steps count from 1. */
+  /**
+   * Opens a lesson on a new cluster, replaying the latest attempt's steps. It starts a new attempt if that one was finished, or if `step`
+   * is 1.
+   */
   async replay(id: string, step?: number, showsEnd = false): Promise<Opening> {
     const kept = this.source.progress.all.lessons.get(id);
     const latest = kept && latestOf(kept);
@@ -80,13 +83,13 @@ export class LessonAttempts {
     return { lesson, seed, from: { ...done, step: step === undefined ? done.passed.length : step - 1 } };
   }
 
-  /** Prefers the stored attempt, unless `step` is another one than its own. */
+  /** Opens a lesson on its stored cluster if possible. It replays on a new cluster if `step` isn't the stored attempt's step. */
   async resume(id: string, startsOver: StartsOver, step?: number, showsEnd = false): Promise<Opening> {
     const { attempts, progress, keepsAttempts } = this.source;
     const stored = await attempts.find<StoredMark>(attempts.keyOf('lesson', id));
     const kept = progress.all.lessons.get(id);
     const latest = kept && latestOf(kept);
-    // An embed can have its own attempt, which the saved progress doesn't track.
+    // Compare with the saved progress only for the main attempt. An embedded frame's separate attempt isn't tracked there.
     const further = stored?.head.key === `lesson/${id}` && kept && isFurther(kept, stored) ? latest : undefined;
     if (!stored || (further && further.seed !== stored.head.seed)) {
       const isAtYourTurn =

@@ -16,7 +16,7 @@ type Present = Attempt & { readonly session: LessonSession };
 const isInYourTurn = ({ state }: LessonSession): boolean => state.yourTurn === 'open' || state.yourTurn === 'passed';
 const helpOf = ({ refused, hintsOpened }: LessonSession): number => refused.size + hintsOpened.size;
 
-/** `yourTurn` is omitted until that task has been opened, for compatibility with scripts that don't know about it. */
+/** Returns the result of `lab.lessons.state()`. `yourTurn` is omitted until that task is opened, for scripts that don't know about it. */
 export function publicStateOf({ session, lesson }: Present, language: string): Awaited<ReturnType<Lessons['state']>> {
   const { state } = session;
   const open = state.checks.map(({ id, passed }, at) => {
@@ -39,7 +39,7 @@ export class LessonReporter {
   #reportedStep = -1;
   #reportedRestores = 0;
   #savedMs = 0;
-  /** This many refused answers and hints have been saved. */
+  /** The number of wrong answers and opened hints at the last save. */
   #savedHelp = 0;
 
   constructor(
@@ -47,21 +47,21 @@ export class LessonReporter {
     private readonly stores: { readonly progress: ProgressStore; readonly attempts: Attempts; readonly review: Review },
   ) {}
 
-  /** It's false until the lesson's setup is over. */
+  /** Whether any progress has been reported for this lesson, which first happens when its setup ends. */
   get hasReported(): boolean {
     return this.#reportedStep >= 0;
   }
 
-  /** Another lesson has been opened. */
+  /** Resets the reporter when another lesson opens. */
   begin(): void {
     [this.#reportedStep, this.#savedMs] = [-1, this.options.realWallMs()];
   }
 
-  /** `check` has just passed. */
+  /** Reports the lesson's progress after a change. `check` is the ID of a check that has just passed, if any. */
   report(present: Present, check: string | undefined): void {
     const { session } = present;
     const { phase, step, yourTurn, restores } = session.state;
-    // The checks of "Your turn" aren't reported as `check`, because a course page may count those.
+    // Don't emit `check` events for "Your turn", because a course page may be counting them for the guided steps.
     const guided = isInYourTurn(session) ? undefined : check;
     const reached = step + (yourTurn === 'passed' ? 1 : 0);
     const isNews = guided !== undefined || reached !== this.#reportedStep || restores !== this.#reportedRestores;
@@ -76,11 +76,14 @@ export class LessonReporter {
         ...(yourTurn === 'passed' && { yourTurn }),
       });
     }
-    // A reload must not give the learner another first answer, or forget a hint.
+    // Save after each wrong answer or hint, so that a reload doesn't erase them.
     if (helpOf(session) !== this.#savedHelp) this.save(present);
   }
 
-  /** An unsaved copy, or a tab that is just leaving the lesson, may be behind another tab, so it keeps the stored position. */
+  /**
+   * Saves the progress. A tab that is leaving the lesson or shows an unsaved copy keeps the stored position, because another tab may be
+   * ahead.
+   */
   save(present: Present, isLeaving = false): void {
     const { progress, attempts, review } = this.stores;
     if (!this.hasReported || !attempts.counts) return;
@@ -92,7 +95,7 @@ export class LessonReporter {
       ...progressOf(present, kept, atMs, atMs - savedMs),
       ...(kept && mayBeBehind && { latest: latestOf(kept) }),
     }));
-    // The update may have revealed that another tab reset the progress.
+    // Check again, because the update may have revealed that another tab reset the progress.
     if (!attempts.counts) return;
     const repaired = repairedFault(present);
     if (repaired) progress.merge({ faults: [repaired] });

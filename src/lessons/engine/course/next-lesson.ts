@@ -1,11 +1,13 @@
-/** The tracks, and which lesson a learner takes next. Pure. */
+/** Groups the lessons into tracks, and picks the lesson that a learner should take next. */
 import { PARTS, type LessonHead, type Part } from '../file/lesson.ts';
 
-/** The first one is the default. */
+/** The learning tracks. The first is the default. */
 export const TRACKS = ['architecture', 'basics', 'operate'] as const;
 export type Track = (typeof TRACKS)[number];
 
-/** Architecture has three parts. Each other track is a single part of the same name. */
+/**
+ * Returns the track that a course part belongs to. `basics` and `operate` are tracks of their own, and the other parts form `architecture`.
+ */
 export const trackOf = (part: Part): Track => (part === 'basics' || part === 'operate' ? part : 'architecture');
 
 /** The core lessons, in the order in which they are taught. */

@@ -10,7 +10,7 @@ import type { CourseOptions } from './course-options.ts';
 type Source = Pick<CourseOptions, 'ownText' | 'course'>;
 type Reader<T> = (source: Source, id: string, language: string) => Promise<T>;
 
-/** In a course, `NAME.de.md` is the German translation of `NAME.md`. */
+/** Returns a function that reads a file and applies its translation. In a course, `NAME.de.md` is the German translation of `NAME.md`. */
 function reader<T extends object>(
   read: (text: string, file: string, seed: number) => T,
   translate: (original: T, text: string, file: string) => T,
@@ -27,7 +27,10 @@ function reader<T extends object>(
 export const ownLesson = reader<Lesson>(readLesson, translateLesson);
 export const ownTask = reader<Task>(readTask, translateTask);
 
-/** Reading only the front matter is quicker, but leaves a variant's `[[values]]` unfilled. */
+/**
+ * Returns a metadata reader that tries the `quick` front matter parse first, and parses the `whole` file if it fails or leaves
+ * `[[values]]`.
+ */
 function headReader<Head>(quick: Reader<Head>, whole: Reader<Head>): Reader<Head> {
   return async (source, id, language) => {
     const head = await ignoreFailure(quick(source, id, language), 'reading the whole file reports it');
@@ -41,7 +44,7 @@ export const ownTaskHead = headReader<TaskHead>(reader<TaskHead>(readTaskHead, t
 export const coursePaths = ({ course }: Source, kind: 'lesson' | 'task'): string[] =>
   course?.content.filter((entry) => entry.kind === kind).map(({ path }) => path) ?? [];
 
-/** One broken file must not keep the others from being listed. */
+/** Reads the metadata of a course's lessons or tasks, skipping broken files so that the others are still listed. */
 export async function readableHeads<Head>(source: Source, kind: 'lesson' | 'task', read: (id: string) => Promise<Head>): Promise<Head[]> {
   await source.course?.read('content');
   const heads = await Promise.all(coursePaths(source, kind).map((id) => ignoreFailure(read(id), 'Learn shows the error')));

@@ -1,11 +1,11 @@
-/** Works out what to save of an open lesson. Pure. */
+/** Builds the progress record to save for an open lesson. */
 import type { FaultResult } from '../progress/tasks.ts';
 import type { LessonSession } from '../session.ts';
 import type { LessonProgress } from '../progress/lessons.ts';
 import { timeAfter } from '../progress/records.ts';
 import type { Attempt } from './standby.ts';
 
-/** In this lesson, each variant is a fault that the learner has to find. */
+/** The ID of the lesson in which each variant is a different fault for the learner to find. */
 export const FIND_THE_FAULT = 'find-the-fault';
 export const FAULT_COUNT = 40;
 
@@ -14,7 +14,7 @@ const AWAY_AFTER_MS = 5 * 60_000;
 
 type Open = Attempt & { readonly session: LessonSession };
 
-/** `kept` is the record that was saved `sinceMs` ago. */
+/** Returns the lesson's updated progress record. `kept` is the previous record, which was saved `sinceMs` ago. */
 export function progressOf({ session, seed }: Open, kept: LessonProgress | undefined, atMs: number, sinceMs: number): LessonProgress {
   const { passed, phase, yourTurnResult } = session.state;
   return {

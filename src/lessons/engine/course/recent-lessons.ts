@@ -3,7 +3,7 @@ import { replacementsFor } from '../../content/earlier-releases.ts';
 import { lessonOf } from '../../content/library.ts';
 import type { Lesson } from '../file/lesson.ts';
 
-/** Enough for the open lesson, the next one, and the one that Learn offers to continue. */
+/** How many lessons to cache: the open one, the next one, and the one that the Learn view offers to continue. */
 const KEPT = 3;
 
 /** Returns a function that works like `lessonOf`. The seed matters only to a lesson with variants. */

@@ -57,7 +57,7 @@ function practiceOf({ tasks, faults, exams }: Progress, taskHeads: Titles) {
   };
 }
 
-/** The text of the file, JSON. Format 1 only ever gains fields, so old readers work. */
+/** Returns the results file as JSON. Format 1 only ever gains fields, so older readers keep working. */
 export function resultsText(name: string, progress: Progress, heads: Titles, taskHeads: Titles = []): string {
   const lessons = [...progress.lessons].map(([id, kept]) => ({
     id,

@@ -7,15 +7,18 @@ import { completeSpec, MAX_MACHINES, planMachines, type ClusterSpec } from '#spe
 import type { Lesson } from '../file/lesson.ts';
 import type { LessonSession } from '../session.ts';
 
-/** The delay keeps preparation from slowing down the lesson that just opened. The previous lesson's workers are still warm after it. */
+/**
+ * The delay before preparing, so that the lesson that just opened isn't slowed down. It's short enough to reuse the previous lesson's
+ * workers.
+ */
 const BEGIN_AFTER_MS = 1_000;
-/** An unused cluster is closed after this time to free memory. Its one-hour tokens must also stay valid when its clock catches up. */
+/** How long an unused prepared cluster is kept. That frees memory, and its one-hour tokens are still valid when its clock catches up. */
 const KEPT_FOR_MS = 30 * 60_000;
-/** The other half of the tab's machines is left for the ones that the learner adds or compares. */
+/** Prepare a cluster only within half of the tab's machine limit, which leaves room for machines that the learner adds or compares. */
 const MACHINES_MAX = MAX_MACHINES / 2;
 
 export interface StandbyOptions {
-  /** If false, the cluster is downloaded but not started. */
+  /** Whether the device has memory to spare. If not, the next lesson's cluster is downloaded but not started. */
   readonly hasMemory: boolean;
   download(spec: Partial<ClusterSpec>): Promise<unknown>;
   /** Sets the clocks of a paused lab to the device's time. */
@@ -38,7 +41,7 @@ export interface StartedLesson {
 
 interface Waiting extends Attempt, StartedLesson {}
 
-/** Holds one lesson at most. */
+/** Holds the prepared cluster of at most one lesson. */
 export class Standby {
   #waiting: Waiting | undefined;
   /** Counts the calls that make a preparation in progress obsolete. */
@@ -56,7 +59,7 @@ export class Standby {
     return this.#waiting?.lesson.id === id ? this.#waiting.seed : undefined;
   }
 
-  /** Prepares the attempt that `find` returns, in a moment. */
+  /** After a short delay, prepares the cluster for the attempt that `find` returns. */
   prepare(find: () => Promise<Attempt | undefined>): void {
     this.drop();
     const generation = this.#generation;
@@ -88,12 +91,12 @@ export class Standby {
     if (waiting && !(await this.#hasRoomFor(waiting)) && waiting === this.#waiting) this.drop();
   }
 
-  /** Hands over the cluster if it was prepared for this attempt. Otherwise its workers become free for the cluster that is needed. */
+  /** Hands over the prepared cluster if it's for this attempt. Otherwise it closes that cluster, to free its workers. */
   async take({ lesson, seed }: Attempt): Promise<StartedLesson | undefined> {
     if (this.seedOf(lesson.id) !== seed) return void this.drop();
     const waiting = this.#release()!;
     const { lab, session } = waiting;
-    // A cluster that is still being set up hasn't been paused yet.
+    // If the cluster is still being set up, it hasn't been paused, so there is nothing to wake.
     if (lab.time.rate > 0) return waiting;
     const [woken] = await Promise.allSettled([this.options.catchUp(lab).then(() => lab.time.setRate(1))]);
     if (woken.status === 'fulfilled' && (await lab.machines.list()).every(({ state }) => state !== 'down' && state !== 'stuck'))

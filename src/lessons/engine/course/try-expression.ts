@@ -1,11 +1,11 @@
-/** Lets an author see the cluster as a check does. */
+/** Evaluates a check expression for an author, who can then see the cluster as a check does. */
 import { textOf, valueOf, type Values } from '../values.ts';
 import { readExpression } from '../file/expressions.ts';
 import { LessonError } from '../file/lesson-error.ts';
 
 const SHOWN_MAX = 1_500;
 
-/** The value of an expression now, or why it has none. */
+/** Returns the expression's current value as text, or the error that it causes. */
 export function tryExpression(text: string, values: Values): string {
   try {
     const program = readExpression(text, { file: '', line: 1 });

@@ -6,7 +6,7 @@ import { pointsOf } from '../practice/grade.ts';
 import { EXAM_MINUTES, sumOf, type ExamItem } from './exam-record.ts';
 
 const FULL_EXAM_TASKS = 16;
-/** A longer task would be most of the short exam. */
+/** The longest task allowed in the short exam. A longer one would take up most of its time. */
 const SHORT_TASK_MINUTES_MAX = 8;
 
 const WEIGHTS: Readonly<Record<string, number>> = DOMAIN_WEIGHTS;
@@ -25,7 +25,7 @@ export function randomFrom(seed: number): Random {
   };
 }
 
-/** An element's chance to come first is in proportion to its weight. */
+/** Shuffles with weights: an element's chance of coming first is proportional to its weight. */
 const shuffled = <T>(all: readonly T[], random: Random, weightOf: (each: T) => number = () => 1): T[] =>
   all
     .map((each) => ({ each, key: random() ** (1 / weightOf(each)) }))
@@ -34,20 +34,22 @@ const shuffled = <T>(all: readonly T[], random: Random, weightOf: (each: T) => n
 
 const minutesOf = (tasks: readonly TaskHead[]): number => sumOf(tasks, ({ minutes }) => minutes);
 
-/** Prefers a task about a competency that the exam doesn't have yet. */
+/** Picks the next task of a domain, preferring one about a competency that the exam doesn't cover yet. */
 function nextOf(domain: string, pool: readonly TaskHead[], drawn: readonly TaskHead[]): TaskHead | undefined {
   const left = pool.filter((task) => task.domain === domain && !drawn.includes(task));
   const covered = drawn.flatMap(({ competencies }) => competencies);
   return left.find(({ competencies }) => competencies.some((each) => !covered.includes(each))) ?? left[0];
 }
 
-/** The places go to the domains by the Sainte-Laguë method. A domain that runs out of tasks leaves its places to the others. */
+/**
+ * Draws a full exam. Tasks are apportioned to domains by weight (Sainte-Laguë), and a domain that runs out leaves its slots to the others.
+ */
 function drawFull(pool: readonly TaskHead[]): TaskHead[] {
   const drawn: TaskHead[] = [];
   const claimOf = ({ domain }: TaskHead): number => WEIGHTS[domain]! / (2 * drawn.filter((task) => task.domain === domain).length + 1);
   while (drawn.length < Math.min(FULL_EXAM_TASKS, pool.length))
     drawn.push(DOMAINS.flatMap((domain) => nextOf(domain, pool, drawn) ?? []).sort((a, b) => claimOf(b) - claimOf(a))[0]!);
-  // Shorter tasks of the same domain replace longer ones until they fit the time.
+  // Swap long tasks for shorter ones of the same domain until the exam fits its time limit.
   for (const spare of pool.filter((task) => !drawn.includes(task))) {
     const at = drawn.findLastIndex(({ domain, minutes }) => domain === spare.domain && minutes > spare.minutes);
     if (at >= 0 && minutesOf(drawn) > EXAM_MINUTES.full) drawn[at] = spare;
@@ -55,7 +57,7 @@ function drawFull(pool: readonly TaskHead[]): TaskHead[] {
   return drawn;
 }
 
-/** The domains take turns, heavy ones more likely first, until no further task fits the time. */
+/** Draws a short exam, one domain at a time in weighted random order, until no further task fits the time limit. */
 function drawShort(pool: readonly TaskHead[], random: Random): TaskHead[] {
   const drawn: TaskHead[] = [];
   const domains = shuffled(DOMAINS, random, (domain) => WEIGHTS[domain]!);
@@ -76,7 +78,10 @@ export function drawTasks(kind: 'full' | 'short', tasks: readonly TaskHead[], ra
   return shuffled(kind === 'full' ? drawFull(pool) : drawShort(pool, random), random);
 }
 
-/** The domains that are present share 100 percent by their official weights, and a domain's tasks share its part by their points. */
+/**
+ * Gives each task its weight in percent. The exam's domains split 100 by their official weights, and each domain's tasks split that by
+ * points.
+ */
 export function weighTasks<T extends { readonly group: string; readonly of: number }>(tasks: readonly T[]): (T & { weight: number })[] {
   const whole = sumOf([...new Set(tasks.map(({ group }) => group))], (domain) => WEIGHTS[domain]!);
   const pointsIn = (domain: string): number => sumOf(tasks, ({ group, of }) => (group === domain ? of : 0));
@@ -102,7 +107,7 @@ export async function taskItems(
 /** A quiz question: its quiz is the `group`, and `answer` is its right choice. */
 export type ExamQuestion = Required<Pick<ExamItem, 'id' | 'group' | 'answer'>>;
 
-/** The test asks every question once, and each counts the same. */
+/** Builds the multiple-choice test: every question once, in random order and with equal weight. */
 export function questionItems(questions: readonly ExamQuestion[], seed: number): ExamItem[] {
   const random = randomFrom(seed);
   const weight = 100 / questions.length;

@@ -20,11 +20,11 @@ export interface ExamItem {
   /** Undefined until it's graded. */
   readonly points?: number;
   readonly isFlagged?: boolean;
-  /** A task's cluster has been saved, or a question has been answered. */
+  /** Whether the task's cluster has been saved, or the question has been answered. */
   readonly isBegun?: boolean;
-  /** It chooses a task's variant. */
+  /** The seed that selects the task's variant. */
   readonly seed: number;
-  /** A task keeps the version that it was drawn with. A question has none. */
+  /** The Kubernetes version that the task had when the exam was drawn. Questions have none. */
   readonly kubernetesVersion?: string | undefined;
   readonly keepsRemoved?: boolean | undefined;
   /** Missing if the task wasn't visited or couldn't be graded. */
@@ -34,7 +34,7 @@ export interface ExamItem {
   readonly choice?: string;
 }
 
-/** One sitting. Its start identifies it. All times are real wall clock times. */
+/** One sitting of an exam, identified by its start time. All times are real wall clock times. */
 export interface ExamRecord {
   readonly kind: ExamKind;
   readonly startedMs: number;
@@ -45,20 +45,20 @@ export interface ExamRecord {
   readonly items: readonly ExamItem[];
 }
 
-/** `points` and `of` of a group are percent of the whole exam. */
+/** An exam's score. Each group's `points` and `of` are in percent of the whole exam. */
 export interface ExamScore {
   readonly percent: number;
   readonly isPassed: boolean;
-  /** The heaviest comes first. */
+  /** The scores per domain or quiz, highest weight first. */
   readonly groups: readonly { readonly group: string; readonly points: number; readonly of: number }[];
 }
 
-/** Sums of weights are off by far less than this. */
+/** A tolerance for floating-point error in sums of weights. */
 const ROUNDING_ERROR = 1e-9;
 
 export const sumOf = <T>(all: readonly T[], value: (each: T) => number): number => all.reduce((sum, each) => sum + value(each), 0);
 
-/** The score is rounded down, so that it never shows the pass mark for a failed exam. */
+/** Scores an exam. The percentage is rounded down, so that a failed exam never displays the pass mark. */
 export function examScore({ items }: Pick<ExamRecord, 'items'>): ExamScore {
   const groups = [...new Set(items.map(({ group }) => group))].map((group) => {
     const own = items.filter((item) => item.group === group);

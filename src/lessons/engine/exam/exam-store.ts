@@ -19,7 +19,7 @@ const oldKeyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs
 /** The attempt key of the exam's task with the index `at`. */
 export const taskKeyOf = (exam: ExamRecord, at: number): string => `exam/${oldKeyOf(exam, at)}`;
 
-/** `keepsRemoved` makes a task without a version tolerate the same mistakes as it does outside an exam. */
+/** Gives a task from an old record the version that it ran on. `keepsRemoved` keeps it as lenient as the same task is outside an exam. */
 const migrateTask = (task: ExamItem): ExamItem =>
   task.kubernetesVersion === undefined ? { ...task, kubernetesVersion: UNVERSIONED, keepsRemoved: task.keepsRemoved ?? true } : task;
 

@@ -12,7 +12,7 @@ import { deadlineOf, type ExamItem, type ExamKind, type ExamRecord } from './exa
 import { ExamStore } from './exam-store.ts';
 import { TaskClusters, type ClusterOptions } from './task-clusters.ts';
 
-/** A single long timer would be late after the device has slept. */
+/** How often the deadline is checked. A single long timer would be late after the device has slept. */
 const CLOCK_EVERY_MS = 1_000;
 
 interface ExamOptions extends ClusterOptions {
@@ -23,23 +23,23 @@ interface ExamOptions extends ClusterOptions {
 }
 
 export class Exam {
-  /** A stored exam that may be another student's. It waits for `answerOffer`. */
+  /** A stored exam that may belong to another student. It's neither opened nor deleted until `answerOffer` is called. */
   offered: ExamRecord | undefined;
-  /** The exam that has no result yet. It's being graded if it has ended and is open. */
+  /** The exam that has no result yet, because it's either in progress or still being graded. */
   running: ExamRecord | undefined;
   /** Why the current task can't be opened, or the next one can't be graded. */
   failure = '';
-  /** Another tab has taken the exam from this one. */
+  /** Whether another tab has taken the exam over from this one. */
   hasMoved = false;
-  /** The exam stays open until the learner's own cluster is back, which can take seconds. */
+  /** True while leaving the exam, which lasts until the learner's own cluster is back and can take seconds. */
   isLeaving = false;
   readonly clusters: TaskClusters;
   readonly #options: ExamOptions;
   readonly #store: ExamStore;
   #recordProblem = '';
-  /** The store is behind this tab, so reading it would lose work. */
+  /** Whether the exam record has changes that couldn't be stored. Reading it from storage again would lose them. */
   #isRecordUnsaved = false;
-  /** It's set while the exam is open in this tab. */
+  /** The exam's cross-tab lock, held while the exam is open in this tab. */
   #claim: Claim | undefined;
   #cancelTimer: (() => void) | undefined;
   #isGrading = false;
@@ -75,7 +75,7 @@ export class Exam {
     return this.#isRecordUnsaved && this.running !== undefined;
   }
 
-  /** Setting the device's clock back never gives more than the whole time. */
+  /** The remaining time. It never exceeds the exam's full duration, even if the device's clock is set back. */
   get leftMs(): number {
     const { running } = this;
     if (!running || running.endedMs !== undefined) return 0;
@@ -95,7 +95,9 @@ export class Exam {
     else this.#options.onChange();
   }
 
-  /** Draws an exam and opens it. If one is running, as in another tab, it opens that one. Only the architecture test needs `questions`. */
+  /**
+   * Draws a new exam and opens it, or opens the running exam if there is one. Only the multiple-choice architecture test needs `questions`.
+   */
   async start(kind: ExamKind, questions: readonly ExamQuestion[] = []): Promise<void> {
     const { practice, realWallMs } = this.#options;
     const seed = Math.floor(realWallMs());
@@ -219,7 +221,7 @@ export class Exam {
     return this.isOpen && this.leftMs > 0 ? this.running : undefined;
   }
 
-  /** Brings the current task's cluster to the front, or grades. It reports what goes wrong in `failure`. */
+  /** Shows the current task's cluster, or grades the exam if it has ended. Errors are stored in `failure`. */
   async #show(): Promise<void> {
     const exam = this.running;
     if (!exam || !this.isOpen) return;
@@ -259,19 +261,19 @@ export class Exam {
 
   async #finish(exam: ExamRecord): Promise<void> {
     if (!this.isOpen) return;
-    // The clusters go first, which makes room for the result.
+    // Delete the tasks' clusters first, to free storage for the result.
     await this.#store.deleteTasks(exam);
     const { progress, review } = this.#options;
     const answered = exam.items.flatMap(({ choice, ...item }) =>
       choice === undefined ? [] : { ...item, choice, isRight: choice === item.answer },
     );
-    // The quiz results keep only the first answer, which may have been right.
+    // Add wrong answers to Review directly, because the quiz results keep only a question's first answer, which may have been right.
     for (const { id, isRight } of answered) if (!isRight) await review.miss(`quiz/${id}`);
     progress.merge({
       quizzes: answered.map(({ group, id, choice, isRight }) => [group, { first: { [id]: { choice, isRight } } }]),
       exams: examEntries([exam]),
     });
-    // If the result isn't saved, the graded record stays in its store and gives the same result after a reload.
+    // Delete the exam's record only if its result was saved. Otherwise a reload can still get the result from that record.
     if (!progress.isUnsaved) this.#save(undefined);
     this.running = undefined;
     this.#release();

@@ -10,7 +10,7 @@ import { TaskLeft, type Practice } from '../practice/practice.ts';
 import type { ExamRecord } from './exam-record.ts';
 import { taskKeyOf, type ExamStore } from './exam-store.ts';
 
-/** Each parked cluster keeps its workers and their memory. */
+/** The most busy tasks whose clusters stay paused in memory ("parked"). Each one keeps its workers. */
 export const PARKED_MAX = 3;
 
 export interface ClusterOptions {
@@ -35,7 +35,7 @@ export class TaskClusters {
     private readonly exam: { onSaved(at: number): void; onLeft(): void },
   ) {}
 
-  /** Resolves to the indexes of the tasks in which a command is running. The one that has waited longest comes first. */
+  /** Resolves to the indexes of the tasks in which a command is running, starting with the one that was left longest ago. */
   async busyTasks(): Promise<number[]> {
     const { attempts, practice } = this.options;
     const [at, attempt] = [this.readyAt, attempts.current];
@@ -43,9 +43,9 @@ export class TaskClusters {
     return [...practice.parked.keys(), ...(at !== undefined && attempt?.isBusy ? [at] : [])];
   }
 
-  /** Resolves to the task whose commands would be ended to make room if the learner went to the task `at`. */
+  /** Resolves to the paused task whose running commands would be killed to make room, if the learner switched to the task `at`. */
   async displacedBy(at: number): Promise<number | undefined> {
-    // The task that was just left may be about to fill the last parking slot.
+    // Wait for the task that was just left, because its paused cluster may be about to take the last free slot.
     if (this.options.practice.parked.size === PARKED_MAX - 1) await this.#parking;
     if (this.options.practice.parked.size < PARKED_MAX) return undefined;
     const waiting = (await this.busyTasks()).filter((each) => each !== at);
@@ -61,7 +61,7 @@ export class TaskClusters {
     await this.#detach();
     const [task, [read]] = await Promise.all([this.#task(exam, at), Promise.allSettled([this.store.readTask(exam, at)])]);
     if (request !== this.#requests) return;
-    // If storage fails, the work may still be there, and a new cluster would overwrite it.
+    // If the stored work can't be read, fail instead of starting a new cluster, which would overwrite it.
     if (read.status === 'rejected' && isBegun) throw read.reason;
     const from = read.status === 'fulfilled' ? read.value : undefined;
     const parked = practice.parked.get(at);
@@ -80,7 +80,7 @@ export class TaskClusters {
     await parked?.lab.time.setRate(1);
   }
 
-  /** Saves the open cluster, and ends it and the parked ones. */
+  /** Saves the current task, then closes its cluster and all paused task clusters. */
   async close(): Promise<void> {
     const request = ++this.#requests;
     await this.#detach();
@@ -93,7 +93,7 @@ export class TaskClusters {
     await attempts.store.settled;
   }
 
-  /** Notices when a lesson, another task or the end of the lab has taken the cluster away. */
+  /** Notifies the exam if its cluster is no longer shown, because a lesson or practice task was opened or the lab has closed. */
   follow(): void {
     const wasInFront = this.#isInFront;
     this.#isInFront = this.options.practice.present?.isExam === true;
@@ -102,7 +102,7 @@ export class TaskClusters {
     this.exam.onLeft();
   }
 
-  /** A task that was never visited needs no cluster, and has no grade. */
+  /** Grades a task from its stored cluster. Resolves to undefined for a task that was never opened. */
   async grade(exam: ExamRecord, at: number): Promise<Grade | undefined> {
     const { seed, isBegun } = exam.items[at]!;
     if (!isBegun) return undefined;
@@ -130,7 +130,7 @@ export class TaskClusters {
     const [session, attempt] = [practice.present!.session, attempts.current!];
     onChange();
     await this.#save(at);
-    // A cluster that couldn't be saved must not be ended either.
+    // Keep the cluster paused in memory if a command is running in it, or if it couldn't be saved.
     if (attempt !== attempts.current || !(attempt.isBusy || attempt.problem)) return;
     practice.parked.set(at, session);
     void ignoreFailure(session.lab.time.setRate(0), 'only a cluster that has been closed refuses');
@@ -141,7 +141,7 @@ export class TaskClusters {
     for (const at of indexes) {
       const session = parked.get(at)!;
       parked.delete(at);
-      // The cluster in front ends when another one replaces it.
+      // Don't close the cluster that is being shown. That happens when another one replaces it.
       if (session === present?.session) continue;
       session.close();
       session.lab.close({ isReplaced: true });

@@ -26,7 +26,7 @@ export function readCommonCheck(id: string, field: Field, fields: Fields): Commo
   };
 }
 
-/** If `says` is a check's only text, the translation has just that text. */
+/** Applies a check's translation. If `says` is the check's only text, the translation is a plain string instead of a map. */
 function translateCheck<T extends CommonCheck & { readonly missed?: readonly Inline[] }>(check: T, field: Field): T {
   const names = (['says', 'missed', 'found', 'expected'] as const).filter((name) => check[name]);
   if (names.length === 1) return { ...check, says: line(field) };

@@ -27,7 +27,7 @@ export function readCluster(field: Field): Partial<ClusterSpec> {
   const extraArgs = fields.extraArgs?.entries().map(([component, flags]) => [component, flagsOf(flags)] as const);
   const spec = {
     ...(field.data() as Partial<ClusterSpec>),
-    // YAML parses an unquoted version as a number.
+    // Read the version as text, because YAML parses an unquoted version as a number.
     ...(fields.kubernetesVersion && { kubernetesVersion: fields.kubernetesVersion.text() }),
     ...(extraArgs && { extraArgs: Object.fromEntries(extraArgs) }),
   };

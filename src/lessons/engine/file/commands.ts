@@ -1,4 +1,4 @@
-/** The commands of a lesson's text: how a block is split into them, and what an `output` block says about one. */
+/** Splits a lesson's shell blocks into single commands, and reads the `output` blocks that describe their results. */
 import { parse } from 'unbash';
 import { readExpression } from './expressions.ts';
 import type { Field } from './fields.ts';

@@ -30,7 +30,7 @@ const FACTS = [
 
 const KNOWN = [...FACTS, ...RESOURCES.keys()];
 
-/** A longer chain of operators could exhaust the stack. */
+/** The longest expression. A longer chain of operators could overflow the stack. */
 const LETTERS_MAX = 5_000;
 
 function compile(text: string, place: Place): CelProgram {
@@ -47,7 +47,7 @@ function compile(text: string, place: Place): CelProgram {
   }
 }
 
-/** A wrong expression is reported, and `false` takes its place so that the rest of the file can be checked. */
+/** Compiles an expression. An invalid one is reported and replaced with `false`, so that the rest of the file can still be checked. */
 export const readExpression = (text: string, place: Place): CelProgram =>
   recover(place, () => compile(text, place)) ?? compile('false', place);
 
@@ -57,7 +57,7 @@ export function namesIn(text: string, withFields = false): ReadonlySet<string> {
   return new Set(code.match(withFields ? /\w+/g : /(?<![.\w])\w+/g));
 }
 
-/** How the actions of a Go template start. None of these is valid CEL. */
+/** Matches the start of a Go template action, such as `range` or `.metadata`. None of these is valid CEL. */
 const GO_ACTION =
   /^\s*(?:$|\.(?!\d)|\$|- |\/\*|(?:end|else)\s*-?\s*$|(?:range|if|else|with|define|template|block|include|print|printf|println|index|len|toYaml|default|required)\s+[.$"(a-z])/;
 const STRING = /^\s*"[^"]*"\s*$/;
@@ -79,7 +79,7 @@ export function readTemplate(text: string, place: Place): Template {
   return template;
 }
 
-/** Reads text that the learner sees, in which `{{ … }}` may belong to another tool. */
+/** Like `readTemplate`, but lenient about `{{ … }}` outside of real lessons, where it may be another tool's syntax. */
 export function readShownText(text: string, place: Place, dialect = place.reading?.dialect): Template {
   if (dialect === 'page') return [text];
   if (dialect !== 'walk-through') return readTemplate(text, place);

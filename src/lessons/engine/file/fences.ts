@@ -1,9 +1,9 @@
-/** The fenced blocks of a lesson that hold fields instead of text. */
+/** Recognizes the fenced code blocks that hold a lesson's YAML, such as `checks`, as opposed to code to display. */
 import type { Place } from './lesson-error.ts';
 import { isPage, report } from './reading.ts';
 
 const FENCED = ['guess', 'act', 'checks', 'solution', 'trick'] as const;
-/** A file may also use one of these names for a sample, so they count only if the block starts with one of their fields. */
+/** Block names that could also be a code sample's language. Such a block counts as the lab's only if it starts with one of these fields. */
 const FIRST_FIELDS = {
   scene: /^\s*(?:show|large|node|pod|service|workload|file|replay):/,
   output: /^\s*(?:marks?|pattern|says|fails|runs-until-stopped|ready|waiting):/,
@@ -11,7 +11,9 @@ const FIRST_FIELDS = {
   task: /^\s*setup:/,
 } as const;
 
-/** Ordinary pages use some of the names too, but not with these fields. */
+/**
+ * Matches a block that marks a file as a lesson. It checks the fields too, because ordinary pages also have blocks named `check` or `act`.
+ */
 const LESSON_BLOCK =
   /^[ >]{0,20}(?:`{3,9}|~{3,9}) ?(?:(?:checks?|guess(?:es)?|acts?):? *\n(?:(?!```|~~~)[^]){0,2000}?\b(?:says|when|ask|choices|truth|do)["']?:|variants *\n|scene *\n(?:show|large):|output *\n(?:marks: *\n *- (?:mark|pattern):|mark:.*\nsays:|fails: true|runs-until-stopped:))/im;
 
@@ -19,7 +21,9 @@ export const hasLessonBlock = (text: string): boolean => LESSON_BLOCK.test(text)
 
 export type Fenced = (typeof FENCED)[number] | keyof typeof FIRST_FIELDS;
 
-/** Returns the block that a fence opens. A name that is almost right is refused, because the learner would see the answers in it. */
+/**
+ * Returns which of the lab's blocks a fence opens, if any. A misspelled name is an error, or the block's answers would be shown as code.
+ */
 export function fencedAs({ lang, text }: { readonly lang?: string | undefined; readonly text: string }, place: Place): Fenced | undefined {
   if (isPage(place)) return undefined;
   const stem = (word: string): string => word.toLowerCase().replace(/(?:es|s)*:?$/, '');

@@ -3,12 +3,12 @@ import { LessonError, type Place } from './lesson-error.ts';
 
 /** The maximum file length, in characters. */
 export const LETTERS_MAX = 200_000;
-/** These bound the text between two empty lines, and how deeply it's nested. The parser's time grows with the square of each. */
+/** The limits on a paragraph's size and on nesting. The Markdown parser's time is quadratic in each. */
 const PARAGRAPH_LETTERS_MAX = 50_000;
 const PARAGRAPH_LINES_MAX = 500;
 const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){40}/;
 
-/** An embedded image doesn't count toward these limits. */
+/** Removes embedded `data:` images, so that they don't count toward the size limits. */
 export const withoutImages = (text: string): string => text.replace(/\(data:image\/[a-z+]+;base64,[A-Za-z0-9+/=]+\)/g, '()');
 
 /** The line on which a text ends. */
@@ -24,7 +24,7 @@ interface Piece {
 export function plainText(saved: string, file: string): string {
   const { length } = withoutImages(saved);
   if (length > LETTERS_MAX) throw new LessonError({ file, line: 1 }, `a lesson has at most ${LETTERS_MAX} characters, not ${length}`);
-  // Text copied from a web page can contain no-break spaces, which neither YAML nor a shell treats as whitespace.
+  // Also replace no-break spaces, which come with text copied from a web page. Neither YAML nor a shell treats them as whitespace.
   const text = saved
     .replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n')
@@ -42,10 +42,10 @@ export function splitFile(saved: string, file: string): { readonly head: Piece; 
   const marker = lines[first]?.trimEnd();
   const last = lines.findIndex((line, at) => at > first && line.trimEnd() === marker);
   const head = piece(first + 1, last < 0 ? first + 2 : last);
-  // Of Hugo's TOML, only the title is read.
+  // `+++` encloses Hugo's TOML front matter, from which only the title is read.
   if (marker === '+++' && last > 0)
     return { head: { ...head, text: /^title *= *(["']).*\1/m.exec(head.text)?.[0].replace('=', ': ') ?? '' }, body: piece(last + 1) };
-  // A leading `---` can also be a horizontal rule.
+  // Check for fields, because a leading `---` can also be a horizontal rule.
   const hasFields = /^[ {"']*[\w-]+["']? *:/m.test(head.text) || last === first + 1;
   if (marker !== '---' || !hasFields) return { head: piece(0, 0), body: piece(0) };
   if (last < 0) throw new LessonError({ file, line: first + 1 }, 'the front matter has no end: close it with a line of ---');
@@ -69,7 +69,9 @@ export function demandReadable({ text, place }: Piece): void {
   }
 }
 
-/** Prompts, admonitions, generators' directives, our markers and most entities were plain text for the first release that stored attempts. */
+/**
+ * Matches syntax that the first release with stored attempts parsed as plain text: prompts, admonitions, directives, markers and entities.
+ */
 const LATER_SYNTAX =
   /^[ \t>]*(?:(?:[\w.-]+@\S+[$#]|\$|!!!|===) |\?\?\?|:::|\[\^|\{[:%])|> ?\[!|\w&amp;\w|\btabernetes:|&(?!(?:lt|gt|quot|amp|#39);)#?\w+;/m;
 

@@ -6,7 +6,7 @@ import type { Field } from './fields.ts';
 import { asText, readDetail } from './front-matter.ts';
 import { REPLAYS, SCENES, type Frame, type Inline, type Scene } from './lesson.ts';
 
-/** A translation has these fields too. */
+/** The front matter fields that a translation also provides. */
 export const FRAME_TEXTS = ['objectives', 'remember', 'terms'] as const;
 export const FRAME = [...FRAME_TEXTS, 'domain', 'competencies', 'docs', 'author'] as const;
 
@@ -40,7 +40,7 @@ export function readFrame(fields: Fields): Omit<Frame, 'introduction'> {
   };
 }
 
-/** A step's scene that doesn't say what to show adds to the lesson's. */
+/** Reads a `scene`, the visualization beside a step. If it has no `show` field, it extends the lesson's scene. */
 export function readScene(field: Field, lessonScene: Scene = { show: 'cluster' }): Scene {
   const { show, large, replay, ...names } = field.fields('show', 'large', 'node', 'pod', 'service', 'workload', 'file', 'replay');
   const shown = show?.oneOf(SCENES) ?? lessonScene.show;

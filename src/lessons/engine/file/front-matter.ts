@@ -11,7 +11,7 @@ const ID = /^[a-z0-9]+(-[a-z0-9]+)*$/;
 const LANGUAGE_TAG = /^[a-z]{2,3}(?:-[a-z0-9]{2,8})*$/i;
 const WORDS_PER_MINUTE = 100;
 
-/** These names are close to one of ours, but site generators and authors mean something else by them. */
+/** Field names that resemble the lab's own, but aren't reported as typos, because site generators and authors use them for other things. */
 const OTHER_FIELDS = 'authors questions cover source sources numbered port chart code more score teams langs long step'.split(' ');
 
 export function dialectOf(text: string, file: string): Dialect {
@@ -45,7 +45,9 @@ export function headFields<Name extends string>(head: Field, known: readonly Nam
   return fields;
 }
 
-/** Reads a field that only describes the file. In an ordinary page it may be a site generator's, so a wrong value is a warning. */
+/**
+ * Reads a purely descriptive field. In an ordinary page, an invalid value is only a warning, because it may be meant for a site generator.
+ */
 export const readDetail = <T>(field: Field | undefined, read: (field: Field) => T): T | undefined =>
   field && recover(field.place, () => read(field), isPage(field.place) ? 'warnings' : 'errors');
 
@@ -58,7 +60,10 @@ const readId = (id: Field): string =>
 const readLanguage = (lang: Field): string =>
   LANGUAGE_TAG.test(lang.text()) ? lang.text() : lang.fail(`"${lang.text()}" isn't a language tag such as fr or pt-BR`);
 
-/** The hash distinguishes paths that produce the same slug. A local file has no folder, so its title is hashed too. */
+/**
+ * Derives an ID from a file's path: a slug, plus a hash that keeps similar paths apart. For a file without a folder, the title is hashed
+ * too.
+ */
 function idOf(path: string, title: string): string {
   const words = path.toLowerCase().match(/[a-z0-9]+/g) ?? [];
   return [...words, fnv1a(path.includes('/') ? path : `${path} ${title}`).toString(36)].join('-');

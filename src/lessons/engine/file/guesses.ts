@@ -16,7 +16,10 @@ function readChoices(field: Field): Choice[] {
   return choices.length >= 2 ? choices : field.fail('a guess has at least two choices');
 }
 
-/** A literal answer must be one of the choices. An answer that is computed from the cluster can't be validated here. */
+/**
+ * Reads the correct answer, and checks that a literal one is among the choices. One that is computed from the cluster can't be checked
+ * here.
+ */
 function demandChoice(truth: Field, choices: readonly Choice[]): Template {
   const template = truthOf(truth);
   const [only] = template;
@@ -25,7 +28,7 @@ function demandChoice(truth: Field, choices: readonly Choice[]): Template {
   return template;
 }
 
-/** Numbers have an order, and a choice such as "Both" refers to the ones before it. */
+/** Whether the choices must not be shuffled, because they're numbers or one of them, such as "Both", refers to the others. */
 function hasNaturalOrder(choices: readonly Choice[]): boolean {
   const texts = choices.map(({ says }) => lineText(says));
   return (

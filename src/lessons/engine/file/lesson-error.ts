@@ -12,7 +12,7 @@ export interface Reading {
   readonly dialect: Dialect;
   readonly errors: Problem[];
   readonly warnings: Problem[];
-  /** Maps a line of a variant's text to the line of the file. */
+  /** Maps a line number in the text after variant expansion to the line number in the original file. */
   readonly lineOf: (line: number) => number;
 }
 
@@ -25,7 +25,7 @@ export interface Place {
   readonly reading?: Reading | undefined;
 }
 
-/** A message can quote the file, so a long one is cut to this many characters at each end. */
+/** A long error message, such as one that quotes the file, is shortened to this many characters from each end. */
 const END_LETTERS = 200;
 const shortened = (text: string): string =>
   text.length > 2 * END_LETTERS ? `${text.slice(0, END_LETTERS)} … ${text.slice(-END_LETTERS)}` : text;

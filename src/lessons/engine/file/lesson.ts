@@ -11,12 +11,12 @@ export type Style = 'strong' | 'emphasis' | 'del' | 'sub' | 'sup';
 
 /** Inline content. A `see` link points to something in the lab: a component, a machine, `machine/component` or a view. */
 export type Inline =
-  /** Code with a `command` has a Run button. */
+  /** Text or inline code. Code that has a `command` gets a Run button. */
   | { readonly kind: 'text' | 'code'; readonly text: Template; readonly isBreak?: true; readonly command?: string }
   | { readonly kind: Style; readonly parts: readonly Inline[] }
   | { readonly kind: 'see'; readonly target: string; readonly parts: readonly Inline[] }
   | { readonly kind: 'link'; readonly address: string; readonly parts: readonly Inline[] }
-  /** A link to another page, a file or a folder. `path` starts where the lesson's own path does. */
+  /** A link to another page, a file or a folder. `path` has the same base directory as the lesson's own path. */
   | { readonly kind: 'file'; readonly path: string; readonly parts: readonly Inline[] }
   /** `address` is a `data:` URL or is on the lab's own site, and `parts` is the alternative text. */
   | { readonly kind: 'image'; readonly address: string; readonly parts: readonly Inline[] };
@@ -35,12 +35,12 @@ export interface Mark {
 /** A command's `output` block. */
 export interface Output {
   readonly marks?: readonly Mark[];
-  /** The short form for a single mark. `marksOf` returns both forms alike. */
+  /** The short form for a single highlight. Use `marksOf` to read both forms. */
   readonly mark?: { readonly by: 'text' | 'pattern'; readonly text: Template; readonly says: string };
   /** The command is meant to fail. */
   readonly fails: boolean;
   readonly runsUntilStopped: boolean;
-  /** Run waits until the expression is true, and shows `says` meanwhile. */
+  /** The Run button waits until `when` is true, and shows `says` in the meantime. */
   readonly ready?: { readonly when: CelProgram; readonly says: string };
 }
 
@@ -49,13 +49,13 @@ export interface Command {
   readonly kind: 'commands';
   readonly text: Template;
   readonly output?: Output;
-  /** Where it starts in its file, from 1. */
+  /** The line number in the file at which the command starts, from 1. */
   readonly line: number;
   /** Text that the learner must replace before running the command, such as `<pod-name>`. */
   readonly placeholders?: readonly string[];
 }
 
-/** A block of text. A command has a Run button, and a `sample` is only read. */
+/** A block of a lesson's text. A command has a Run button, while a `sample` is code that is only displayed. */
 export type Block =
   | { readonly kind: 'paragraph'; readonly parts: readonly Inline[] }
   | {
@@ -82,9 +82,9 @@ export type Block =
   | {
       readonly kind: 'sample';
       readonly text: string;
-      /** If it holds commands, these blocks are shown in its place: the commands, and the comments and outputs between them. */
+      /** If the sample contains commands, the blocks to show instead: those commands, and the comments and output between them. */
       readonly shownAs?: readonly Block[];
-      /** If it's a manifest, it opens in the editor under this name. */
+      /** If the sample is a manifest, the file name under which it opens in the editor. */
       readonly fileName?: string;
     };
 
@@ -134,7 +134,7 @@ export interface Choice {
 export type Guess = {
   readonly id: string;
   readonly ask: readonly Inline[];
-  /** The rest of the step would give the answer away, so it appears after the prediction. */
+  /** Hides the rest of the step until the learner has answered, because it would give the answer away. */
   readonly hidesRest?: true;
 } & (
   | { readonly kind: 'one'; readonly choices: readonly Choice[]; readonly isOrdered?: true; readonly truth: Template }
@@ -157,14 +157,17 @@ export interface Check {
   readonly holdsMs: number;
   /** A read-only command whose result the expressions see as `printed`. */
   readonly probe?: Template;
-  /** These replace the derived Found and Expected. */
+  /** The author's texts for what was found and expected, shown instead of the generated ones when the check fails. */
   readonly found?: Template;
   readonly expected?: Template;
-  /** While this is false, it's explained in place of `when`. It doesn't decide whether the check passes. */
+  /**
+   * While this expression is false, the failure explanation is derived from it instead of `when`. It doesn't affect whether the check
+   * passes.
+   */
   readonly explain?: CelProgram;
 }
 
-/** A step's prediction as a question that stands on its own, for Review. */
+/** A step's prediction question, reworded to make sense without the lesson, for the spaced repetition in Review. */
 export interface ReviewQuestion {
   readonly ask: readonly Inline[];
   readonly right: readonly Inline[];
@@ -190,7 +193,7 @@ export interface Scene {
   readonly pod?: Template;
   readonly service?: Template;
   readonly workload?: Template;
-  /** This file of the workstation opens in the editor, in front of the scene. */
+  /** A file on the workstation to open in the editor, on top of the visualization. */
   readonly file?: Template;
   /** When the step passes, the latest recording of this kind opens. */
   readonly replay?: (typeof REPLAYS)[number];
@@ -215,7 +218,7 @@ export interface Step {
   readonly scene?: Scene;
 }
 
-/** The task at the end of a lesson, which gives no command. */
+/** The exercise at the end of a lesson, which the learner solves without being shown the commands. */
 export interface YourTurn extends Step {
   readonly setup: readonly Play[];
 }
@@ -242,15 +245,15 @@ export interface LessonHead {
   readonly id: string;
   readonly number: number;
   readonly title: string;
-  /** The question it answers, in a few words. */
+  /** The question that the lesson answers, in a few words. */
   readonly question: string;
   readonly minutes: number;
   readonly part: Part;
-  /** The file's `part` as it's written, such as `week-1`. `part` is always a built-in one. */
+  /** The author's own name for the course section, such as `week-1`. The `part` field always holds a built-in section. */
   readonly ownPart?: string;
   /** The language tag of its text. */
   readonly lang?: string;
-  /** Its position among its part's core lessons, from 1. It's undefined for an advanced lesson. */
+  /** The lesson's position among the core lessons of its section, from 1. It's undefined for an advanced lesson. */
   readonly core?: number;
   /** The components that the lesson is about. Its thumbnail map shows them, and their panels link to it. */
   readonly about: readonly string[];
@@ -277,11 +280,11 @@ export interface Lesson extends LessonHead, Frame {
   readonly resources: readonly string[];
   /** Likely mistakes that don't keep the lesson from opening. */
   readonly warnings: readonly Problem[];
-  /** An earlier release parsed its text differently. See `matchesFingerprint`. */
+  /** Set if the file uses syntax that an earlier release parsed differently. See `matchesFingerprint`. */
   readonly hasLaterSyntax?: true;
-  /** Its file is ordinary Markdown. */
+  /** Set if the file is ordinary Markdown, without any lesson syntax. */
   readonly isPage?: true;
-  /** Never show this to the learner, because it can give the answer away. */
+  /** The variant that the seed selected. Never show it to the learner, because it can give the answer away. */
   readonly variant?: Variant;
 }
 

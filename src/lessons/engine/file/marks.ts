@@ -1,4 +1,4 @@
-/** Reads the marks of an `output` block, and finds their words in what a command printed. */
+/** Reads the marks of an `output` block, which are the words to highlight, and finds them in a command's output. */
 import { errorMessage, type Pattern } from '#stdlib';
 import { compilePattern } from '#stdlib/regexp';
 import { readTemplate } from './expressions.ts';
@@ -50,7 +50,7 @@ function patternOf(by: Mark['by'], template: Template, fill: Fill): Pattern | un
   return compilePattern(source, { dialect: 'go' });
 }
 
-/** Finds a mark's words: the pattern's first group, or else the whole match. There are none while one of its values is unknown. */
+/** Finds the text to highlight: the pattern's first group, or else the whole match. Returns nothing while a `{{ … }}` value is unknown. */
 export function findMark({ by, text, below, isOnEveryLine }: Mark, lines: readonly string[], fill: Fill): MarkRange[] {
   const pattern = patternOf(by, text, fill);
   const first = below === undefined ? 0 : lines.findIndex((line) => line.includes(below)) + 1 || lines.length;

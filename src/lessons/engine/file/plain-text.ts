@@ -7,7 +7,7 @@ export type Fill = (template: Template) => string | undefined;
 
 const unfilled = (template: Template): string => template.map((part) => (typeof part === 'string' ? part : `{{${part.text}}}`)).join('');
 
-/** Code keeps its backticks, so that names stay recognizable. */
+/** Converts inline content to plain text. Code keeps its backticks, so that names stay recognizable. */
 export function lineText(parts: readonly Inline[], fill: Fill = unfilled): string {
   const partText = (part: Inline): string => {
     if ('parts' in part) return lineText(part.parts, fill);

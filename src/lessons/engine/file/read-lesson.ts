@@ -122,7 +122,7 @@ function yourTurnOf(sections: readonly Section[], last: Step): YourTurn | undefi
   });
 }
 
-/** Events, results and `lab.lessons.state()` name a check without its step. */
+/** Reports duplicate check IDs across steps, because events, results and `lab.lessons.state()` identify a check by its ID alone. */
 function demandUniqueChecks(steps: readonly Section[]): void {
   const lines = new Map<string, number>();
   const blocks = steps.flatMap((section) => fieldsOf(section, 'checks'));
@@ -142,7 +142,7 @@ export const readLessonHead = (text: string, file: string): LessonHead =>
     );
   }).value;
 
-/** Reads only the shape of a lesson's cluster, which is much quicker than reading the lesson. Throws LessonError. */
+/** Reads only a lesson's cluster spec, which is much quicker than parsing the lesson. Throws LessonError. */
 export function readLessonCluster(text: string, file: string): Lesson['cluster'] {
   const { cluster } = headFields(readHead(text, { file, line: 1 }), HEAD);
   return cluster ? readCluster(cluster) : {};
@@ -179,7 +179,7 @@ function readPlain(text: string, start: Place): Omit<Lesson, 'warnings'> {
     steps: yourTurn ? steps.slice(0, -1) : steps,
     ...(yourTurn && { yourTurn }),
     ...(isPage(start) && { isPage: true }),
-    // The first fingerprint format included warnings, and these parser warnings didn't exist then.
+    // Also set the flag if there are parser warnings. The first fingerprint format hashed the warnings, and these didn't exist then.
     ...((hasLaterSyntax(text) || start.reading!.warnings.length > 0) && { hasLaterSyntax: true }),
   };
 }

@@ -35,7 +35,7 @@ const HEAD = [
   'resources',
 ] as const;
 
-/** These say how the learner got somewhere, or when. A task is graded by the cluster's state alone. */
+/** The variables about the learner's past actions. Tasks can't use them, because a task is graded on the cluster's state alone. */
 const HISTORIES = ['requests', 'commands', 'fetches', 'etcdctl', 'looks', 'spans', 'gone', 'guess', 'seconds', 'since', 'ticked'];
 
 const line = (field: Field): Inline[] => readLine(field.text(), field.place);
@@ -136,14 +136,17 @@ function readPlain(text: string, start: Place): Omit<Task, 'warnings'> {
   };
 }
 
-/** Returns the variant of this seed. Throws a LessonError that lists all mistakes. */
+/** Parses a task file in the variant that `seed` selects. Throws a LessonError that lists all mistakes. */
 export const readTask = (text: string, file: string, seed = 0): Task =>
   readVariant(text, file, seed, (plain, lineOf) => {
     const { value, warnings } = readWhole(file, 'lesson', (start) => readPlain(plain, start), lineOf);
     return { ...value, warnings };
   });
 
-/** Empties the fields that may have a variant's values, which aren't valid YAML until they're filled in. */
+/**
+ * Blanks the multiline front matter fields. They may contain `[[name]]` placeholders, which aren't valid YAML until a variant fills them
+ * in.
+ */
 const withoutLongFields = (text: string, file: string): string =>
   plainText(text, file).replace(
     /^(setup:|expendable:|incident:)(.*\n(?:(?:(?:[ #]|- ).*)?\n)*)/gm,

@@ -35,7 +35,7 @@ function listed(problems: readonly Problem[], lineOf: Reading['lineOf']): Proble
   return [...unique.values()].sort((a, b) => a.line - b.line).slice(0, PROBLEMS_MAX);
 }
 
-/** Calls `read` with the file's first line. Throws one LessonError with all mistakes. */
+/** Parses a file by calling `read` with the position of line 1, and collects its problems. Throws one LessonError with all mistakes. */
 export function readWhole<T>(
   file: string,
   dialect: Dialect,

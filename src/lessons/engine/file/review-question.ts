@@ -1,4 +1,4 @@
-/** Reads a step's `review` block: its prediction as a question that stands on its own. */
+/** Reads a step's `review` block: its prediction question, reworded to make sense without the lesson. */
 import { readLine } from './markdown/inlines.ts';
 import type { Field } from './fields.ts';
 import type { Inline, ReviewQuestion } from './lesson.ts';

@@ -13,7 +13,7 @@ import { isPage, readOptional, recover, report, warn } from './reading.ts';
 
 /** A step's content, before its fenced blocks are interpreted. */
 export interface Section {
-  /** It's undefined for text that has no heading of its own. */
+  /** The section's heading, or undefined if the text has none. */
   readonly title: string | undefined;
   readonly place: Place;
   readonly text: readonly Block[];
@@ -37,7 +37,7 @@ export const fieldsOf = ({ fenced }: Section, name: Fenced): Field[] =>
 export const lacks = (section: Section, name: Fenced): boolean => fieldsOf(section, name).length === 0 && !section.broken.includes(name);
 
 interface Sections {
-  /** It's undefined if it has been reported as wrong. */
+  /** The front matter, or undefined if it's invalid, which has already been reported. */
   readonly head: Field | undefined;
   readonly firstHeading: () => string | undefined;
   readonly introduction: readonly Block[];
@@ -46,11 +46,11 @@ interface Sections {
 }
 
 interface Options {
-  /** A task has one section, whatever headings it has. */
+  /** Reads the file as a task, which has a single section whatever its headings are. */
   readonly isTask?: boolean;
   /** Reads the `output` block of a command. */
   readonly outputOf?: (field: Field) => Output;
-  /** The custom resources of a translation's original. */
+  /** For a translation, the custom resources that the original file declares. */
   readonly resources?: readonly string[];
 }
 
@@ -67,7 +67,7 @@ const isHintOrWhy = (node: TreeNode): boolean =>
 const fencedIn = (node: TreeNode): Fenced[] =>
   node.type === 'element' ? node.children.flatMap(fencedIn) : node.type === 'code' ? [fencedAs(node.token, node.place) ?? []].flat() : [];
 
-/** A block without an end swallows the steps below it, so in a lesson nothing after it can be checked. */
+/** Reports a code fence that is never closed. In a lesson it throws, because the block has swallowed all later steps. */
 function checkEnd({ token: { raw }, place }: Code): void {
   const [first = '', ...lines] = raw.split('\n');
   const fenceOf = (line: string): string[] => /^ {0,3}(`{3,}|~{3,})([^`~]*)$/.exec(line.trimEnd())?.slice(1) ?? [];
@@ -102,7 +102,7 @@ function readSection(title: string | undefined, start: Place, nodes: readonly Tr
       [open, openDepth] = [hint === undefined ? why : [], depth];
       if (hint !== undefined) hints.push({ title: readLine(hint, place), text: open });
     } else {
-      // Text after Why may give the answer away, so only a hint ends at the next heading.
+      // A heading ends a hint, but not the Why section, because the text after that could give the answer away.
       if (depth > 0 && depth <= openDepth && open !== why) open = text;
       if (depth > 0 && place.reading?.dialect === 'lesson' && /^(?:hints?\b|why\W+$)/i.test(sourceOf(node)))
         warn(place, 'students see this text at once; to hide it, write "### Hint: …" or "### Why"');
@@ -113,7 +113,9 @@ function readSection(title: string | undefined, start: Place, nodes: readonly Tr
   return { title, place: start, text, hints, why, fenced, broken };
 }
 
-/** Returns the indexes of the headings that start steps. Those are the first two levels, or else the highest one of a file without checks. */
+/**
+ * Returns the indexes of the headings that start steps: levels 1 and 2. A file without checks may use a deeper level if that's its top one.
+ */
 function stepStarts(nodes: readonly TreeNode[], { reading }: Place): number[] {
   const depths = nodes.map((node) => (headingDepth(node) !== 2 && isHintOrWhy(node) ? 0 : headingDepth(node)));
   const highest = [1, 2, 3, 4, 5, 6].find((depth) => depths.includes(depth)) ?? 2;
@@ -144,7 +146,7 @@ const firstHeadingIn = (nodes: readonly TreeNode[]): string | undefined => nodes
 
 export const readFirstHeading = (text: string, start: Place): string | undefined => firstHeadingIn(bodyOf(text, start));
 
-/** Reads the whole file. It always has a step. */
+/** Splits a whole file into sections. The result always has at least one step. */
 export function readSections(text: string, firstLine: Place, options: Options = {}): Sections {
   const resources = options.resources ?? customResources(text, firstLine);
   const start = { ...firstLine, resources };

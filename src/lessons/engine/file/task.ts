@@ -9,22 +9,22 @@ import type { Problem } from './lesson-error.ts';
 export interface TaskHead extends Pick<LessonHead, 'id' | 'title' | 'minutes' | 'ownPart' | 'lang'> {
   readonly domain: Domain;
   readonly competencies: readonly string[];
-  /** The ID of the lesson to revisit. */
+  /** The ID of the lesson that teaches this task's topic. */
   readonly lesson?: string;
-  /** Mock exams never draw it. */
+  /** Excludes the task from mock exams. */
   readonly isPracticeOnly?: boolean;
   readonly isIncident?: boolean;
 }
 
-/** A goal, which earns `points`, or a guard, which is true from the start and costs `penalty` when it's false. */
+/** A task's check. A goal earns `points`. A guard is true from the start, and costs `penalty` if the learner makes it false. */
 export interface TaskCheck extends CommonCheck {
   readonly points: number;
   readonly penalty: number;
-  /** How long it has to stay true while the task is graded. */
+  /** How long the condition must stay true during grading, in lab time. */
   readonly holdsMs?: number;
-  /** An explanation for a learner who has failed it. */
+  /** The explanation to show if the check fails. */
   readonly missed?: readonly Inline[];
-  /** The lines of the model solution that contain this text would have passed it. */
+  /** Text that identifies the lines of the model solution that pass this check. */
   readonly mark?: string;
 }
 
@@ -43,7 +43,7 @@ export interface Task extends TaskHead {
   readonly checks: readonly TaskCheck[];
   readonly hints: readonly Hint[];
   readonly why: readonly Block[];
-  /** The first is the model solution. */
+  /** The ways to solve the task. The first is the model solution. */
   readonly solutions: readonly (readonly Play[])[];
   readonly tricks: readonly (readonly Play[])[];
   /** Patterns for the objects and machines that a solution may remove or stop. */
@@ -51,10 +51,10 @@ export interface Task extends TaskHead {
   /** The plurals of the custom resources that its expressions may name. */
   readonly resources: readonly string[];
   readonly warnings: readonly Problem[];
-  /** An earlier release parsed its text differently. See `matchesFingerprint`. */
+  /** Set if the file uses syntax that an earlier release parsed differently. See `matchesFingerprint`. */
   readonly hasLaterSyntax?: true;
   readonly variant?: Variant;
 }
 
-/** The ID of the guard that every task has. */
+/** The ID of the built-in check for collateral damage, which every task has. */
 export const COLLATERAL = 'collateral';

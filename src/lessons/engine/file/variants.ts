@@ -16,7 +16,7 @@ const PLACEHOLDER = /(["']?)\[\[([a-z][a-z0-9-]*)\]\]\1/;
 /** Stops the endless expansion of values that refer to each other. */
 const REPLACEMENTS_MAX = 1_000;
 
-/** `line` is missing in a value that comes from another file. */
+/** A variant's values by name. `line` is missing for a value that a translation inherits from the original file. */
 type Values = ReadonlyMap<string, { readonly data: unknown; readonly line?: number }>;
 
 /** An expanded line, and the source line number to report its errors at. */
@@ -26,7 +26,7 @@ interface Line {
 }
 
 interface Split {
-  /** The file without the block. */
+  /** The file's lines, without the `variants` block. */
   readonly lines: readonly Line[];
   readonly block: Field;
 }
@@ -76,7 +76,7 @@ function filled(lines: readonly Line[], values: Values, file: string): Line[] {
   return lines.flatMap(fill);
 }
 
-/** `lineOf` maps a line of the text to the line of the file. */
+/** A parser for the expanded text. `lineOf` maps a line number in that text to the line number in the original file. */
 type Read<T> = (text: string, lineOf?: (line: number) => number) => T;
 
 const readLines = <T>(lines: readonly Line[], read: Read<T>): T =>
@@ -95,7 +95,7 @@ export function readVariant<T extends object>(text: string, file: string, seed: 
   return { ...readLines(filled(parts.lines, values, file), read), variant };
 }
 
-/** Reads a translation for the variant of its lesson. Values that it does not give, such as commands, are the lesson's. */
+/** Parses a translation in the same variant as its lesson. Values that the translation omits, such as commands, come from the lesson. */
 export function readTranslatedVariant<T>(text: string, file: string, variant: Variant | undefined, read: Read<T>): T {
   if (!variant) return read(text);
   const parts = split(text, file);

@@ -1,4 +1,4 @@
-/** Finds names in a lesson's file that the map doesn't know. They don't keep the lesson from opening. */
+/** Warns about links and `about` entries that name nothing on the cluster map. They don't keep the lesson from opening. */
 import type { Problem } from './lesson-error.ts';
 
 const COMPONENTS = [
@@ -27,7 +27,7 @@ export const VIEWS = [
   'cluster',
 ];
 
-/** A link may also name a pod or a machine that the lesson creates. That name then appears in one of its commands. */
+/** Whether a link's target exists. Besides views and components, it may be a pod or machine that one of the lesson's commands names. */
 function isKnown(target: string, commands: ReadonlySet<string>): boolean {
   const [first = '', second] = target.split('/');
   if (first === 'view') return VIEWS.includes(second ?? '');

@@ -1,4 +1,4 @@
-/** Puts a finding into words. It shows field names and values, and never CEL. */
+/** Turns the reason why a check fails (a `Finding`) into the Found and Expected texts. They show field names and values, never CEL. */
 import { CelError, celText } from '#apimachinery';
 import type { Template } from '../file/lesson.ts';
 import type { Printed } from '../probe.ts';
@@ -12,13 +12,13 @@ import type { SeenRequest } from '../requests.ts';
 export interface Explanation {
   readonly found: string;
   readonly expected: string;
-  /** The object and field, unless the values already name them. */
+  /** The object and field that the values belong to. It's omitted if the values already name them. */
   readonly where?: string;
-  /** Nothing is known to be wrong, so it isn't shown as a warning. */
+  /** Set if the work may only be unfinished rather than wrong, so the explanation isn't styled as a warning. */
   readonly isInterim?: boolean;
 }
 
-/** Every node has these, and they would push the learner's own labels out of sight. */
+/** Matches the labels that every node has. They're hidden, or they would push the learner's own labels out of sight. */
 const STANDARD_LABEL = /^(?:beta\.|topology\.)?kubernetes\.io\//;
 const LENGTH_MAX = 240;
 
@@ -38,7 +38,7 @@ function fullText(value: unknown, phrases: Phrases): string {
   try {
     return celText(value);
   } catch (error) {
-    // An optional value has no text of its own.
+    // CEL's `string()` fails on an optional, so format the value inside it.
     if (error instanceof CelError) return fullText((value as { value?: unknown }).value, phrases);
     throw error;
   }
@@ -56,7 +56,7 @@ function expectedText({ relation, isNegated, expected, field, refersTo }: Miss, 
   if (expected === undefined && relation !== 'has') return phrases.relations.matches[0]!;
   const value =
     relation === 'in' && Array.isArray(expected) ? expected.map((each) => shown(each, phrases)).join(phrases.or) : shown(expected, phrases);
-  // A check usually lets an image have a registry in front, which the learner needn't know.
+  // Show an image's `contains` or `endsWith` test as equality. It only allows for a registry prefix, which the learner needn't know about.
   const isImage = field.endsWith('image') && (relation === 'contains' || relation === 'endsWith') && !value.startsWith(':');
   return filled(phrases.relations[isImage ? '==' : relation][Number(isNegated)]!, value);
 }
@@ -80,14 +80,14 @@ function missingText({ source, keys = [] }: Miss, phrases: Phrases): string {
   return kindOf(source) + (part('/%', /^metadata\.name$/) || part(phrases.forObject, /name$/)) + part(phrases.inNamespace, /namespace$/);
 }
 
-/** Names the field. A condition's index differs between objects, so its type is named instead. */
+/** Returns the field's path for display. A status condition is selected by its type, because its index differs between objects. */
 function fieldText({ item, field, path }: Miss, phrases: Phrases): string {
   if (!objectOf(item)) return (phrases.fields as Readonly<Record<string, string>>)[field] ?? (path[0] === 'parts' ? String(path[1]) : '');
   const type = path[1] === 'conditions' ? fieldAt(item, [...path.slice(0, 3), 'type']) : undefined;
   return typeof type === 'string' ? pathText(path).replace(/\d+/, () => `?(@.type=="${type}")`) : pathText(path);
 }
 
-/** Returns the two values. A bare "true" says nothing, so it gets its field's or condition's name. */
+/** Returns the found and expected values as text. A bare "true" or "false" is labeled with the name of its field or condition. */
 function valueTexts(miss: Miss, phrases: Phrases): Explanation {
   const { field, expected, isNegated } = miss;
   if (field === 'spec.unschedulable') {
@@ -100,10 +100,10 @@ function valueTexts(miss: Miss, phrases: Phrases): Explanation {
   }
   if (miss.source === 'fetches' && field === 'code' && Number(miss.found) === 0)
     return { found: phrases.noResponse, expected: expectedText(miss, phrases) };
-  // The check may have filtered the list, so it would be false to call it empty.
+  // Say "doesn't include …" rather than "empty", because the check may have filtered the list.
   if (miss.relation === 'contains' && !isNegated && Array.isArray(miss.found) && miss.found.length === 0)
     return { found: expectedText({ ...miss, isNegated: true }, phrases), expected: expectedText(miss, phrases) };
-  // Kubernetes leaves a count of zero out of a status, and a component's inner states are the lab's own.
+  // Show only a component's top-level state. Show a missing count in a status as 0, because Kubernetes omits zeros there.
   const value = field.startsWith('parts.') && typeof miss.found === 'string' ? miss.found.split('.')[0] : miss.found;
   const found = shown(value ?? (field.startsWith('status.') && typeof expected === 'number' ? 0 : undefined), phrases);
   const label =
@@ -116,7 +116,9 @@ function valueTexts(miss: Miss, phrases: Phrases): Explanation {
   return { found: label + found, expected: label + expectedText(miss, phrases) };
 }
 
-/** Names a parallel field that has the missing value, such as one under `limits` instead of `requests`. */
+/**
+ * If the expected value was set in a sibling field by mistake, such as under `limits` instead of `requests`, returns a text that names it.
+ */
 function misplacedText({ item, path, found, expected, relation, isNegated }: Miss, phrases: Phrases): string {
   if (found !== undefined || expected === undefined || relation !== '==' || isNegated || path[0] !== 'spec') return '';
   const other = path
@@ -171,11 +173,13 @@ function derived({ miss, otherKind, otherNamespace, stuck }: Finding, values: Va
   };
 }
 
-/** An author's texts describe the probe if the check has one, and else the whole check. */
+/**
+ * Whether the author's `found` and `expected` texts apply to this finding. If the check has a probe, they apply only to the probe's result.
+ */
 export const isAuthored = ({ probe, expected, found }: Explained, { miss, stuck, isViolation }: Finding): boolean =>
   !isViolation && (expected ?? found) !== undefined && (probe ? miss.source === 'printed' && !stuck : true);
 
-/** `check` is in the given language. */
+/** Returns the Found and Expected texts for a failing check. Pass the `check` from the lesson as translated into `language`. */
 export function explanationOf(finding: Finding, check: Explained, values: Values, language: string): Explanation {
   const phrases = phrasesIn(language);
   const own = derived(finding, values, phrases);
@@ -189,7 +193,7 @@ export function explanationOf(finding: Finding, check: Explained, values: Values
   return check.found ? { found: check.found.map(partText).join(''), expected } : { ...own, expected };
 }
 
-/** Scripts and stored grades get two strings. */
+/** Flattens an explanation to the two strings that scripts and stored grades get. */
 export const asStrings = ({ found, expected, where }: Explanation): Pick<Explanation, 'found' | 'expected'> => ({
   found: where ? `${found} (${where})` : found,
   expected,

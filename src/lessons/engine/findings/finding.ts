@@ -40,21 +40,21 @@ interface Pod extends ApiObject {
 
 export interface Finding {
   readonly miss: Miss;
-  /** Set whenever the probe's result is wrong, even if `miss` is about something else. */
+  /** The failed comparison on the probe's output. It's set even if `miss` is about something else. */
   readonly probeMiss?: Miss | undefined;
-  /** The learner has created this in place of the object that is missing. */
+  /** The request in which the learner created an object with the expected name, but of the wrong kind. */
   readonly otherKind?: SeenRequest | undefined;
-  /** The learner has changed objects of the check's kind only in this namespace, which isn't the object's. */
+  /** The wrong namespace, if all of the learner's changes to objects of this kind were made there. */
   readonly otherNamespace?: string | undefined;
-  /** The check waits for this pod, which can't start. `detail` is its image, or Kubernetes' message. */
+  /** A pod that the check waits for, but that can't start. `detail` is its image, or the message from Kubernetes. */
   readonly stuck?: { readonly pod: ApiObject; readonly reason: string; readonly detail: string } | undefined;
-  /** The learner has chosen a wrong image, port, kind or namespace, so waiting won't help. */
+  /** Whether the learner has chosen a wrong image, port, kind or namespace, so that waiting won't help. */
   readonly isMistake: boolean;
-  /** The miss comes from the check's `never`. */
+  /** Whether the finding explains why the check's `never` condition is true, rather than why `when` is false. */
   readonly isViolation?: boolean;
 }
 
-/** Outside the API's objects, only these fields mean something to a learner. */
+/** For each variable that doesn't hold API objects, the only fields that are meaningful enough to show to a learner. */
 const PLAIN_FIELDS: Readonly<Partial<Record<string, RegExp>>> = {
   requests: /^(?:name|namespace|code|asUser)$/,
   fetches: /^(?:url|host|code)$/,
@@ -87,15 +87,15 @@ const earlierOf = ({ metadata }: ApiObject, plural: string, values: Values): Api
   (values('before') as Record<string, ApiObject[] | undefined> | undefined)?.[plural]?.find((each) => each.metadata.uid === metadata.uid);
 
 function isPlain({ source, item, field, relation, origin, keys = [] }: Miss): boolean {
-  // A value from the learner's own HTTP request is never shown as a field's expected value.
+  // Skip a comparison whose expected value comes from the learner's own HTTP request, which would be misleading to show.
   if (origin?.source === 'fetches') return false;
   if ([...INTERNAL_SOURCES, 'commands', 'faults', 'events'].includes(source) || field.includes('managedFields')) return false;
-  // Without a name, "no pod" would be false, or would only repeat the check.
+  // Report a missing object only if the check names it. A bare "no pod" would be untrue, or would only repeat the check.
   const isNamed = relation !== 'exists' || item !== undefined || keys.some((key) => key.field.endsWith('name') && !key.isNegated);
   return PLAIN_FIELDS[source]?.test(field) ?? isNamed;
 }
 
-/** kubectl looks for an object before it creates it, and after it has deleted it. */
+/** Whether a 404 is only kubectl's own lookup, which it does before creating an object and after deleting one. */
 const isLookup = ({ verb, code, resource, name }: SeenRequest, values: Values): boolean =>
   verb === 'get' && code === 404 && ownWrites(values).some((each) => each.resource === resource && each.name === name);
 
@@ -108,13 +108,13 @@ function mayBeMeant(
   siblings: readonly Explained[],
 ): boolean {
   const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
-  // It happened before the check began to count.
+  // Skip an entry that is too old to count for this check.
   if (others.some(({ field, origin }) => field === 'seconds' && origin?.source === 'since')) return false;
   if (source === 'requests')
     return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb') && !isLookup(item as SeenRequest, values);
   const passesWith = ({ when }: Explained, fetches: unknown[]): boolean =>
     isTrue(when, (name) => (name === source ? fetches : values(name)));
-  // A request that passes another check was meant for that one.
+  // Skip an HTTP request that passes another of the step's checks, because it was meant for that one.
   if (source === 'fetches' && siblings.some((each) => passesWith(each, [item]) && !passesWith(each, []))) return false;
   const object = objectOf(item);
   if (!object) return ['etcdctl', 'fetches'].includes(source) ? !lacks('method') : keys.length === 0 && isSelected;
@@ -146,7 +146,10 @@ function troubleOf(pod: Pod): Finding['stuck'] {
   );
 }
 
-/** Only new pods count, because an older one's trouble may be what the learner has to find. */
+/**
+ * Finds a pod that the check waits for but that can't start. Older pods are ignored, because they may be the fault that the learner must
+ * find.
+ */
 function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values, created: readonly SeenRequest[]): Finding['stuck'] {
   const wantsFailure = isNegated || /^(?:Pending|Failed|false|0)$/i.test(String(expected));
   const awaited = WORKLOADS.includes(source) && READINESS.test(field) && !wantsFailure && objectOf(item)?.metadata;
@@ -173,7 +176,7 @@ function otherKindOf(
   siblings: readonly Explained[],
 ): SeenRequest | undefined {
   const wanted = keys.find(({ field, relation }) => field === 'metadata.name' && relation === '==')?.expected;
-  // A Service often shares its Deployment's name, so only kinds that can stand in for each other count.
+  // Look only among similar kinds, because unrelated objects often share a name, as a Service does with its Deployment.
   const family = [
     WORKLOADS.concat('cronjobs'),
     ['configmaps', 'secrets'],
@@ -213,7 +216,7 @@ export function isInterim({ miss, stuck, isMistake, isViolation, otherNamespace 
   const { source, item, field, path, found } = miss;
   if (stuck || isMistake || isViolation || otherNamespace) return false;
   if (['requests', 'fetches', 'etcdctl'].includes(source)) return item === undefined || check.found !== undefined;
-  // An object with a very different name may be an intermediate step, and the author's text doesn't call it a mistake.
+  // Treat an object with a very different name as a possible intermediate step, if the author has written a `found` text for it.
   if (check.found && field === 'metadata.name' && !isSimilar(String(found), String(miss.expected))) return true;
   const object = objectOf(item);
   if (!object || found === undefined || object.metadata.ownerReferences || source === 'leases' || SET_BY_CLUSTER.test(field)) return true;
@@ -221,14 +224,14 @@ export function isInterim({ miss, stuck, isMistake, isViolation, otherNamespace 
   return earlier !== undefined && deepEqual(fieldAt(earlier, path), fieldAt(object, path));
 }
 
-/** Says what has failed a check, for as long as its `never` is true. */
+/** Explains why a check's `never` condition is true. Returns undefined once it's false again. */
 export function violationOf({ never }: Check, values: Values): Finding | undefined {
   if (!never || readsGuess(never) || !isTrue(never, values)) return undefined;
   const miss = new MissFinder(() => false).missesOf(never.tree(), new Scope(never, values), false).find(isPlain);
   return miss && { miss, isMistake: false, isViolation: true };
 }
 
-/** `values` includes the probe's result. Returns undefined if the check is true, or if nothing useful can be said. */
+/** Finds why a check fails. Returns undefined if it passes or nothing useful can be said. `values` must include the probe's result. */
 export function findingOf(check: Explained, values: Values, siblings: readonly Explained[]): Finding | undefined {
   if (readsGuess(check.when)) return undefined;
   const created = ownObjects(values);
@@ -243,7 +246,7 @@ export function findingOf(check: Explained, values: Values, siblings: readonly E
   const all = [...missesOf(check.explain), ...own]
     .flatMap((miss) => inTemplate(miss, values) ?? [])
     .filter((miss, at, misses) => isPlain(miss) && !isGuard(miss, misses[at + 1]) && (hasPrinted || miss.source !== 'printed'));
-  // A wrong spec explains a wrong status, and either explains what a probe prints.
+  // Report the root cause: prefer a wrong spec to a wrong status, and either to a wrong probe result.
   const first = all.find(({ source }) => source !== 'printed') ?? all[0];
   const cause =
     first?.field.startsWith('status.') && all.find(({ item, field }) => item === first.item && /^spec\.(?!nodeName)/.test(field));

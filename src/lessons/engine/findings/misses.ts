@@ -1,4 +1,7 @@
-/** Finds the comparisons that keep an expression from being true. Where it searches a list, they are those of the nearest item. */
+/**
+ * Finds the comparisons ("misses") that keep a CEL expression from being true. If the expression searches a list, they're those of the item
+ * that comes closest to matching.
+ */
 import type { CelExpression } from '#apimachinery';
 import { editDistance } from '#stdlib';
 import { ANY_ITEM } from './field-path.ts';
@@ -8,15 +11,15 @@ export type Relation = '==' | '<' | '<=' | '>' | '>=' | 'in' | 'contains' | 'sta
 
 export interface Miss extends Place {
   readonly relation: Relation;
-  /** The relation holds, but it shouldn't. */
+  /** Whether the comparison is true although the check needs it to be false. */
   readonly isNegated: boolean;
   readonly found?: unknown;
   readonly expected?: unknown;
-  /** The expected value comes from this field. */
+  /** The field that the expected value comes from, if it isn't a constant. */
   readonly origin?: Place | undefined;
-  /** The field should name an object of this resource, but there's none with that name. */
+  /** Set if the field should refer to an object of this resource, but no object has that name. */
   readonly refersTo?: string;
-  /** It compares the size of a list. */
+  /** Whether the comparison is on the size of a list. */
   readonly isCount?: boolean;
   /** The comparisons that identify the missing item. */
   readonly keys?: readonly Miss[];
@@ -26,7 +29,7 @@ export interface Miss extends Place {
 export interface Candidate extends Place {
   readonly keys: readonly Miss[];
   readonly others: readonly Miss[];
-  /** The expression picks it by a name or a label. Otherwise it may have nothing to do with the learner's work. */
+  /** Whether the expression selects the item by name or label. If not, the item may have nothing to do with the learner's work. */
   readonly isSelected: boolean;
 }
 
@@ -43,13 +46,13 @@ const KEYS =
 const LABELS = /(?:labels|nodeSelector|spec\.selector)\./i;
 const REFERENCE = /(?:Refs?\.name|(?:claim|Class|Account|secret)Name)$/;
 const SELECTS = /(?:^|\.)(?:name|uid|labels)\b/;
-/** A longer list of strings, such as a component's flags, isn't shown. */
+/** The longest list of strings to display. Longer ones, such as a component's flags, are left out. */
 const LISTED_MAX = 8;
 const KEY_COST = 100;
-/** Only the newest items of a long list are ranked, and only the best of those are compared in full. */
+/** Limits the work on a long list: only this many of its newest items are ranked, and only the best are then compared in full. */
 const ITEMS_MAX = 600;
 const COMPARED_MAX = 12;
-/** These describe the lesson's own machinery, which means nothing to a learner. */
+/** The variables that are internal to lessons, whose values would mean nothing to a learner. */
 export const INTERNAL_SOURCES = ['spans', 'ticked', 'seconds', 'since', 'seed', 'before', 'looks', 'gone'];
 const MIRRORED: Readonly<Record<string, Relation>> = { '==': '==', '<': '>', '<=': '>=', '>': '<', '>=': '<=', in: 'contains' };
 const TEXT_TESTS = ['contains', 'startsWith', 'endsWith', 'matches'];
@@ -64,7 +67,7 @@ function searchIn(node: CelExpression | undefined, ...macros: string[]): Search 
 const filterBehind = (node: CelExpression | undefined): Search | undefined =>
   searchIn(node, 'filter') ?? (node && 'of' in node ? filterBehind(node.of) : undefined);
 
-/** Ranges from 0 for equal strings to 1 for a missing value. */
+/** Measures how far the found value is from the expected one, from 0 for equal strings to 1 for a missing value. */
 function distanceOf({ found, expected }: Miss): number {
   if (found === undefined) return 1;
   if (typeof found !== 'string' || typeof expected !== 'string') return 0.5;
@@ -84,7 +87,7 @@ function isKeyOf(item: Place | undefined, miss: Miss): boolean {
 const conditionsOf = (node: CelExpression): CelExpression[] =>
   node.type === 'operator' && node.operator === '&&' ? node.operands.flatMap(conditionsOf) : [node];
 
-/** Returns the items that pass the most conditions before the first that fails. Of equal ones, it keeps the newest. */
+/** Returns the list items that pass the most conditions before failing one. Ties go to the newest item. */
 function mostPromising(scopes: readonly Scope[], test: CelExpression): Scope[] {
   const conditions = conditionsOf(test);
   const ranked = scopes.map((scope) => ({ scope, rank: conditions.findIndex((each) => scope.value(each) !== true) }));
@@ -109,7 +112,7 @@ function inWholeList(miss: Miss, list: Place | undefined, items: unknown): Miss 
 export class MissFinder {
   constructor(private readonly mayBeMeant: (candidate: Candidate) => boolean) {}
 
-  /** Returns nothing if the node has the wanted value. */
+  /** Returns the comparisons that keep `node` from evaluating to `wanted`, or an empty list if it does. */
   missesOf(node: CelExpression, scope: Scope, wanted = true): Miss[] {
     if (wanted && node.type === 'operator' && node.operator === '&&') return node.operands.flatMap((each) => this.missesOf(each, scope));
     if (scope.value(node) === wanted) return [];
@@ -134,7 +137,8 @@ export class MissFinder {
       if ((operator === '&&') === wanted) return sides.flat();
       // In `!(a && b)` and `!a || b`, the first side only selects, so the last one is the requirement.
       if (!wanted) return sides.at(-1) ?? [];
-      // An alternative about another kind of object usually accepts a way that the step doesn't teach.
+      // Report the alternative that is closest to passing. Avoid one about another kind of object, which is usually a way that the step
+      // doesn't teach.
       const cost = ([miss]: Miss[]): number =>
         distanceOf(miss!) + (miss!.isNegated ? KEY_COST : 0) + Number(miss!.source !== sides[0]![0]!.source);
       return cheapest(sides, cost) ?? [];
@@ -153,7 +157,7 @@ export class MissFinder {
   #compare(node: CelExpression, relation: Relation, expected: unknown, scope: Scope, wanted: boolean): Miss[] {
     const [place, found] = [scope.place(node), scope.value(node)];
     if (!place) return [];
-    // A misspelled key shows only among the keys that are there.
+    // For a missing label, show the labels that are there, so that the learner can spot a misspelled key.
     if (
       found === undefined &&
       relation === '==' &&
@@ -175,7 +179,7 @@ export class MissFinder {
   }
 
   #itemScopes({ list, name }: Search, scope: Scope): Scope[] {
-    // A list of fields has no value if one of them isn't set.
+    // Evaluate a list literal item by item, because evaluating it as a whole fails if any of its fields is unset.
     const range = list.type === 'list' ? list.items.map((each) => scope.value(each)) : (scope.value(list) ?? []);
     const items: readonly unknown[] = Array.isArray(range) ? range : Object.keys(range);
     return items.slice(-ITEMS_MAX).map((item, at) => scope.with(name, list, item, at));
@@ -187,7 +191,7 @@ export class MissFinder {
     return { place, keys: misses.filter((miss) => isKeyOf(place, miss)), others: misses.filter((miss) => !isKeyOf(place, miss)) };
   }
 
-  /** Every item should give the wanted value, and this explains the first that doesn't. */
+  /** Explains a failed "all items" test by the first item that fails it. */
   #offender(search: Search, scope: Scope, wanted: boolean): Miss[] {
     const offender = this.#itemScopes(search, scope).find((each) => each.value(search.test) !== wanted);
     if (!offender) return this.#compare(search.list, 'has', undefined, scope, true);
@@ -197,7 +201,7 @@ export class MissFinder {
       : [...others, ...keys];
   }
 
-  /** One item should give the wanted value. Of equally near ones, the newest is explained. */
+  /** Explains a failed "any item" test by the item that comes closest to passing. Ties go to the newest item. */
   #nearest(search: Search, scope: Scope, wanted: boolean): Miss[] {
     const list = scope.place(search.list);
     const isTop = list !== undefined && isWhole(list);
@@ -207,7 +211,8 @@ export class MissFinder {
     if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);
     const judged = scopes.map((each) => this.#judge(search, each, wanted)).filter(({ keys, others }) => keys.length + others.length > 0);
     const { keys, others } = this.#judge(search, scope.with(search.name, search.list, {}, 0), wanted);
-    // A name that another object refers to is the learner's own value, so it can't be shown as the expected one.
+    // If the wanted name comes from a reference in another object, blame that reference. The learner wrote it, so it's not an expected
+    // value.
     const isName = ({ field }: Miss): boolean => field === 'metadata.name';
     const { origin, expected: found } = keys.find(isName) ?? {};
     if (isTop && origin && REFERENCE.test(origin.field) && judged.every((each) => each.keys.some(isName)))
@@ -221,13 +226,13 @@ export class MissFinder {
         : each.keys.length === 0,
     );
     const nearest = cheapest(meant.reverse(), (each) => KEY_COST * costOf(each.keys) + costOf(each.others));
-    // Of several tries with a wrong key, the learner is looking at the last.
+    // If several etcdctl calls used a wrong key, explain the latest, which is the one that the learner is looking at.
     const best = list?.source === 'etcdctl' && nearest?.keys.length ? meant[0] : nearest;
     if (best) return [...best.keys, ...best.others].map((miss) => inWholeList(miss, list, scope.value(search.list)));
-    // It would be false to call the item missing.
+    // An item with the right identity exists, so leave out the identifying `keys`, which would make the text say that it's missing.
     if (isTop && judged.some((each) => each.keys.length === 0)) return [{ ...list, relation: 'exists', isNegated: false }];
     if (isTop) return [{ ...list, relation: 'exists', isNegated: false, keys }];
-    // An empty item passes a test of optional fields.
+    // If even an empty item passes the test, as with optional fields, explain the last real item instead.
     if (keys.length + others.length === 0) return judged.at(-1)?.keys ?? [];
     const [first, ...rest] = [...keys, ...others];
     const present = judged.map((each) => each.keys[0]!.found);

@@ -1,4 +1,6 @@
-/** The phrases for Found and Expected. They're in the engine because scripts get them too. `%` stands for a value. */
+/**
+ * The phrases that explain a failing check. They're in the engine rather than the UI because scripts get them too. `%` stands for a value.
+ */
 const ENGLISH = {
   nothing: 'nothing',
   noResponse: 'no response',
@@ -23,7 +25,7 @@ const ENGLISH = {
     fetches: 'your HTTP request',
     etcdctl: 'your etcdctl command',
   },
-  /** Each relation is followed by its opposite. */
+  /** For each comparison, its phrase and then the phrase for its negation. */
   relations: {
     '==': ['%', 'not %'],
     in: ['%', 'not %'],

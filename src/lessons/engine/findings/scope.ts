@@ -28,7 +28,7 @@ export class Scope {
   /** Returns undefined for a part that has no value, such as a field that isn't set. */
   value(node: CelExpression): unknown {
     try {
-      // A quantity is shown as it's written.
+      // For `quantity(x)`, evaluate only `x`, so that the value is displayed as it was written.
       return this.program.evaluate(this.values, node.type === 'call' && node.name === 'quantity' ? node.parameters[0] : node);
     } catch (error) {
       if (error instanceof CelError) return undefined;
@@ -49,7 +49,7 @@ export class Scope {
       return this.with(variable.name, list.of, fieldAt(this.value(list.of), [more ? -1 : index]), index).place(more ?? result);
     const place = this.place(list);
     if (!place || isWhole(place)) return place && { ...place, item };
-    // The expression may have filtered the list, or may be going through a map's keys or a string's parts.
+    // Look the item up in the original list, because the expression may have filtered it. A map's keys or a string's parts have no index.
     const items = fieldAt(place.item, place.path) ?? [];
     if (!Array.isArray(items)) return place;
     const { field } = place.field.endsWith('conditions') ? inside(place, (item as { type?: string } | undefined)?.type ?? '')! : place;
@@ -57,7 +57,7 @@ export class Scope {
     return { ...place, field, path: [...place.path, at < 0 ? ANY_ITEM : at] };
   }
 
-  /** Returns undefined for a constant. */
+  /** Returns the object and field that an expression reads, or undefined for a constant. */
   place(node: CelExpression | undefined): Place | undefined {
     switch (node?.type) {
       case 'name':

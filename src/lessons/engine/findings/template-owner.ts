@@ -5,10 +5,12 @@ import { ANY_ITEM, fieldAt } from './field-path.ts';
 import type { Miss } from './misses.ts';
 
 export const TEMPLATE_OWNERS = ['replicasets', 'deployments', 'statefulsets', 'daemonsets'];
-/** Admission and the scheduler add to a pod's other fields. */
+/** Matches the fields that come unchanged from a pod template. Admission and the scheduler add to the others. */
 const FROM_TEMPLATE = /^spec\.(?:template\.|nodeSelector|(?:containers|initContainers)\.(?!volumeMounts))/;
 
-/** Moves a miss to the workload's template. Returns undefined if the template has changed since, because the miss then says nothing about it. */
+/**
+ * Restates a failed comparison on a pod or ReplicaSet as one on its owner's template. Returns undefined if that template has changed since.
+ */
 export function inTemplate(miss: Miss, values: Values): Miss | undefined {
   const reference = fieldAt(miss.item, ['metadata', 'ownerReferences', 0]) as { kind: string; uid: string } | undefined;
   const source = `${reference?.kind.toLowerCase()}s`;

@@ -9,7 +9,7 @@ import type { EventName } from './sentences.ts';
 
 export type Fact = readonly [name: EventName, ...values: string[]];
 
-/** It's stored with the attempt, so it has no words of any language. */
+/** An event on an incident's timeline. It's stored with the attempt, so it holds data rather than translated text. */
 export interface IncidentEvent {
   readonly wallMs: number;
   readonly fact: Fact;
@@ -66,7 +66,7 @@ interface Pod extends Seen {
   };
 }
 
-/** Returns a pod's crash events. Machines report control plane exits separately, but not whether they were OOM kills. */
+/** Returns a pod's crash events. For control plane containers, only OOM kills are included, because machines report their exits already. */
 export function crashesOf({ metadata, status }: Pod): IncidentEvent[] {
   const pod = `${metadata.namespace}/${metadata.name}`;
   return (status?.containerStatuses ?? []).flatMap(({ name, lastState, state }) =>

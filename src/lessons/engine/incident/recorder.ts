@@ -1,4 +1,6 @@
-/** Records what happens during an incident. Machines report by themselves, even without an API server. Goals, pods and nodes are sampled. */
+/**
+ * Records what happens during an incident. Machine events arrive even if the API server is down, while goals, pods and nodes are polled.
+ */
 import type { Lab, MachineInfo } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { endWallMsOf } from '../history.ts';
@@ -14,13 +16,13 @@ const EVENTS_MAX = 2_000;
 
 export interface Sample {
   readonly state: ClusterState;
-  /** By ID, whether each goal that was tested is met. */
+  /** Whether each of the task's goals was met in this sample, by check ID. */
   readonly goals: ReadonlyMap<string, boolean>;
 }
 
 export class IncidentRecorder {
   readonly events: IncidentEvent[];
-  /** The grader takes its own samples. */
+  /** True while the task is being graded, during which the recorder takes no samples. */
   isGrading = false;
   #machines = new Map<string, MachineInfo>();
   readonly #stops: (() => void)[] = [];
@@ -42,7 +44,7 @@ export class IncidentRecorder {
     return this.#sampling !== undefined;
   }
 
-  /** Call it just before the cause, or when an attempt has resumed. */
+  /** Starts recording the cluster's events. Call it just before the incident's cause is injected, or when an attempt resumes. */
   watchCluster(machines: readonly MachineInfo[]): void {
     const { lab } = this;
     this.#machines = new Map(machines.map((machine) => [machine.name, machine]));
@@ -55,7 +57,7 @@ export class IncidentRecorder {
     );
   }
 
-  /** From now on, changes are the learner's. */
+  /** Starts recording API writes and fault changes as the learner's actions. */
   watchLearner(): void {
     const { lab } = this;
     let faults = JSON.stringify(lab.faults.list());
@@ -119,7 +121,7 @@ export class IncidentRecorder {
     if (isHealthy === (last?.fact[0] === bad)) this.#add([isHealthy ? good : bad, subject]);
   }
 
-  /** Reports can be late or repeated. A restore turns the clock back, so nothing is sorted across one. */
+  /** Inserts an event in time order, ignoring duplicates. It never moves one before a restore, because a restore turns the clock back. */
   #add(fact: Fact, wallMs = this.lab.time.now): void {
     const { events } = this;
     if (events.some((event) => event.wallMs === wallMs && String(event.fact) === String(fact))) return;

@@ -7,13 +7,13 @@ import { sentenceOf, type EventName } from './sentences.ts';
 
 const CHANGES: readonly EventName[] = ['created', 'changed', 'deleted', 'etcdCall', 'onMachine', 'faults', 'restored'];
 const OF_GOALS: readonly EventName[] = ['passing', 'failing'];
-/** Events of one name within this time share an entry, as when a whole control plane stops. */
+/** Events of the same type within this time are merged into one entry, as when a whole control plane stops. */
 const TOGETHER_MS = 3_000;
 
 const kindOf = (name: EventName): TimelineEntry['kind'] =>
   name === 'cause' ? name : CHANGES.includes(name) ? 'change' : name === 'passing' ? 'recovery' : 'consequence';
 
-/** A goal that was met for less time than it has to hold hasn't recovered. */
+/** Drops a goal's brief recoveries: those that lasted less than the time for which the goal has to hold. */
 function withoutLulls(events: readonly IncidentEvent[], { checks }: Task, nowMs: number): IncidentEvent[] {
   const lulls = checks.flatMap(({ id, holdsMs }) => {
     const own = events.filter(({ fact }) => fact[1] === id && OF_GOALS.includes(fact[0]));
@@ -33,7 +33,7 @@ interface Group {
   readonly lastWallMs: number;
 }
 
-/** Joins groups that differ only in the value at `place`. */
+/** Merges events that differ only in the value at index `place`, such as the same failure on several machines. */
 function joinAt(groups: readonly Group[], place: number, names: readonly EventName[]): Group[] {
   const keyOf = ({ name, values }: Group): string => JSON.stringify([name, values.toSpliced(place, 1)]);
   const joined: Group[] = [];
@@ -47,7 +47,9 @@ function joinAt(groups: readonly Group[], place: number, names: readonly EventNa
   return joined;
 }
 
-/** Counts the consequences that repeat between two of the learner's changes, and a change that repeats with nothing in between. */
+/**
+ * Collapses repeats into one entry with a count: a consequence that recurs between two learner actions, or the same action twice in a row.
+ */
 function countRepeats(groups: readonly Group[]): Group[] {
   const counted: Group[] = [];
   const places = new Map<string, number>();
@@ -65,7 +67,7 @@ function countRepeats(groups: readonly Group[]): Group[] {
   return counted;
 }
 
-/** `task` is in `language`. */
+/** Builds the timeline's entries. Pass the `task` as translated into `language`. */
 export function timelineOf(events: readonly IncidentEvent[], task: Task, nowMs: number, language: string, fill?: Fill): TimelineEntry[] {
   const single = withoutLulls(events, task, nowMs).map(({ fact: [name, ...values], wallMs }) => ({
     name,

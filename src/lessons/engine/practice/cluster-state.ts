@@ -10,7 +10,7 @@ export interface ClusterState extends MachineFacts {
   readonly objects: Lists;
 }
 
-/** The path of each kind's list, by the kind's name in an inventory. */
+/** Maps each kind's name, as the inventory uses it, to its list path in the API. */
 type Kinds = ReadonlyMap<string, string>;
 
 interface DiscoveredGroup {
@@ -26,14 +26,14 @@ const METADATA_ONLY = 'application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetad
 
 async function list<T = Seen>(lab: Lab, path: string, signal: AbortSignal, accept = 'application/json'): Promise<readonly T[] | undefined> {
   const headers = { accept, 'x-user-agent': 'tabernetes-lesson' };
-  // An API server that is down is a state of the cluster like any other.
+  // Don't fail if the API server is down. That's a valid state to grade, so the list is just missing.
   const [listed] = await Promise.allSettled([
     lab.fetch(path, { signal, headers }).then((response) => response.json() as Promise<{ items?: T[] }>),
   ]);
   return listed.status === 'fulfilled' ? listed.value.items : undefined;
 }
 
-/** `signal` ends the wait for lists that haven't arrived. A custom resource without a definition has no objects. */
+/** Reads the objects, machines and etcd. `signal` stops waiting for slow lists. A custom resource without a CRD gets an empty list. */
 export async function readState(lab: Lab, plurals: readonly string[], signal: AbortSignal): Promise<ClusterState> {
   const hasCustom = plurals.some((plural) => !RESOURCES.has(plural));
   const definitions = hasCustom ? await list(lab, RESOURCES.get(DEFINITIONS)!, signal) : [];
@@ -59,14 +59,14 @@ export async function discoverKinds(lab: Lab, signal: AbortSignal): Promise<Kind
     for (const { version, resources = [] } of versions)
       for (const { resource, verbs } of resources) {
         const kind = !metadata.name || RESOURCES.get(resource)?.startsWith(root) ? resource : `${resource}.${metadata.name}`;
-        // A group's preferred version comes first.
+        // Keep the first version listed for a kind, which is its group's preferred version.
         if (isInventoried(kind, verbs) && !kinds.has(kind)) kinds.set(kind, `${root}${version}/${resource}`);
       }
   }
   return kinds;
 }
 
-/** Lists the objects for an inventory, of all kinds or `only` of some. */
+/** Lists the objects of every kind that is checked for damage, or `only` of some kinds. */
 export async function listKinds(lab: Lab, signal: AbortSignal, only?: ReadonlySet<string>): Promise<Lists> {
   const kinds = [...(await discoverKinds(lab, signal))].filter(([kind]) => only?.has(kind) ?? true);
   const lists = await Promise.all(

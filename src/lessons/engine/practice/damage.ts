@@ -5,7 +5,9 @@ import type { MachineFacts } from '../observer.ts';
 
 export interface Damage {
   readonly what: 'deleted' | 'unavailable' | 'stopped';
-  /** `plural/namespace/name`, `plural/name`, `machines/name` or `machines/name/component`. The plural may end in `.group`. */
+  /**
+   * The damaged thing: `plural/namespace/name`, `plural/name`, `machines/name` or `machines/name/component`. `plural` may end in `.group`.
+   */
   readonly name: string;
 }
 
@@ -23,19 +25,21 @@ const TRANSIENT: readonly string[] = [
   ...['events', 'events.events.k8s.io', 'certificatesigningrequests'],
   // A Lease's holder creates it again.
   'leases',
-  // These follow their Service, which counts instead.
+  // These come and go with their Service, so only the Service is tracked.
   ...['endpoints', 'ipaddresses.networking.k8s.io'],
   // A volume is detached when its pod moves.
   'volumeattachments',
 ];
 
-/** A resource that can't be both listed and deleted isn't stored. Examples are metrics and access reviews. */
+/**
+ * Whether to track a kind for damage. A kind that can't be both listed and deleted, such as metrics or access reviews, isn't stored at all.
+ */
 export const isInventoried = (kind: string, verbs: readonly string[]): boolean =>
   verbs.includes('list') && verbs.includes('delete') && !TRANSIENT.includes(kind);
 
 export const kindsIn = (inventory: Inventory): Set<string> => new Set(Object.keys(inventory).map((name) => name.split('/')[0]!));
 
-/** For all other kinds, `comesAndGoes` and `works` need only the metadata. */
+/** The kinds that must be fetched in full. For all others, `comesAndGoes` and `works` need only the metadata. */
 export const READ_IN_FULL: readonly string[] = ['secrets', 'jobs', 'nodes', 'daemonsets', 'deployments', 'statefulsets'];
 
 interface Inspected extends Seen {
@@ -91,7 +95,7 @@ export function inventoryOf(lists: Lists, machines: Machines, isIgnored: (object
   return inventory;
 }
 
-/** A pattern also covers what is below it: `machines/worker-1` covers its components. It may leave out a kind's group. */
+/** Whether a glob matches a name or a parent of it, so `machines/worker-1` also matches its components. The kind's group is optional. */
 function matches(pattern: string, name: string): boolean {
   const globs = pattern.split('/').map((glob) => compileGlob(glob));
   const [kind = '', ...rest] = name.split('/');
@@ -99,9 +103,12 @@ function matches(pattern: string, name: string): boolean {
   return covers([kind, ...rest]) || covers([kind.split('.')[0]!, ...rest]);
 }
 
-/** Objects whose list the API server didn't return can't be judged. A deleted namespace or CRD is reported without its objects. */
+/**
+ * Compares the cluster with its inventory `before`. Kinds that couldn't be listed are skipped, as are objects of a deleted namespace or
+ * CRD.
+ */
 export function damageOf(before: Inventory, lists: Lists, machines: Machines, expendable: readonly string[]): Damage[] {
-  // An object that has gained an owner or a time to live is still there.
+  // Include managed objects this time, or an object that has gained an owner or a TTL would count as deleted.
   const now = inventoryOf(lists, machines, () => false);
   const found = Object.entries(before).flatMap(([name, worked]): Damage[] => {
     const [plural = ''] = name.split('/');

@@ -6,8 +6,8 @@ import { findingOf, objectOf, type Finding } from '../findings/finding.ts';
 import type { Values } from '../values.ts';
 
 /**
- * Whether a finding can be shown without revealing the fault. That holds for the status of an object that the task names, and for guards,
- * which were true at the start.
+ * Whether a finding can be shown without revealing the fault. That's true for the status of an object that the task's text names, and for a
+ * check that only penalizes damage.
  */
 function isSymptom({ miss }: Finding, check: TaskCheck, task: Task): boolean {
   const name = objectOf(miss.item)?.metadata.name;
@@ -18,20 +18,20 @@ function isSymptom({ miss }: Finding, check: TaskCheck, task: Task): boolean {
 
 export interface CheckDetails {
   readonly explanation?: Explanation | undefined;
-  /** A field that the learner can set has a wrong value, so the check hasn't failed because of something else. */
+  /** Whether the check failed on a field that the learner can set directly, rather than as a side effect of something else. */
   readonly isWrongSetting: boolean;
 }
 
 function isWrongSetting({ miss: { item, source, field } }: Finding): boolean {
   const object = objectOf(item);
-  // Controllers write owned objects, Endpoints, every status, and a pod's node.
+  // Skip what controllers write rather than the learner: owned objects, Endpoints, any status, and a pod's node.
   if (!object || object.metadata.ownerReferences || source === 'endpoints') return false;
   return field !== '' && !/^(status|spec\.(nodeName|volumeName))/.test(field);
 }
 
 export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): CheckDetails {
   const first = findingOf(check, values, task.checks);
-  // A probe's expected value is often the task's answer, and the check's objects may contain it too, so neither is shown.
+  // For a failed probe, hide the expected value and the check's objects, because either may give the task's answer away.
   const finding =
     first?.probeMiss && !(check.explain && first.miss !== first.probeMiss)
       ? { miss: { ...first.probeMiss, expected: undefined }, isMistake: false }

@@ -8,7 +8,7 @@ import type { CheckDetails } from './explain-check.ts';
 
 export interface Grade extends TaskGrade {
   readonly damage: readonly Damage[];
-  /** The keys are the IDs of failed checks. Grades that earlier releases stored have no details. */
+  /** Why each failed check failed, by check ID. Grades stored by earlier releases have no details. */
   readonly details?: Readonly<Record<string, CheckDetails>>;
 }
 
@@ -17,7 +17,7 @@ const DAMAGE_SHARE = 1 / 3;
 
 export const pointsOf = ({ checks }: Pick<Task, 'checks'>): number => checks.reduce((sum, { points }) => sum + points, 0);
 
-/** `passed` has the IDs of the checks that are true, and `details` says why the others aren't. */
+/** Computes the grade. `passed` has the IDs of the checks that passed, and `details` explains those that failed. */
 export function gradeOf(
   task: Task,
   passed: ReadonlySet<string>,

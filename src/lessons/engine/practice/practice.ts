@@ -25,15 +25,15 @@ export interface OpenTask {
   readonly seed: number;
   readonly session: TaskSession;
   readonly phase: 'preparing' | 'working' | 'grading' | 'solving' | 'failed';
-  /** Why it couldn't be set up. */
+  /** The error from the task's setup, or an empty string. */
   readonly problem: string;
   /** The latest grade. */
   readonly grade?: Grade | undefined;
-  /** The grade was computed in this visit, not loaded with a resumed attempt. */
+  /** Set if the grade was computed since the task was opened, rather than loaded with a resumed attempt. */
   readonly hasNewGrade?: true;
   /** How many hints are shown. */
   readonly hints: number;
-  /** The learner has seen the model solution, so later grades of this attempt aren't saved. */
+  /** Whether the learner has seen the model solution. If so, later grades of this attempt aren't saved. */
   readonly isRevealed: boolean;
   readonly isExam: boolean;
 }
@@ -43,7 +43,7 @@ interface TaskState extends Partial<Pick<OpenTask, 'grade' | 'hints' | 'isReveal
   readonly events?: readonly IncidentEvent[] | undefined;
 }
 
-/** A task of an exam in format 1 has no head. */
+/** A stored task attempt. `head`, its metadata, is missing if it comes from an exam in format 1. */
 export type StoredTask = Omit<StoredAttempt<TaskState>, 'head'> & Partial<Pick<StoredAttempt, 'head'>>;
 
 interface TaskBeginning {
@@ -62,13 +62,13 @@ export interface PracticeHost {
   readonly progress: ProgressStore;
   readonly attempts: Attempts;
   language(): string;
-  /** Leaves the open lesson, and gives up one that is being opened. */
+  /** Closes the open lesson, and cancels one that is still opening. */
   leaveLesson(): void;
   onChange(): void;
 }
 
 export class Practice implements Tasks {
-  /** An exam holds these sessions, by the indexes of their tasks. Opening another task doesn't end their clusters. */
+  /** The paused sessions of an exam's busy tasks, by task index. Their clusters stay in memory when another task opens. */
   readonly parked = new Map<number, TaskSession>();
   readonly #heads = cachedByLanguage(taskHeads);
   /** The seed with which each task was last opened. */
@@ -78,7 +78,7 @@ export class Practice implements Tasks {
   #requests = 0;
   /** Serializes opening, grading and solving. */
   #turn: Promise<unknown> = Promise.resolve();
-  /** Rejects when the open task is left. Calls race against it, because they never settle if their cluster closes. */
+  /** Rejects when the learner leaves the open task. Calls to its cluster race against this, because they never settle once that closes. */
   #left: Promise<never> = new Promise(() => undefined);
   #onLeft: (() => void) | undefined;
 
@@ -92,7 +92,7 @@ export class Practice implements Tasks {
     return this.#present;
   }
 
-  /** Resolves when the opening, grading and solving that have begun are over, however they end. */
+  /** Resolves when all pending open, grade and solve calls have settled. */
   get settled(): Promise<unknown> {
     return this.#turn;
   }
@@ -113,7 +113,9 @@ export class Practice implements Tasks {
     return task;
   }
 
-  /** An exam leaves out the tasks that are only for practice, or need another version than the URL's. */
+  /**
+   * Lists the tasks that an exam may draw, leaving out practice-only tasks and those that need another Kubernetes version than the URL's.
+   */
   async examHeads(): Promise<readonly TaskHead[]> {
     const heads = (await this.heads()).filter(({ isPracticeOnly }) => !isPracticeOnly);
     const { kubernetesVersion } = this.options;
@@ -157,7 +159,8 @@ export class Practice implements Tasks {
   }
 
   /**
-   * Continues the stored attempt. `unless` selects when to start over instead: if its seed differs from `seed`, if it's solved, or never.
+   * Resumes the stored attempt. `unless` says when to start over instead: if its seed differs from `seed`, if it's already solved, or
+   * never.
    */
   async resume(id: string, seed?: number | string, unless: 'other-seed' | 'solved' | 'never' = 'other-seed'): Promise<void> {
     const choose = async (replaces: typeof unless): Promise<Opening> => {
@@ -183,7 +186,7 @@ export class Practice implements Tasks {
     await this.#open(() => choose(unless));
   }
 
-  /** Returns the variant that the learner last worked on, if they have neither solved the task nor seen that solution. */
+  /** Returns the seed of the variant that the learner last worked on, if they have neither solved the task nor seen that solution. */
   #droppedSeed(id: string): number | undefined {
     const { help, tasks } = this.host.progress.all;
     const [key, last] = [...help].find(([each]) => each.startsWith(`${id}/`)) ?? [];
@@ -202,11 +205,11 @@ export class Practice implements Tasks {
     return last === undefined ? Math.floor(this.options.realWallMs()) % 1_000_000 : last + 1;
   }
 
-  /** Rejects if a later call takes its place. */
+  /** Opens the task that `read` returns. Rejects if a later call supersedes this one. */
   #open(read: () => Promise<Opening>): Promise<OpenTask> {
     const isLatest = this.request();
     const opening = read().then((found) => this.#start(found, isLatest));
-    // The results are dropped, because they would keep every earlier task's cluster in memory.
+    // Discard the results, or the promise chain would keep every earlier task's cluster in memory.
     this.#turn = Promise.allSettled([this.#turn, opening]).then(() => undefined);
     return opening;
   }
@@ -296,7 +299,7 @@ export class Practice implements Tasks {
     return timeline;
   }
 
-  /** Grades earlier work on a cluster that never comes to the front, so nothing can change it meanwhile. */
+  /** Grades a stored attempt on a hidden cluster, so that the learner can't change it during grading. */
   async gradeSaved(task: Task, seed: number, { snapshot, state }: StoredTask): Promise<Grade> {
     const lab = await this.options.openLab(this.clusterOf(task), undefined, snapshot, isOwnLesson(task.id));
     const session = new TaskSession(lab, task, seed, state.baseline);
@@ -309,7 +312,7 @@ export class Practice implements Tasks {
     }
   }
 
-  /** Plays the model solution. If the learner's own work is in its way, it's played again on a new cluster. */
+  /** Runs the model solution. If it fails because of the learner's own changes, it's run again on a new cluster. */
   async solve(): Promise<void> {
     const play = ({ session, task }: OpenTask): Promise<void> => {
       this.reveal();
@@ -347,7 +350,9 @@ export class Practice implements Tasks {
     });
   }
 
-  /** Saves the open variant's hints and whether its solution was shown, and takes over what the learner has seen in another tab. */
+  /**
+   * Saves how many hints the learner has opened and whether they saw the solution, merged with what other tabs have saved for this variant.
+   */
   keepHelp(): void {
     const { progress, attempts } = this.host;
     if (!this.#present || this.#present.isExam || !attempts.counts) return;
@@ -382,7 +387,7 @@ export class Practice implements Tasks {
     await shown;
   }
 
-  /** Gives up the open task, and one that is being opened. The caller puts another cluster in front. */
+  /** Closes the open task, and cancels one that is still opening. The caller must then show another cluster. */
   leave(): void {
     this.#requests++;
     this.#leave();
@@ -402,7 +407,7 @@ export class Practice implements Tasks {
   }
 }
 
-/** An incident's timeline names the cause, so it's held back for as long as the model solution is. */
+/** Returns an incident's timeline once the task has full points or its solution was shown. Before that, it would give the cause away. */
 export function shownTimeline({ task, session, grade, isRevealed }: OpenTask, language: string): TimelineEntry[] | undefined {
   const { events, lab, textOf } = session;
   return events && (isRevealed || (grade && grade.points === grade.of))
@@ -417,7 +422,7 @@ export class TaskLeft extends Error {
   }
 }
 
-/** Any text is a seed too, as it is for a cluster. */
+/** Converts a seed to a number. A string that isn't numeric is hashed. */
 function seedNumber(seed: number | string): number {
   if (typeof seed === 'string') return /^\d{1,15}$/.test(seed) ? Number(seed) : fnv1a(seed);
   if (!Number.isSafeInteger(seed) || seed < 0) throw new RangeError(`a seed is a text or a whole number from 0, not ${String(seed)}`);

@@ -21,7 +21,7 @@ import { TEMPLATE_OWNERS } from '../findings/template-owner.ts';
 
 /** The cluster as the setup left it. It's plain JSON, so that an exam can store it. */
 export interface Baseline {
-  /** It has only the objects that the task's expressions ask for. */
+  /** The cluster's state after the setup, limited to the kinds that the task's expressions use. */
   readonly before: ClusterState;
   readonly inventory: Inventory;
 }
@@ -29,18 +29,18 @@ export interface Baseline {
 /** The failed checks, each with the values that explain its failure, if those are available. */
 type Failures = Map<TaskCheck, Values | undefined>;
 
-/** Lab time that the lists and each probe may take. */
+/** The timeout, in lab time, for listing objects and for each probe command. */
 const ANSWER_WITHIN_MS = 20_000;
 /** Lab time that the cluster gets to act on the learner's last command. */
 const SETTLE_MS = 30_000;
 /** Extra lab time for anything that a valid solution has restarted to recover, so that it doesn't count as damage. */
 const RECOVER_MS = 90_000;
-/** Lab time between two tests of a check that has to hold. */
+/** The lab time between samples of a check that must stay true for a while. */
 const HOLD_STEP_MS = 5_000;
 const REPORTED_WITHIN_MS = 2_000;
 /** An overloaded API server rejects some requests, so the grader of an incident asks again for the lists that are missing. */
 const LIST_RETRIES = { count: 5, afterMs: 1_000 };
-/** An explanation looks at these, besides what its check names. */
+/** The extra kinds that are read to explain a failed check, besides those in its expression. */
 const EXPLAINING: readonly string[] = ['pods', ...TEMPLATE_OWNERS];
 
 /** Runs probes in the default namespace, whatever the learner's context is. A later `-n` overrides it. */
@@ -65,7 +65,7 @@ export class TaskSession {
   #isClosed = false;
   #isTestDue = false;
 
-  /** With a `baseline`, the cluster has been set up before, and comes from a snapshot. */
+  /** Pass a `baseline` if the cluster is resumed from a snapshot, and so has already been set up. */
   constructor(
     readonly lab: Lab,
     readonly task: Task,
@@ -109,7 +109,7 @@ export class TaskSession {
     const remembered = this.#pluralsIn([text, hints, why, checks, solutions, tricks]);
     await this.#observing([...remembered, ...this.#pluralsIn([setup, incident])], async (observer) => {
       const values: Values = (name) => (name === 'seed' ? this.seed : observer.value(name));
-      // A resumed cluster answers before its last member has reported.
+      // Wait for all etcd members to report, which can take longer than a resumed cluster takes to become ready.
       await this.#waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
       const kinds = await this.#inTime((signal) => discoverKinds(this.lab, signal));
       const watched = await watchKinds(this.lab, kinds, async (lists) => {
@@ -118,18 +118,18 @@ export class TaskSession {
         await this.#playAll(setup, 'lesson', values);
       });
       const [state, listed] = await this.#read(remembered);
-      // If the setup has broken the API server, the watches know what it last had.
+      // If the setup has broken the API server, fall back to the objects that the watches last saw.
       const objects = Object.fromEntries(remembered.map((plural) => [plural, state.objects[plural] ?? observer.value(plural)])) as Lists;
       this.#baseline = { before: { ...state, objects }, inventory: inventoryOf({ ...watched, ...listed }, state.machines) };
       if (!incident) return;
       this.#recorder?.watchCluster(state.machines);
       await this.#playAll(incident.cause, 'lesson', values);
-      // Machines report in batches, and the cause's last change must not look like the learner's first.
+      // Wait for the machines' batched reports, so that the cause's last change isn't recorded as the learner's first.
       await this.#letPass(REPORTED_WITHIN_MS);
     });
   }
 
-  /** Plays a solution or a trick. Rejects when a command fails. */
+  /** Runs a solution, or a wrong solution (a "trick") that a test expects to fail. Rejects if a command fails. */
   play(plays: readonly Play[]): Promise<void> {
     const atStart = this.#valuesIn(this.#demandBaseline().before);
     return this.#observing(this.#pluralsIn(plays), async (observer) => {
@@ -160,7 +160,7 @@ export class TaskSession {
     });
   }
 
-  /** Machines report in batches, and one test serves a whole batch. */
+  /** Schedules one test of the waiting conditions for a whole batch of machine events. */
   readonly #testWaits = (): void => {
     if (this.#isTestDue) return;
     this.#isTestDue = true;
@@ -191,7 +191,7 @@ export class TaskSession {
     }
   }
 
-  /** Tests an incident's goals for its timeline, at the learner's rate of time. */
+  /** Evaluates an incident's goals for its timeline, without speeding up lab time. */
   #sample(previous: ClusterState | undefined): Promise<Sample> {
     const goals = this.task.checks.filter(({ points }) => points > 0);
     return this.#testingWaits(async () => {
@@ -200,7 +200,10 @@ export class TaskSession {
     });
   }
 
-  /** Grades the current cluster. If a check fails, it waits for the cluster to settle and grades again. `task` is in `language`. */
+  /**
+   * Grades the cluster. If a check fails, it waits for the cluster to settle and grades again. Pass the `task` as translated into
+   * `language`.
+   */
   grade(task = this.task, language = 'en'): Promise<Grade> {
     return this.#atHighRate(async () => {
       const first = await this.#look(task, language);
@@ -223,7 +226,7 @@ export class TaskSession {
     return this.#playAll([{ do: 'wait', ms }], 'solution', () => undefined);
   }
 
-  /** The timeline's samples wait meanwhile, because they run the same probes. */
+  /** Grades once, pausing an incident's background sampling in the meantime, because both run the same probe commands. */
   async #look(task: Task, language: string): Promise<Grade> {
     const recorder = this.#recorder;
     if (!recorder) return this.#gradeOnce(task, language);
@@ -249,15 +252,15 @@ export class TaskSession {
     return gradeOf(task, passed, damage, this.textOf, details);
   }
 
-  /** A check with `holds` sees `heldFrom` as `before`. */
+  /** Evaluates the checks, and returns those that fail. A check with a hold time gets `heldFrom` as its `before` variable. */
   async #failuresOf(checks: readonly TaskCheck[], state: ClusterState, heldFrom = state): Promise<Failures> {
     const failed: Failures = new Map();
-    // Probes take turns, because one may use a file or a port that another uses too.
+    // Run the probes one at a time, because they may share a file or a port.
     for (const check of checks) {
       const values = this.#valuesIn(state, check.holdsMs ? heldFrom : undefined);
       const printed = await this.#probe(check, values);
       const known: Values = (name) => (name === 'printed' ? printed : name === 'requests' ? [] : values(name));
-      // While the API server is down, every object would seem to be missing.
+      // Give no explanation if a list is missing, because with the API server down every object would seem to be gone.
       const isListed = this.#pluralsIn(check).every((plural) => state.objects[plural]);
       const explaining: Values = (name) => (EXPLAINING.includes(name) ? (state.objects[name] ?? []) : known(name));
       if (!isTrue(check.when, known)) failed.set(check, isListed ? explaining : undefined);
@@ -265,7 +268,7 @@ export class TaskSession {
     return failed;
   }
 
-  /** Tests checks that were true in `from` again and again, until each has failed or has held for long enough. */
+  /** Retests the checks that passed in the state `from`, until each has either failed or stayed true for its hold time. */
   async #hold(checks: readonly TaskCheck[], from: ClusterState): Promise<Failures> {
     const failed: Failures = new Map();
     const startMs = this.lab.time.now;

@@ -18,7 +18,7 @@ export interface ReviewCard {
   readonly atMs: number;
   /** Set after the first review. */
   readonly memory?: Memory;
-  /** Set only for a teacher's own lesson. */
+  /** The question's text. It's stored only for a teacher's lesson, whose file may be gone later. */
   readonly question?: QuestionTexts;
 }
 

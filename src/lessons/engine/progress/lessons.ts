@@ -7,7 +7,7 @@ import { isRecord, newer, type RecordKind } from './records.ts';
 export interface AttemptSteps {
   readonly seed: number;
   readonly passed: readonly PassedStep[];
-  /** The steps, from 0, in which a check has refused an answer. */
+  /** The indexes of the steps in which a check rejected the learner's answer. */
   readonly refused?: readonly number[];
   /** The hints that were opened, as `step/hint`. */
   readonly hints?: readonly string[];
@@ -15,13 +15,13 @@ export interface AttemptSteps {
 
 /** The inherited fields describe the best attempt. */
 export interface LessonProgress extends AttemptSteps {
-  /** Set only while the latest attempt isn't the best one. */
+  /** The latest attempt. It's omitted if that is also the best attempt. */
   readonly latest?: AttemptSteps;
-  /** The learner has come to its end in some attempt. */
+  /** Whether the learner has finished the lesson in any attempt. */
   readonly isDone: boolean;
   /** The best pass of "Your turn" in any attempt. */
   readonly yourTurn?: YourTurnResult;
-  /** Real time of all attempts. */
+  /** The real time spent on all attempts together. */
   readonly spentMs: number;
   /** Real wall clock of the last change. */
   readonly atMs: number;
@@ -46,7 +46,7 @@ const stepsOf = ({ seed, passed, refused, hints }: AttemptSteps): AttemptSteps =
 
 export const latestOf = (progress: LessonProgress): AttemptSteps => stepsOf(progress.latest ?? progress);
 
-/** Attempts are ranked by the steps that the learner did, then by their right predictions, and then by all predictions. */
+/** Returns an attempt's sort key: the steps that the learner did, then their right predictions, then all their predictions. */
 function rankOf({ passed }: AttemptSteps): number[] {
   const own = passed.filter(({ isSkipped }) => !isSkipped);
   const guessed = own.flatMap(({ outcomes, isDisturbed }) => (isDisturbed ? [] : outcomes)).filter(({ said }) => said !== '');
@@ -70,7 +70,7 @@ export const LESSONS: RecordKind<LessonProgress> = {
   combine(stored, other) {
     const [recent, older] = newer(stored, other) === stored ? [stored, other] : [other, stored];
     const [better, worse] = compareAttempts(older, recent) > 0 ? [older, recent] : [recent, older];
-    // The other attempt may have got further by skipping.
+    // If the worse attempt got further by skipping steps, append those steps as skipped.
     const best = stepsOf({ ...better, passed: [...better.passed, ...worse.passed.slice(better.passed.length).map(skipped)] });
     const latest = latestOf(recent);
     const [yourTurn] = [stored.yourTurn, other.yourTurn].filter((each) => each !== undefined).sort((a, b) => a.hints - b.hints);

@@ -14,9 +14,9 @@ export interface QuizScore {
 }
 
 export interface QuizResult {
-  /** By question ID. */
+  /** The learner's first answer to each question, by question ID. */
   readonly first: Readonly<Record<string, QuizAnswer>>;
-  /** Undefined until the learner has finished the quiz once. */
+  /** The best score, or undefined until the learner has finished the quiz once. */
   readonly best?: QuizScore;
 }
 
@@ -38,7 +38,7 @@ function merged(earlier: QuizResult, later: QuizResult): QuizResult {
 export const QUIZZES: RecordKind<QuizResult> = { key: 'tabernetes-quizzes', isValid: isResult, combine: merged };
 
 export interface QuizSitting {
-  /** The checked choices, by question ID. */
+  /** The choices that the learner has submitted, by question ID. */
   readonly answers: Readonly<Record<string, string>>;
   /** The index of the question on screen, or the number of questions at the end. */
   readonly at: number;

@@ -1,11 +1,11 @@
 /** Describes the kinds of records that the progress consists of, and the storage behind them. */
 import { errorMessage } from '#stdlib';
 
-/** Holds one text. Both calls may throw, and the text can be anything. */
+/** Stores one string. Both methods may throw, and the stored string may be malformed. */
 export interface TextStore {
   read(): string | null;
   write(text: string): void;
-  /** Reads the text in format 1, which a tab of an older release may still be writing elsewhere. */
+  /** Reads the format 1 data, which a tab with an older release may still be writing under another key. */
   readOld?(): string | null;
 }
 

@@ -43,12 +43,14 @@ const EMPTY = Object.fromEntries(NAMES.map((name) => [name, new Map()])) as unkn
 /** One kind of record, as it was last read from or written to storage. */
 interface Stored {
   readonly text: string | null;
-  /** A text in format 1 is written again, even if nothing has changed. */
+  /** Set if the text is in format 1. It's then rewritten even if no record has changed. */
   readonly isOld?: boolean;
-  /** Records from before the latest reset don't count, whichever tab writes them. */
+  /** The number of progress resets when the text was written. Its records are ignored if there has been a reset since. */
   readonly resets: number;
   readonly records: Records;
-  /** The hashes of the records that were in format 1 at the latest reset. Earlier releases of format 2 ignore this field and drop it. */
+  /**
+   * Hashes of the format 1 records that existed at the latest reset, so that they aren't imported again. Earlier releases drop this field.
+   */
   readonly oldAtReset?: readonly unknown[] | undefined;
 }
 
@@ -56,7 +58,7 @@ const hashOf = (entry: unknown): number => fnv1a(JSON.stringify(entry));
 
 const isSame = (one: Records, other: Records): boolean => one === other || JSON.stringify([...one]) === JSON.stringify([...other]);
 
-/** Returns `records` itself if the entries add nothing. A kind with a limit has its newest record first. */
+/** Merges entries into the records, and returns the same map if nothing changes. A kind with a size limit is sorted newest first. */
 function merged(name: Name, records: Records, entries: Entries): Records {
   if (entries === records) return records;
   const { combine, limit } = RECORD_KINDS[name] as RecordKind<unknown>;
@@ -86,7 +88,7 @@ function parse(name: Name, text: string | null): Stored {
 }
 
 export class ProgressStore {
-  /** Each change replaces the maps that it concerns. */
+  /** All records, by kind. A change replaces the affected maps instead of mutating them. */
   all = EMPTY;
   /** Counts how often the learner has reset their progress, in any tab. */
   resets = 0;
@@ -94,12 +96,15 @@ export class ProgressStore {
   problem = '';
   /** Whether a reload would lose a record. */
   isUnsaved = false;
-  /** A kind is missing while its text can't be read. That text isn't overwritten, because it may be a later version's. */
+  /**
+   * What was last read from or written to storage. A kind whose text can't be parsed is missing, so that a later version's data isn't
+   * overwritten.
+   */
   readonly #stored = new Map<Name, Stored>();
   /** The records that tabs of older releases have stored. A kind is missing if its store has no `readOld`. */
   readonly #old = new Map<Name, Stored>();
 
-  /** `wasReset` says that another tab has reset the progress. */
+  /** `onChange` gets true if the change is a progress reset in another tab. */
   constructor(
     private readonly storeOf: (key: string) => TextStore,
     private readonly onChange: (wasReset: boolean) => void = () => undefined,
@@ -169,9 +174,12 @@ export class ProgressStore {
     for (const name of this.#stored.keys()) this.#mergeOld(name);
   }
 
-  /** Not every record has a time, so one counts as newer than the latest reset if it has changed since. */
+  /**
+   * Imports the format 1 records. Not all of them have a timestamp, so a record counts as made after the latest reset if it has changed
+   * since.
+   */
   #mergeOld(name: Name): void {
-    // A damaged text of an older release adds nothing, and must not keep this one from saving.
+    // Ignore errors, so that an older release's damaged data can't keep this release from saving.
     problemOf(() => {
       const text = this.storeOf(RECORD_KINDS[name].key).readOld?.();
       if (text !== undefined && text !== this.#old.get(name)?.text) this.#old.set(name, parse(name, text));
@@ -181,7 +189,7 @@ export class ProgressStore {
     if (entries.length > 0) this.#add(name, entries);
   }
 
-  /** If the latest reset has left no list, all old records that exist now count as older than it. */
+  /** Returns the hashes of the format 1 records that predate the latest reset. If that reset didn't record them, all current ones count. */
   #oldAtReset(name: Name): Stored['oldAtReset'] {
     const [stored, old] = [this.#stored.get(name), this.#old.get(name)];
     if (stored?.resets === this.resets && stored.oldAtReset) return stored.oldAtReset;

@@ -49,14 +49,16 @@ export const TASKS: RecordKind<TaskResult> = {
   },
 };
 
-/** The help that the learner has had with one variant of a task. It outlives the attempt's cluster. */
+/**
+ * The hints and solution that the learner has seen for one variant of a task. The record is kept after the attempt's cluster is deleted.
+ */
 export interface TaskHelp {
   readonly hints: number;
   readonly isRevealed: boolean;
   readonly atMs: number;
 }
 
-/** Keys are `ID/SEED`. A variant has a record as soon as the learner has worked on it. */
+/** The help records, keyed by `ID/SEED`. A variant gets a record as soon as the learner has worked on it. */
 export const HELP: RecordKind<TaskHelp> = {
   key: 'tabernetes-help',
   isValid: (value): value is TaskHelp => isRecord(value) && [value.hints, value.atMs].every(Number.isFinite),
@@ -70,11 +72,11 @@ export const HELP: RecordKind<TaskHelp> = {
 
 /** A fault that the learner has repaired. */
 export interface FaultResult {
-  /** In at least one attempt, their first diagnosis was right too. */
+  /** Whether the learner's first diagnosis was right in at least one attempt. */
   readonly isSolved: boolean;
 }
 
-/** By the IDs of the lesson's variants. */
+/** The results of the "Find the fault" lesson, keyed by variant ID. */
 export const FAULTS: RecordKind<FaultResult> = {
   key: 'tabernetes-faults',
   isValid: (value): value is FaultResult => isRecord(value) && typeof value.isSolved === 'boolean',

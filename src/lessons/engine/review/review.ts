@@ -25,7 +25,7 @@ const missedSteps = (progress: LessonProgress): number[] =>
     !isSkipped && !isDisturbed && outcomes.some(({ said, isRight }) => said !== '' && !isRight) ? [at] : [],
   );
 
-/** Keys are `lesson/ID/STEP`, with steps from 1, and `quiz/QUESTION`. */
+/** Manages the review cards. A card's key is `lesson/ID/STEP`, with steps from 1, or `quiz/QUESTION`. */
 export class Review {
   constructor(
     private readonly progress: ProgressStore,
@@ -48,7 +48,9 @@ export class Review {
     this.add([...predictions, ...answers.filter(([, { isRight }]) => !isRight).map(([id]): Miss => [`quiz/${id}`, this.nowMs()])]);
   }
 
-  /** A teacher's file may be gone by the time its question is due, so the card keeps the question. */
+  /**
+   * Adds cards for the missed predictions of a teacher's lesson. Each card stores its question, because the file may be gone when it's due.
+   */
   collectOwn({ id, title, steps }: Lesson, progress: LessonProgress): void {
     const missOf = (at: number): Miss[] => {
       const review = steps[at]?.review;
@@ -57,7 +59,7 @@ export class Review {
     this.add(missedSteps(progress).flatMap(missOf));
   }
 
-  /** A question that has a card already keeps its schedule. */
+  /** Adds a card for each missed question. One that already has a card keeps its schedule. */
   add(misses: readonly Miss[]): void {
     const added = misses.filter(([key]) => !this.progress.all.cards.has(key));
     if (added.length > 0)
@@ -66,7 +68,7 @@ export class Review {
       });
   }
 
-  /** The learner has missed a question outside Review. If it wasn't due yet, that counts like a wrong answer in Review. */
+  /** Records a question that was missed outside of Review. If it has been reviewed and isn't due yet, this counts as a wrong review. */
   async miss(key: string): Promise<void> {
     const card = this.cards.get(key);
     if (card?.memory && card.dueMs > this.nowMs()) await this.answer(key, false);

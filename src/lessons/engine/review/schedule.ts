@@ -10,7 +10,7 @@ interface Scheduled {
   readonly memory?: Memory;
 }
 
-/** Intervals are whole days, so nothing returns in the same sitting. */
+/** Reschedules a card after an answer. Intervals are whole days, so a question never returns in the same sitting. */
 export function nextCard({ dueMs, atMs, memory }: Scheduled, isRight: boolean, nowMs: number): Scheduled {
   const scheduler = fsrs({ enable_short_term: false, enable_fuzz: false });
   const empty = createEmptyCard(atMs);

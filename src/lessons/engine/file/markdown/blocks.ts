@@ -87,7 +87,7 @@ function quoteOf({ children }: Element): Block {
 
 function detailsOf({ children, attributes }: Element): Block {
   const summary = children.find(isNamed(/^summary$/));
-  // A summary without an end tag holds the content too.
+  // If `<summary>` lacks its end tag, it also contains the content, so use only its first child as the label.
   const [label, ...more] = summary?.children ?? [];
   const blocks = innerBlocks([...more, ...children.filter((child) => child !== summary)]);
   return { kind: 'details', summary: label ? lineOf(label) : [], isOpen: 'open' in attributes, blocks };

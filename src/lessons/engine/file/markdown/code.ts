@@ -8,7 +8,7 @@ import { lineText } from '../plain-text.ts';
 import { isPage, warn } from '../reading.ts';
 import type { Code, Paragraph } from './tree.ts';
 
-/** In a lesson, all of such a block is commands, unless it has prompts. */
+/** The block languages whose whole content a lesson treats as commands, unless the block has prompts. */
 const SHELL = ['sh', 'bash', 'shell'];
 
 const lineCount = (text: string): number => text.split('\n').length;
@@ -26,7 +26,7 @@ const commandOf = (text: Template, { line, reading }: Place, placeholders: reado
   ...(option === 'fails' && { output: { fails: true, runsUntilStopped: false } }),
 });
 
-/** A script runs as it's written, so only an unquoted `<name>`, which can't run, is a placeholder. */
+/** Splits a script into commands. Only an unquoted `<name>` counts as a placeholder, because anything else could be meant literally. */
 function readScript(script: string, start: Place, option: string | undefined): Command[] {
   let [end, line] = [0, start.line];
   return splitCommands(script).map((text) => {
@@ -55,7 +55,7 @@ function readSession(text: string, commands: readonly { text: string; line: numb
   const blocks = commands.flatMap((command) => {
     const [before, place] = [sampleUntil(command.line), { ...start, line: start.line + command.line }];
     end = command.line + lineCount(command.text);
-    // Such a block may have been written as a sample, so its braces are never a mistake.
+    // Parse `{{ … }}` leniently, because a block with prompts may be a pasted sample whose braces aren't expressions.
     const template = readShownText(command.text, place, isPage(place) ? 'page' : 'walk-through');
     return [...before, commandOf(template, place, placeholdersIn(command.text), option)];
   });
@@ -75,7 +75,9 @@ export function readCode({ token: { lang = '', text, codeBlockStyle }, place, ne
   return [{ kind: 'sample', text, ...(block.kind === 'commands' && { shownAs: readSession(text, block.commands, start, option) }) }];
 }
 
-/** In a page, a command in backticks can be run. If it's all of its paragraph, it counts as a block. */
+/**
+ * Reads a paragraph. In an ordinary page, inline commands become runnable, and a paragraph that is only a command becomes a command block.
+ */
 export function readParagraph(parts: readonly Inline[], { place, option }: Paragraph): Block[] {
   if (!isPage(place) || option === 'skip') return [{ kind: 'paragraph', parts }];
   const found = parts.map((part) => (part.kind === 'code' ? readBlock(lineText([part]).slice(1, -1), { isInline: true }) : undefined));

@@ -23,7 +23,7 @@ const BREAK: Inline = { kind: 'text', text: [' '], isBreak: true };
 
 const literal = (text: string): Inline[] => [{ kind: 'text', text: [text] }];
 
-/** A badge is an image in a link, and a link can't contain another. */
+/** Replaces links with their content. Links can't be nested, which a badge (an image inside a link) would otherwise cause. */
 const withoutLinks = (parts: readonly Inline[]): Inline[] => parts.flatMap((part) => (part.kind === 'link' ? part.parts : part));
 
 const codeOf = (parts: readonly Inline[]): Inline[] =>
@@ -42,7 +42,7 @@ function singleTagOf(tag: Tag, place: Place): Inline[] {
   const { name, attributes } = tag;
   if (name === 'br') return [BREAK];
   if (name === 'img') return tag.isEnd ? [] : imageOf(attributes.src ?? '', attributes.alt ?? '', place);
-  // Only a table cell or a heading still has block tags here.
+  // Drop block tags, which get here only inside a table cell or heading. The end of a paragraph or list item becomes a line break.
   if (isBlockTag(tag)) return tag.isEnd && /^(?:li|p|summary)$/.test(name) ? [BREAK] : [];
   const isMarkup = (/^(?:a|source)$/.test(name) || WRAPPER.test(name)) && (tag.isEnd || tag.raw.includes('='));
   return isMarkup || name === 'wbr' ? [] : literal(tag.raw);
@@ -81,7 +81,7 @@ function inlineOf(token: MarkedToken | { type: 'unread'; raw: string }, place: P
 }
 
 export function readInlines(tokens: readonly Token[], start: Place): Inline[] {
-  /** Each entry has the parts of one token. A start tag stays single until its end tag comes. */
+  /** The inline content so far, one entry per token. A start tag has its own entry until its end tag arrives. */
   const read: { readonly parts: Inline[]; readonly opens?: Tag | undefined }[] = [];
   let place = start;
   for (const token of tokens) {

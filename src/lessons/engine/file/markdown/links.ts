@@ -6,7 +6,10 @@ import { isPage, warn } from '../reading.ts';
 
 const MAP_TARGET = /^#([a-z0-9-]+(?:\/[a-z0-9-]+)?)$/;
 const OTHER_SITE = /^(?:https?:\/\/|mailto:)[^\s"<>]+$/i;
-/** Browsers skip control characters and take a backslash for a slash, so either could hide a host. */
+/**
+ * Matches a URL on the lab's own site. It rejects control characters and backslashes, which browsers drop or read as slashes to reach a
+ * host.
+ */
 const OWN_SITE = /^\/?[^\s\p{Cc}:\\/][^\p{Cc}:\\]*$/u;
 
 const folderOf = (href: string, { file }: Place): string =>
@@ -34,7 +37,7 @@ export function linkOf(written: string, parts: Inline[], place: Place): Inline[]
   return parts;
 }
 
-/** A relative address starts from the lesson's folder. */
+/** Reads an image. A relative URL is resolved against the lesson's folder, and an image on another site becomes a link. */
 export function imageOf(written: string, alternative: string, place: Place): Inline[] {
   const href = normalized(written);
   const plain = (text: string): Inline[] => [{ kind: 'text', text: [text] }];

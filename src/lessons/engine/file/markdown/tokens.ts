@@ -6,14 +6,14 @@ import { Lexer, Marked, Tokenizer, type Token, type TokenizerExtension } from 'm
 import { withoutImages } from '../file-text.ts';
 import { isBlockTag, leadingTag } from './html.ts';
 
-/** The parser's time grows with the square of a paragraph's marks, so a paragraph with more stays plain text. */
+/** A paragraph with more formatting characters than this stays plain text, because the parser's time is quadratic in their number. */
 const MARKS_MAX = 300;
 const LETTERS_MAX = 10_000;
 
-/** The groups are the kind and the title. VitePress and Docusaurus use colons, and Hugo uses shortcodes. */
+/** Matches a `:::note Title` admonition, as in VitePress and Docusaurus, and captures its kind and title. Hugo uses shortcodes instead. */
 const COLONS = /^:{3,} *\{?([a-z][\w-]*)\}?(.*)$/i;
 const SHORTCODE = /^\{\{[<%] *(\/?)(note|notice|hint|tip|info|alert|callout|caution|warning|admonition|details|expand)\b([^{}]*)[>%]\}\}$/;
-/** Jekyll's attribute lists and raw tags only instruct the generator. */
+/** Matches Jekyll's attribute lists and raw tags, which are instructions for the site generator rather than content. */
 const DIRECTIVE = /^(?:\{:[^{}]*\}|\{%-? *(?:end)?raw *-?%\})$/;
 
 export const capitalized = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1).toLowerCase();
@@ -33,7 +33,7 @@ function tagFor(line: string): string | undefined {
   return slash ? '</aside>' : aside(/^ (\w+)(?: |$)/.exec(parameters)?.[1] ?? name, /(?:title=| )"([^"]*)"/.exec(parameters)?.[1]);
 }
 
-/** Rewrites generators' markers outside of code. Every line keeps its number. */
+/** Rewrites site generators' admonition markers as HTML tags, except inside code blocks. Line numbers are preserved. */
 function withAsides(text: string): string {
   let open: string | undefined;
   const rewritten = (line: string): string => {
@@ -43,13 +43,13 @@ function withAsides(text: string): string {
     else if (open && fence?.startsWith(open) && info === '') open = undefined;
     if (open) return line;
     const tag = tagFor(trimmed);
-    // A footnote would otherwise be taken for the definition of a link.
+    // Escape a footnote's colon, or the parser would take the footnote for a link definition.
     return tag === undefined ? line.replace(/^(\[\^\w+\]): (?=\S+$)/, '$1\\: ') : line.slice(0, line.indexOf(trimmed)) + tag;
   };
   return text.split('\n').map(rewritten).join('\n');
 }
 
-/** MkDocs indents the content of `!!! note "Title"`, of the folded `??? note`, and of the tab `=== "Title"`. */
+/** Parses MkDocs blocks with indented content: `!!! note "Title"`, the collapsible `??? note`, and the tab `=== "Title"`. */
 const indentedAdmonition: TokenizerExtension = {
   name: 'admonition',
   level: 'block',
@@ -62,7 +62,7 @@ const indentedAdmonition: TokenizerExtension = {
   },
 };
 
-/** Returns a comment, an element whose content isn't Markdown, or one block tag. */
+/** Returns the HTML at the start of `source`, if it's a comment, a raw element such as `<pre>`, or a single block tag. */
 function leadingHtml(source: string): string | undefined {
   const indent = /^ {0,3}(?=<)/.exec(source)?.[0];
   if (indent === undefined) return undefined;
@@ -70,7 +70,7 @@ function leadingHtml(source: string): string | undefined {
   const tag = leadingTag(rest);
   const html = /^<!--[^]*?(?:-->|$)|^<(script|style|pre|svg|textarea)[\s>][^]*?(?:<\/\1>|$)/i.exec(rest)?.[0];
   const found = html ?? (tag && isBlockTag(tag) ? tag.raw : undefined);
-  // Indented text below a tag is its content, not a code block.
+  // Also consume the next line's indentation, so that indented content below the tag isn't parsed as a code block.
   return found && indent + found + /^[ \t]*(?:\n(?: {4}|\t)[ \t]*(?=[^\s`~]))?/.exec(rest.slice(found.length))![0];
 }
 

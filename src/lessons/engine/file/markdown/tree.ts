@@ -21,7 +21,7 @@ export interface Code {
   readonly token: Tokens.Code;
   /** The option from a `<!-- tabernetes: … -->` comment or an enclosing element. */
   readonly option: string | undefined;
-  /** The Markdown of the block before it and of the two after it, which may name its file. */
+  /** The Markdown of the previous block and the next two, which may mention a file name for this code. */
   readonly near: { readonly before?: string; readonly after?: string };
 }
 
@@ -35,11 +35,13 @@ export interface Paragraph {
 export type TreeNode = Element | Code | Paragraph;
 
 const DEPTH_MAX = 100;
-/** The parser drops a few lines, such as a repeated link definition, so a token may be this much further down than counted. */
+/**
+ * How many lines ahead to search for a token's position. The parser drops some lines, such as repeated link definitions, so counts drift.
+ */
 const DRIFT_LINES_MAX = 20;
 /** These elements only group or style their content. */
 const WRAPPER = /^(?:div|p|section|article|center|figure|figcaption|d[ltd]|thead|tbody|tfoot)$/;
-/** A start tag ends these elements, whose end tags are optional. */
+/** Maps a start tag to the open elements that it implicitly closes, as `<li>` closes the previous `<li>`. */
 const IMPLIED_ENDS: Readonly<Partial<Record<string, RegExp>>> = { p: /^p$/, li: /^li$/, td: /^t[dh]$/, th: /^t[dh]$/, tr: /^t[rdh]$/ };
 
 export const headingDepth = (node: TreeNode): number => (node.type === 'element' && /^h\d$/.test(node.name) ? Number(node.name[1]) : 0);
@@ -70,9 +72,9 @@ class TreeBuilder {
   readonly #start: Place;
   /** The elements that are open, from the root. */
   readonly #open: Element[] = [];
-  /** The elements before this index belong to an outer list item or quote. */
+  /** The index in `#open` at which the current list item or quote begins. Elements below it belong to the enclosing content. */
   #floor = 0;
-  /** These end tags slipped into a list or a quote. They take effect after it. */
+  /** End tags found inside a list or quote that close an element outside of it. They're applied after that list or quote. */
   readonly #lateEnds: string[] = [];
   #option: string | undefined;
 
@@ -148,7 +150,7 @@ class TreeBuilder {
     return option;
   }
 
-  /** A block tag in the middle of a paragraph splits it. */
+  /** Adds a paragraph's text, splitting it wherever it contains a block tag. */
   #addText(all: readonly Token[], place: Place): void {
     const option = this.#takeOption();
     let tokens: Token[] = [];
@@ -192,7 +194,9 @@ class TreeBuilder {
     else if (at >= 0) this.#lateEnds.push(name);
   }
 
-  /** An element that has no end tag would swallow all the steps below it, so it ends before the next one. */
+  /**
+   * Closes the innermost element. One without an end tag is cut off before the next step heading, so that it doesn't swallow later steps.
+   */
   #close(hasEndTag: boolean): void {
     const closed = this.#open.pop()!;
     const next = hasEndTag ? -1 : closed.children.findIndex((child) => [1, 2].includes(headingDepth(child)));
