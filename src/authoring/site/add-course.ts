@@ -25,7 +25,10 @@ function zipOf(files: CourseFiles): Buffer {
   return Buffer.concat(chunks);
 }
 
-/** Returns JSON that is safe inside a script element: `<` and all non-ASCII characters are escaped. */
+/**
+ * Returns JSON for a script element. It escapes `<`, so that the text can't end the element, and non-ASCII characters, so that the page's
+ * encoding doesn't matter.
+ */
 const scriptJson = (value: unknown): string =>
   JSON.stringify(value).replace(/<|[^ -~]/g, (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 

@@ -26,7 +26,7 @@ export interface InteractiveOptions {
   readonly marks?: CommandMarks | undefined;
   /** Commands write here if the shell's output is redirected, as in `bash | tee log`. */
   readonly stdout?: ByteWriter | undefined;
-  /** The result of `keepShell`, which restores the shell after a resume, if the caller has already called it. */
+  /** The result of `keepShell`, if the caller has already called it to restore the shell after a resume. */
   readonly kept?: KeptShell;
   readonly isLogin?: boolean;
   readonly skipsStartFile?: boolean;

@@ -96,8 +96,8 @@ export class KeptJobs {
   #save(): SavedJob[] {
     const isForeground = (job: Job): boolean => job.terminal?.isForeground ?? job === this.foreground;
     const jobs = new Set(this.session.state.jobs);
-    // Save the foreground job only if it still has the terminal. `fg` and a nested shell have passed it on, so they needn't be reported
-    // after a resume.
+    // Save the foreground job only if it still has the terminal. A job that has passed the terminal on, such as `fg` or a nested shell,
+    // isn't worth reporting as ended after a resume.
     if (this.foreground && isForeground(this.foreground)) jobs.add(this.foreground);
     const saved = [...jobs].map((job): SavedJob => {
       const { id, pid, text, state, children } = job;
@@ -124,8 +124,8 @@ export class KeptJobs {
     }
     for (const command of commands.filter((each) => !jobOf(each))) {
       const job = this.#restart(nextJobId(jobs), lineOf(command), [command]);
-      // Add the process to the job list, so that `kill %1` can reach it now that its caller is gone. In an interactive shell it was
-      // disowned, so it stays unlisted.
+      // In a script, list this process as a job, so that `kill %1` can reach it now that its caller is gone. In an interactive shell, a
+      // process without a job was disowned, so it stays unlisted.
       if (!isInteractive) jobs.push(job);
     }
   }

@@ -73,7 +73,8 @@ async function run(process: Process, units: UnitControl | undefined, packages: M
   const args = flags.args.slice(depth);
   checkArguments(command, args);
   requireSupported(flags, command.variable);
-  // Don't read the file here for `config validate`, which reports unknown fields as errors, or if it's missing, which each command reports.
+  // Skip the file's warnings for `config validate`, which reports unknown fields as errors. Also skip a missing file, because each command
+  // reports that itself.
   const path = command.name === 'config validate' ? '' : flags.text('config');
   const documents = path !== '' && process.files.stat(resolvePath(process.cwd, path)) ? readDocuments(process, path, 'config') : [];
   await warnAboutUnused(process, flags, command, documents);

@@ -242,7 +242,10 @@ export const controlPlaneCertificates = signing(apiServerRequests);
 /** The certificates of an etcd member's host. */
 export const etcdCertificates = signing(etcdRequests);
 
-/** Whether a CA is external: this machine has its certificate but not its key. */
+/**
+ * Whether a CA is external: this machine has its certificate but not its key. An example is etcd's CA on a control plane node with external
+ * etcd.
+ */
 export const isExternalCa = (files: Files, name: string): boolean =>
   files.stat(`${PKI_DIRECTORY}/${name}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${name}.key`);
 

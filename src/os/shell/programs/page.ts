@@ -21,8 +21,8 @@ Save each FILE on your computer, as a browser download. A directory becomes a zi
 `;
 
 /**
- * Returns a function that sends a request to the page. Throws UsageError if there is no page, and the returned function does if the page
- * reports an error.
+ * Returns a function that sends a request to the page, or throws UsageError if there is no page. The returned function rejects with
+ * UsageError if the page reports an error.
  */
 function connectToPage(process: Process, alternative: string): page.RequestHandler {
   const send = process.terminal?.requestPage;

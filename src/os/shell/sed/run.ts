@@ -59,8 +59,8 @@ export class SedRun {
    */
   private isEnded = { pattern: true, hold: true };
   /**
-   * The commands whose line-number range has already started. Such a range starts only once, but also if the command wasn't reached on that
-   * exact line.
+   * The commands whose range has started at its line number. Such a range starts only once. If the command was skipped on that exact line,
+   * the range starts on a later one.
    */
   private readonly started = new Set<Command>();
   private input!: SedInput;

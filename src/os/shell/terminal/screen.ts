@@ -150,7 +150,7 @@ class FullScreen implements Screen {
   }
 
   stop(): Promise<void> {
-    // The empty write waits for `fg`, because a stopped process gets no results.
+    // The empty write doesn't complete while the process is stopped, so it waits until the job is continued, as with `fg`.
     return this.suspend(() => (this.terminal.stopJob(), this.terminal.output.write('')));
   }
 

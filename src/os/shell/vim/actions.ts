@@ -74,7 +74,8 @@ const followJumps: Action = (editor, { count = 1 }, key) => {
   const target = editor.mark(name);
   if (jumps.index === jumps.marks.length) editor.recordJump();
   editor.cursor = target;
-  // If the target is on the same line as the jump just recorded, that entry has replaced it, so point to the newest one.
+  // Point to the target's entry in the jump list. If the jump just recorded is on the same line, it has replaced that entry, so point to
+  // the newest one.
   jumps.index = jumps.marks.includes(name) ? jumps.marks.indexOf(name) : jumps.marks.length - 1;
 };
 

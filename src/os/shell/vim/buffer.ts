@@ -173,8 +173,8 @@ export class Buffer {
   }
 
   /**
-   * Returns the cursor position after an undo, which is the topmost of one row per edit. That's the saved cursor's row if the edit is
-   * within a line of it, and otherwise the edit's first restored row.
+   * Returns the cursor position after an undo. Each edit suggests a row: the saved cursor's row if the edit is within a line of it, and
+   * otherwise the edit's first restored row. The topmost of these rows wins.
    */
   #cursorAfterReverting({ edits, cursor }: UndoStep): Position {
     const touchesCursor = ({ row, removed }: Edit): boolean => cursor.row >= row - 1 && cursor.row <= row + removed.length;

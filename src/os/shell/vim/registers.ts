@@ -45,7 +45,9 @@ export class Registers {
     this.#unnamed = target.toLowerCase();
   }
 
-  /** Stores deleted text. It goes to register 1, shifting older ones up to 9, unless it's within one line and no jump motion deleted it. */
+  /**
+   * Stores deleted text. Whole lines, and text deleted with a jump motion, go to register 1, and older deletions shift toward register 9.
+   */
   storeDeleted(name: string | undefined, register: Register, isJump = false): void {
     if (name === '_') return;
     if (name) this.storeYanked(name, register);

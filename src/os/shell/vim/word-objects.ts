@@ -95,8 +95,8 @@ export function wordObject(
       if (compare(start, TEXT_START) === 0) failAtEdge(runs);
       if (compare(last, TEXT_START) === 0 && isOnBlank(start) !== isAround) last = forward.beside(last)!;
     } else if (!isAround && start.column === start.line.length) {
-      // `iw` starts where there is no character, as on an empty line. As in Vim, a later repetition extends into the next line. The first
-      // one steps back instead, except on an empty line that isn't the last.
+      // The position has no character, as on an empty line. As in Vim, the first `iw` then steps back, except from an empty line that isn't
+      // the last. A later repetition extends into the next line.
       if (!isFirst) last = forward.beyond(start) ?? start;
       else if (start.line !== '' || start.row === buffer.lastRow) last = backward.beyond(start) ?? start;
       if (!isFirst && !visual && piece === count - 1) reach = 'exclusive';

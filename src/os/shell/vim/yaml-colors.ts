@@ -3,7 +3,7 @@ import type { Buffer } from './buffer.ts';
 import { indentOf } from './text.ts';
 
 const COLORS = { comment: '34', key: '36', punctuation: '33', constant: '35', string: '32', property: '31' };
-/** The most columns that are highlighted in one line, like Vim's 'synmaxcol'. */
+/** The most columns that are highlighted in one line. Like Vim's 'synmaxcol', it limits the cost of a long line. */
 const COLUMNS_MAX = 3_000;
 const LOOK_BACK_ROWS = 200;
 

@@ -16,7 +16,7 @@ import { HelmError } from '../command.ts';
 import { messageOf, performAll, withContext } from '../errors.ts';
 import { getLive, objectPath, RESOURCE_POLICY, resourceKey, type Resource } from './resources.ts';
 
-/** How often to try creating an object. A create can fail with a conflict when quota admission races with another write. */
+/** How many times to try creating an object. A create can fail with a conflict when quota admission races with another write. */
 const CREATE_ATTEMPTS_MAX = 5;
 
 /** How `updateResources` changes an object that exists. */

@@ -108,7 +108,8 @@ const builtInPage: Outside = (process, url) =>
   url.host === new URL(CHART_REPOSITORY_URL).host ? labRepositoryPage(process, url.pathname) : examplePage(process, url);
 
 async function request(process: Process, url: URL, access: Access): Promise<Uint8Array | URL> {
-  // Download index.yaml again even if there's a saved copy, because it changes. A chart archive has its version in its name, so it doesn't.
+  // Download index.yaml again even if there's a saved copy, because it changes with each release. A saved chart archive can be reused,
+  // because its name includes its version.
   const page = await resolveOutside(process, url, builtInPage, url.pathname.endsWith('/index.yaml') ? 'update' : 'ask');
   if (page !== undefined) return readResponse(url, pageResponse(page));
   if (isBeyondLab(url.hostname)) throw new NoInternetError(url.href);

@@ -147,7 +147,8 @@ export const checkEtcd: JoinPhase = {
     return changes.perform('check that the etcd cluster is healthy', async () => {
       await process.stdout.write('[check-etcd] Checking that the etcd cluster is healthy\n');
       const endpoints = await awaitEtcdEndpoints(run);
-      // When resuming an interrupted join, don't check this node's own etcd member. It may not run until the next phase starts the kubelet.
+      // When resuming an interrupted join, don't check this node's own etcd member. It might be down until the next phase starts the
+      // kubelet.
       const isResumed = process.files.stat(`${MANIFESTS_DIRECTORY}/etcd.yaml`) !== undefined;
       await etcdMembers(process, endpoints, run.timeouts.etcdAPICall).checkHealth(isResumed ? node.name : undefined);
     });

@@ -84,7 +84,10 @@ function overwrites(patch: unknown, live: unknown): boolean {
   return Object.entries(patch).some(([key, value]) => overwrites(value, live[key]));
 }
 
-/** Whether --overwrite=false forbids a patch. As in kubectl, it always does if the live object has a last-applied annotation. */
+/**
+ * Whether --overwrite=false forbids a patch. It always does if the live object has a last-applied annotation, because kubectl counts that
+ * annotation itself as a change.
+ */
 const conflicts = (patch: unknown, live: KubeObject): boolean =>
   live.metadata.annotations?.[LAST_APPLIED] !== undefined || overwrites(patch, live);
 

@@ -156,8 +156,8 @@ function progress(name: string, bytes: number): string {
 const keepsExisting = (options: GivenOptions): boolean => options.has('no-clobber') || options.values('n').join('').includes('c');
 
 /**
- * Returns the file name to save to. If it exists, GNU's wget appends `.1`, `.2` and so on. With -N or -c it's reused, because the lab
- * always downloads the whole file again.
+ * Returns the file name to save to. If that file exists, GNU's wget appends `.1`, `.2` and so on. With -N or -c, the whole file is
+ * downloaded again under the same name, because the lab has no dates to compare.
  */
 function outputName({ files, cwd, isBusybox }: Tool, url: URL, options: GivenOptions): string {
   const [remoteName, directory] = [url.pathname.split('/').at(-1) || 'index.html', options.value('P')];

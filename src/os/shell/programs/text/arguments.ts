@@ -51,7 +51,10 @@ export function parseCount(
   throw new UsageError(`${complaint}: ${quoted(text)}${count < min ? ': Numerical result out of range' : ''}`);
 }
 
-/** Returns a function that parses an option's last value with `parseCount`. As in GNU's programs, earlier values are validated too. */
+/**
+ * Returns a function that parses an option's last value with `parseCount`. GNU's programs validate the earlier values too, and BusyBox's
+ * don't.
+ */
 export const countsOf =
   (process: Tool, options: GivenOptions) =>
   (name: string, complaint: string, syntax?: CountSyntax): number | undefined =>

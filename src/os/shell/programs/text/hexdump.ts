@@ -113,6 +113,6 @@ export const hexdump = applet({ flags: 'Cvxbcdo', values: 'nse', unsupported: 'f
   );
   const [final, end] = [all.flat().findLast(({ isFinal }) => isFinal), dump.start + dump.bytes.length];
   if (final && end > 0) await writeBinary(process.stdout, applyFormat([final], new Uint8Array(0), end, Infinity));
-  // Fail only if an operand doesn't exist. A directory gets an error message, but doesn't affect the exit status.
+  // Fail only if an operand couldn't be opened. A directory gets an error message, but doesn't affect the exit status.
   return dump.opened < options.operands.length ? 1 : 0;
 });
