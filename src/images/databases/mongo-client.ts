@@ -1,4 +1,4 @@
-/** mongosh and mongo. A statement is a chain of calls with literals as arguments; it is read, never run as JavaScript. */
+/** The mongosh and mongo clients. A statement must be a chain of calls with literal arguments. It's parsed, and never run as JavaScript. */
 import type { Process, Program } from '#host';
 import type { OptionSpec } from '#shell';
 import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
@@ -26,14 +26,14 @@ interface Shell {
 
 const ABOUT = 'SIMULATED: it knows the common methods of a collection, and no other JavaScript.';
 const HONORED = 'u p f host port eval nodb norc quiet disableImplicitSessions';
-/** The server reads only this many arguments of these methods. The next one holds options. */
+/** How many arguments the server supports for each of these methods. The next argument would hold options. */
 const ARGUMENT_COUNTS: ReadonlyMap<string, number> = new Map([
   ...optionNames('insert insertOne insertMany count countDocuments createCollection createUser').map((name) => [name, 1] as const),
   ['find', 2],
   ['findOne', 2],
 ]);
 
-/** Options about display, TLS and the API's version only get a warning. */
+/** mongosh's options. Those about display, TLS and the API version are accepted with a warning, and have no effect. */
 const OPTIONS: OptionSpec = {
   flags: 'h',
   values: 'upf',
@@ -45,7 +45,7 @@ const OPTIONS: OptionSpec = {
     sslAllowInvalidCertificates sslAllowInvalidHostnames tls tlsAllowInvalidCertificates tlsAllowInvalidHostnames verbose`),
 };
 
-/** A password option without a value means that the password is asked for. */
+/** Adds an empty value after a `--password` that has none, which means "prompt for the password". */
 const withEmptyPassword = (argv: readonly string[]): string[] =>
   argv.flatMap((word, at) =>
     /^(-p|--password)$/.test(word) && /^(--|$)/.test(argv[at + 1] ?? '') && argv[at + 1] !== '' ? [word, ''] : [word],
@@ -166,7 +166,7 @@ function lengthOfFirst(text: string): number {
   return depth > 0 ? 0 : text.length;
 }
 
-/** mongosh [ADDRESS | DATABASE] [--host HOST] [-u USER -p PASSWORD] [--eval STATEMENTS] [FILE.js]. */
+/** The mongosh command: `mongosh [ADDRESS | DATABASE] [--host HOST] [-u USER -p PASSWORD] [--eval STATEMENTS] [FILE.js]`. */
 export const mongosh: Program = async (process) => {
   const flags = readCommandLine({ name: process.name, argv: withEmptyPassword(process.argv) }, OPTIONS);
   if (flags.has('h')) return print(process, `$ ${process.name} [options] [db address] [file names (ending in .js)]`, ABOUT);

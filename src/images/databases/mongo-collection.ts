@@ -1,7 +1,7 @@
-/** A collection of MongoDB: filters, order, and the methods that read and change it. No indexes and no aggregation. */
+/** A MongoDB collection: filtering, sorting, and the methods that read and change it. Indexes and aggregation aren't simulated. */
 import { Refusal, unknown } from './wire.ts';
 
-/** An ObjectId is `{ $oid }`, a date `{ $date }`. */
+/** A value in a document. An ObjectId is stored as `{ $oid }`, and a date as `{ $date }`. */
 export type Json = string | number | boolean | null | Json[] | Document;
 export interface Document {
   [field: string]: Json;
@@ -25,7 +25,7 @@ function compare(a: Json, b: Json): number {
   return x < y ? -1 : x > y ? 1 : 0;
 }
 
-/** Only values of one kind are ordered: a missing field isn't earlier than a date. */
+/** Returns a value's type. Comparisons only apply within one type, so a missing field doesn't count as earlier than a date. */
 const kindOf = (value: Json): string =>
   value === null ? 'null' : Array.isArray(value) ? 'array' : (['$date', '$oid'].find((tag) => tag in fieldsOf(value)) ?? typeof value);
 
@@ -52,7 +52,7 @@ const matches = (document: Document, filter: Json | undefined): boolean =>
     return tests.length ? tests.every(([operator, operand]) => holds(value, operator, operand)) : holds(value, '$eq', wanted);
   });
 
-/** Documents in the order of `{ field: 1 | -1 }`. */
+/** Sorts documents by a MongoDB sort specification, `{ field: 1 | -1 }`. */
 export const sorted = (documents: readonly Json[], order: Json | undefined): Json[] =>
   [...documents].sort((a, b) =>
     Object.entries(fieldsOf(order)).reduce((found, [path, sign]) => found || Number(sign) * compare(valueAt(a, path), valueAt(b, path)), 0),

@@ -23,9 +23,9 @@ import { named } from './tokens.ts';
 import { Refusal, serve, unknown } from './wire.ts';
 
 interface Data {
-  /** Pairs of name and password. */
+  /** The users, as pairs of name and password. */
   readonly users: Json[][];
-  /** Named `database.collection`. */
+  /** The collections, each named `database.collection`. */
   collections: { readonly name: string; documents: Document[] }[];
 }
 
@@ -75,7 +75,10 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
   return { ok: 1 };
 }
 
-/** Since 3.6, mongod listens only on localhost by default. The official entrypoint adds --bind_ip_all, but a pod's `command` replaces it. */
+/**
+ * Returns the loopback address if mongod listens only there, which is its default since 3.6. The official entrypoint adds --bind_ip_all,
+ * but a pod's `command` replaces that entrypoint.
+ */
 async function bindAddress(process: Process, { publisher, facts }: Edition, version: string): Promise<string | undefined> {
   const flags = readServerFlags(process, 'bind_ip');
   if (publisher !== 'official' || flags.has('bind_ip_all') || isConfigured(process, facts)) return undefined;

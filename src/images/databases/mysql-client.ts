@@ -13,7 +13,7 @@ export const MYSQL_SOCKET = '/var/run/mysqld/mysqld.sock';
 const ABOUT = 'SIMULATED: it knows a small part of SQL.';
 const HONORED = 'A B D E N P U b e f h n p r s t u init-command raw unbuffered';
 
-/** Options about display, TLS and buffers only get a warning. */
+/** The mysql client's options. Those about display, TLS and buffers are accepted with a warning, and have no effect. */
 const OPTIONS: OptionSpec = {
   flags: 'ABCEGHILNTUVXbcfinqrstvw?',
   values: 'huPeDS',
@@ -46,7 +46,10 @@ const OPTIONS: OptionSpec = {
     sigint-ignore ssl ssl-verify-server-cert unbuffered verbose wait xml`),
 };
 
-/** Reads the options. A name may have underscores, and `--skip-NAME` or `--disable-NAME` turns off what the lab doesn't do anyway. */
+/**
+ * Parses the options. Names may use underscores, and `--skip-NAME` and `--disable-NAME` are accepted for features that the lab lacks
+ * anyway.
+ */
 function readMysqlOptions({ name, argv }: Process, allowUnknown: boolean): GivenOptions {
   const words = argv.map((word) => word.replace(/^--[\w-]+(?==|$)/, (option) => option.replaceAll('_', '-')));
   const longFlags = OPTIONS.longOptionalValues!.flatMap((option) => [`skip-${option}`, `disable-${option}`]);
@@ -100,7 +103,9 @@ function summaryOf({ rows, count = 0, database }: Outcome): string {
   return `${rows ? (rows.length ? `${counted(rows.length)} in set` : 'Empty set') : `Query OK, ${counted(count)} affected`} (0.00 sec)\n`;
 }
 
-/** mysql [-h HOST] [-u USER] [-pPASSWORD] [-e STATEMENTS] [DATABASE]: tables on a terminal, tabs in a pipe. */
+/**
+ * `mysql [-h HOST] [-u USER] [-pPASSWORD] [-e STATEMENTS] [DATABASE]`. It prints tables on a terminal, and tab-separated rows in a pipe.
+ */
 export const mysqlClient: Program = async (process) => {
   const flags = readMysqlOptions(process, false);
   const usage = `Usage: ${process.name} [OPTIONS] [database]`;

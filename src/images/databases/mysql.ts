@@ -45,7 +45,7 @@ function demandOf(process: Process, { publisher, facts }: Edition, isMaria: bool
   return missingVariable(process, facts);
 }
 
-/** An option of the server, from its flags or from the files of /etc/mysql/conf.d. A line without a value turns it on. */
+/** Returns a server option from the flags or the files in /etc/mysql/conf.d. An option without a value counts as `ON`. */
 function optionOf(process: Process, name: string): string | undefined {
   const directory = '/etc/mysql/conf.d';
   const names = process.files.stat(directory)?.kind === 'directory' ? process.files.list(directory) : [];
@@ -60,7 +60,7 @@ function isReplica(process: Process): boolean {
   return ['read-only', 'super-read-only', 'relay-log'].some(isOn) || variable(process, 'MASTER_HOST') !== undefined;
 }
 
-/** A real replica would have the primary's data, so an error about missing data names the lab's limit. */
+/** Rethrows an error on a replica. If it's about missing data, it adds that the lab doesn't simulate replication. */
 function explainMissingData(error: unknown): never {
   throw error instanceof Refusal && MISSING_DATA.test(error.kind) ? new Refusal(error.kind, `${error.message}\n${NO_REPLICATION}`) : error;
 }
@@ -133,7 +133,7 @@ async function start(process: Process, edition: Edition, version: string, direct
   return undefined;
 }
 
-/** MySQL or MariaDB, by the repository's name. */
+/** Returns a MySQL or MariaDB server, depending on the repository's name. */
 export function mysql(edition: Edition): Software {
   const isMaria = edition.repository.includes('mariadb');
   const name = isMaria ? 'mariadb' : 'mysql';

@@ -13,7 +13,7 @@ const CONNECTION = { host: 'h', port: 'p', username: 'U', 'no-password': 'w', pa
 const ABOUT = 'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.';
 const HONORED = '1 A F U X c d f h l p q t v w';
 
-/** Options about display and logs only get a warning. -s, which would ask before each statement, is refused. */
+/** psql's options. Those about display and logs only cause a warning. -s (confirm each statement) is refused. */
 const PSQL_OPTIONS: OptionSpec = {
   flags: '01?AEHSVWXabelnqtwxz',
   values: 'FLPRTUcdfhopv',
@@ -55,7 +55,7 @@ const DATABASE_TOOL_OPTIONS: Readonly<Record<'create' | 'drop', OptionSpec>> = {
   },
 };
 
-/** After these commands fail, the rest of a script would run in the wrong database, or where it wasn't meant to. */
+/** The commands whose failure must stop a script, or the rest of it would run in the wrong database or under the wrong conditions. */
 const GUARDING_COMMAND = /^\\(c|connect|if|set\s+AUTOCOMMIT)\b/;
 const READY_TIMEOUT_MS = 3_000;
 
@@ -92,7 +92,7 @@ async function logIn(process: Process, { flags, host, port, session, query }: Re
   return `${failed} ${entry.kind === 'password' && !session.password ? 'fe_sendauth: no password supplied' : `FATAL:  ${entry.message}`}`;
 }
 
-/** With a separator the columns are not aligned. */
+/** Formats a result as psql does. With a `separator`, the columns aren't aligned. */
 function tableOf(outcome: Outcome, isBare: boolean, separator: string | undefined): string[] {
   const { head, cells, widths, padded } = gridOf(outcome, ['', 'f', 't']);
   const count = `(${cells.length} row${cells.length === 1 ? '' : 's'})`;
@@ -106,7 +106,7 @@ function tableOf(outcome: Outcome, isBare: boolean, separator: string | undefine
     : [...title, ` ${head.map((name, at) => centred(name, widths[at]!)).join(' | ')} `, rule, ...body, count, ''];
 }
 
-/** Whether a text holds several statements and leaves transactions to the server. */
+/** Whether the text has several statements and no explicit transaction, so that PostgreSQL would run them as one transaction. */
 const isImplicitTransaction = (text: string, { state }: SqlRequest): boolean =>
   state?.transaction === undefined && state?.autocommit !== false && /;\s*\S/.test(text) && !/\b(begin|start transaction)\b/i.test(text);
 
@@ -156,7 +156,7 @@ export const psql: Program = async (process) => {
   };
   if (flags.has('1')) await control('begin');
   for (const [at, script] of (scripts.length ? scripts : [undefined]).entries()) {
-    // The statements of one -c are one transaction.
+    // Run all statements of one -c option in a single transaction, as psql does.
     const isImplicit = at < commands.length && isImplicitTransaction(script!, session);
     hasFailed = false;
     if (isImplicit) await control('begin');

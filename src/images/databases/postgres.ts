@@ -94,7 +94,7 @@ export function postgres(edition: Edition): Software {
     ports: [mainPortOf(edition)],
     commands: ['postgres', 'run-postgresql', ...ENTRY_SCRIPTS],
     env: { PG_VERSION: version, PGDATA: directory },
-    // The probe of Bitnami's chart looks for this mark.
+    // Bitnami's chart has a readiness probe that checks for the .initialized file.
     files: { [directory]: WRITABLE, ...(isBitnami && { '/opt/bitnami/postgresql/tmp/.initialized': '' }) },
     tools,
     start: (process) => start(process, edition, version, directory),

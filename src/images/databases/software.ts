@@ -1,34 +1,36 @@
-/** The interface between a simulated database and the stand-in that runs it, and shared helpers. */
+/** The interface between a simulated database and the generic container program that runs it (../stand-in), and shared helpers. */
 import type { Process } from '#host';
 import type { Executables, ImageFile } from '#containerd/oci';
 import type { ImageFacts } from '../facts/index.ts';
 
-/** A database, a queue or a cache, as one publisher packs it. */
+/** A simulated database, message queue or cache, as packaged in one publisher's image. */
 export interface Software {
   readonly name: string;
   /** The default ports. Settings can change them, so check the process's sockets after `start`. */
   readonly ports: readonly number[];
-  /** Names (without directory) by which a manifest starts the server. */
+  /** The program names, without a directory, with which a manifest can start the server. */
   readonly commands: readonly string[];
   /**
    * Checks the required settings, logs the startup and listens. Unknown flags in `process.argv` are ignored. Resolves to an exit code, or
    * to undefined if the server keeps running until the process exits.
    */
   start(process: Process): Promise<number | undefined>;
-  /** Its clients and the programs of its probes, by absolute path. */
+  /** Returns the image's client programs and probe scripts, by absolute path. */
   tools(): Executables;
   readonly files?: Readonly<Record<string, ImageFile>>;
-  /** Its line of /etc/passwd. */
+  /** The line for the server's user in /etc/passwd. */
   readonly user?: string;
   readonly env?: Readonly<Record<string, string>>;
 }
 
-/** One publisher's image of the software. Other publishers' images may have built-in settings, so they require no variables. */
+/**
+ * Identifies one publisher's image of the software. With `other`, no variables are required, because the image may have built-in settings.
+ */
 export interface Edition {
   readonly repository: string;
   readonly publisher: 'official' | 'bitnami' | 'other';
   readonly version: string | undefined;
-  /** The image's row in the table of facts. It falls back to the row for Bitnami's or the official image. */
+  /** The image's entry in src/images/facts, or else the entry for Bitnami's or the official image. */
   readonly facts: ImageFacts;
 }
 
@@ -46,7 +48,7 @@ export const installed = (programs: Executables, directories: readonly string[] 
     ),
   );
 
-/** The text of a file; empty where there is none. */
+/** Returns a file's text, or an empty string if there is no such file. */
 export const textOf = ({ files }: Process, path: string): string => (files.stat(path)?.kind === 'file' ? files.readText(path) : '');
 
 /** Returns the first of these variables that's set, either directly or through the file in NAME_FILE. */

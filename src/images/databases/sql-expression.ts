@@ -5,14 +5,14 @@ import { Refusal } from './wire.ts';
 
 export type Value = string | number | boolean | null;
 export type Row = Value[];
-/** Aggregate functions read `rows`, and all other expressions read `row`. */
+/** A compiled SQL expression. Aggregate functions read all `rows`, and other expressions read the current `row`. */
 export type Expression = (row: Row, rows: readonly Row[]) => Value;
 
 /** The parser's state for one statement. */
 export interface Scope {
   readonly tokens: Tokens;
   readonly isPostgres: boolean;
-  /** Functions without arguments and system variables. */
+  /** The values of system variables and of functions without arguments, such as `version()`. */
   readonly facts: ReadonlyMap<string, Value>;
   columns: readonly { readonly name: string }[];
   isAggregate: boolean;
@@ -39,7 +39,7 @@ export function refuse({ isPostgres }: Scope, code: string, mysql: string, postg
   throw new Refusal(code, isPostgres ? postgres : mysql);
 }
 
-/** The next name or quoted text. */
+/** Consumes the next identifier or quoted string, and returns it without quotes. */
 export function readName({ tokens, isPostgres }: Scope): string {
   if (!/^([\p{L}\w]|["'`][^])/u.test(tokens.peek())) tokens.fail();
   const word = tokens.next();
@@ -49,7 +49,7 @@ export function readName({ tokens, isPostgres }: Scope): string {
   return isPostgres ? text : unescaped(text.replace(/\\[^]/g, (pair) => ('%_'.includes(pair[1]!) ? `\\${pair}` : pair)));
 }
 
-/** The position of the column that is named next. */
+/** Consumes a column name, and returns that column's index. */
 export function readColumn(scope: Scope): number {
   let name = readName(scope);
   if (scope.tokens.take('.')) name = readName(scope);
@@ -57,7 +57,7 @@ export function readColumn(scope: Scope): number {
   return at < 0 ? refuse(scope, '1054 (42S22)', `Unknown column '${name}' in 'field list'`, `column "${name}" does not exist`) : at;
 }
 
-/** Whether a value counts as true. MySQL reads a text as a number; PostgreSQL wants a boolean after `clause`. */
+/** Whether a value counts as true. MySQL converts a string to a number, while PostgreSQL requires a boolean. `clause` is for its error. */
 export function isTrue({ isPostgres }: Pick<Scope, 'isPostgres'>, value: Value, clause: string): boolean {
   if (value === null || typeof value === 'boolean') return value === true;
   if (!isPostgres) return Boolean(parseFloat(String(value)));
@@ -74,7 +74,7 @@ function numberOf({ isPostgres }: Scope, value: Value, other: Value): number {
   return Number(value);
 }
 
-/** The order of two values. MySQL ignores case and puts NULL first, PostgreSQL does neither. */
+/** Compares two values for sorting. MySQL ignores case and puts NULL first, while PostgreSQL does neither. */
 export function compare(scope: Scope, a: Value, b: Value): number {
   const { isPostgres } = scope;
   if (a === null || b === null) return (Number(a === null) - Number(b === null)) * (isPostgres ? 1 : -1);

@@ -12,7 +12,7 @@ import { Refusal, unknown } from './wire.ts';
 export interface SqlData {
   users: { readonly name: string; password: string; readonly grants: string[] }[];
   databases: { readonly name: string; readonly owner: string; tables: Table[] }[];
-  /** Logins don't need a password. */
+  /** Whether users can log in without a password. */
   readonly isTrusting?: boolean;
 }
 
@@ -58,7 +58,7 @@ function readPlace(session: Session) {
   return { database: databaseOf(session, session.isPostgres ? undefined : first), name: readName(session) };
 }
 
-/** The tables in which a server lists its databases and users. */
+/** Returns a system table that lists the databases or users, such as `pg_database`, or undefined for any other name. */
 function systemTable({ data }: Session, database: string, name: string): Table | undefined {
   const column =
     name === 'pg_database' ? 'datname' : name === 'pg_roles' ? 'rolname' : database === 'mysql' && name === 'user' ? 'user' : '';
@@ -221,7 +221,7 @@ function showPostgres(session: Session): Outcome {
     : { warning: 'Did not find any relations.' };
 }
 
-/** The table of an UPDATE or DELETE. In MySQL's safe update mode, the WHERE clause has to name a key column. */
+/** Reads the table of an UPDATE or DELETE. In MySQL's safe update mode, it also checks that the WHERE clause names a key column. */
 function readChangedTable(session: Session): Table {
   const table = readTable(session);
   if (!session.state.safeUpdates) return table;
@@ -312,7 +312,7 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
   return async (request: SqlRequest, from: string): Promise<Outcome> => {
     const { sql = '', state = {} } = request;
     const tokens = new Tokens(sql, sqlTokenPattern(isPostgres), KNOWN);
-    // MySQL executes the content of a `/*!` comment, which could be the WHERE clause, so it can't be skipped.
+    // Look for a `/*!` comment in an UPDATE or DELETE. MySQL executes its content, which could be the WHERE clause, so it can't be skipped.
     const executable =
       isPostgres || !/^(delete|update)$/i.test(tokens.peek())
         ? undefined

@@ -8,13 +8,13 @@ import type { Outcome, SessionState } from './sql-table.ts';
 import type { Tokens } from './tokens.ts';
 import { Refusal } from './wire.ts';
 
-/** Beyond this limit, the oldest transaction is rolled back, because disconnected clients leave theirs open. */
+/** The most open transactions. Beyond that, the oldest is rolled back, because clients that disconnect leave theirs open. */
 const OPEN_TRANSACTIONS_MAX = 16;
 const CHANGES_MAX = 20_000;
 const DRAFT_MAX_BYTES = 1024 ** 2;
 const ID_RANGE = 2 ** 30;
 
-/** One statement, which changes the data that it is given. Throws Refusal. */
+/** A function that runs one statement on the data, and may modify it. Throws Refusal. */
 type Work<Data> = (data: Data) => Outcome;
 
 interface Transaction<Data> {
@@ -23,13 +23,13 @@ interface Transaction<Data> {
   readonly changes: Work<Data>[];
   readonly savepoints: Map<string, { readonly draft: string; readonly changeCount: number }>;
   isReadOnly: boolean;
-  /** PostgreSQL commits nothing after an error. */
+  /** Whether a statement in the transaction has failed. PostgreSQL then rolls back instead of committing. */
   isAborted: boolean;
-  /** The transaction had an unsupported statement, so a later error may not be the user's fault. */
+  /** Whether the transaction had a statement that the lab doesn't support, in which case a later error may not be the user's fault. */
   hasGaps: boolean;
 }
 
-/** MySQL commits before these statements. */
+/** The statements before which MySQL implicitly commits the open transaction. */
 const COMMITS_FIRST = /^(create|drop|alter|truncate|grant|lock)$/i;
 const SETTINGS = { autocommit: 'autocommit', sql_safe_updates: 'safeUpdates', default_transaction_read_only: 'readOnly' } as const;
 

@@ -20,7 +20,7 @@ interface Column {
   isRequired?: boolean;
   /** The last value of an auto-increment column. */
   serial?: number;
-  /** The text of its default. */
+  /** The column's default value, as SQL text. */
   preset?: string;
 }
 
@@ -34,7 +34,7 @@ export interface Table {
 
 /** The session state, which the client sends back with each statement. */
 export interface SessionState {
-  /** The number of its open transaction. */
+  /** The ID of the session's open transaction. */
   transaction?: number;
   /** If false, a statement implicitly opens a transaction. */
   autocommit?: boolean;

@@ -3,7 +3,7 @@ import { unknown } from './wire.ts';
 
 const DEPTH_MAX = 100;
 
-/** A parse error includes `known`, which describes the supported syntax. */
+/** A cursor over a statement's tokens. Its parse errors include the text `known`, which describes the supported syntax. */
 export class Tokens {
   at = 0;
   private depth = 0;
@@ -55,7 +55,7 @@ export class Tokens {
     return read;
   }
 
-  /** The text from an earlier position up to here. */
+  /** Returns the source text from the token at index `from` up to the last consumed token. */
   since(from: number): string {
     const last = this.words[this.at - 1]!;
     return from < this.at ? this.text.slice(this.words[from]!.index, last.index + last[0].length) : '';

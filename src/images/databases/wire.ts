@@ -31,19 +31,19 @@ export const unknown = (what: string, known: string): Refusal =>
 
 /** The server side of a protocol. */
 export interface Protocol<Request> {
-  /** A request addressed to another name closes the connection. */
+  /** The protocol's name. A request meant for another protocol closes the connection. */
   readonly name: string;
   /** Sent as soon as a client connects. */
   readonly banner?: string;
-  /** Responds to input that isn't a frame. The connection then closes. */
+  /** Returns the greeting for a client that isn't one of the lab's, and so sent no JSON frame. The connection then closes. */
   hello(text: string): string | Promise<string>;
-  /** Throws Refusal. */
+  /** Handles a request from the address `from`. Throws Refusal to send an error. */
   answer(request: Request, from: string): unknown;
 }
 
 const REQUEST_CPU_MS = 0.3;
 const ANSWER_TIMEOUT_MS = 10_000;
-/** These SQL statements and MongoDB methods count as a user's change. */
+/** Matches the SQL statements and MongoDB methods that write, which are reported to the lab as a user's change. */
 const WRITING = /(?:^|;)\s*(?:insert|update|replace|delete|remove|create|drop|alter|truncate|grant|revoke)/i;
 
 /** Decodes a text or binary message. Returns undefined for an object. */
@@ -52,10 +52,12 @@ export const textIn = (message: Message | undefined): string | undefined =>
 
 const FRAME_MARK = '\0lab ';
 
-/** A frame is text, so that a forwarded port can carry it. Its blank line makes a web server reject it instead of waiting. */
+/**
+ * Encodes a message as text, so that port forwarding can carry it. The trailing blank line makes a web server reject it instead of waiting.
+ */
 const frameOf = (fields: object): string => `${FRAME_MARK}${JSON.stringify(fields)}\r\n\r\n`;
 
-/** Returns undefined for a message that isn't a frame. */
+/** Decodes a JSON frame. Returns undefined for any other message. */
 function fieldsIn(message: Message): { to?: string; request?: unknown; answer?: unknown; kind?: string; reason?: string } | undefined {
   const text = textIn(message);
   try {
@@ -133,7 +135,7 @@ export function clientOf<Request, Answer>(process: Process, to: string, host: st
       const { sql, method } = request as { readonly sql?: string; readonly method?: string };
       if (WRITING.test(sql ?? method ?? '')) process.network.noteChange?.();
       await connection.send(frameOf({ to, request }));
-      // The server's banner may come first.
+      // If the first message isn't a frame, it's the server's banner, so read the next one.
       const fields =
         fieldsIn(await nextMessage(process, connection, timeoutMs)) ?? fieldsIn(await nextMessage(process, connection, timeoutMs));
       const { answer, kind = 'lost', reason } = fields ?? {};
@@ -146,5 +148,5 @@ export function clientOf<Request, Answer>(process: Process, to: string, host: st
   return { call, close, once: (request: Request) => call(request).finally(close) };
 }
 
-/** Whether no server answered. */
+/** Whether the error means that no server responded. */
 export const isUnreachable = ({ kind }: Refusal): boolean => ['name', 'refused', 'timeout', 'lost'].includes(kind);

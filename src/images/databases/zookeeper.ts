@@ -63,7 +63,7 @@ function command(tree: Tree, args: readonly string[]): string[] {
   return verb === 'create' ? [`Created ${path}`] : [];
 }
 
-/** The ensemble, from ZOO_SERVERS or, as start-zookeeper does it, from --servers and the pod's own name. */
+/** Reads the ensemble's servers from ZOO_SERVERS, or derives them from --servers and the pod's name as start-zookeeper does. */
 function configurationOf(process: Process, usual: string) {
   const flags = readServerFlags(process);
   const [, set, ordinal = '0'] = /^(.*)-(\d+)$/.exec(process.hostname) ?? [];

@@ -1,4 +1,4 @@
-/** Bitnami's images, which Helm charts use. They share one layout, and they run as user 1001 in the root group. */
+/** The facts about Bitnami's images, which Helm charts use. They share one layout, and run as user 1001 in the root group. */
 import type { FactsTable, ImageFacts, RequiredVariable } from './image-facts.ts';
 
 const bitnami = (name: string) =>

@@ -1,4 +1,4 @@
-/** Databases, caches and brokers. The first of a database's `directories` holds its data. */
+/** The facts about database, cache and broker images. The first of a database's `directories` holds its data. */
 import type { FactsTable } from './image-facts.ts';
 
 const SCRIPT = { entrypoint: ['docker-entrypoint.sh'], serverArguments: /^-/ } as const;
@@ -41,7 +41,7 @@ const POSTGRES_SOCKET = {
   error: 'FATAL:  could not create lock file "{path}/.s.PGSQL.5432.lock": {reason}',
 } as const;
 
-/** The images of MongoDB 5 added `mongosh`, and MongoDB 6 removed `mongo`. */
+/** Which shell each MongoDB version lacks: version 5 added `mongosh`, and version 6 removed `mongo`. */
 const MONGO_SHELLS = {
   foreignPrograms: 'mongo',
   variants: [
@@ -88,7 +88,7 @@ export const DATABASES = {
       },
     ],
     variants: [
-      // Since 18, the data is in a subdirectory that the server creates and therefore owns.
+      // Only versions up to 17 must own the data directory. Since 18, the data is in a subdirectory that the server creates itself.
       [/^(9|1[0-7])\b/, { writes: [{ ...POSTGRES_DATA, mustOwn: true }, POSTGRES_SOCKET] }],
       [/alpine/, { account: 'postgres:x:70:70::/var/lib/postgresql:/bin/sh' }],
     ],

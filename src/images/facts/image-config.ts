@@ -1,17 +1,17 @@
-/** Turns a row of the table into the configuration and the directories of an image. */
+/** Turns an entry in the table of image facts into an image's configuration and directories. */
 import type { Image, ImageFile } from '#containerd/oci';
 import { imageFactsOf, type ImageFacts } from './index.ts';
 
 const NOBODY = 65_534;
 
-/** Returns the facts about an image that the table must have. */
+/** Returns the facts about an image, and throws if the table has no entry for it. */
 export function requireFacts(image: string): ImageFacts {
   const facts = imageFactsOf(image);
   if (!facts) throw new Error(`the table of image facts has no row for ${image}`);
   return facts;
 }
 
-/** Returns the user that the image's software runs as, also if its entrypoint starts as root. */
+/** Returns the user that the image's software runs as, even if its entrypoint starts as root. */
 function ownerOf({ user = 0, account }: ImageFacts): { uid: number; gid: number } {
   if (user === 'nobody') return { uid: NOBODY, gid: NOBODY };
   const [, , uid = user, gid = 0] = account?.split(':') ?? [];

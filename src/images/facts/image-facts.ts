@@ -3,28 +3,28 @@
 /** A directory that the server must write in before it serves. */
 export interface WritablePath {
   readonly path: string;
-  /** The flag or variable that names another directory. */
+  /** The flag or variable that overrides this path. */
   readonly setting?: string;
-  /** Matches the arguments and variables with which the server doesn't need the directory. A configuration file can move it too. */
+  /** Matches the arguments and variables that make this directory unnecessary. A configuration file may do that too. */
   readonly movedBy?: RegExp;
-  /** The server changes the directory's mode, which only its owner may do. */
+  /** Whether the server must own the directory, because it changes the directory's mode. */
   readonly mustOwn?: boolean;
   /** The server's error message. `{path}`, `{reason}` and `{errno}` are filled in. */
   readonly error: string;
 }
 
-/** The server exits unless one of these variables is set. A database asks only when its data directory is new. */
+/** The server exits unless one of these variables is set. A database checks them only when its data directory is new. */
 export interface RequiredVariable {
   readonly anyOf: readonly string[];
   readonly error: string;
 }
 
-/** A variable that holds a part of a login, and its default. */
+/** The name of the variable that holds a user name, password or database, and its default value. */
 export type LoginSetting = readonly [variable: string, byDefault?: string];
 
 /** The services without which an application doesn't work. */
 export interface RequiredServices {
-  /** Matches the variables that hold their addresses. */
+  /** Matches the names of the variables that hold the services' addresses. */
   readonly variables: RegExp;
   readonly login?: {
     readonly protocol: 'mysql' | 'mongo';
@@ -32,7 +32,10 @@ export interface RequiredServices {
     readonly password: LoginSetting;
     readonly database?: LoginSetting;
   };
-  /** Matches the paths that respond with 500 while a service fails. Without it, the application exits when it can't connect at the start. */
+  /**
+   * Matches the URL paths that return 500 while a service is down. If unset, the application instead exits when it can't connect at
+   * startup.
+   */
   readonly pages?: RegExp;
   readonly error: string;
 }
@@ -42,45 +45,48 @@ export interface ImageFacts {
   readonly source: string;
   readonly entrypoint?: readonly string[];
   readonly cmd?: readonly string[];
-  /** The entrypoint ends in a script that runs its arguments as a command, unless the first one matches this and so belongs to the server. */
+  /** Set if the entrypoint script runs its arguments as a command. A first argument that matches is passed to the server instead. */
   readonly serverArguments?: RegExp;
-  /** The default command is a prompt, which exits when its input ends. */
+  /** Whether the default command is an interactive prompt, which exits when its input ends. */
   readonly isInteractive?: boolean;
   readonly workingDir?: string;
-  /** Its programs beyond the system's, separated by spaces. A name without a directory is on the PATH. Those that the lab simulates may be left out. */
+  /**
+   * The image's own programs, separated by spaces. A name without a directory is on the PATH. Programs that the lab simulates may be
+   * omitted.
+   */
   readonly binaries?: string;
-  /** The common tools that it doesn't have, separated by spaces. */
+  /** The common tools that the image doesn't have, separated by spaces. */
   readonly lacks?: string;
-  /** The programs that only other versions or editions of its software have, separated by spaces. This overrides `binaries`. */
+  /** The programs that this version lacks although other versions have them, separated by spaces. This overrides `binaries`. */
   readonly foreignPrograms?: string;
   /** The variables that the Dockerfile sets. */
   readonly env?: Readonly<Record<string, string>>;
   /** The directories with more programs than `binaries` lists. */
   readonly programDirectories?: readonly string[];
-  /** The TCP ports on which it listens, the main one first. If this is absent, the user's code or configuration chooses them. */
+  /** The TCP ports on which the server listens, the main one first. If unset, the user's code or configuration chooses them. */
   readonly ports?: readonly number[];
   /** The flags and variables that set a port, each with the default port that it replaces, or with 0 if it adds a port. `NAME_*` is a family of variables. */
   readonly portSettings?: Readonly<Record<string, number>>;
-  /** The files and directories whose content can change its ports, paths and logins. */
+  /** The configuration files and directories that can change the server's ports, paths and logins. */
   readonly configuration?: readonly string[];
   /** The Dockerfile's `USER`. A name refers to `account` or to a user of the system. The default is root. */
   readonly user?: number | string;
-  /** The line that it adds to /etc/passwd. */
+  /** The line that the image adds to /etc/passwd. */
   readonly account?: string;
-  /** The directories that belong to its user, with their modes. */
+  /** The directories that belong to the image's user, with their modes. */
   readonly directories?: Readonly<Record<string, number>>;
   /** The Dockerfile's `VOLUME` paths. They stay writable under a read-only root. */
   readonly volumes?: readonly string[];
-  /** The flag that names a file which the image doesn't include, and what the server prints without it. `{path}` is filled in. */
+  /** A flag that names a required file which the image doesn't include, and the error if that file is missing. `{path}` is filled in. */
   readonly reads?: { readonly setting: string; readonly error: string };
   readonly writes?: readonly WritablePath[];
-  /** The server is OOM-killed at the start with a lower limit. This is a low estimate for the default settings. */
+  /** The memory that the server needs to start, below which it's OOM-killed. It's a low estimate for the default settings. */
   readonly memoryMiB: number;
   readonly requires?: readonly RequiredVariable[];
   readonly services?: RequiredServices;
   /** The exit code when a path or a variable is missing. The default is 1. */
   readonly exitCode?: number;
-  /** The differences of the tags that match a pattern. Later ones override earlier ones. */
+  /** Overrides for the tags that match a pattern. Later entries win over earlier ones. */
   readonly variants?: readonly (readonly [tag: RegExp, differs: Partial<ImageFacts>])[];
 }
 

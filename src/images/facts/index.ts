@@ -1,6 +1,6 @@
 /**
- * The table of facts about the images that courses use most. The simulated images take their configuration from it, and the stand-ins
- * check manifests against it. A node doesn't boot with this table, so only lazy code may import it.
+ * A table of what the most common real images contain and need. Simulated images take their configuration from it, and the generic
+ * replacements in ../stand-in check manifests against it. Import it only lazily, so that it stays out of a node's boot code.
  */
 import { parseReference, repositoryOf } from '#containerd/oci';
 import { servedReference } from '../catalog/registries.ts';
@@ -16,7 +16,7 @@ export type { ImageFacts };
 
 export const IMAGE_FACTS: FactsTable = Object.freeze({ ...SYSTEMS, ...WEB_SERVERS, ...DATABASES, ...BITNAMI, ...SERVICES, ...SAMPLES });
 
-/** Publishers offer some images under a second name. */
+/** Rewrites an image's alternative names to the name that the table uses. */
 const ALIASES: readonly (readonly [pattern: RegExp, replacement: string])[] = [
   [/^docker\.io\//, ''],
   [/^quay\.io\/prometheus\//, 'prom/'],
@@ -41,7 +41,7 @@ export function imageFactsOf(image: string): ImageFacts | undefined {
   try {
     reference = servedReference(parseReference(image));
   } catch {
-    // The pull reports what is wrong with the name.
+    // Ignore an invalid name here, because the image pull reports it.
     return undefined;
   }
   return factsOfRepository(repositoryOf(reference), reference.tag);

@@ -1,4 +1,4 @@
-/** The sample applications of tutorials and courses. */
+/** The facts about the sample applications that tutorials and courses use. */
 import type { FactsTable, ImageFacts, RequiredVariable } from './image-facts.ts';
 import { PHP_APACHE } from './web-servers.ts';
 
@@ -8,7 +8,7 @@ const BOOKINFO = { source: 'istio/istio', workingDir: '/opt/microservices', port
 
 const BOUTIQUE = 'gcr.io/google-samples/microservices-demo';
 
-/** A service of Online Boutique. Older releases probe it with grpc_health_probe, which every stand-in has. */
+/** A service of Google's Online Boutique demo. Older releases probe it with grpc_health_probe, which every generic image here has. */
 const boutique = (port: number, memoryMiB: number, workingDir: string, ...entrypoint: string[]): ImageFacts => ({
   source: 'GoogleCloudPlatform/microservices-demo',
   entrypoint,
@@ -18,7 +18,10 @@ const boutique = (port: number, memoryMiB: number, workingDir: string, ...entryp
   memoryMiB,
 });
 
-/** The lab's own shop writes the catalog's variable without its first underscore. */
+/**
+ * Requires `NAME_SERVICE_ADDR` for each name. It also accepts the name without its first underscore, as the lab's own example shop spells
+ * it.
+ */
 const addresses = (names: string): RequiredVariable[] =>
   names.split(' ').map((name) => ({
     anyOf: [`${name}_SERVICE_ADDR`, `${name.replace('_', '')}_SERVICE_ADDR`],
@@ -85,7 +88,7 @@ export const SAMPLES = {
     ports: [8080, 8443],
     portSettings: { HTTP_PORT: 8080, HTTPS_PORT: 8443 },
     user: 1000,
-    // The early releases listened on 80 and 443, and `latest` stayed one of them for years.
+    // Early releases listened on 80 and 443, and `latest` pointed to such a release for years, so these tags get both pairs of ports.
     variants: [[/^(latest|1[0-5]|\d)$/, { ports: [8080, 8443, 80, 443] }]],
   },
   'dockersamples/examplevotingapp_vote': {

@@ -1,4 +1,4 @@
-/** Monitoring, logging, delivery and administration software. */
+/** The facts about monitoring, logging, delivery and administration images. */
 import type { FactsTable } from './image-facts.ts';
 
 export const SERVICES = {

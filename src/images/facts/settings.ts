@@ -6,7 +6,7 @@ import type { ImageFacts } from './index.ts';
 const DEPTH_MAX = 3;
 const CONFIGURATION_WORD = /conf|Caddyfile$|\.(cnf|cfg|ini|ya?ml|toml|json|xml|properties)$/i;
 
-/** Returns the value of a flag, given as `--name=value` or `--name value`, or of a variable. A Service's link variable doesn't count. */
+/** Returns the value of a flag or an environment variable. A variable that Kubernetes injects for a Service (`tcp://…`) is ignored. */
 export function settingOf({ argv, env }: Pick<Process, 'argv' | 'env'>, name: string): string | undefined {
   if (!name.startsWith('-')) return env[name]?.startsWith('tcp://') ? undefined : env[name] || undefined;
   const at = argv.findLastIndex((word) => word === name || word.startsWith(`${name}=`));
@@ -35,6 +35,6 @@ export function isConfigured(process: Process, { configuration }: ImageFacts): b
     .filter((word) => CONFIGURATION_WORD.test(word))
     .map((word) => word.slice(word.lastIndexOf('=') + 1))
     .filter((path) => /[./]/.test(path) && path !== '/');
-  // The lab's images come without these files, so any file there is the pod's.
+  // The lab's images don't include these files, so any file found there was supplied by the pod.
   return [...configuration, ...named].some((path) => hasFile(process.files, resolvePath(process.cwd, path)));
 }

@@ -1,4 +1,4 @@
-/** Fails the start of a well-known server as the real one fails: without a variable, a writable directory or enough memory. */
+/** Makes a well-known server fail at startup where the real one would: if it lacks a variable, a writable directory or enough memory. */
 import { FileError, type Process, type Program } from '#host';
 import { resolvePath } from '#shell';
 import type { WritablePath } from './image-facts.ts';
@@ -6,7 +6,7 @@ import type { ImageFacts } from './index.ts';
 import { isConfigured, settingOf, settingsOf } from './settings.ts';
 
 const MIB = 1024 ** 2;
-/** These settings shrink a server's caches or its heap. */
+/** Matches the settings that can shrink a server's caches or heap, and so its memory needs. */
 const TUNING = /performance.schema|buffer.pool|shared_buffers|cacheSize|-Xm[sx]|MaxRAM|HEAP|max.old.space/i;
 const TUNED_SHARE = 0.25;
 const ERRNOS: Readonly<Record<string, number>> = { EPERM: 1, ENOENT: 2, EACCES: 13, ENOTDIR: 20, ENOSPC: 28, EROFS: 30 };
@@ -31,7 +31,7 @@ function writeError({ files, credentials }: Process, path: string, mustOwn = fal
     files.remove(`${path}/.writable`);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    // An entrypoint that starts as root takes the directory over and switches to the software's user.
+    // Ignore a permission error for root, because the real entrypoint would take ownership of the directory before switching users.
     return error.code === 'EACCES' && credentials.uid === 0 ? undefined : error;
   }
   // Whether an fsGroup is enough depends on the storage, so the lab trusts a pod that has one.
@@ -51,7 +51,7 @@ function unwritablePath(process: Process, { path: usual, setting, mustOwn, error
     .replace('{errno}', String(ERRNOS[failure.code] ?? 0));
 }
 
-/** Returns the exit code if the server can't start. With too little memory, the runtime kills the process instead. */
+/** Checks a server's startup requirements, and returns an exit code if one isn't met. With too little memory, it's OOM-killed instead. */
 export async function checkStartup(process: Process, facts: ImageFacts): Promise<number | undefined> {
   const hasConfiguration = isConfigured(process, facts);
   const settings = settingsOf(process).join(' ');
@@ -69,7 +69,7 @@ export async function checkStartup(process: Process, facts: ImageFacts): Promise
   return undefined;
 }
 
-/** Returns a program that checks an image's facts before it runs the lab's own server for that image. */
+/** Wraps the lab's own server for an image, so that it first checks the real image's startup requirements. */
 export const checkedServer =
   (facts: ImageFacts, server: Program): Program =>
   async (process) =>

@@ -1,4 +1,4 @@
-/** Operating systems, tools and interpreters. They hold no application, so they run what the manifest supplies. */
+/** The facts about operating system, tool and interpreter images. They contain no application, so they run what the manifest supplies. */
 import type { FactsTable, ImageFacts } from './image-facts.ts';
 
 const SMALL_VARIANTS: ImageFacts['variants'] = [

@@ -1,7 +1,7 @@
-/** Web servers and proxies, and the applications that run in PHP's image. */
+/** The facts about web server and proxy images, and about applications built on PHP's image. */
 import type { FactsTable, ImageFacts } from './image-facts.ts';
 
-// The lab's nginx reads its configuration, which names the paths that it must write.
+// There is no `writes` here, because the lab's nginx finds the paths that it must write in its own configuration.
 const NGINX = {
   entrypoint: ['/docker-entrypoint.sh'],
   cmd: ['nginx', '-g', 'daemon off;'],
@@ -38,7 +38,7 @@ export const PHP_APACHE = {
 
 const WORDPRESS_DATABASE = {
   variables: /^WORDPRESS_DB_HOST$/,
-  // Apache serves the static files without PHP.
+  // Only PHP pages fail without the database, because Apache serves the static files itself.
   pages: /^[^.]*$|\.php$/,
   error: 'Error establishing a database connection',
 } as const;

@@ -87,7 +87,7 @@ function signalMaster(process: Process, configuration: Configuration, signal: Ca
   return 1;
 }
 
-/** After a process exits, its streams still accept writes but never settle them. This wrapper keeps the daemon from waiting forever. */
+/** Wraps a stream so that writes resolve at once. The daemon outlives its parent process, whose streams then never settle a write. */
 const outliving = (writer: ByteWriter): ByteWriter => ({
   ...writer,
   write(chunk) {
@@ -96,7 +96,9 @@ const outliving = (writer: ByteWriter): ByteWriter => ({
   },
 });
 
-/** Without `daemon off`, the master goes to the background and the command ends. That ends a container whose main process it is. */
+/**
+ * Starts the master process. Without `daemon off`, it goes to the background and the command exits, which ends a container that runs it.
+ */
 function serve(process: Process, origin: Origin, configuration: Configuration, report: Report): Promise<number> {
   const { name, argv } = process;
   const title = `nginx: master process ${[name, ...argv].join(' ')}`;

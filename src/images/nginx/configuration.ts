@@ -20,7 +20,7 @@ const flatten = (directives: readonly Directive[]): Directive[] =>
       : directive,
   );
 
-/** Returns the key of the pattern in an `if`, such as `~*^/a`. */
+/** Returns the key under which an `if` condition's regular expression is compiled, such as `~*^/a`. */
 export const conditionPattern = ([, operator = '', source = '']: readonly string[]): string => operator.replace('!', '') + source;
 
 function patternKeysOf(directive: Directive): readonly string[] {

@@ -217,7 +217,9 @@ export const SINGLE_DIRECTIVES: ReadonlySet<string> = new Set(
     server_tokens try_files user worker_connections worker_processes`),
 );
 
-/** The directives that the lab acts on, and the two of the default configuration that only tune sockets. Any other one logs a warning. */
+/**
+ * The directives that the lab implements, plus two socket tuning ones from the default configuration. Any other directive logs a warning.
+ */
 export const SUPPORTED_DIRECTIVES: ReadonlySet<string> = new Set(
   namesOf(`absolute_redirect access_log add_header alias allow auth_basic auth_basic_user_file autoindex break client_body_temp_path
     client_max_body_size daemon default_type deny error_log error_page etag events fastcgi_temp_path http if index internal limit_except

@@ -11,7 +11,10 @@ const TEMPLATE_SCRIPT = '20-envsubst-on-templates.sh';
 const BUILT_IN: readonly string[] = [IPV6_SCRIPT, '15-local-resolvers.envsh', TEMPLATE_SCRIPT, '30-tune-worker-processes.sh'];
 const TEMPLATE_DEPTH_MAX = 8;
 
-/** Root is stopped only by a read-only mount. Removing a path that can't exist shows that, and it doesn't copy the file up as a write does. */
+/**
+ * Whether a file is writable. For root, only a read-only mount prevents that. It's detected by removing a nonexistent path, because a test
+ * write would copy the file into the container's layer.
+ */
 function isWritable({ files, credentials }: Process, path: string): boolean {
   if (credentials.uid !== 0) return !(attempt(() => files.append(path, '')) instanceof FileError);
   const failure = attempt(() => files.remove(`${path}/none`));

@@ -1,7 +1,7 @@
 /** The errors that keep nginx from starting, and the way in which it prints a failed system call. */
 import { FileError, type FileErrorCode } from '#host';
 
-/** The message is what nginx prints after `[emerg]`. */
+/** An error that keeps nginx from starting. Its message is what nginx prints after `[emerg]`. */
 export class ConfigurationError extends Error {}
 
 /** Reports something that doesn't keep nginx from starting. */
@@ -38,7 +38,7 @@ export function attempt<Result>(operation: () => Result): Result | FileError {
   }
 }
 
-/** Runs a file operation that nginx can't start without. `call` names it, as in `mkdir() "/tmp/x"`. */
+/** Runs a file operation, and throws a ConfigurationError if it fails. `call` describes it for the message, as in `mkdir() "/tmp/x"`. */
 export function demand<Result>(call: string, operation: () => Result): Result {
   const result = attempt(operation);
   if (result instanceof FileError) throw new ConfigurationError(`${call} failed ${systemError(result)}`);

@@ -17,7 +17,7 @@ export interface Instance {
   readonly configuration: Configuration;
   readonly logs: Logs;
   readonly workerCredentials: Credentials;
-  /** The files with the rights of the workers. */
+  /** The file system, as accessed with the worker processes' permissions. */
   readonly workerFiles: Files;
   readonly counters: { requests: number; active: number };
 }

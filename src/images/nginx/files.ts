@@ -86,7 +86,7 @@ export const defaultConf = `server {
 }
 `;
 
-/** /usr/share/nginx/html/index.html; its title is what courses look for. */
+/** /usr/share/nginx/html/index.html. Keep its title, which courses check for. */
 export const welcomePage = `<!DOCTYPE html>
 <html>
 <head>

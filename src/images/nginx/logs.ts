@@ -45,7 +45,7 @@ export function errorLine({ clock, pid }: Process, level: string, message: strin
   return `${time} [${level}] ${pid}#${pid}: ${message}\n`;
 }
 
-/** Writes to the error logs of a block whose level admits the message. */
+/** Writes a message to each of a block's error logs, unless that log's level filters it out. */
 export function logMessage(process: Process, logs: Logs, scope: Scope, level: string, message: string): void {
   const given = scope.all('error_log').map(({ args }) => args);
   for (const [name = '', least = 'error'] of given.length > 0 ? given : [[DEFAULT_ERROR_LOG]])

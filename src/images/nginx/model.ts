@@ -7,7 +7,7 @@ import type { Directive, Source } from './syntax.ts';
 import type { Upstreams } from './upstreams.ts';
 
 export interface Location {
-  /** `=`, `^~`, `~` for both kinds of patterns, `@`, or the empty string for a plain prefix. */
+  /** The location's modifier: `=`, `^~`, `~` (which also stands for `~*`), `@`, or an empty string for a plain prefix. */
   readonly modifier: string;
   readonly path: string;
   readonly pattern: Pattern | undefined;
@@ -40,21 +40,21 @@ export interface Blocks {
   readonly maps: ReadonlyMap<string, Directive>;
 }
 
-/** The cacheable result of parsing a configuration. The first process that gets far enough fills in the optional fields. */
+/** The cacheable result of parsing a configuration. The optional fields are filled in later, by the first process that computes them. */
 export interface Parsed {
   readonly source: Source;
   readonly directives: readonly Directive[];
   /** The directives that have patterns to compile. */
   readonly withPatterns: readonly Directive[];
   blocks?: Blocks;
-  /** Its variables were checked, and there was nothing to report. */
+  /** Set once the configuration's variables have been checked without any error or warning. */
   hasKnownVariables?: boolean;
 }
 
 /** The command-line options for loading the configuration. */
 export interface Origin {
   readonly path: string;
-  /** The directory of relative roots and logs. */
+  /** The directory against which relative roots and log paths are resolved. */
   readonly prefix: string;
   readonly globals: string;
   readonly cache: SourceCache<Parsed>;

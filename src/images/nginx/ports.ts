@@ -46,7 +46,7 @@ function identityOf(process: Process, { scope }: Server, directory: string, warn
   try {
     identity = { chain: crypto.certificatesFromPem(certificatePem), key: crypto.keyFromPem(keyPem) };
   } catch (error) {
-    // A certificate from outside the lab can use an algorithm that the lab doesn't have.
+    // Use a substitute certificate if this one can't be parsed. One from outside the lab may use an algorithm that the lab lacks.
     return standIn(errorMessage(error));
   }
   const [leaf] = identity.chain;

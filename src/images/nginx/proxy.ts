@@ -32,7 +32,10 @@ const DROPPED_FROM_REQUEST: readonly string[] = [
 const DROPPED_FROM_RESPONSE: readonly string[] = ['server', 'date', 'connection', 'keep-alive', 'transfer-encoding'];
 const BODY_BYTES_MAX = 64 * 1024 * 1024;
 
-/** Returns the backends of a URL, or why there are none. A name in a variable goes to the `resolver`, without search domains. */
+/**
+ * Resolves a proxy URL to its backends, or returns an error message. A host name from a variable goes to the `resolver`, without search
+ * domains.
+ */
 async function backendsOf({ instance, scope }: Exchange, { host, port }: ProxyUrl): Promise<readonly Backend[] | string> {
   const { backends, resolvers } = instance.configuration.upstreams;
   const known = backends.get(host) ?? backends.get(`${host}:${port}`);
@@ -51,7 +54,9 @@ async function backendsOf({ instance, scope }: Exchange, { host, port }: ProxyUr
   }
 }
 
-/** A URL with a path replaces the part of the URI that the location matched. One with variables replaces all of it. */
+/**
+ * Returns the path to request from the backend. A path in the URL replaces the location's prefix or, if it has variables, the whole URI.
+ */
 function pathFor({ request, uri, args, isInternal, isDetached, location }: Exchange, url: ProxyUrl, hasVariables: boolean): string {
   if (hasVariables && url.path) return url.path.replace(/^\?/, '/?');
   if (!url.path && !isInternal) return request.path;
@@ -59,12 +64,12 @@ function pathFor({ request, uri, args, isInternal, isDetached, location }: Excha
   return args ? `${path}?${args}` : path;
 }
 
-/** Returns undefined if the body is larger than `client_max_body_size`. */
+/** Reads the request body. Returns undefined if it's larger than `client_max_body_size`. */
 async function readBody({ request, scope }: Exchange): Promise<Uint8Array | undefined> {
   const limit = Math.min(sizeBytes(scope.value('client_max_body_size') ?? '1m') || Infinity, BODY_BYTES_MAX);
   const chunks: Uint8Array[] = [];
   let length = 0;
-  // The stream of a request to upgrade stays open and carries no body.
+  // Don't read the body of an upgrade request. It has none, and its stream stays open.
   for await (const chunk of header(request.headers, 'upgrade') === undefined ? request.chunks() : []) {
     chunks.push(typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
     length += chunks.at(-1)!.length;
@@ -152,7 +157,7 @@ async function send(exchange: Exchange, backend: Backend, url: ProxyUrl, request
     const tls = url.scheme === 'https' ? { insecureSkipVerify: true } : {};
     const connection = await network.dial(address, port, { ...tls, timeoutMs: timeoutOf('proxy_connect_timeout') });
     isConnected = true;
-    // The client gets an open connection, so that connecting and reading have separate timeouts.
+    // Give the client the connection that is already open, so that connecting and reading have separate timeouts.
     const client = createHttpClient({ ...network, dial: () => Promise.resolve(connection) }, clock, { address, port });
     const { signal } = exchange.request;
     signal.addEventListener('abort', () => connection.close(), { once: true });
@@ -172,7 +177,7 @@ async function send(exchange: Exchange, backend: Backend, url: ProxyUrl, request
     logError(exchange, failureText(error, isConnected), `${url.scheme}://${address}:${port}${request.path}`);
     const status = error.code === 'ETIMEDOUT' ? 504 : 502;
     values.set('upstream_status', String(status));
-    // A request that may have had an effect isn't sent twice.
+    // Don't retry a non-idempotent request on the next backend once it was sent, because it may have had an effect.
     return isConnected && ['POST', 'PATCH', 'LOCK'].includes(request.method) ? statusReply(status) : status;
   }
 }

@@ -63,7 +63,7 @@ function content(exchange: Exchange): Outcome | Promise<Reply> {
   if (block.own('stub_status').length > 0) return statusReport(exchange);
   const pass = scope.own('proxy_pass')[0] ?? block.own('proxy_pass')[0];
   if (!pass) return serveFile(exchange);
-  // This ends a configuration that proxies to itself. A proxied request takes two connections.
+  // Enforce `worker_connections`, which stops a configuration that proxies to itself. Each proxied request uses two connections.
   const connections = instance.configuration.directives.find(({ name }) => name === 'worker_connections')?.args[0] ?? '512';
   if (instance.counters.active * 2 > Math.min(Number(connections), CONNECTIONS_MAX))
     return failWith(exchange, 500, `${connections} worker_connections are not enough while connecting to upstream`);
@@ -130,7 +130,7 @@ async function withErrorPage(exchange: Exchange, reply: Reply): Promise<Reply> {
   return { ...replaced, status, headers: [...headers, ...reply.headers] };
 }
 
-/** Header names travel in lower case and are printed in their usual spelling. A name with any other capitals travels as it is written. */
+/** Lowercases a header name that has its canonical spelling, which clients restore. Any other spelling is sent as it's written. */
 const wireName = (name: string): string => (canonicalHeaderName(name.toLowerCase()) === name ? name.toLowerCase() : name);
 
 function addedHeaders(exchange: Exchange): HeaderPairs {

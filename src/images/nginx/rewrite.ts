@@ -9,7 +9,10 @@ import { contentTypeOf } from './static-files.ts';
 import type { Directive } from './syntax.ts';
 import { interpolate } from './variables.ts';
 
-/** A reply ends the request. `last` and `break` end the script, and only `last` searches for a location again. */
+/**
+ * The result of a rewrite directive. A reply ends the request. `last` and `break` stop the directives, and `last` also picks a location
+ * again.
+ */
 type Result = Reply | 'last' | 'break' | undefined;
 
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308];
@@ -47,7 +50,7 @@ function rewrite(exchange: Exchange, [source = '', replacement = '', flag]: read
   return flag as Result;
 }
 
-/** Runs the script of a server or location. `isDetached` is set afterward if it changed the URI. */
+/** Runs the rewrite directives of a server or location. If they change the URI, `exchange.isDetached` is set afterward. */
 export function runScript(exchange: Exchange, scope: Scope): Result {
   for (const directive of scope.directives) {
     const { name, args } = directive;

@@ -10,7 +10,7 @@ function wildcardRank(name: string, host: string): number {
   return name.endsWith('.*') && host.startsWith(name.slice(0, -1)) ? name.length : 0;
 }
 
-/** Prefers an exact name, then a wildcard, then the first pattern, then the default server. */
+/** Chooses the server for a host: an exact name, then a wildcard, then the first regular expression, then the default server. */
 export function findServer({ patterns }: Configuration, port: Port, host: string, groups: Pick<Exchange, 'captures' | 'values'>): Server {
   const exact = port.servers.find(({ names }) => names.includes(host));
   if (exact) return exact;
@@ -23,7 +23,9 @@ export function findServer({ patterns }: Configuration, port: Port, host: string
   return best ?? port.defaultServer ?? port.servers[0]!;
 }
 
-/** Prefers an exact match, then the longest prefix if it has `^~`, then the first pattern, then the longest prefix. */
+/**
+ * Chooses the location for a URI: an exact match, then the longest prefix if it has `^~`, then the first regex, then the longest prefix.
+ */
 export function findLocation(exchange: Exchange, locations: readonly Location[]): Location | undefined {
   const { uri } = exchange;
   let [prefix, withSlash]: (Location | undefined)[] = [];

@@ -5,7 +5,7 @@ const NONE: readonly Directive[] = [];
 
 export class Scope {
   readonly directives: readonly Directive[];
-  /** The blocks of `if` and `limit_except` in this one. */
+  /** The `if` and `limit_except` blocks directly inside this block. */
   readonly branches = new Map<Directive, Scope>();
   private readonly byName = new Map<string, Directive[]>();
 
@@ -21,7 +21,7 @@ export class Scope {
     }
   }
 
-  /** Returns the directives of this block itself. */
+  /** Returns the directives with this name that are set in this block itself, without inherited ones. */
   own(name: string): readonly Directive[] {
     return this.byName.get(name) ?? NONE;
   }
@@ -31,7 +31,7 @@ export class Scope {
     return this.byName.has(name) || this.byName.has(other) ? this : this.parent?.nearest(name, other);
   }
 
-  /** Returns the directives of the nearest block that has any. */
+  /** Returns the directives with this name from the nearest block that sets any. */
   all(name: string): readonly Directive[] {
     return this.byName.get(name) ?? this.parent?.all(name) ?? NONE;
   }

@@ -85,7 +85,7 @@ async function bind({ process, configuration }: Instance, handlerOf: (port: Port
 const idle: Program = () => new Promise(() => undefined);
 const worker: Program = (process) => process.exec(idle, { name: 'nginx', argv: [], title: 'nginx: worker process' });
 
-/** Returns the system call with which a worker of a root master fails to change its user. */
+/** If a root master lacks the capability to switch its workers' user or group, returns the system call that fails. */
 function deniedCall({ credentials }: Process, { uid, gid }: Credentials): string | undefined {
   if (credentials.uid !== 0) return undefined;
   if (gid !== credentials.gid && !isCapable(credentials, 'SETGID')) return `setgid(${gid})`;

@@ -3,7 +3,9 @@ import { FileError } from '#host';
 import { attempt, type Warn } from './errors.ts';
 import type { SourceFiles } from './syntax.ts';
 
-/** Returns the result of `parse`, or the last one if the key and everything that it read are unchanged. Its warnings are repeated. */
+/**
+ * Returns the cached result of `parse` if the key and all files that it read are unchanged, and repeats its warnings. Otherwise it parses.
+ */
 export type SourceCache<T> = (key: string, files: SourceFiles, warn: Warn, parse: (files: SourceFiles, warn: Warn) => T) => T;
 
 type Read = (files: SourceFiles) => string;

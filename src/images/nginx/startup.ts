@@ -54,13 +54,13 @@ export function createTemporaryPaths(
   }
 }
 
-/** Returns the path of the pid file. /var/run is a link to /run in the real image, so a volume on either one holds the file. */
+/** Returns the pid file's path under both /run and /var/run. They're linked in the real image, so a volume may be mounted on either. */
 function pidPaths({ main, prefix }: Configuration): readonly [string, string] {
   const path = pathIn(prefix, main.value('pid') ?? '/run/nginx.pid');
   return [path, path.startsWith('/run/') ? `/var${path}` : path.replace(/^\/var\/run\//, '/run/')];
 }
 
-/** Writes the pid file. A test of the configuration only opens it. Throws ConfigurationError. */
+/** Writes the pid file. With `isTest`, as for `nginx -t`, it only checks that the file can be opened. Throws ConfigurationError. */
 export function writePidFile({ files, pid }: Process, configuration: Configuration, isTest: boolean): void {
   const [path, alias] = pidPaths(configuration);
   const write = (target: string): void => (isTest ? files.append(target, '') : files.write(target, `${pid}\n`));

@@ -9,7 +9,7 @@ export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
   readonly block: readonly Directive[] | undefined;
-  /** The end of a message about it, such as `in /etc/nginx/nginx.conf:3`. */
+  /** The directive's location for error messages, such as `in /etc/nginx/nginx.conf:3`. */
   readonly place: string;
 }
 
@@ -25,7 +25,7 @@ export type SourceFiles = Pick<Files, 'readText' | 'list'>;
 
 interface Statement {
   readonly parts: readonly string[];
-  /** `;`, `{`, `}`, or the empty string at the end of the text. */
+  /** The token that ended the statement: `;`, `{`, `}`, or an empty string at the end of the text. */
   readonly end: string;
   readonly place: string;
 }

@@ -11,7 +11,7 @@ export interface Backend {
   readonly isBackup: boolean;
   readonly maxFails: number;
   readonly failTimeoutMs: number;
-  /** The running sum of smooth weighted round-robin. */
+  /** The backend's current weight in nginx's smooth weighted round-robin. */
   credit: number;
   fails: number;
   failedAtMs: number;
@@ -35,7 +35,7 @@ export interface ProxyUrl {
 
 export const isPort = (text: string): boolean => /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= 65_535;
 
-/** Returns undefined for a scheme other than http and https. */
+/** Parses a `proxy_pass` URL. Returns undefined for a scheme other than http and https. */
 export function parseProxyUrl(url: string): ProxyUrl | undefined {
   const [, given, authority = '', path = ''] = /^(https?):\/\/([^/?]*)(.*)$/is.exec(url) ?? [];
   if (!given) return undefined;
@@ -44,7 +44,7 @@ export function parseProxyUrl(url: string): ProxyUrl | undefined {
   return { scheme, authority, host: host.toLowerCase(), port, path };
 }
 
-/** Returns no address for a host that doesn't resolve. */
+/** Resolves a host name. Returns an empty list if that fails. */
 export async function addressesOf(process: Process, host: string): Promise<readonly string[]> {
   try {
     return host === '' ? [] : await lookUp(process, host);

@@ -109,7 +109,7 @@ export function checkVariables(directives: readonly Directive[], patterns: Reado
 }
 
 function mapped(exchange: Exchange, name: string, { args, block = [] }: Directive): string {
-  // A map that refers to itself finds this value instead of recursing.
+  // Set an empty value first, so that a map that refers to itself doesn't recurse forever.
   exchange.values.set(name, '');
   const key = interpolate(exchange, args[0]!);
   const { patterns } = exchange.instance.configuration;

@@ -31,7 +31,7 @@ function handler(process: Process, settings: Settings, hasFailed: () => boolean)
   };
 }
 
-/** Resolves only if the application exits on its own. */
+/** Runs the application's timeline: startup, then any configured failure. Resolves to an exit code only if it exits on its own. */
 async function live(process: Process, settings: Settings): Promise<number> {
   const { clock } = process;
   const cpuMillis = Number.parseInt(settings.cpu);
@@ -62,7 +62,7 @@ async function live(process: Process, settings: Settings): Promise<number> {
   return new Promise(() => undefined);
 }
 
-/** Exits with 2 if the pod overrides a setting with an invalid value, or with 1 if a required variable or file is missing. */
+/** The application. It exits with 2 if the pod gives a setting an invalid value, or with 1 if a required variable or file is missing. */
 export const application: Program = async (process) => {
   const settings = settingsOf(process.env);
   const problems = problemsOf(settings);

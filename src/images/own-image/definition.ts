@@ -16,7 +16,7 @@ const between = (least: number, most: number): Form => [
 const TEXT: Form = ['text', () => true];
 const DURATION: Form = ['a duration such as 20s', (value) => (tryParseDuration(value) ?? -1) >= 0];
 
-/** Every key, with its default and its form. */
+/** The ConfigMap's keys, each with its default and its validation rule. */
 const KEYS = {
   tag: ['latest', TEXT],
   port: ['8080', between(1, 65_535)],
@@ -47,7 +47,7 @@ export const problemsOf = (definition: ImageDefinition): string =>
     })
     .join('; ');
 
-/** The environment of the image. */
+/** Converts a definition to the image's environment variables. */
 export const variablesOf = (definition: ImageDefinition): Record<string, string> =>
   Object.fromEntries(Object.entries(definition).map(([key, value]) => [variableOf(key), value]));
 

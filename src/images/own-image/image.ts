@@ -1,11 +1,11 @@
-/** The files that all images of lab.local have. */
+/** The base image for the user-defined images in the registry lab.local, which all have the same files. */
 import { repositoryOf, type ImageReference } from '#containerd/oci';
 import type { CatalogImage } from '../catalog/catalog-image.ts';
 import { userland } from '../base/userland.ts';
 import { application } from './application.ts';
 import { definedRelease, REGISTRY } from './release.ts';
 
-/** An own image without its definition; undefined for other registries. */
+/** Returns the base image for a reference to lab.local, or undefined for another registry. Its definition is applied during the pull. */
 export function ownImage(reference: ImageReference): CatalogImage | undefined {
   const { registry, tag = 'latest', digest } = reference;
   if (registry !== REGISTRY) return undefined;

@@ -1,4 +1,4 @@
-/** All images of lab.local have the same files. Their configuration is the definition that the kubelet sends with a pull. */
+/** Applies a user's image definition, which the kubelet sends with each pull from lab.local, to that registry's base image. */
 import type { ImageDefinition, Release } from '#containerd/oci';
 import { RpcError } from '#host';
 import { problemsOf, variablesOf } from './definition.ts';

@@ -15,7 +15,7 @@ interface Options {
   readonly args: readonly string[];
 }
 
-/** Options about TLS, the protocol's version and the format of replies are accepted and change nothing. */
+/** redis-cli's options. Those about TLS, the protocol version and the reply format are accepted, but have no effect. */
 const SPEC: OptionSpec = {
   flags: 'cevx2346',
   values: 'hpsarnuitdD',
@@ -25,7 +25,7 @@ const SPEC: OptionSpec = {
   stopAtOperand: true,
 };
 
-/** Throws UsageError. */
+/** Reads the connection and output options from the command line. Throws UsageError. */
 function readCliOptions({ env, stdout }: Process, given: GivenOptions): Options {
   const uri = given.value('u');
   const parts = uri === undefined ? [] : /^(?:redis|valkey)s?:\/\/(?:(?:[^:@]*:)?([^@]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d*))?$/.exec(uri);
@@ -90,7 +90,7 @@ async function command(process: Process, client: RedisClient, args: readonly str
   return !isError(reply);
 }
 
-/** Lines of standard input, one command each; on a terminal with a prompt. */
+/** Runs each line of standard input as a command, with a prompt on a terminal. */
 async function lines(process: Process, client: RedisClient, { host, port, isRaw }: Options): Promise<number> {
   for await (const line of promptedLines(process, () => `${host}:${port}> `)) {
     const args = parseInlineCommand(line?.replace(/\r$/, '') ?? 'quit');

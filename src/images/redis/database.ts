@@ -10,7 +10,7 @@ export type Value =
 
 type ValueOf<T extends Value['type']> = Extract<Value, { readonly type: T }>;
 
-/** A failure whose text is the reply, `ERR …` or `WRONGTYPE …`. */
+/** An error whose message is sent as the command's reply, such as `ERR …` or `WRONGTYPE …`. */
 export class CommandError extends Error {}
 
 /** How many numbered databases a server has. */
@@ -19,7 +19,7 @@ export const DATABASE_COUNT = 16;
 /** One numbered database of a server. */
 export interface Database {
   readonly index: number;
-  /** The server's database of another number. */
+  /** Returns the server's database with this number. */
   select(index: number): Database;
   /** All of the server's databases that have been used, by number. */
   all(): Database[];
@@ -63,7 +63,7 @@ function sizeOf(value: Value): number {
 
 interface DumpedKey {
   readonly key: string;
-  /** The number of its database; missing for 0. */
+  /** The number of the key's database. It's omitted for database 0. */
   readonly db?: number;
   readonly type: Value['type'];
   readonly value: unknown;

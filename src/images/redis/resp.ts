@@ -1,11 +1,11 @@
 /** An encoder and a streaming parser for Redis's RESP2 protocol. Values are UTF-8 text here, not arbitrary bytes. */
 import { concatBytes } from '#stdlib';
 
-/** `+OK` and the like. */
+/** A RESP simple string, such as `+OK`. */
 export interface SimpleReply {
   readonly simple: string;
 }
-/** `-ERR …`. */
+/** A RESP error, such as `-ERR unknown command`. */
 export interface ErrorReply {
   readonly error: string;
 }
@@ -53,7 +53,7 @@ export interface RespReader {
   next(): Reply | undefined;
 }
 
-/** With `inline`, a line that isn't RESP is parsed as an inline command. */
+/** Creates a RESP parser. With `inline`, a line that isn't RESP is parsed as an inline command. */
 export function respReader(options: { readonly inline: boolean }): RespReader {
   let buffer = new Uint8Array(0);
   const decoder = new TextDecoder();

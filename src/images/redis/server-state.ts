@@ -22,7 +22,7 @@ export interface ServerState {
   commandsProcessed: number;
   lastSaveMs: number;
   changesSinceSave: number;
-  /** Address and port of the server this one follows. */
+  /** The master that this server replicates from, or undefined if it's a master itself. */
   master: { readonly host: string; readonly port: number; isLinkUp: boolean } | undefined;
   /** Writes dump.rdb, and lets file system errors propagate. */
   save(): void;

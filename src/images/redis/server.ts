@@ -14,14 +14,14 @@ import { createSession, execute, isFailure } from './session.ts';
 
 type Log = (mark: 'C' | 'M' | 'S' | 'signal-handler', text: string) => Promise<void>;
 
-/** 21 Nov 2026 10:50:10.123. */
+/** Formats a time for Redis's log: `21 Nov 2026 10:50:10.123`. */
 const logTime = (wallMs: number): string =>
   `${new Date(wallMs).toUTCString().slice(5, 25)}.${new Date(wallMs).toISOString().slice(20, 23)}`;
 
 /** Reads the file that the first argument names, if any, and then the options. Throws SettingError, or an Error for a missing file. */
 function configurationOf({ argv, cwd, files }: Process): Configuration {
   const [file, ...options] = argv;
-  // Redis appends the options to the file after a line break, and that shows in the line numbers of its errors.
+  // Start with an empty line. Redis puts a line break before the command-line options, which shifts the line numbers in its errors.
   if (file === undefined || file.startsWith('--')) return readConfiguration(['', ...linesOfArguments(argv)]);
   const path = file.startsWith('/') ? file : `${cwd}/${file}`;
   if (files.stat(path)?.kind !== 'file') throw new Error(`Fatal error, can't open config file '${path}': No such file or directory`);
@@ -120,7 +120,7 @@ async function run(process: Process, server: ServerState, persistence: Persisten
   const loaded = persistence.load((words) => {
     execute(context, words, () => undefined);
   });
-  // Redis keeps its data in memory, so starting again after a resume would lose what it hasn't saved.
+  // Save the in-memory data with lab snapshots, or a resumed cluster would lose whatever Redis hasn't written to disk.
   const kept = process.checkpoint.keep(`redis/${server.config.get('port')}`, () => ({
     data: server.db.dump(),
     config: [...server.config],

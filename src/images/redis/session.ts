@@ -13,7 +13,7 @@ export interface SessionParts {
   readonly onWrite: (words: readonly string[]) => void;
 }
 
-/** `run` returns undefined if there's no reply left to send. */
+/** One client's session. `run` returns a command's reply, or undefined if there is nothing more to send. */
 export interface Session {
   run(words: readonly string[]): Reply | undefined;
   /** Cleans up after the client disconnects. */
@@ -28,7 +28,7 @@ const unknownCommand = (name: string, args: readonly string[]): Reply => ({
   error: `ERR unknown command '${name}', with args beginning with: ${args.map((arg) => `'${arg}' `).join('')}`,
 });
 
-/** The error for a command that the table lacks, or that has too few or too many words. */
+/** Returns the error reply for an unknown command or a wrong number of arguments, or undefined if there is none. */
 function findMistake([name = '', ...args]: readonly string[]): Reply | undefined {
   const lower = name.toLowerCase();
   if (!Object.hasOwn(commands, lower)) return unknownCommand(name, args);
@@ -166,7 +166,7 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
     },
     shutdown: (args) => findShutdownMistake(args) ?? void server.shutDown(),
   };
-  /** EXEC and DISCARD; every other command waits in the queue. */
+  /** Handles a command after MULTI. EXEC and DISCARD end the transaction, and any other command is queued. */
   const inTransaction = (name: string, words: readonly string[]): Reply => {
     const queued = queue!;
     if (name === 'exec') {

@@ -46,7 +46,7 @@ const VALKEY_NAMES = [
   'primaryuser',
 ];
 
-/** Modules such as RediSearch add their own settings. */
+/** Matches the settings that modules such as RediSearch add. */
 const MODULE_SETTING = /\.|^(search|ts|bf|cf|vset)-/;
 
 /** Returns whether a real Redis would accept this directive. */

@@ -1,6 +1,6 @@
 /**
- * Decides which commands a well-known image has. The table lists its own programs. Where a volume or an installer could have added one,
- * the lab can't know, and it trusts the manifest.
+ * Decides whether a well-known image has a command, based on the table in ../facts. If a volume or an installer could have added the
+ * command, the lab can't know, so it trusts the manifest.
  */
 import { cleanPath, isWithin, type Process } from '#host';
 import { baseName, resolvePath } from '#shell';
@@ -14,7 +14,7 @@ const SYSTEM_COMMANDS = `addgroup adduser ar arch bzip2 c_rehash cc chpasswd chr
   ssh-keyscan su-exec taskset tini tput unshare unzip update-alternatives update-ca-certificates useradd usermod usleep xz yum zip
   grpc_health_probe grpc-health-probe simulated-server`;
 
-/** A script can call programs that the table doesn't know after it installs, builds or downloads something, or loads a library. */
+/** Matches a script that installs, builds, downloads or sources something, after which it may call programs that the image doesn't list. */
 const INSTALLATION =
   /\b(apt|apt-get|apk|yum|dnf|microdnf|pip[\d.]*|npm|npx|yarn|corepack|gem|bundle|composer|pecl|venv|make|gcc|git|tar|unzip|chmod|source)\s|\bgo (install|build|get)\b|(^|\s)\.\s+["$/]|(curl|wget)\s[^\n]{0,300}\|\s*(ba)?sh\b/;
 
@@ -31,7 +31,7 @@ export function binariesOf({ entrypoint = [], cmd = [], binaries, serverArgument
 /** Returns whether an image lacks one of the tools that the lab's shell has. */
 export const lacksTool = (facts: ImageFacts, path: string): boolean => splitNames(facts.lacks).includes(baseName(path));
 
-/** Returns whether the table names a program for an image. Releases move their programs, so the directory doesn't count. */
+/** Whether the image's facts list a program. Only the name is compared, because programs move between directories across releases. */
 export const isListed = (facts: ImageFacts, command: string): boolean => binariesOf(facts).map(baseName).includes(baseName(command));
 
 /** Returns the directories whose real content the lab doesn't know. */
@@ -40,13 +40,13 @@ const unknownDirectories = (facts: ImageFacts, hints: PodHints | undefined): str
   ...(hints?.volumePaths ?? []),
 ];
 
-/** Returns whether a missing file could be there on a real cluster, for example because a stand-in only pretended to create it. */
+/** Whether a missing file could exist on a real cluster, because it's in a directory whose real content the lab doesn't know. */
 export const mayExist = (facts: ImageFacts, hints: PodHints | undefined, path: string): boolean =>
   unknownDirectories(facts, hints).some((directory) => isWithin(path, cleanPath(directory)));
 
 /** Returns whether the real image would find a command that no file in the container provides. */
 export function hasCommand(facts: ImageFacts, hints: PodHints | undefined, place: Pick<Process, 'cwd' | 'env'>, command: string): boolean {
-  // Interpreters and their tools have versioned names as well, such as pip3.12.
+  // Strip the version from names such as pip3.12, under which interpreters and their tools are also installed.
   const name = baseName(command).replace(/^(python|pip|pydoc|idle)[23](\.\d+)?$/, '$1');
   if (isListed(facts, command) || isListed(facts, name) || splitNames(SYSTEM_COMMANDS).includes(name)) return true;
   if (command.includes('/')) return mayExist(facts, hints, resolvePath(place.cwd, command));

@@ -1,4 +1,7 @@
-/** One traced call from a stand-in to a service. Each call opens a new connection, so that Services balance the calls. */
+/**
+ * Makes one traced call from a generic application server to a service that it depends on. Each call opens a new connection, so that
+ * Services balance the calls.
+ */
 import {
   queryServer,
   candidatesOf,
@@ -24,30 +27,34 @@ export interface Outcome {
   readonly calls?: readonly Outcome[];
 }
 
-/** The context that's propagated between stand-ins. */
+/** The context that is passed along a chain of calls between generic application servers. */
 export interface Chain {
   readonly traceparent: string | undefined;
   /** The applications that the request has passed through. */
   readonly via: readonly string[];
-  /** How many more calls it may cause. */
+  /** How many more downstream calls the request may cause. */
   readonly budget: number;
 }
 
-/** `via` and `budget` carry the Chain. `reaches` is a response header that lists the application and its transitive dependencies. */
+/**
+ * The request headers that carry a `Chain`, and the response header `reaches`, which lists an application and its transitive dependencies.
+ */
 export const HEADERS = { via: 'x-stand-in-via', budget: 'x-stand-in-budget', reaches: 'x-stand-in-reaches' } as const;
 
-/** A service, and what calls have found out about it. */
+/** A service that the application depends on, and what earlier calls have learned about it. */
 export interface Dependency {
   readonly named: NamedService;
   port: number;
-  /** Undefined until its name has resolved once. */
+  /** The cached DNS result, or undefined until the name has resolved once. */
   resolved?: { readonly addresses: readonly string[]; untilMs: number };
-  /** Empty unless a stand-in has answered. */
+  /** The applications that this service depends on, directly or not. It's empty unless the service is one of the lab's generic servers. */
   reaches: readonly string[];
   hasAnswered: boolean;
-  /** Something else may be listening on a database's port, so calls alternate between its protocol and HTTP until one works. */
+  /**
+   * Whether the next call uses HTTP. Something else may listen on a database's port, so calls alternate with its protocol until one works.
+   */
   triesHttp?: boolean;
-  /** The database responded to the last call, and it refused the login. */
+  /** Whether the database responded to the last call, but refused the login. */
   isDenied?: boolean;
   last?: Outcome;
 }
@@ -58,7 +65,7 @@ const TIMEOUT_MS = 2_500;
 const TIMEOUT_STEP_MS = 400;
 const HTTP_PORT = 80;
 
-/** The port that the real program would have built in, from the Service's SRV record. */
+/** Looks up a Service's port in its SRV record, for a host without a port. The real program would have that port built in. */
 async function portOfService(process: Process, host: string): Promise<number> {
   const configuration = readResolverConfiguration(process.files);
   for (const server of configuration.servers.slice(0, 1))

@@ -16,13 +16,13 @@ import { isPrompt, prompt } from './interpreters.ts';
 import { refusedPort } from './ports.ts';
 import { serve, type Original } from './server.ts';
 
-/** The entry point of a stand-in's image. */
+/** The entrypoint of every generic replacement image. */
 export const SERVER_PATH = '/simulated-server';
 
 /** Programs that exec the command in their arguments. */
 const WRAPPER = /^(simulated-server|tini|dumb-init|jenkins\.sh)$|entrypoint/;
 const INIT = /^(tini|dumb-init)$/;
-/** As a container's first argument, these are subcommands of the image's program, not the shell tools with the same names. */
+/** Words that, as a container's first argument, are subcommands of the image's program rather than the shell tools with the same names. */
 const VERB = /^(sync|watch|test|join|host|route|install|mount|top|diff|httpd)$/;
 const PREPARATION = /\b(migrat\w*|install|ci|build|init|setup|wait|collectstatic|seed|update|upgrade|version|envsubst|chown)\b/;
 
@@ -39,7 +39,9 @@ function isPreparation({ name, argv, pid }: Process, { software }: Original, { c
   return sign !== undefined && !lastLine.includes(sign);
 }
 
-/** Runs a wrapper's command if the image has it. */
+/**
+ * If the process is a wrapper such as `tini` or an entrypoint script, runs the command in its arguments, provided that the image has it.
+ */
 function wrapped(process: Process, programs: Image['programs']): Promise<number> | undefined {
   const [word, ...argv] = process.argv.slice(process.argv[0] === '--' ? 1 : 0);
   if (!WRAPPER.test(process.name) || !word || VERB.test(word)) return undefined;
@@ -50,7 +52,7 @@ function wrapped(process: Process, programs: Image['programs']): Promise<number>
   return isScript ? process.exec(commandOf(programs, 'bash')!, { name: 'bash', argv: [word, ...argv] }) : undefined;
 }
 
-/** Does what the init program or the entrypoint script of a well-known image does with a command that isn't one of the lab's tools. */
+/** Imitates a well-known image's init program or entrypoint script, for a command that isn't one of the lab's tools. */
 function launch(process: Process, original: Original, facts: ImageFacts, programs: () => Image['programs']): Promise<number> | undefined {
   const { name, files, cwd } = process;
   const words = INIT.test(name) ? process.argv.slice(process.argv.indexOf('--') + 1) : process.argv;
@@ -86,7 +88,7 @@ export const unknownCommand =
     const { name, files, stderr } = process;
     if (/^grpc.health.probe/.test(name)) return grpcHealthProbe(process);
     const { facts, software } = original;
-    // The default command of a database starts the lab's version of it, even if the lab has a tool of that name.
+    // If this is a database image's default command, start the simulated database, even if the lab also has a tool of that name.
     const isDefault = software !== undefined && WRAPPER.test(name) && process.argv.join(' ') === facts?.cmd?.join(' ');
     const given = isDefault ? undefined : (wrapped(process, programs()) ?? (facts && launch(process, original, facts, programs)));
     if (given) return given;

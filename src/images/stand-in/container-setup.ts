@@ -1,4 +1,4 @@
-/** A stand-in adapts each of its containers: it mounts the hints, and it supplies the commands that the manifest names. */
+/** Prepares a container of a generic image: it mounts a file with facts about the pod (the "hints"), and supplies missing commands. */
 import type { ContainerSetup, Image } from '#containerd/oci';
 import type { Program } from '#host';
 import { mistakeWarning } from '#releases';
@@ -27,14 +27,14 @@ export const containerSetup =
         const isNamed = isMain || mentions(hints?.checks ?? '', command);
         // A file that a ConfigMap should have supplied is a mistake in the manifest, so it stays missing.
         if (!fallback || !isNamed || isOfConfigMap(hints, command)) return undefined;
-        // The runtime doesn't split `command: ["npm start"]`, and no image has a program with such a name.
+        // A command with spaces, as in `command: ["npm start"]`, fails on a real cluster, because the runtime doesn't split it.
         if (!facts && /\s/.test(command)) {
           const warning = `Warning: ${mistakeWarning(`the command "${command}" has to be a list of separate words`)}\n`;
           return toleratesMistakes ? (process) => process.stderr.write(warning).then(() => fallback(process)) : undefined;
         }
         const tool = command.includes('bin/') ? commandOf(programs, baseName(command)) : undefined;
         if (tool || !facts || hasCommand(facts, hints, { cwd, env }, command)) return tool ?? fallback;
-        // The container's own command may install what a probe or a hook runs.
+        // Allow a missing probe or hook command if the container's main command may have installed it.
         return !isMain && mayAddFiles(facts, hints, cwd, hints?.command ?? '') ? fallback : undefined;
       },
     };

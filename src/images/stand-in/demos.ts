@@ -1,8 +1,8 @@
 /** Well-known demo applications, whose images have their port and the names of their services built in. */
 
 /**
- * By repository pattern, then by component: its port (0 for none) and the services that it calls. A `VARIABLE=` prefix names the variable
- * that overrides that service.
+ * The demo applications, by repository pattern and then by component. Each entry has the component's port (0 for none), then the services
+ * that it calls. A `VARIABLE=` prefix names the variable that overrides a service's address.
  */
 const DEMOS: readonly (readonly [RegExp, Readonly<Record<string, string>>])[] = [
   [

@@ -1,16 +1,16 @@
-/** Calls a stand-in's dependencies in rounds, with limits on cycles, fan-out and request rate. */
+/** Calls the services that a generic application server depends on, with limits on cycles, fan-out and request rate. */
 import { hashText, type Process } from '#host';
 import { call, type Chain, type Dependency, type Outcome } from './call.ts';
 import type { NamedService } from './named-services.ts';
 
-/** Calls that one request may cause in a whole application. */
+/** The most calls that one request may cause across all services of an application. */
 export const CALLS_PER_REQUEST_MAX = 128;
 const DEPTH_MAX = 6;
 const ROUNDS_PER_SECOND_MAX = 10;
 const REACHES_MAX = 32;
 /** A service that hasn't been called for this long gets a background call. */
 const QUIET_MS = 9_000;
-/** A name that has never resolved is not looked up for each request. */
+/** The wait before a name that has never resolved is looked up again, so that it isn't looked up for each request. */
 const UNKNOWN_NAME_MS = 4_000;
 /** A flapping service logs at most one failure and one recovery in this time. */
 const LOG_PAUSE_MS = 10_000;
@@ -32,7 +32,7 @@ export interface Dependencies {
 
 type Watched = Dependency & { calledMs: number; complainedMs: number; loggedOk?: boolean };
 
-/** An application's ID is a hash of its image and service hosts, so its replicas share it. */
+/** Creates an application's dependency tracker. Its ID is a hash of the image and the service hosts, so all replicas share it. */
 export function createDependencies(
   process: Process,
   image: string,

@@ -1,4 +1,7 @@
-/** An image lacks the programs of its software's other versions, as `mongo:7` lacks `mongo`. A cluster that tolerates mistakes keeps them. */
+/**
+ * Handles "foreign" programs: those that only other versions of an image have, such as `mongo` in `mongo:7`. They're missing, except in a
+ * cluster that tolerates mistakes, where they print a warning.
+ */
 import type { Executables } from '#containerd/oci';
 import type { Program } from '#host';
 import { mistakeWarning } from '#releases';
@@ -12,13 +15,13 @@ export const foreignProgramWarning = (facts: ImageFacts | undefined, command: st
     ? `Warning: ${mistakeWarning(`this version of the image has no program "${baseName(command)}"`)}\n`
     : undefined;
 
-/** Returns the facts without the foreign programs among the image's own. */
+/** Returns an image's facts, with the programs that this version lacks removed from `binaries`. */
 export function withoutForeignBinaries(facts: ImageFacts): ImageFacts {
   const own = splitNames(facts.binaries).filter((name) => !foreignProgramWarning(facts, name));
   return { ...facts, binaries: own.join(' ') };
 }
 
-/** Removes the foreign programs from a database's tools, or makes them print a warning. */
+/** Removes the database tools that this version lacks or, with `toleratesMistakes`, makes them print a warning. */
 export function toolsOfVersion(tools: Executables, facts: ImageFacts | undefined, toleratesMistakes: boolean): Executables {
   const kept: Record<string, Program> = {};
   for (const [path, tool] of Object.entries(tools)) {

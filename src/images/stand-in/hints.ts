@@ -1,12 +1,14 @@
-/** A stand-in reads the facts about its pod from a mounted file, and from the ConfigMaps that this file points to. */
+/**
+ * Reads the "hints": facts about the pod, such as its ports, that a generic application server gets from a mounted file and its ConfigMaps.
+ */
 import { FileError, type Files } from '#host';
 import { baseName } from '#shell';
 import type { PodHints } from './pod-hints.ts';
 
-/** Where the hints are, as JSON. */
+/** The path of the mounted JSON file with the facts about the pod. */
 export const HINTS_PATH = '/etc/stand-in.json';
 
-/** Set for the container's own command and what that starts; probes, hooks and `kubectl exec` lack it. */
+/** An environment variable that marks the container's main command and its children. Probes, hooks and `kubectl exec` don't have it. */
 export const MAIN_VARIABLE = 'STAND_IN';
 
 /** The hints from the pod's spec, and the memory limit (0 means none). */
@@ -15,11 +17,11 @@ export type Hints = PodHints & { readonly memoryLimitBytes: number };
 const FILES_MAX = 32;
 const FILE_CHARACTERS_MAX = 32_768;
 
-/** Returns defaults for a container that wasn't created by a kubelet. */
+/** Reads the facts about the pod, or returns defaults for a container that wasn't created by a kubelet. */
 export function readHints(files: Files): Hints {
   const lists = { ports: [], tlsPorts: [], neighbourPorts: [], configPaths: [], volumePaths: [], mountPaths: [] };
   const none = { ...lists, name: '', command: '', checks: '', vitalChecks: '', isAlone: true, isOneShot: false, memoryLimitBytes: 0 };
-  // A stored container may have hints from a release that knew fewer of them.
+  // Merge with the defaults, because a container stored by an earlier release may lack newer fields.
   return files.stat(HINTS_PATH) ? { ...none, ...(JSON.parse(files.readText(HINTS_PATH)) as Partial<Hints>) } : none;
 }
 

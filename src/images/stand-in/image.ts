@@ -25,7 +25,7 @@ import { isNearMiss } from './near-miss.ts';
 import { copyingOwnFiles } from './own-files.ts';
 import { knownVersions } from '../catalog/official-versions.ts';
 
-/** Plain OS images have no application, so a missing command is a real error. */
+/** Matches plain OS images. They have no application, so a missing command is a real error. */
 const BARE_SYSTEM = /^library\/(\w+linux|bash|centos|cirros|fedora|mageia|opensuse|photon)$/;
 
 /** The version of the software that a tag stands for. */
@@ -45,7 +45,7 @@ function isPublished(reference: ImageReference): boolean {
     : isRegistry(registry) && !NONEXISTENT_NAME.test(path) && !isNearMiss(repositoryOf(reference));
 }
 
-/** Returns a file for each program of a well-known image that the lab doesn't simulate. A copy of it runs in any other stand-in. */
+/** Returns a placeholder executable for each of an image's programs that the lab doesn't simulate. Each one runs the generic server. */
 function binaryFiles(facts: ImageFacts, simulated: readonly string[]): Record<string, ImageFile> {
   const paths = binariesOf(facts)
     .filter((command) => !['sh', 'bash', ...simulated.map(baseName)].includes(baseName(command)))
@@ -61,7 +61,7 @@ function withoutLackingTools(programs: CatalogImage['programs'], facts: ImageFac
   return () => (kept ??= Object.fromEntries(Object.entries(executablesOf(programs)).filter(isKept)));
 }
 
-/** Returns undefined if the repository doesn't exist. */
+/** Builds the generic replacement for an image that isn't in the catalog. Returns undefined if the repository doesn't exist. */
 export function standInImage(reference: ImageReference, toleratesMistakes = false): CatalogImage | undefined {
   if (!isPublished(reference)) return undefined;
   const { registry, path, digest } = reference;
@@ -73,7 +73,7 @@ export function standInImage(reference: ImageReference, toleratesMistakes = fals
   const row = imageFactsOf(`${repository}:${tag}`);
   const facts = row && !toleratesMistakes ? withoutForeignBinaries(row) : row;
   const ports = facts ? facts.ports : knownPorts(onHub || repository);
-  // An interpreter's image starts its shell, and without a terminal ends at once.
+  // An image that is known to have no ports is an interpreter. It starts a shell, which exits at once without a terminal.
   const isInterpreter = knownPorts(onHub)?.length === 0;
   const version = versionOf(tag, versions);
   const database = softwareOf(repository, version, facts);
@@ -91,7 +91,7 @@ export function standInImage(reference: ImageReference, toleratesMistakes = fals
       [SERVER_PATH]: application,
       '/usr/bin/grpc_health_probe': grpcHealthProbe,
       ...Object.fromEntries(copying),
-      // The replicated MySQL tutorial serves backups with ncat. The lab's MySQL makes no backups, so a stand-in runs instead.
+      // The replicated MySQL tutorial serves backups with ncat. The lab's MySQL makes none, so the generic server runs in ncat's place.
       ...(path.endsWith('/xtrabackup') && { '/usr/bin/ncat': application }),
       ...simulated,
     },

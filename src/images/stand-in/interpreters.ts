@@ -60,7 +60,7 @@ function scriptOf({ name, argv, cwd }: Process): Script | undefined {
   return [first, `${name}: can't open file '${resolvePath(cwd, first)}': [Errno 2] No such file or directory`, 2];
 }
 
-/** Returns the script of a command line if it's certain to be missing. These images hold no application. */
+/** Returns the script that a command line runs if it's certain to be missing, because interpreter images contain no application. */
 function missingScript(process: Process, facts: ImageFacts): Script | undefined {
   const { files, cwd, name, pid } = process;
   const script = scriptOf(process);
@@ -79,7 +79,7 @@ export const isPrompt = ({ argv, env, files, name, pid }: Process, { isInteracti
   cmd[0]?.startsWith(name) === true &&
   /^(-a|-i)?$/.test(argv.join(' '));
 
-/** A shell takes the place of an interpreter's prompt. Like the prompt, it exits when its input ends. */
+/** Runs a shell instead of an interpreter's interactive prompt. Like that prompt, it exits when its input ends. */
 export async function prompt(process: Process, programs: Image['programs']): Promise<number> {
   if (process.terminal) await process.stderr.write(`SIMULATED: the lab has no ${process.name}, so this is a shell.\n`);
   return process.exec(commandOf(programs, 'bash') ?? commandOf(programs, 'sh')!, { name: 'sh', argv: [] });

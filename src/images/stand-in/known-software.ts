@@ -1,6 +1,6 @@
 /**
- * Software that the lab knows only by its name and its usual ports, unlike the images in the table of facts. Interpreters and systems
- * have no ports, and they start a shell. A misspelled name stays unknown.
+ * Images that the lab knows only by name and usual ports, unlike those in ../facts. Interpreters and operating systems have no ports, and
+ * start a shell. A name that isn't listed, such as a misspelling, is unknown.
  */
 import { IMAGE_FACTS } from '../facts/index.ts';
 
@@ -156,7 +156,7 @@ const PORTS: Readonly<Record<string, readonly number[]>> = Object.freeze({
   'registry.k8s.io/kube-state-metrics/kube-state-metrics': [8080, 8081],
 });
 
-/** Projects and images of registry.k8s.io for which the lab has no program: whole projects end in a slash. */
+/** The images on registry.k8s.io that exist but aren't simulated. A name that ends in a slash covers a whole project. */
 const KUBERNETES_PROJECTS =
   'autoscaling/ build-image/ cloud-provider-gcp/ cluster-api/ cpa/ descheduler/ dns/ external-dns/ gateway-api/ git-sync/ ingress-nginx/ jobset/ kas-network-proxy/ kube-state-metrics/ kubebuilder/ kueue/ lws/ metrics-server/ nfd/ node-problem-detector/ prometheus-adapter/ provider-aws/ provider-os/ scheduler-plugins/ security-profiles-operator/ sig-storage/ addon-resizer cassandra cluster-autoscaler cluster-proportional-autoscaler-amd64 conformance cuda-vector-add debian-base defaultbackend defaultbackend-amd64 elasticsearch fluentd-elasticsearch fluentd-gcp heapster-amd64 heapster-influxdb-amd64 heapster-grafana-amd64 k8s-dns-dnsmasq-nanny-amd64 k8s-dns-kube-dns-amd64 k8s-dns-sidecar-amd64 metrics-server-amd64 node-problem-detector-amd64 kubernetes-dashboard-amd64 kubernetes-zookeeper prometheus-dummy-exporter prometheus-to-sd sd-dummy-exporter volume-nfs guestbook redis-slave kubernetes-kafka example-dns-backend example-dns-frontend exechealthz-amd64 peer-finder mongodb-install spark zeppelin update-demo node-problem-detector git-sync'.split(
     ' ',

@@ -1,4 +1,7 @@
-/** The stand-in's side of the kubelet's `ImageHooks`. Every node boots with this file, so it imports none of the stand-in's programs. */
+/**
+ * The kubelet's `ImageHooks` for stand-ins, the generic replacements for real images. Every node loads this file at boot, so it imports
+ * none of their programs.
+ */
 import type { Container, Pod } from '#api';
 import type { cri } from '#contracts';
 import { labLimitOf } from './lab-limits.ts';
@@ -6,7 +9,7 @@ import { podHints, type PodHints } from './pod-hints.ts';
 
 /** Marks the images that take the place of software for which the lab has no program. Stored image records contain it. */
 export const ANNOTATION_SIMULATED = 'tabernetes.dev/simulated';
-/** Marks a stand-in for which the table of facts has a row. */
+/** Marks a generic image whose real counterpart is described in ../facts, so that manifests are checked against it. */
 export const ANNOTATION_CHECKED = 'tabernetes.dev/checked';
 
 /** The user `nonroot` of distroless images. */
@@ -14,19 +17,21 @@ const NON_ROOT_UID = 65_532;
 
 const isStandIn = (image: cri.Image): boolean => image.annotations?.[ANNOTATION_SIMULATED] !== undefined;
 
-/** Marks a stand-in's containers, and passes them the facts about their pod. Other images are left alone. */
+/** Marks the containers of generic replacement images, and passes them the facts about their pod. Other images are left alone. */
 export const standInHooks = Object.freeze({
   simulationOf: (image: cri.Image): 'checked' | 'unchecked' | undefined =>
     isStandIn(image) ? (image.annotations?.[ANNOTATION_CHECKED] ? 'checked' : 'unchecked') : undefined,
   labLimitOf,
-  // The lab doesn't know the user of a publisher's image, so it believes a manifest that says "not root".
+  // The lab doesn't know which user a third-party image runs as, so it assumes a non-root user if the manifest requires one.
   nonRootUid: (image: cri.Image): number | undefined =>
     isStandIn(image) && !image.repoDigests[0]?.startsWith('docker.io/library/') ? NON_ROOT_UID : undefined,
   imageData: (image: cri.Image, pod: Pod, container: Container): PodHints | undefined =>
     isStandIn(image) ? podHints(pod, container) : undefined,
 });
 
-/** A course's commands were tried on the real images, so its stand-ins also trust the ports that they use. */
+/**
+ * The hooks for a lab with a course. Its commands were tried on the real images, so generic servers also accept connections on other ports.
+ */
 export const courseStandInHooks = Object.freeze({
   ...standInHooks,
   imageData: (image: cri.Image, pod: Pod, container: Container): PodHints | undefined =>

@@ -1,4 +1,7 @@
-/** Recognizes the failures that wouldn't happen on a real cluster. Every node boots with this file, so it imports no programs. */
+/**
+ * Recognizes pod failures that are caused by the lab's limits, and wouldn't happen on a real cluster. Every node loads this file at boot,
+ * so it imports no programs.
+ */
 import type { Pod } from '#api';
 
 /** A failure of a pod or of one of its containers. `text` is the kubelet's error message or the container's last output. */
@@ -26,7 +29,7 @@ const MISSING_COMMANDS: readonly (readonly [images: RegExp, commands: string])[]
 
 const QUOTE_CHARACTERS_MAX = 200;
 
-/** Finds a message in which one of the lab's programs reports an unsupported feature. A stand-in's routine notices don't count. */
+/** Finds a message in which one of the lab's programs reports an unsupported feature. The generic server's startup notices don't count. */
 function ownComplaint({ text }: Failure): string | undefined {
   const line = text
     .split('\n')
@@ -57,7 +60,10 @@ function missingNodeFeature({ text }: Failure): string | undefined {
   return text.includes('no volume plugin matched') ? "The lab doesn't support this type of volume." : undefined;
 }
 
-/** Operators create some of their own Secrets at run time. They come from a publisher, and they have their own ServiceAccount. */
+/**
+ * Explains a missing Secret that a real operator would create at run time. A pod counts as an operator if it has a third-party image and
+ * its own ServiceAccount.
+ */
 function generatedSecret({ pod: { spec }, text }: Failure): string | undefined {
   const [, name] = /secret "([^"]+)" not found/.exec(text) ?? [];
   const isOperator =

@@ -8,7 +8,7 @@ import { setting } from '../databases/software.ts';
 
 const ATTEMPTS_MAX = 10;
 const RETRY_MS = 1_000;
-/** This doesn't match the URL of a replica set, which names several hosts. */
+/** Matches a MongoDB URL with one host, but not that of a replica set, which names several. */
 const SINGLE_HOST_URL = /^mongodb:\/\/(?:([^:@/]*):([^@/]*)@)?([\w.-]+)(?::(\d+))?(?:[/?]|$)/;
 
 /** Returns the entrypoint's error if nothing accepts a connection. */
@@ -43,7 +43,9 @@ async function waitForPort(process: Process, host: string, port: string): Promis
 
 const unescaped = (text: string): string => new URLSearchParams(`v=${text.replace(/[+&]/g, encodeURIComponent)}`).get('v')!;
 
-/** Runs the entrypoint's wait. Returns the variables with the database that the application uses, under the names in its facts. */
+/**
+ * Waits for MongoDB as the entrypoint does. Returns the environment with the chosen database under the variable names that ../facts lists.
+ */
 export async function prepareMongoExpress(process: Process): Promise<Process['env']> {
   const { ME_CONFIG_MONGODB_URL: url = '', ...env } = process.env;
   const [, user, password = '', host, port = '27017'] = SINGLE_HOST_URL.exec(url) ?? [];

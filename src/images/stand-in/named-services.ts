@@ -10,9 +10,9 @@ export interface NamedService {
   /** The URL's scheme, or empty if there's none. */
   readonly scheme: string;
   readonly path: string;
-  /** The text may not be an address, so it's ignored until it resolves. */
+  /** Whether the text may not be an address at all, in which case it's ignored until it resolves. */
   readonly isGuess: boolean;
-  /** The application fails without it. */
+  /** Whether the application fails without this service. */
   readonly isRequired?: boolean;
   readonly login?: Login;
 }
@@ -50,10 +50,10 @@ const USUAL_PORTS: readonly (readonly [RegExp, number])[] = [
 ];
 
 const HOST_KEY = /(HOST(?:_?NAME)?|ADDR(?:ESS)?|SERVER|ENDPOINT|UR[LI]|BROKER|SEED|SERVICE|UPSTREAM|BACKEND|TARGET|^H)S?$/;
-/** Keys that hold the program's own address, or no address at all. */
+/** Matches the setting names that hold the program's own address or no address at all, and so aren't dependencies. */
 const OTHER_KEY =
   /^HOSTNAME$|ADVERTISE|LISTEN|BIND|NO_PROXY|ORIGIN|ALLOWED|PUBLIC|VIRTUAL_HOST|(IMAGE|PASSWORD|PASS|SECRET|TOKEN|KEY|AUTH)$/;
-/** Optional services, which manifests name even if they aren't installed. */
+/** Matches the settings for optional services, such as tracing, which manifests name even if they aren't installed. */
 const OPTIONAL_KEY = /ZIPKIN|JAEGER|OTEL|OTLP|TRACING|COLLECTOR|STATSD|ASSISTANT/;
 const NO_SERVICE = /^(localhost|true|false|none|null|yes|no|on|off|kubernetes(\.default.*)?|(0|127|169\.254)\..*|.*\.internal)$/;
 const ADDRESS = /^(?:(?:\w+:)?([a-z][\w+]*):\/{2,3})?(?:.*@)?([a-z][a-z\d.-]*|\d+(?:\.\d+){3})(?::(\d{2,5}))?([/?].*)?$/;
@@ -61,7 +61,7 @@ const ADDRESS = /^(?:(?:\w+:)?([a-z][\w+]*):\/{2,3})?(?:.*@)?([a-z][a-z\d.-]*|\d
 const isServiceLink = ([key, value]: Setting): boolean => /_PORT(_\d+_[A-Z]+)?$/.test(key) && /^(tcp|udp|sctp):\/\/\d/.test(value);
 const keyOf = (text: string): string => text.replace(/^-+/, '').replace(/\W/g, '_').toUpperCase();
 
-/** Flags as settings, both `--key=value` and `--key value`. */
+/** Converts command-line flags, both `--key=value` and `--key value`, to key and value pairs. */
 export const settingsOfArguments = (argv: readonly string[]): Setting[] =>
   argv.map((word, at) => {
     const [, key, value = word] = /^([\w.-]+)=(.*)$/.exec(word) ?? [];
@@ -89,7 +89,7 @@ function servicesIn(settings: readonly Setting[], { env, builtIn }: Settings, is
       const wanted = key.replace(HOST_KEY, 'PORT');
       return near.find(([other]) => other === wanted || other === `${wanted}_NUMBER`)?.[1];
     };
-    // A connection string: `host=db port=5432`, `Server=db;Port=5432`.
+    // Find the host in a connection string, such as `host=db port=5432` or `Server=db;Port=5432`.
     const inner = /\b(?:host|server)=([\w.-]+)/i.exec(value)?.[1];
     return value.split(/[\s,;="'()[\]<>]+/).flatMap((word) => {
       const [, scheme = '', host, given, path = ''] = ADDRESS.exec(word.slice(0, WORD_LENGTH_MAX)) ?? [];
@@ -116,7 +116,7 @@ function servicesIn(settings: readonly Setting[], { env, builtIn }: Settings, is
   });
 }
 
-/** Names such as `api.dev` and `mysql.db` look public, but may be SERVICE.NAMESPACE. */
+/** Whether a host may be in the cluster. That includes names such as `api.dev`, which look public but may be SERVICE.NAMESPACE. */
 const isInCluster = (host: string): boolean => !isBeyondLab(host) || /^[^.]+\.(?!(com|org|net|io|edu|gov)$)[^.]+$/.test(host);
 
 /** Returns the services without duplicates, with guesses last. Port 0 means unknown. */

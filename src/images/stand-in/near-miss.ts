@@ -9,12 +9,12 @@ function isOneTypoApart(typed: string, known: string): boolean {
   let end = 0;
   while (end < Math.min(typed.length, known.length) - start && typed.at(-1 - end) === known.at(-1 - end)) end++;
   const [ours, theirs] = [typed.slice(start, typed.length - end), known.slice(start, known.length - end)];
-  // Publishers number their products, as in `nexus` and `nexus3`, so a digit is no typo.
+  // A different digit isn't a typo, because publishers number their products, as in `nexus` and `nexus3`.
   if (/\d/.test(ours + theirs)) return false;
   return Math.max(ours.length, theirs.length) === 1 || (ours.length === 2 && theirs === ours[1]! + ours[0]!);
 }
 
-/** `repository` is a full name such as `docker.io/bitnami/ngnix`. */
+/** Whether a repository is one typo away from a known one, as `docker.io/bitnami/ngnix` is. */
 export function isNearMiss(repository: string): boolean {
   const known = [...knownRepositories(), ...genericImages.map((image) => image.repository)];
   return !known.includes(repository) && known.some((name) => isOneTypoApart(repository, name));

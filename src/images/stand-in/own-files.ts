@@ -1,4 +1,4 @@
-/** Lets a stand-in copy files out of its own image, as init containers do. The real image has files that the lab doesn't know. */
+/** Lets `cp` succeed on files that the real image would have but its generic replacement lacks, as init containers often need. */
 import { cleanPath, FileError, isWithin, type Process, type Program } from '#host';
 import { baseName, executableText, resolvePath } from '#shell';
 import type { ImageFacts } from '../facts/index.ts';
@@ -7,10 +7,13 @@ import { isOfConfigMap, MAIN_VARIABLE, mentions, readHints, scriptsOf, type Hint
 
 /** These options of `install` take a value. */
 const VALUE_OPTION = /^-[a-zA-Z]*[mog]$/;
-/** With these options, the last operand isn't the target. */
+/** Matches the options of `cp` and `install` with which the last operand isn't the target. */
 const OTHER_FORM = /^(-t|--target-directory.*|-d)$/;
 
-/** Copies a placeholder. A file becomes a program that any stand-in can run, and a directory stays empty. */
+/**
+ * Fakes the copy of a file that only the real image has. A file becomes a program that runs the generic server, and a directory stays
+ * empty.
+ */
 function copyPlaceholder({ files, argv }: Process, source: string, target: string): void {
   const isDirectory = /\*|\/\.?$/.test(source) || (argv.some((word) => /^-[a-z]*[rRa]/.test(word)) && !source.includes('bin/'));
   if (isDirectory) return files.makeDirectory(target, { recursive: true });
@@ -18,7 +21,7 @@ function copyPlaceholder({ files, argv }: Process, source: string, target: strin
   if (!files.stat(path)) files.write(path, executableText(SERVER_PATH), { mode: 0o755 });
 }
 
-/** Returns whether a pattern could have matched the output of one of the image's own programs, which the lab only pretends to run. */
+/** Whether a glob could match files written by one of the image's own programs, which the lab only pretends to run. */
 function mayBeGenerated({ files }: Process, facts: ImageFacts | undefined, hints: Hints, path: string): boolean {
   if (!facts?.binaries || !path.includes('*') || isOfConfigMap(hints, path)) return false;
   const scripts = scriptsOf(files, hints);

@@ -1,4 +1,4 @@
-/** A stand-in's HTTP responses: its identity and its dependencies' results as JSON or HTML, and its health endpoints. */
+/** The generic server's HTTP responses: its identity and its dependencies' results as JSON or HTML, and its health endpoints. */
 import { header, type HttpAnswer, type HttpHandler, type Process } from '#host';
 import { escapeHtml, json, text } from '../base/http-server.ts';
 import type { ImageFacts } from '../facts/index.ts';
@@ -41,8 +41,8 @@ ${calls.length ? `<h2>Services that it calls</h2>\n<p>${summary}</p>${listOf(cal
 }
 
 /**
- * Pages return 200 even if a dependency fails, unless the table of facts marks it as required. Otherwise only readiness paths fail, and
- * never a path that a liveness or startup probe uses.
+ * Returns the generic server's HTTP handler. A failed dependency makes pages fail only if ../facts marks it as required. Otherwise only
+ * readiness paths fail, and never a path that a liveness or startup probe uses.
  */
 export function pageHandler(
   process: Process,

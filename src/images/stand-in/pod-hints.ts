@@ -1,4 +1,4 @@
-/** Derives a stand-in's hints, such as its ports, from the pod's spec. A real image has these built in. */
+/** Derives "hints" from a pod's spec: facts such as ports, which a real image has built in, but its generic replacement has to be given. */
 import type { Container, Pod, Probe } from '#api';
 
 /** The facts about one container of a pod. They travel in the CRI's opaque `imageData` field. */
@@ -12,13 +12,13 @@ export interface PodHints {
   readonly neighbourPorts: readonly number[];
   readonly isAlone: boolean;
   readonly isInCourse?: boolean;
-  /** The container is meant to exit, as an init container or a Job's container is. */
+  /** Whether the container is meant to exit, as an init container or a Job's container is. */
   readonly isOneShot: boolean;
   /** The command and its arguments as one string. */
   readonly command: string;
   /** The program that replaces the image's entrypoint. */
   readonly entrypoint?: string | undefined;
-  /** The names of the variables that the pod sets. They're unknown with `envFrom`. */
+  /** The names of the variables that the pod sets, or undefined if it uses `envFrom`. */
   readonly variables?: readonly string[] | undefined;
   /** The commands of the probes and hooks as one string. */
   readonly checks: string;
@@ -28,7 +28,7 @@ export interface PodHints {
   readonly vitalChecks: string;
   /** The paths at which ConfigMaps are mounted. */
   readonly configPaths: readonly string[];
-  /** The paths of the other volumes, unless they are certain to start empty. */
+  /** The mount paths of volumes other than ConfigMaps, except those that are certain to start empty. */
   readonly volumePaths: readonly string[];
   /** The paths of all volumes. */
   readonly mountPaths: readonly string[];

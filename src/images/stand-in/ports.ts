@@ -1,4 +1,4 @@
-/** Chooses and opens a stand-in's ports. Each serves HTTP or gRPC health checks, depending on the client's first message. */
+/** Chooses and opens the generic server's ports. Each serves HTTP or gRPC health checks, depending on the client's first message. */
 import {
   costingCpu,
   NetworkError,
@@ -18,7 +18,7 @@ import { settingsOfArguments } from './named-services.ts';
 const OWN_PORT_KEY = /^((APP|APPLICATION|D?SERVER|SERVICE|HTTP|GRPC|WEB|LISTEN|BIND|METRICS|HEALTH|ADMIN|FLASK_RUN|ASPNETCORE)_)*PORTS?$/;
 const OWN_ADDRESS = /(?:^|[\s=/])(?:0\.0\.0\.0|\[::\]|[+*])?:(\d{2,5})\b/g;
 const CHECKED_ADDRESS = /(?:localhost|127\.0\.0\.1|addr[= ])[: /](\d{2,5})\b/g;
-/** Launch scripts pass these variables on as arguments. */
+/** Matches variables such as JAVA_OPTS, which launch scripts pass on as arguments. */
 const OPTIONS_KEY = /_(OPTS|OPTIONS|ARGS|FLAGS)$/;
 const SERVICE_LINK_KEY = /_SERVICE_(HOST|PORT)|_PORT_\d+_/;
 const HEALTH_CHECK_CPU_MS = 1;
@@ -39,7 +39,10 @@ export function portsOf({ env, argv }: Pick<Process, 'env' | 'argv'>, hints: Hin
   return [...new Set(all)].filter((port) => isPort(port) && !hints.neighbourPorts.includes(port));
 }
 
-/** Returns the ports of a well-known server. A port that the pod merely declares or probes isn't one, unless its own settings name it. */
+/**
+ * Returns the ports that a well-known server listens on. A port that the pod only declares or probes doesn't count, unless a setting names
+ * it.
+ */
 export function knownPortsOf(process: Process, hints: Hints, { ports: usual = [], portSettings = {} }: ImageFacts): number[] {
   const ports = new Set(usual);
   const given = Object.entries(portSettings).flatMap(([name, replaced]) => {
@@ -55,14 +58,14 @@ export function knownPortsOf(process: Process, hints: Hints, { ports: usual = []
       !value.startsWith('tcp:'),
   );
   const flags = settingsOfArguments(process.argv).flatMap(([key, value]) => (/(^|_)PORT(_|$)/.test(key) ? Number(value) : []));
-  // A URL with a host name is the address of another server.
+  // Remove URLs with a host name first, because their ports belong to other servers.
   const text = [hints.command, ...process.argv, ...variables.map(([, value]) => value)].join(' ').replace(/:\/\/[a-z][\w.-]*:\d+/g, '');
   const numbers = portsIn(text, /\b(\d{2,5})\b/g);
   const named = [...given, ...flags, ...portsIn(text, OWN_ADDRESS), ...hints.ports.filter((port) => numbers.includes(port))];
   return [...new Set([...ports, ...named])].filter((port) => isPort(port) && (port === usual[0] || !hints.neighbourPorts.includes(port)));
 }
 
-/** Returns a local port that a probe's tool is asked to check, if nothing listens on it. */
+/** Returns the local port that a probe command checks, if nothing is listening on it. */
 export const refusedPort = ({ argv, network }: Process): number | undefined =>
   portsIn(argv.join(' '), CHECKED_ADDRESS).find(
     (port) => !network.sockets().some(({ state, local }) => state === 'LISTEN' && local.port === port),

@@ -6,7 +6,7 @@ import { startsDirectly, type Hints } from './hints.ts';
 
 interface RefusedSetting {
   readonly image: string;
-  /** The first major and minor version that refuses it. */
+  /** The first version, as `major.minor`, that refuses this setting. */
   readonly since: number;
   readonly before?: number;
   readonly exitCode: number;
@@ -14,10 +14,10 @@ interface RefusedSetting {
   readonly error: (process: Process, hints: Hints) => string | false | undefined;
 }
 
-/** These tags stopped following new versions when their base system was dropped, so the lab doesn't know their version. */
+/** Matches tags that stopped getting new versions when their base system was dropped, so the lab doesn't know which version they hold. */
 const FROZEN_TAG = /^(alpine\d|stretch|buster|bullseye|xenial|bionic|focal|jammy|oraclelinux[78]|(8-)?debian)/;
 
-/** The entrypoint prepares only its own server. It runs any other arguments, such as a script, as they are. */
+/** Whether the container starts its server through the image's entrypoint script. That script skips its setup for any other command. */
 const usesEntrypoint = ({ entrypoint, command }: Hints): boolean =>
   !entrypoint && /^(-|$|(postgres|mysqld|mariadbd|mongod|eswrapper)( |$))/.test(command);
 
@@ -48,7 +48,7 @@ const removedFromMongo = (since: number, names: string): RefusedSetting => ({
   },
 });
 
-/** The entrypoint starts as root and switches to the database's user, which `drop: [ALL]` prevents. */
+/** The failure of an entrypoint that starts as root and switches to the database's user, which dropping all capabilities prevents. */
 const switchesUser = (image: string, user: string): RefusedSetting => ({
   image,
   since: 0,
@@ -81,7 +81,7 @@ const REFUSED_SETTINGS: readonly RefusedSetting[] = [
   {
     image: 'elasticsearch',
     since: 7,
-    // Version 8 configures a cluster of one node by itself.
+    // Only version 7 fails, because version 8 configures a single-node cluster by itself.
     before: 8,
     exitCode: 78,
     error: (process, hints) =>

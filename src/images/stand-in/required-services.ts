@@ -21,7 +21,7 @@ function loginOf(process: Process, facts: ImageFacts): Login | undefined {
   return user === undefined ? undefined : { protocol: wanted.protocol, user, password, database };
 }
 
-/** Marks the services that the table requires. One outside the cluster is left alone, because the lab can't reach it. */
+/** Marks the services that the image's facts list as required, except those outside the cluster, which the lab can't reach. */
 export function markRequired(process: Process, facts: ImageFacts | undefined, services: readonly NamedService[]): NamedService[] {
   const hosts = Object.entries(process.env).flatMap(([name, value]) => (facts?.services?.variables.test(name) ? value.split(':', 1) : []));
   return services.map((service) =>

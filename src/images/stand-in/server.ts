@@ -1,6 +1,6 @@
 /**
- * The stand-in's server. It starts a simulated database if there is one, opens its ports, calls the configured services, and logs that it's
- * simulated.
+ * The generic server that stands in for a real application. It starts a simulated database if the image has one, opens its ports, calls the
+ * services that it's configured with, and logs that it's simulated.
  */
 import type { Process } from '#host';
 import { untilTerminated } from '../base/http-server.ts';
@@ -21,7 +21,7 @@ import { checkSettings } from './refused-settings.ts';
 import { markRequired, waitForRequired } from './required-services.ts';
 import { createTraffic, type Traffic } from './traffic.ts';
 
-/** The real image that a stand-in replaces. */
+/** The real image that the generic server replaces. */
 export interface Original {
   readonly repository: string;
   readonly tag: string;
@@ -42,10 +42,10 @@ const LOAD_GENERATOR =
 const USERS_KEY = /^(LOCUST_|NUM_|K6_)?(USERS|CLIENTS|VUS|U)$/;
 const USERS = { usual: 10, max: 100, thinkMs: 20_000 } as const;
 
-/** An interpreter in an application's image may run any code. */
+/** Matches interpreters, which may run any code rather than the image's own server. */
 const INTERPRETER = /^(php|python3?|flask|node|npm|npx|yarn|ruby|bundle|java)$/;
 
-/** Returns an image's facts if a process is the image's own server, because they don't hold for other programs in it. */
+/** Returns the image's facts if this process is the image's own server, or undefined for another program, to which they don't apply. */
 function serverFacts({ name }: Process, { facts }: Original): ImageFacts | undefined {
   if (!facts?.ports) return facts;
   const isDefault = [...(facts.entrypoint ?? []), ...(facts.cmd ?? [])].includes(name);
@@ -58,7 +58,7 @@ function loadPauseMs({ env, argv }: Process): number {
   return Math.round(USERS.thinkMs / Math.min(USERS.max, Number(given?.[1] ?? USERS.usual)));
 }
 
-/** Sends one request of a load generator, which doesn't wait for it before the next. */
+/** Sends one request of a simulated load generator, and records its result. */
 async function sendRequest({ clock }: Process, dependencies: Dependencies, traffic: Traffic): Promise<void> {
   const startMs = clock.monotonicMs();
   const calls = await dependencies.round({ traceparent: undefined, via: [], budget: CALLS_PER_REQUEST_MAX });
@@ -77,7 +77,10 @@ async function servicesOf(process: Process, repository: string, facts: ImageFact
   );
 }
 
-/** The output of a passing probe isn't shown anywhere, so the container's log names the programs that the real image lacks. */
+/**
+ * Logs a warning for each program that the container or its probes use, but that the real image lacks. A passing probe's own output is
+ * never shown.
+ */
 async function warnOfForeignPrograms(
   { installation, name, stderr }: Process,
   { facts }: Original,
@@ -107,7 +110,7 @@ export async function serve(process: Process, original: Original, hints: Hints):
     await print(`${process.name} counts as done; none of its work was carried out`);
     return 0;
   }
-  // A database checks its required variables itself, and only when its data directory is new.
+  // Skip the required variables for a database, which checks them itself, and only when its data directory is new.
   const failure =
     facts &&
     ((await checkSettings(process, original, hints)) ?? (await checkStartup(process, software ? { ...facts, requires: [] } : facts)));
@@ -133,7 +136,8 @@ export async function serve(process: Process, original: Original, hints: Hints):
     : portsOf(process, hints, software && !facts ? [] : [...usual, ...demo.ports]);
   if (software) await listen(ports.filter((port) => isFree(port) && !software.ports.includes(port)));
   else if (isKnown || ports.length) await listen(ports);
-  // The real image could listen on any port. Next to other containers, accepting all would hide their closed ports.
+  // With no known port, guess the common ones. Next to other containers, wait and take only free ones, so as not to hide their closed
+  // ports.
   else if (hints.isAlone) await listen(DEFAULT_PORTS, hints.isInCourse);
   else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {

@@ -1,11 +1,11 @@
-/** Accounts for a stand-in's requests: simulated CPU and memory, a metric, and rate-limited logging. */
+/** Tracks the generic server's requests: their simulated CPU and memory use, a metric, and rate-limited logging. */
 import type { Process } from '#host';
 
 export const IDLE_USAGE = { cpuMillis: 2, memoryBytes: 33_554_432 } as const;
 
-/** This comes on top of what any HTTP request costs, such as a probe. */
+/** The CPU time of a page request, on top of the base cost that every HTTP request has, including probes. */
 const REQUEST_CPU_MS = 3;
-/** A request's memory is held until the end of the next period. */
+/** The simulated memory that each request holds until the end of the next accounting period. */
 const REQUEST_BYTES = 262_144;
 const HELD_BYTES_MAX = 67_108_864;
 const PERIOD_MS = 10_000;
@@ -27,7 +27,7 @@ function latencyText(latenciesMs: number[]): string {
   return `; latency p50 ${percentile(0.5)} ms, p99 ${percentile(0.99)} ms`;
 }
 
-/** No timer runs while there are no requests. Like a garbage-collected heap, memory stays below the limit, where 0 means none. */
+/** Creates the request tracker. Like a garbage-collected heap, its memory use stays below `memoryLimitBytes`, where 0 means no limit. */
 export function createTraffic(process: Process, memoryLimitBytes: number, log: (line: string) => Promise<void>): Traffic {
   const { clock } = process;
   const roomBytes = Math.min(HELD_BYTES_MAX, Math.max(0, Math.floor(((memoryLimitBytes || Infinity) - IDLE_USAGE.memoryBytes) / 2)));

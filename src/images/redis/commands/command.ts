@@ -15,7 +15,7 @@ export interface Command {
   readonly arity: number;
   /** Whether the command is sent to the append-only file and to replicas. */
   readonly isWrite?: boolean;
-  /** Throws CommandError. */
+  /** Runs the command. Throws CommandError to send an error reply. */
   run(context: CommandContext, args: readonly string[]): Reply;
 }
 

@@ -1,4 +1,4 @@
-/** List commands of Redis; the blocking ones answer at once (nil where the list is empty). */
+/** Redis's list commands. The blocking ones don't block: they reply with nil at once if the list is empty. */
 import { CommandError } from '../database.ts';
 import { OK, type Reply } from '../resp.ts';
 import { integer, read, sliceOf, write, type Command, type CommandContext, type CommandTable } from './command.ts';

@@ -72,7 +72,7 @@ function pubsub({ server }: CommandContext, [verb, ...names]: readonly string[])
   }
 }
 
-/** ROLE as a master or a replica answers it. */
+/** Returns the reply to the ROLE command, for a master or a replica. */
 function role({ master, replicas }: ServerState) {
   return master
     ? ['slave', master.host, master.port, master.isLinkUp ? 'connected' : 'connect', 0]

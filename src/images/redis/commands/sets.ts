@@ -76,7 +76,7 @@ const range = (isReversed: boolean): Command =>
     return listed(entries.slice(from, to), words.includes('WITHSCORES'));
   });
 
-/** A bound of ZRANGEBYSCORE: `(5` leaves 5 out. */
+/** Parses a ZRANGEBYSCORE bound. A leading `(`, as in `(5`, makes it exclusive. */
 const bound = (text: string): { readonly value: number; readonly isOpen: boolean } =>
   text.startsWith('(') ? { value: float(text.slice(1)), isOpen: true } : { value: float(text), isOpen: false };
 
