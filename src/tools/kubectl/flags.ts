@@ -5,7 +5,9 @@ import { CommandError } from './errors.ts';
 
 /** A flag or command that differs between releases. */
 export interface Versioned<T> extends Availability {
-  /** Field overrides by release change. A release that includes a change uses the fields listed for it. */
+  /**
+   * The fields that differ between releases, keyed by the change that introduced them. A release that includes a change uses its fields.
+   */
   readonly changes?: { readonly [change in Change]?: Partial<T> };
 }
 

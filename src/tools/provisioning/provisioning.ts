@@ -65,7 +65,7 @@ export async function provision(machine: Machine, boot: management.BootMessage, 
     );
   providePrograms(files, releaseNamed(kubernetesVersion), boot.role, tools);
   provideToolFiles(files, boot.role, machine.facts);
-  // On a resume, only renew certificates. It isn't a boot, so files that a user has deleted aren't restored.
+  // On a resume, renew the certificates and skip the rest. A resume isn't a boot, so files that a user has deleted aren't restored.
   if (machine.origin.isResumed) {
     renew();
     // Sync now: the lab records that it has checked the certificates, so the new ones have to survive a power cut.

@@ -13,7 +13,10 @@ const SETTLE_MS = 50;
 const REVIEW_TIMEOUT_MS = 1_000;
 /** The shortest interval between the checks that requests trigger while the kubeconfig differs from the configuration in use. */
 const RECHECK_MS = 2_000;
-/** The interval for retrying a server that was just added to the kubeconfig, because it may be about to start. */
+/**
+ * The interval for retrying a server that was just added to the kubeconfig, which may be about to start. These retries don't wait for a
+ * request.
+ */
 const RETRY_MS = 250;
 const RETRY_FOR_MS = 60_000;
 
@@ -28,8 +31,8 @@ function fingerprintOf(config: RestConfig): string {
 }
 
 /**
- * Reads the kubeconfig, preferring a `kubernetes-admin` context for the current cluster to the current context. With `any`, it falls back
- * to such a context for any cluster.
+ * Reads the kubeconfig. If the current cluster has a `kubernetes-admin` context, it uses that instead of the current context. With `any`,
+ * it falls back to a `kubernetes-admin` context for another cluster.
  */
 function readAdminConfig(process: Process, path: string, of: 'current' | 'any'): RestConfig {
   const { files } = process;

@@ -195,7 +195,10 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
 
 const ANSWER_RETRY_MS = 100;
 
-/** Resolves to whether an API server completes a read from etcd within `withinMs`. It can also fail because a user broke the kubeconfig. */
+/**
+ * Resolves to whether an API server completes a read from etcd within `withinMs`. The result is also false if a user has broken the
+ * kubeconfig.
+ */
 export async function awaitAnswer({ clock }: Process, client: () => RestClient, withinMs: number): Promise<boolean> {
   const endMs = clock.monotonicMs() + withinMs;
   const ask = async (path: string): Promise<number> => {

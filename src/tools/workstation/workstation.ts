@@ -60,7 +60,7 @@ function commandsUnder(init: Process, isHidden: (holderPid: number) => boolean):
   return { processes, signal: (pid, signal) => processes().some((info) => info.pid === pid) && kernel.signal(pid, signal) };
 }
 
-/** Starts a shell in its own host process. A `private` shell's commands aren't visible to other shells. */
+/** Starts a shell in its own "holder" process. A `private` shell's commands aren't visible to other shells. */
 type StartShell = (checkpointKey: string, kind: 'terminal' | 'shared' | 'private') => Promise<HeldShell>;
 
 function createShells(init: Process, outside: Pick<SpawnOptions, 'uplink' | 'loopbackFallback'>, programs: () => Programs): StartShell {

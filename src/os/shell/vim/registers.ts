@@ -46,7 +46,8 @@ export class Registers {
   }
 
   /**
-   * Stores deleted text. Whole lines, and text deleted with a jump motion, go to register 1, and older deletions shift toward register 9.
+   * Stores deleted text. It goes to register 1 if it has whole lines or several lines, or if a jump motion deleted it. Older deletions then
+   * shift toward register 9.
    */
   storeDeleted(name: string | undefined, register: Register, isJump = false): void {
     if (name === '_') return;

@@ -66,7 +66,7 @@ function addNull(scope: Metered, parent: Node, key?: Node): Node {
   return append(parent, nullNode(), key);
 }
 
-/** Returns the results of `.key` and `.[key]`. A trailing `?` in the expression suppresses only a JqError from here. */
+/** Returns the results of `.key` and `.[key]`. A trailing `?` in the expression suppresses a JqError from here, but not a YqError. */
 export function childrenAt(scope: Traversal, given: Node, key: Node): readonly Node[] {
   const node = resolved(given);
   if (isNull(node) && !scope.isReadOnly) become(node, key.tag === '!!int' ? 'seq' : 'map');

@@ -16,7 +16,7 @@ export interface Package {
   readonly programs?: readonly string[];
   /** The directory for the package's programs. The default is /usr/bin. */
   readonly directory?: string;
-  /** If set, the package's programs are versioned, with this prefix before the package's version. */
+  /** If set, each program's file records the package's version with this prefix, such as `v` for `v1.35.0`. */
   readonly versionPrefix?: string;
   /** The package's other files, by path. Those in /etc are configuration files, which an upgrade keeps and only a purge removes. */
   readonly files?: Readonly<Record<string, string>>;
