@@ -23,8 +23,8 @@ const CHECK_INTERVAL_MS = 1_000;
 const CHECK_TIMEOUT_MS = 1_000;
 const FALL = 2;
 /**
- * The failed checks in a row after which a slow backend is down. It gets an extra one, because an API server takes two seconds to fail over
- * from an unresponsive etcd member.
+ * How many failed checks in a row mark a slow backend as down. That's one more than FALL, because an API server takes two seconds to fail
+ * over from an unresponsive etcd member.
  */
 const FALL_WHILE_SLOW = 3;
 /**

@@ -74,6 +74,7 @@ export interface QueuedPod {
   readonly pod: Pod;
   /** When the pod was first queued, in monotonic milliseconds. */
   readonly initialMs: number;
+  /** When the pod was last queued, in monotonic milliseconds. */
   readonly queuedMs: number;
   readonly attempts: number;
   /** The plugins that rejected the pod in its last attempt. It's empty if that attempt ended with an error. */

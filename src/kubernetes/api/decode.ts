@@ -14,8 +14,9 @@ export interface DecodeResult<T extends KubeObject = KubeObject> {
 }
 
 /**
- * Decodes a parsed body as an object of the kind. For a value of the wrong type, throws badRequest with the API server's message ('Pod in
- * version "v1" cannot be handled as a Pod: …').
+ * Decodes a parsed body as an object of the kind, without modifying the body. For a value of the wrong type, throws badRequest with the API
+ * server's message ('Pod in version "v1" cannot be handled as a Pod: …'). Set `isConverted` for the result of a strategic patch or an
+ * apply, which Kubernetes converts instead of parsing.
  */
 export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown, release?: Release, isConverted = false): DecodeResult<T> {
   const wanted = apiVersionOf(kind);

@@ -17,8 +17,8 @@ export interface FieldSelector {
   toString(): string;
 }
 
-// Splits a selector into terms at unescaped commas. Each term is then split at its first operator, even after a backslash, because only
-// values have escapes.
+// ITEMS splits a selector into terms at unescaped commas. REQUIREMENT splits a term at its first operator, even after a backslash, because
+// only values have escapes.
 const ITEMS = /(?:\\.?|[^\\,])+/gs;
 const REQUIREMENT = /^(.*?)(!=|==?)(.*)$/s;
 

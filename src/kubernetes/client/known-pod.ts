@@ -45,5 +45,8 @@ export function podKnownTo(release: Release, pod: Pod): Pod {
 export const observedGenerationOf = (release: Release, { metadata: { generation } }: Pod): { observedGeneration?: number } =>
   generation && release.has('PodObservedGenerationTracking') ? { observedGeneration: generation } : {};
 
-/** The message of the LabLimitation event that the scheduler records, or the kubelet if the pod already names its node. */
+/**
+ * The message of the LabLimitation Event for a pod with resource claims. The scheduler records it, or the kubelet does if the pod bypassed
+ * the scheduler.
+ */
 export const NO_DEVICES_NOTICE = "A pod with resourceClaims can't start, because nothing allocates devices in this lab.";

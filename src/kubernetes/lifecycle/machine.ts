@@ -25,7 +25,7 @@ export interface MachineEffects {
   /** Terminates the worker, if there is one, and cancels its boot. Nothing is flushed. */
   terminateWorker(): void;
   setFrozen(isFrozen: boolean): void;
-  /** Ends the management calls that are still waiting for the worker, without its response. */
+  /** Abandons the management calls that are still waiting for the worker's response. */
   abandonCalls(): void;
 }
 

@@ -9,8 +9,8 @@ import type { CreateTaskRequest, PodGroup } from './task.ts';
 /** The memory that runc's init process needs. It joins the cgroup before the container's program starts, so it counts toward the limit. */
 const RUNC_INIT_BYTES = 4 * 1024 ** 2;
 /**
- * The memory limit above which a kill by one of the lab's own size caps gets a notice, because the program might have survived on a real
- * node.
+ * The memory limit above which a container gets CAP_NOTICE if one of the lab's own size caps kills it. With that much memory, its program
+ * might have survived on a real node.
  */
 const ROOMY_LIMIT_BYTES = 2 * TEXT_LENGTH_MAX;
 const CAP_NOTICE = "A program reached the lab's own cap on memory, which counts as exceeding any memory limit.";

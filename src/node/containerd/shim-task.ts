@@ -388,7 +388,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     try {
       start();
     } catch (error) {
-      // Only log a failed start, which can happen if the container has removed its own executable.
+      // Log a failed start instead of throwing. It can fail because the container has removed its own executable.
       if (!(error instanceof RpcError)) throw error;
       process.telemetry.log('warning', `failed to resume task ${request.containerId}: ${error.message}`);
       root.discard();

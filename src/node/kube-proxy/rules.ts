@@ -64,8 +64,8 @@ function usable(endpoints: readonly PortEndpoint[]): PortEndpoint[] {
 }
 
 /**
- * Returns the endpoints that are hinted for this zone or node (`here`). Returns undefined if there are none, or if any endpoint is unready
- * or lacks a hint.
+ * Returns the endpoints that are hinted for this zone or node (`here`). Returns undefined if there are none, or if any of `endpoints` is
+ * unready or lacks a hint.
  */
 function hinted(endpoints: readonly PortEndpoint[], hint: 'forZones' | 'forNodes', here: string | undefined): PortEndpoint[] | undefined {
   if (!here || !endpoints.every((endpoint) => endpoint.ready && endpoint[hint].length > 0)) return undefined;

@@ -54,7 +54,10 @@ type Sender = 'probe' | 'lifecycle';
 const REDIRECTS: readonly number[] = [301, 302, 303, 307, 308];
 const REDIRECTS_MAX = 10;
 
-/** Builds the request headers. An entry in `httpHeaders` replaces the default of the same name, and an empty value removes it. */
+/**
+ * Builds the request headers. An entry in `httpHeaders` replaces the default of the same name, and an empty `User-Agent` or `Accept`
+ * removes that header.
+ */
 function probeHeaders({ settings }: KubeletContext, sender: Sender, { httpHeaders = [] }: HttpGet, host: string): [string, string][] {
   const defaults: [string, string][] = [
     ['host', host],

@@ -214,7 +214,8 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       if (!client) return;
       if (!saved) recorder.event(nodeSubject, 'Normal', 'Starting', 'Starting kubelet.');
       const run = async (): Promise<void> => {
-        // Lease renewal starts once the Node that owns the Lease is registered, or without it if the kubelet isn't allowed to register.
+        // Start renewing the Lease only after the Node that owns it is registered. If the kubelet isn't allowed to register, renew it
+        // anyway.
         let renewing: Promise<void> | undefined;
         const keepLease = (): void =>
           void (renewing ??= repeat('Failed to update lease', (settings.leaseDurationSeconds * 1000) / 4, renew));

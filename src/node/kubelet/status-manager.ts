@@ -27,8 +27,8 @@ export interface StatusManager {
 
 const RETRY_MS = 2_000;
 /**
- * The most status writes in flight. Beyond that, other pods wait for the next response, and then send only their newest status. So as on a
- * real kubelet, a pod that starts in a large burst may never report a state that it has already left.
+ * The most status writes in flight. Beyond that, other pods wait for the next response, and then send only their newest status. A pod that
+ * starts in a large burst may therefore never report a short-lived state, as on a real kubelet, which writes one status at a time.
  */
 const PROMPT_WRITES_MAX = 5;
 const REPLACED_MAX = 8;

@@ -7,7 +7,7 @@ const RE2_REPEAT_MAX = 1_000;
 const ASSERTIONS: Readonly<Record<Assertion, string>> = {
   start: '\\A',
   end: '\\z',
-  // `\z` is equivalent unless the text ends with a newline.
+  // `\z` behaves like `lastLineEnd` unless the text ends with a newline.
   lastLineEnd: '\\z',
   lineStart: '(?m:^)',
   lineEnd: '(?m:$)',

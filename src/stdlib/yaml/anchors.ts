@@ -8,7 +8,7 @@ import { YamlError } from './error.ts';
 
 const COPIED_NODES_MAX = 400_000;
 const COPIED_CHARACTERS_MAX = 16 * 1024 ** 2;
-/** Aliases may expand a document to this many times its written nodes, or to SMALL_DOCUMENT_NODES if that's more. */
+/** The most that aliases may expand a document, as a multiple of the nodes written in it. Any document may grow to SMALL_DOCUMENT_NODES. */
 const GROWTH_MAX = 100;
 const SMALL_DOCUMENT_NODES = 1_000;
 

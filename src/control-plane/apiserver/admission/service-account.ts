@@ -5,7 +5,10 @@ import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from 
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
-/** The lifetime of the projected token: a little over an hour, as in Kubernetes. The kubelet renews it after 80 % of that time. */
+/**
+ * The lifetime of the projected token, which the kubelet renews after 80 % of that time. The token subresource extends a token with exactly
+ * this lifetime to a year, for legacy clients that never reload it.
+ */
 const tokenExpirationSeconds = 3607;
 
 /** How often to look for the `default` service account, which a controller creates shortly after the namespace. */

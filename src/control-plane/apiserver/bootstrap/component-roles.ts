@@ -57,8 +57,8 @@ const controllerManagerRules: readonly PolicyRule[] = [
 ];
 
 export const componentRoles: readonly ClusterRole[] = Object.freeze([
-  // The extra rules aren't in `nodeRules`, which the Node authorizer grants to every kubelet. A real Node authorizer allows them only for
-  // the node's own objects, and the lab's kubelet never needs them.
+  // `system:node` has a few rules besides `nodeRules`, which the Node authorizer grants to every kubelet. The lab's Node authorizer omits
+  // them: a real one allows them only for the node's own objects, and the lab's kubelet never needs them.
   clusterRole('system:node', [
     ...nodeRules,
     ...since(

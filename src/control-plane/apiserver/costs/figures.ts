@@ -20,8 +20,9 @@ export const API_COSTS = {
   initialEventMs: 0.14,
   /** The cost of sending one event to one watcher. It's small because a change is encoded only once for all watchers. */
   eventMs: 0.025,
-  /** Bytes of memory that a request holds per byte that it sends and, on the next line, per byte that it reads from etcd. */
+  /** The bytes of memory that a request holds for each byte that it sends. */
   sentBytesPerByte: 0.75,
+  /** The bytes of memory that a request holds for each byte that it reads from etcd. */
   readBytesPerByte: 3,
   storedObjectBytes: 11_500,
   storedBytesPerByte: 1,

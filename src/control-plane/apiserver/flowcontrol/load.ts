@@ -8,7 +8,7 @@ import type { Level } from './level.ts';
 const CLIENTS_MAX = 64;
 const PODS_MAX = 64;
 const POD_MEMORY_MS = 60_000;
-/** The cap on `lead`, so that a client's displayed verb and resource change after at most this many different requests in a row. */
+/** The cap on `ClientCounts.lead`. A client's displayed verb and resource change after at most this many other requests in a row. */
 const LEAD_MAX = 20;
 
 export interface ClientCounts {

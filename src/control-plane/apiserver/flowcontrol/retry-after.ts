@@ -1,7 +1,7 @@
 /** The Retry-After of one priority level. It doubles while rejections keep coming, and shrinks by a second at a time once they're rare. */
 
 const SECONDS_MAX = 32;
-/** The rates, in rejections per second, below which the delay shrinks and from which it doubles. */
+/** Rates in rejections per second. The delay shrinks below RARE_RATE, and doubles at FREQUENT_RATE or above. */
 const [RARE_RATE, FREQUENT_RATE] = [1, 3];
 
 export class RetryAfter {

@@ -4,6 +4,7 @@ import type { CertificateRequest, CertificateTemplate } from '#host';
 
 /** The default lifetime of an issued certificate. */
 const DURATION_MS = 365 * 24 * 3_600_000;
+/** How far a certificate is backdated, to allow for clock skew. */
 const BACKDATE_MS = 5 * 60_000;
 const SHORTEST_MS = 600_000;
 

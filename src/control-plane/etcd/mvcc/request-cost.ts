@@ -7,6 +7,7 @@ import type { NewRequest } from '../requests.ts';
 
 /** The bytes that a key costs besides its name and value (etcd's kvOverhead). */
 const KEY_BYTES = 256;
+/** The bytes that a lease costs (etcd's leaseOverhead). */
 const LEASE_BYTES = 64;
 
 const putCost = ({ key, value }: etcd.PutRequest): number => KEY_BYTES + key.length + value.length;

@@ -127,7 +127,10 @@ function minimumOf({ constraint, counts }: Counted): number {
   return counts.size < constraint.minDomains ? 0 : Math.min(...counts.values());
 }
 
-/** Whether an event is about a pod that one of `pod`'s hard constraints selects. Only such an event can make `pod` schedulable. */
+/**
+ * The queueing hint for pod events: whether one of `pod`'s hard constraints selects the pod in the event. Changes to other pods can't make
+ * `pod` schedulable.
+ */
 const isCounted = (pod: Pod, { old, object }: ClusterEvent): boolean =>
   constraintsOf(pod, 'DoNotSchedule').some(({ selector }) =>
     [old, object].some((other) => other && other.metadata.namespace === pod.metadata.namespace && selector.matches(other.metadata.labels)),

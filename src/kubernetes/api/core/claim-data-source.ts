@@ -32,7 +32,8 @@ function validateReference(reference: Reference | undefined, at: FieldPath): Fie
 /** Validates `dataSource` and `dataSourceRef`. `at` is the path of the claim's spec. */
 export function validateDataSources({ dataSource, dataSourceRef }: PersistentVolumeClaimSpec, at: FieldPath): FieldError[] {
   const errors = [...validateReference(dataSource, at.child('dataSource')), ...validateReference(dataSourceRef, at.child('dataSourceRef'))];
-  // This applies only to claim templates, because a claim's own `dataSourceRef` can't keep a namespace.
+  // Only a claim template gets here with a namespace. A claim's own `dataSourceRef` has already been dropped if it had one, because that
+  // feature gate is off.
   if (dataSourceRef?.namespace) {
     errors.push(...validateFormat(at.child('dataSourceRef', 'namespace'), dataSourceRef.namespace, isDns1123Label));
     if (dataSource) errors.push(invalid(at, 'dataSource', 'may not be specified when dataSourceRef.namespace is specified'));

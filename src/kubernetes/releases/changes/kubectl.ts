@@ -3,8 +3,8 @@ import type { Changes } from '../table.ts';
 
 export const KUBECTL_CHANGES = {
   /**
-   * `kubectl version` reports the cluster's patch version. Before, it reports the real kubectl build that the lab's output was compared
-   * with.
+   * `kubectl version` reports the cluster's patch version. In earlier releases, it reports the real kubectl build that the lab's output was
+   * compared with.
    */
   kubectlMatchesCluster: '1.34',
   /** kubectl writes neither `creationTimestamp: null` nor `preferences: {}`. */
