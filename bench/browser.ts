@@ -13,7 +13,7 @@ import { checkLinearizable, register } from '../tests/simulation/control-plane/e
 import { createProfile } from '../tests/page/chromium.ts';
 import { CRASHES, crashOnce } from '../tests/page/os/host/browser/crash-runs.ts';
 import { failOver, WAYS } from '../tests/page/os/host/browser/failover.ts';
-import { SMALL as SMALL_QUERY, until, type LabPage } from '../tests/page/lab-page.ts';
+import { until, UNVERSIONED_SMALL, type LabPage } from '../tests/page/lab-page.ts';
 import {
   createRegisters,
   keepAcknowledged,
@@ -28,7 +28,7 @@ import { pageTasksMs } from './page-tasks.ts';
 import type { Benchmark, Figures } from './simulation.ts';
 import { withLab } from './with-lab.ts';
 
-const SMALL = { name: '1 control plane node, 1 worker', query: SMALL_QUERY };
+const SMALL = { name: '1 control plane node, 1 worker', query: UNVERSIONED_SMALL };
 const LARGE = { name: '3 control plane nodes, 3 workers', query: '?controlPlanes=3&workers=3' };
 const OBJECTS = 2_000;
 const IDLE_MS = 60_000;

@@ -1,6 +1,7 @@
 /** The built lab in a real Chromium, driven from Node through `window.lab`: what page tests and benchmarks open, ask and break. */
 import type { BrowserContext, Page } from 'playwright';
 import type { Lab, MachineInfo, RunOutput } from '#lab';
+import { CURRENT } from '#releases';
 import { killBrowser } from './browser-processes.ts';
 import type { ServedFile } from '../../scripts/static-server.mjs';
 import { collectErrors, createProfile, type LaunchOptions, type Profile } from './chromium.ts';
@@ -11,8 +12,14 @@ declare global {
   var lab: Lab;
 }
 
-/** The address of the smallest cluster: one control plane, one worker. */
-export const SMALL = '?controlPlanes=1&workers=1';
+/** One control plane node and one worker node, as a link without a version opens them. It's for tests of that default and of old data. */
+export const UNVERSIONED_SMALL = '?controlPlanes=1&workers=1';
+
+/** The same shape with the current release. The build prepares both. */
+export const SMALL = `${UNVERSIONED_SMALL}&kubernetesVersion=${CURRENT}`;
+
+/** A single node with the current release. The build doesn't prepare it, so it boots. */
+export const TINY = `?controlPlanes=1&workers=0&kubernetesVersion=${CURRENT}`;
 
 /** How long anything may take that nobody measures; a bound for what hangs, not a figure. */
 export const PATIENCE_MS = 120_000;

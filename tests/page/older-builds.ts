@@ -9,7 +9,7 @@ import { buildOf } from '../../bench/build-of.ts';
 import { serveFolder, type FileServer } from '../../scripts/static-server.mjs';
 import { STORED_FORMAT } from '../../src/lab/storage/stored-format.ts';
 import { createProfile } from './chromium.ts';
-import { SMALL, storedValues, until, within } from './lab-page.ts';
+import { UNVERSIONED_SMALL, storedValues, until, within } from './lab-page.ts';
 import { storeAsFormat, storedDatabases } from './stored-databases.ts';
 
 const RELEASES = ['9187f8c', 'bad3f7c', 'd8f9c53a', '46c39c91'];
@@ -20,7 +20,7 @@ const THIS_BUILD = resolve(process.env['LAB_DIST'] ?? 'dist');
 
 let server: FileServer | undefined;
 
-async function visit(page: Page, folder: string, query: string = SMALL): Promise<void> {
+async function visit(page: Page, folder: string, query: string = UNVERSIONED_SMALL): Promise<void> {
   await page.goto('about:blank');
   await server?.close();
   server = await serveFolder({ folder, port: server?.port ?? 0 });

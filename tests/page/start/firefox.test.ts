@@ -1,10 +1,12 @@
 /** The built lab in a real Firefox: it boots, answers, keeps what it was given over a reload, and teaches a lesson. */
 import type { Browser, Page } from 'puppeteer-core';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { CURRENT, releaseNamed } from '#releases';
 import { firefoxPath, launchFirefox } from '../firefox.ts';
 import { PATIENCE_MS, SMALL, within } from '../lab-page.ts';
 import { serveLab } from '../serve.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from '../store-lesson.ts';
+import { step, STORY } from '../story.ts';
 
 describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
   let server: Awaited<ReturnType<typeof serveLab>>;
@@ -32,28 +34,33 @@ describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
     await server?.close();
   });
 
-  it('boots one control plane and one worker, both Ready', async () => {
-    const { stdout } = await run('kubectl get nodes --no-headers');
-    expect(stdout).toMatch(/^control-plane +Ready +control-plane +\S+ +v1\.33\.\d+\nworker-1 +Ready +<none> +\S+ +v1\.33\.\d+\n$/);
-  });
-
-  it('has everything back after a reload, for which it needs no server', async () => {
-    expect(await run('echo kept > file; kubectl create configmap kept --from-literal=a=b')).toEqual({
-      stdout: 'configmap/kept created\n',
-      stderr: '',
-      exitCode: 0,
+  it('boots, keeps its data over a reload, and plays a lesson without its server', STORY, async () => {
+    await step('boots one control plane and one worker, both Ready', async () => {
+      const { stdout } = await run('kubectl get nodes --no-headers');
+      const version = `v${CURRENT}.${releaseNamed(CURRENT).patch}`;
+      expect(stdout).toMatch(
+        new RegExp(`^control-plane +Ready +control-plane +\\S+ +${version}\nworker-1 +Ready +<none> +\\S+ +${version}\n$`),
+      );
     });
-    await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', { timeout: PATIENCE_MS });
-    await server.close();
-    await page.reload();
-    await ready();
-    expect((await run("cat file; kubectl get configmap kept -o jsonpath='{.data.a}'")).stdout).toBe('kept\nb');
-  });
 
-  it('plays a lesson to its end', async () => {
-    await page.evaluate((id) => lab.lessons.open(id), STORE_LESSON);
-    await playStoreLesson(page);
-    expect((await lessonState(page)).done).toBe(true);
-    await page.waitForSelector('[data-phase=finished]');
+    await step('has everything back after a reload, for which it needs no server', async () => {
+      expect(await run('echo kept > file; kubectl create configmap kept --from-literal=a=b')).toEqual({
+        stdout: 'configmap/kept created\n',
+        stderr: '',
+        exitCode: 0,
+      });
+      await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', { timeout: PATIENCE_MS });
+      await server.close();
+      await page.reload();
+      await ready();
+      expect((await run("cat file; kubectl get configmap kept -o jsonpath='{.data.a}'")).stdout).toBe('kept\nb');
+    });
+
+    await step('plays a lesson to its end', async () => {
+      await page.evaluate((id) => lab.lessons.open(id), STORE_LESSON);
+      await playStoreLesson(page);
+      expect((await lessonState(page)).done).toBe(true);
+      await page.waitForSelector('[data-phase=finished]');
+    });
   });
 });

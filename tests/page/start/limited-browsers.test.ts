@@ -2,10 +2,9 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { launchPage } from '../../../scripts/scorm/documents.mjs';
-import { openLab, storedValues, type LabPage } from '../lab-page.ts';
+import { openLab, storedValues, TINY, type LabPage } from '../lab-page.ts';
 import { learnerIn } from '../learner.ts';
 
-const TINY = '?controlPlanes=1&workers=0';
 let open: LabPage;
 
 beforeAll(async () => void (open = await openLab(null, { viewport: { width: 1280, height: 720 } })));

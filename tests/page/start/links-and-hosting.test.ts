@@ -1,13 +1,14 @@
 /** What a link, a host that has lost files and a full browser storage do to one stored cluster. */
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../axe.ts';
 import { createProfile, type Profile } from '../chromium.ts';
 import { serveLab } from '../serve.ts';
+import { step, STORY } from '../story.ts';
+import { TINY } from '../lab-page.ts';
 
 const POLICY = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
-const TINY = '?controlPlanes=1&workers=0';
 
 let server: Awaited<ReturnType<typeof serveLab>>;
 let profile: Profile;
@@ -72,55 +73,12 @@ describe('links and hosting', () => {
     ({ context, page } = await profile.launch());
     page.on('dialog', (leaving) => void leaving.accept());
   });
+  afterEach(() => void (lost = undefined));
+
   afterAll(async () => {
     await context?.close();
     await server?.close();
     await profile?.remove();
-  });
-
-  test('a link runs unasked on the cluster that it creates, even after a reload during the boot, and only once', async () => {
-    // The control plane's script never arrives, so the first boot can't finish.
-    const booting = new Promise((resolve) => void page.route('**/control-plane-host-*.js', resolve, { times: 1 }));
-    await page.goto(linkTo('echo first >> count'));
-    await booting;
-    await page.reload();
-    expect(await countInTerminal()).toBe('first');
-    await page.reload();
-    expect(await countInTerminal()).toBe('first');
-  });
-
-  test('on earlier work it shows every command as text and asks; Enter and Escape decline', async () => {
-    const link = linkTo('echo <b>safe</b>\u0015rm count\r#\u202Eevil\necho  two');
-    await page.goto(link);
-    const question = page.getByRole('alertdialog', { name: 'Run 2 commands from this link?' });
-    await question.waitFor();
-    expect(await question.getByRole('listitem').allInnerTexts()).toEqual(['echo <b>safe</b>U+0015rm countU+000D#U+202Eevil', 'echo  two']);
-    expect(await seriousViolations(page)).toEqual([]);
-    await page.keyboard.press('Enter');
-    await page.waitForURL((address) => !address.searchParams.has('run'));
-    await page.goto(link);
-    await question.waitFor();
-    await page.keyboard.press('Escape');
-    expect(await countInTerminal()).toBe('first');
-  });
-
-  test('accepted, it runs once: neither Back nor a reload repeats it or asks again', async () => {
-    await page.goto(linkTo('echo second >> count'));
-    await page.getByRole('alertdialog').waitFor();
-    await page.evaluate(() => (location.hash = '#map/faults'));
-    await button('Run on my cluster').click();
-    expect(await countInTerminal()).toBe('first second');
-    await page.goBack();
-    await page.waitForURL(({ hash, searchParams }) => hash === '' && !searchParams.has('run'));
-    await page.reload();
-    expect(await countInTerminal()).toBe('first second');
-  });
-
-  test('it can run on a temporary cluster instead', async () => {
-    await page.goto(linkTo('echo temporary >> count'));
-    await button('Use a temporary cluster').click();
-    await page.waitForURL(/ephemeral=1/);
-    expect(await countInTerminal()).toBe('temporary');
   });
 
   test('a stale index.html says so, in the reader’s language, and its button reloads', async () => {
@@ -148,60 +106,114 @@ describe('links and hosting', () => {
     await button('Start the cluster').waitFor();
   });
 
-  test.each([
-    ['a chunk that workers share', /\/shared\/node-[\w-]{8}\.js/, /node-\S{8}\.js/],
-    ['a machine’s entry', /\/control-plane-host-/, /control-plane-host-\S{8}\.js/],
-    ['the clock’s entry', /\/workers\/clock-/, /clock-\S{8}\.js/],
-    ['the page’s code for a lab', /\/page\/lab-/, /lab-\S{8}\.js/],
-  ])('without %s, one message names the file and offers a reload, not a new cluster', async (_, files, name) => {
-    await openWithout(files, TINY);
-    await notices().toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file \S+ The network .* kept\. Reload$/);
-    await notices().toMatch(name);
-    expect(await page.locator('.notices button').allInnerTexts()).toEqual(['Retry', 'Reload']);
-    expect(await page.locator('header').first().innerText()).not.toContain('No quorum');
-  });
+  test('one stored cluster survives links, missing files and full storage', STORY, async () => {
+    await step('a link runs unasked on the cluster that it creates, even after a reload during the boot, and only once', async () => {
+      // The control plane's script never arrives, so the first boot can't finish.
+      const booting = new Promise((resolve) => void page.route('**/control-plane-host-*.js', resolve, { times: 1 }));
+      await page.goto(linkTo('echo first >> count'));
+      await booting;
+      await page.reload();
+      expect(await countInTerminal()).toBe('first');
+      await page.reload();
+      expect(await countInTerminal()).toBe('first');
+    });
 
-  test('Retry starts the cluster once its files are back, and it’s whole', async () => {
-    lost = undefined;
-    await button('Retry').click();
-    expect(await sh('cat count')).toBe('first\nsecond\n');
-  });
+    await step('on earlier work it shows every command as text and asks; Enter and Escape decline', async () => {
+      const link = linkTo('echo <b>safe</b>\u0015rm count\r#\u202Eevil\necho  two');
+      await page.goto(link);
+      const question = page.getByRole('alertdialog', { name: 'Run 2 commands from this link?' });
+      await question.waitFor();
+      expect(await question.getByRole('listitem').allInnerTexts()).toEqual([
+        'echo <b>safe</b>U+0015rm countU+000D#U+202Eevil',
+        'echo  two',
+      ]);
+      expect(await seriousViolations(page)).toEqual([]);
+      await page.keyboard.press('Enter');
+      await page.waitForURL((address) => !address.searchParams.has('run'));
+      await page.goto(link);
+      await question.waitFor();
+      await page.keyboard.press('Escape');
+      expect(await countInTerminal()).toBe('first');
+    });
 
-  test('a full storage is named as the browser’s, unlike the full disk fault; the cluster can be saved, and comes back', async () => {
-    await openWithout(undefined, TINY);
-    await sh('kubectl create configmap kept');
-    await page.evaluate(() => lab.disk.fault('control-plane', 'full'));
-    await expect
-      .poll(() => page.evaluate(async () => JSON.stringify(await lab.machines.logs('control-plane', 'etcd'))))
-      .toContain('no space left');
-    await notices().not.toContain('storage');
-    await page.evaluate(() => lab.disk.fault('control-plane', 'none'));
+    await step('accepted, it runs once: neither Back nor a reload repeats it or asks again', async () => {
+      await page.goto(linkTo('echo second >> count'));
+      await page.getByRole('alertdialog').waitFor();
+      await page.evaluate(() => (location.hash = '#map/faults'));
+      await button('Run on my cluster').click();
+      expect(await countInTerminal()).toBe('first second');
+      await page.goBack();
+      await page.waitForURL(({ hash, searchParams }) => hash === '' && !searchParams.has('run'));
+      await page.reload();
+      expect(await countInTerminal()).toBe('first second');
+    });
 
-    // Chromium remembers for a while how much room it has found, so the quota is set for a new browser.
-    await context.close();
-    ({ context, page } = await profile.launch());
-    const session = await context.newCDPSession(page);
-    const origin = new URL(server.url).origin;
-    const setQuota = (quotaSize?: number) => session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize });
-    await setQuota(1);
-    await page.goto(server.url + TINY);
-    await notices().toMatch(/^Your browser’s storage is full, so this is a temporary cluster\. Your stored clusters are unchanged\./);
-    const { usage } = await session.send('Storage.getUsageAndQuota', { origin });
-    await setQuota(usage + 16 * 1024 ** 2);
-    page.on('dialog', (leaving) => void leaving.accept());
-    await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
-    await sh('true');
-    await setQuota(1);
-    await page.evaluate(fillStorage);
-    await sh('echo lost > file; sync');
-    await notices().toMatch(/^Your browser’s storage is full, so the cluster can’t store changes\./);
-    const [download] = await Promise.all([page.waitForEvent('download'), button('Save cluster').click()]);
-    expect(readFileSync(await download.path(), 'latin1')).toMatch(/^tabernetes cluster \d/);
+    await step('it can run on a temporary cluster instead', async () => {
+      await page.goto(linkTo('echo temporary >> count'));
+      await button('Use a temporary cluster').click();
+      await page.waitForURL(/ephemeral=1/);
+      expect(await countInTerminal()).toBe('temporary');
+    });
 
-    await setQuota();
-    await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
-    expect(await sh('kubectl get configmap kept -o name')).toBe('configmap/kept\n');
-    // A machine that tried to save its memory while the storage was full has to boot, and says so.
-    await notices().toMatch(/^$|^[^.]* had to boot [^.]*\. The running state couldn't be saved[^.]*\.$/);
+    for (const [what, files, name] of [
+      ['a chunk that workers share', /\/shared\/node-[\w-]{8}\.js/, /node-\S{8}\.js/],
+      ['a machine’s entry', /\/control-plane-host-/, /control-plane-host-\S{8}\.js/],
+      ['the clock’s entry', /\/workers\/clock-/, /clock-\S{8}\.js/],
+      ['the page’s code for a lab', /\/page\/lab-/, /lab-\S{8}\.js/],
+    ] as const)
+      await step(`without ${what}, one message names the file and offers a reload, not a new cluster`, async () => {
+        await openWithout(files, TINY);
+        await notices().toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file \S+ The network .* kept\. Reload$/);
+        await notices().toMatch(name);
+        expect(await page.locator('.notices button').allInnerTexts()).toEqual(['Retry', 'Reload']);
+        expect(await page.locator('header').first().innerText()).not.toContain('No quorum');
+      });
+
+    await step('Retry starts the cluster once its files are back, and it’s whole', async () => {
+      lost = undefined;
+      await button('Retry').click();
+      expect(await sh('cat count')).toBe('first\nsecond\n');
+    });
+
+    await step(
+      'a full storage is named as the browser’s, unlike the full disk fault; the cluster can be saved, and comes back',
+      async () => {
+        await openWithout(undefined, TINY);
+        await sh('kubectl create configmap kept');
+        await page.evaluate(() => lab.disk.fault('control-plane', 'full'));
+        await expect
+          .poll(() => page.evaluate(async () => JSON.stringify(await lab.machines.logs('control-plane', 'etcd'))))
+          .toContain('no space left');
+        await notices().not.toContain('storage');
+        await page.evaluate(() => lab.disk.fault('control-plane', 'none'));
+
+        // Chromium remembers for a while how much room it has found, so the quota is set for a new browser.
+        await context.close();
+        ({ context, page } = await profile.launch());
+        const session = await context.newCDPSession(page);
+        const origin = new URL(server.url).origin;
+        const setQuota = (quotaSize?: number) => session.send('Storage.overrideQuotaForOrigin', { origin, quotaSize });
+        await setQuota(1);
+        await page.goto(server.url + TINY);
+        await notices().toMatch(/^Your browser’s storage is full, so this is a temporary cluster\. Your stored clusters are unchanged\./);
+        const { usage } = await session.send('Storage.getUsageAndQuota', { origin });
+        await setQuota(usage + 16 * 1024 ** 2);
+        page.on('dialog', (leaving) => void leaving.accept());
+        await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
+        await sh('true');
+        await setQuota(1);
+        await page.evaluate(fillStorage);
+        await sh('echo lost > file; sync');
+        await notices().toMatch(/^Your browser’s storage is full, so the cluster can’t store changes\./);
+        const [download] = await Promise.all([page.waitForEvent('download'), button('Save cluster').click()]);
+        expect(readFileSync(await download.path(), 'latin1')).toMatch(/^tabernetes cluster \d/);
+
+        await setQuota();
+        await Promise.all([page.waitForEvent('load'), button('Reload').click()]);
+        expect(await sh('kubectl get configmap kept -o name')).toBe('configmap/kept\n');
+        // A machine that tried to save its memory while the storage was full has to boot, and says so.
+        await notices().toMatch(/^$|^[^.]* had to boot [^.]*\. The running state couldn't be saved[^.]*\.$/);
+      },
+    );
   });
 });

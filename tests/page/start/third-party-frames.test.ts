@@ -5,10 +5,9 @@ import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { collectErrors, createProfile } from '../chromium.ts';
-import { PATIENCE_MS } from '../lab-page.ts';
+import { PATIENCE_MS, TINY } from '../lab-page.ts';
 import { serveLab } from '../serve.ts';
 
-const TINY = '?controlPlanes=1&workers=0';
 /** Chromium would start a renderer for each of these parts of its window, which nobody sees here. */
 const BROWSER_UI = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton,InitialWebUI,PreloadTopChromeWebUI';
 const CALM = 'Your browser can’t store data here.';

@@ -6,6 +6,7 @@ import { until } from '../lab-page.ts';
 import { serveLab } from '../serve.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from '../store-lesson.ts';
 import { ENTER, launchWebKit, webKitPaths, type WebKit } from '../webkit.ts';
+import { step, STORY } from '../story.ts';
 
 const POLICY = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
 
@@ -73,55 +74,57 @@ describe.skipIf(!webKitPaths)('the lab in WebKit', () => {
     await server?.close();
   });
 
-  test('names a missing file of the page and of the workers', async () => {
-    lost = /\/page\/index-/;
-    await browser.goto(server.url);
-    await textOf('body').toContain('couldn’t download its main script');
-    lost = /\/page\/still-/;
-    await browser.goto(`${server.url}?start=click`);
-    await textOf('body').toMatch(/couldn’t download the file still-\S+\.js\./);
-    lost = /\/foundation-/;
-    await browser.goto(`${server.url}?controlPlanes=1&workers=0&cluster=lost`);
-    await textOf('.notices').toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file foundation-\S+\.js\./);
-  });
+  test('starts once its files are there, keeps its data, and shows a pod’s page safely', STORY, async () => {
+    await step('names a missing file of the page and of the workers', async () => {
+      lost = /\/page\/index-/;
+      await browser.goto(server.url);
+      await textOf('body').toContain('couldn’t download its main script');
+      lost = /\/page\/still-/;
+      await browser.goto(`${server.url}?start=click`);
+      await textOf('body').toMatch(/couldn’t download the file still-\S+\.js\./);
+      lost = /\/foundation-/;
+      await browser.goto(`${server.url}?controlPlanes=1&workers=0&cluster=lost`);
+      await textOf('.notices').toMatch(/^The cluster isn’t ready\. The browser couldn’t download the file foundation-\S+\.js\./);
+    });
 
-  test('boots, and kubectl answers in the terminal', async () => {
-    lost = undefined;
-    await browser.goto(`${server.url}?controlPlanes=1&workers=0`);
-    await sh('echo kept > file; kubectl create configmap kept --from-literal=a=b');
-    await textOf('.xterm-rows').toContain('$');
-    await browser.click('.xterm-screen');
-    await browser.type('.xterm-helper-textarea', `kubectl get nodes${ENTER}`);
-    await textOf('.xterm-rows').toMatch(/control-plane\s+Ready\s+control-plane/);
-    await textOf('.notices').toBe('');
-  });
+    await step('boots, and kubectl answers in the terminal', async () => {
+      lost = undefined;
+      await browser.goto(`${server.url}?controlPlanes=1&workers=0`);
+      await sh('echo kept > file; kubectl create configmap kept --from-literal=a=b');
+      await textOf('.xterm-rows').toContain('$');
+      await browser.click('.xterm-screen');
+      await browser.type('.xterm-helper-textarea', `kubectl get nodes${ENTER}`);
+      await textOf('.xterm-rows').toMatch(/control-plane\s+Ready\s+control-plane/);
+      await textOf('.notices').toBe('');
+    });
 
-  test('has everything back after a reload', async () => {
-    await browser.reload();
-    expect(await sh("cat file; kubectl get configmap kept -o jsonpath='{.data.a}'")).toBe('kept\nb');
-  });
+    await step('has everything back after a reload', async () => {
+      await browser.reload();
+      expect(await sh("cat file; kubectl get configmap kept -o jsonpath='{.data.a}'")).toBe('kept\nb');
+    });
 
-  test('follows links and sends forms in the Browser panel', async () => {
-    await sh(`kubectl taint nodes --all node-role.kubernetes.io/control-plane-
+    await step('follows links and sends forms in the Browser panel', async () => {
+      await sh(`kubectl taint nodes --all node-role.kubernetes.io/control-plane-
       kubectl run web --image=nginx --port=80 --expose
       kubectl wait --for=condition=Ready pod/web --timeout=5m
       echo '${POD_PAGE}' | kubectl exec -i web -- tee /usr/share/nginx/html/index.html
       until kubectl get --raw /api/v1/namespaces/default/services/web:80/proxy/; do sleep 1; done`);
-    await inPodPage(async () => {
-      expect(await browser.evaluate(`getComputedStyle(document.querySelector('a')).textDecorationLine`)).toBe('underline');
-      await browser.click('a');
+      await inPodPage(async () => {
+        expect(await browser.evaluate(`getComputedStyle(document.querySelector('a')).textDecorationLine`)).toBe('underline');
+        await browser.click('a');
+      });
+      await textOf('aside').toMatch(/404 .*\/proxy\/linked/s);
+      await inPodPage(() => browser.type('#words', `hello${ENTER}`));
+      await textOf('aside').toMatch(/404 .*\/proxy\/search\?q=hello/s);
+      await inPodPage(() => browser.click('button'));
+      await textOf('aside [role=status]').toMatch(/^405/);
     });
-    await textOf('aside').toMatch(/404 .*\/proxy\/linked/s);
-    await inPodPage(() => browser.type('#words', `hello${ENTER}`));
-    await textOf('aside').toMatch(/404 .*\/proxy\/search\?q=hello/s);
-    await inPodPage(() => browser.click('button'));
-    await textOf('aside [role=status]').toMatch(/^405/);
-  });
 
-  test('runs no script of a pod’s page and lets it fetch nothing, even past the sanitizer', async () => {
-    await browser.evaluate(UNSANITIZED);
-    expect(await browser.evaluate(`'leak' in window`)).toBe(false);
-    expect(requested.filter((url) => url.includes('leak'))).toEqual([]);
+    await step('runs no script of a pod’s page and lets it fetch nothing, even past the sanitizer', async () => {
+      await browser.evaluate(UNSANITIZED);
+      expect(await browser.evaluate(`'leak' in window`)).toBe(false);
+      expect(requested.filter((url) => url.includes('leak'))).toEqual([]);
+    });
   });
 
   test('plays a lesson to its end, embedded in a page of another site', async () => {

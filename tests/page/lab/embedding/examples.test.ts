@@ -19,6 +19,9 @@ const frame = (at = 0) => site.page.locator('iframe').nth(at).contentFrame();
 const startButton = (at = 0) => frame(at).getByRole('button', { name: /start/i });
 const open = (example: string) => site.page.goto(`${site.origin}/examples/${example}/`);
 
+/** A cached file would lack a header that a test has just set. */
+const clearCache = async () => (await site.page.context().newCDPSession(site.page)).send('Network.clearBrowserCache');
+
 async function expectLessonToWait(): Promise<void> {
   await startButton().waitFor();
   expect(PATH).toContain(new URL((await site.page.locator('iframe').first().getAttribute('src'))!).searchParams.get('lesson'));
@@ -29,10 +32,10 @@ describe('what is there to be copied', () => {
   afterEach(() => expect(site.errors.splice(0)).toEqual([]));
   afterAll(() => site.close());
 
-  // First, so that no file of the lab is kept without the header.
   test('under a strict policy for page and lab, the terminal works and has its styles', async () => {
     site.labHeaders.set('content-security-policy', read('examples/strict-csp/lab-policy.txt').trim());
     onTestFinished(() => site.labHeaders.clear());
+    await clearCache();
     await open('strict-csp');
     await site.page.evaluate(`document.querySelector('tabernetes-lab').call('ready')`);
     const rows = frame().locator('.xterm-rows');
@@ -60,8 +63,7 @@ describe('what is there to be copied', () => {
     const speakGerman = (element: LabElement) => element.call('setLang', 'de');
     site.labHeaders.set('access-control-allow-origin', '*');
     onTestFinished(() => site.labHeaders.clear());
-    // What the browser has kept lacks that header.
-    await (await site.page.context().newCDPSession(site.page)).send('Network.clearBrowserCache');
+    await clearCache();
     await site.paste(`<iframe sandbox="allow-scripts" width="800" height="600" srcdoc='${snippets[0]}'></iframe>`);
     await frame().frameLocator('iframe').getByRole('button').waitFor();
     await frame().locator('tabernetes-lab').evaluate(speakGerman);

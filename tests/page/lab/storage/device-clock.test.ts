@@ -2,6 +2,7 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { DAY_MS, MADE_AT_MS, savedCluster, storedCluster, TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
 import { openLab, PATIENCE_MS, until, type LabPage } from '../../lab-page.ts';
+import { step, STORY } from '../../story.ts';
 
 type Databases = Record<string, Record<string, [IDBValidKey, unknown][]>>;
 
@@ -102,29 +103,31 @@ test('a cluster whose disks were being moved when the storage filled up opens wh
   await expectWhole(DAY_MS);
 });
 
-test('a cluster that bad3f7c left stuck opens with the clock corrected', TIMEOUT, async () => {
-  await restore('stuck-bad3f7c');
-  await openAfter(DAY_MS, '?cluster=stuck-bad3f7c#map/faults');
-  await expectWhole(400 * DAY_MS);
-});
+test('a stuck cluster recovers, and its page then names faults of its clock and certificates', STORY, async () => {
+  await step('a cluster that bad3f7c left stuck opens with the clock corrected', async () => {
+    await restore('stuck-bad3f7c');
+    await openAfter(DAY_MS, '?cluster=stuck-bad3f7c#map/faults');
+    await expectWhole(400 * DAY_MS);
+  });
 
-test('the page names a skewed clock and expired certificates, and a reload keeps the expiry', TIMEOUT, async () => {
-  const panel = tab.page.locator('aside');
-  const inject = async (name: string): Promise<void> => {
-    await panel.locator('.choices select').first().selectOption(name);
-    await panel.locator('.choices ~ * button').first().click();
-  };
-  await inject('skew-clock');
-  await until('the skew is named', async () => (await status()).includes('clock 400 days ahead'));
-  await panel.getByRole('button', { name: 'Repair', exact: true }).click();
-  await until('the skew is over', async () => !(await status()).includes('clock'));
-  await inject('expire-certificates');
-  await until('kubectl fails', async () => (await tab.run('kubectl get nodes')).stderr.includes('certificate has expired'));
-  expect(await status()).toMatch(/^Certificates expired/);
-  await tab.reload();
-  await tab.page.getByRole('alert').getByText('certificates have expired').waitFor({ timeout: PATIENCE_MS });
-  expect(await status()).toMatch(/^Certificates expired/);
-  expect(await tab.sh('ssh control-plane kubeadm certs check-expiration')).toMatch(/apiserver +.*<invalid>/);
-  await tab.page.getByRole('button', { name: 'Renew the certificates for me' }).click();
-  await until('the page sees the cluster again', async () => /^Healthy · 2 of 2 nodes Ready ·/.test(await status()));
+  await step('the page names a skewed clock and expired certificates, and a reload keeps the expiry', async () => {
+    const panel = tab.page.locator('aside');
+    const inject = async (name: string): Promise<void> => {
+      await panel.locator('.choices select').first().selectOption(name);
+      await panel.locator('.choices ~ * button').first().click();
+    };
+    await inject('skew-clock');
+    await until('the skew is named', async () => (await status()).includes('clock 400 days ahead'));
+    await panel.getByRole('button', { name: 'Repair', exact: true }).click();
+    await until('the skew is over', async () => !(await status()).includes('clock'));
+    await inject('expire-certificates');
+    await until('kubectl fails', async () => (await tab.run('kubectl get nodes')).stderr.includes('certificate has expired'));
+    expect(await status()).toMatch(/^Certificates expired/);
+    await tab.reload();
+    await tab.page.getByRole('alert').getByText('certificates have expired').waitFor({ timeout: PATIENCE_MS });
+    expect(await status()).toMatch(/^Certificates expired/);
+    expect(await tab.sh('ssh control-plane kubeadm certs check-expiration')).toMatch(/apiserver +.*<invalid>/);
+    await tab.page.getByRole('button', { name: 'Renew the certificates for me' }).click();
+    await until('the page sees the cluster again', async () => /^Healthy · 2 of 2 nodes Ready ·/.test(await status()));
+  });
 });

@@ -6,7 +6,7 @@ import { afterEach, beforeEach, expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../../../scripts/static-server.mjs';
 import { DAY_MS } from '../../../fixtures/old-clusters/index.ts';
 import { OLD_SCORM_VALUES, seedOldData } from '../../../fixtures/old-data/index.ts';
-import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../lab-page.ts';
+import { openLab, PATIENCE_MS, UNVERSIONED_SMALL, until, type LabPage } from '../../lab-page.ts';
 import { hasPython, pack, unpack } from '../../packed.ts';
 import { openLms } from '../../small-lms.ts';
 import { lessonState, STORE_LESSON } from '../../store-lesson.ts';
@@ -20,7 +20,7 @@ const textOf = (selector: string) =>
 
 async function comeBack(view: string, laterMs?: number): Promise<void> {
   await seedOldData(tab.context, tab.url, laterMs);
-  await tab.open(SMALL + view);
+  await tab.open(UNVERSIONED_SMALL + view);
   await tab.ready();
 }
 

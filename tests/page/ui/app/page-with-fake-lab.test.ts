@@ -1,20 +1,20 @@
-/** The page over a lab of pretence: accessibility, keyboard, narrow screens, states in words, bad addresses. */
+/** The page over a fake lab: accessibility, keyboard, narrow screens, states in words, bad addresses. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../axe.ts';
 import { collectErrors, createProfile, type Profile } from '../../chromium.ts';
-import { servePretence } from '../fake-lab/serve.ts';
+import { serveFakeLab } from '../fake-lab/serve.ts';
 import { openTab, openView, terminalMenu } from '../../dock.ts';
 
 describe('the page', () => {
-  let served: Awaited<ReturnType<typeof servePretence>>;
+  let served: Awaited<ReturnType<typeof serveFakeLab>>;
   let profile: Profile;
   let context: BrowserContext;
   let page: Page;
   let errors: string[];
 
   beforeAll(async () => {
-    served = await servePretence();
+    served = await serveFakeLab();
     profile = await createProfile();
     ({ context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } }));
     errors = collectErrors(page);

@@ -1,6 +1,6 @@
 /** The built page over a real cluster of workers: it boots, types what the address asks for, shows what runs, and survives a reload. */
 import type { BrowserContext, Page } from 'playwright';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../../chromium.ts';
 import { serveLab } from '../../serve.ts';
 import { openTab } from '../../dock.ts';
@@ -24,6 +24,9 @@ describe('the page over a real cluster', () => {
     await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => window.lab?.ready);
   });
+  // This clears the selection.
+  beforeEach(() => page.evaluate(() => void (location.hash = 'map')));
+
   afterAll(async () => {
     await context?.close();
     await profile?.remove();

@@ -1,4 +1,4 @@
-/** The API of the lab of pretence: pods, nodes and leases that are made up from its machines. */
+/** The fake lab's API: pods, nodes and leases that are made up from its machines. */
 import type { Lab, MachineInfo } from '#lab';
 
 export const startMs = Date.UTC(2026, 0, 5, 10, 41, 7);

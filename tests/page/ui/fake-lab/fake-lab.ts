@@ -1,4 +1,4 @@
-/** A lab of pretence behind the public contract, for looking at the page without a cluster: everything it shows is made up here. */
+/** A fake lab behind the public contract, for looking at the page without a cluster: everything it shows is made up here. */
 import type { ComponentInfo, Lab, LabEvents, LabFault, MachineInfo } from '#lab';
 import type { ClusterSpec, MachineRole } from '#spec';
 import { createFiles } from '../../../../src/lab/api/files.ts';
@@ -262,11 +262,11 @@ export function createFakeLab(options: FakeOptions): Lab {
     },
     connect: () => Promise.reject(new Error('there is nothing to connect to')),
     snapshots: { take: refuse, list: () => Promise.resolve([]), restore: refuse, remove: refuse, read: refuse },
-    lessons: lessonsFrom(() => Promise.reject(new Error('a lab of pretence has no lessons'))),
+    lessons: lessonsFrom(() => Promise.reject(new Error('a fake lab has no lessons'))),
     practice: tasksFrom(() => Promise.reject(new Error('a fake lab has no tasks'))),
     dial: () => Promise.reject(new Error('there is nothing to dial')),
-    save: () => Promise.reject(new Error('a lab of pretence has no disks')),
-    load: () => Promise.reject(new Error('a lab of pretence has no disks')),
+    save: () => Promise.reject(new Error('a fake lab has no disks')),
+    load: () => Promise.reject(new Error('a fake lab has no disks')),
     reset: (spec) => {
       Object.assign(asked, spec);
       return Promise.resolve();

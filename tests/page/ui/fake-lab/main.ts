@@ -1,4 +1,4 @@
-/** The page over a lab of pretence. Served by the tests and for looking at it; never built into the lab. `fake-ready`, `fake-off`, `fake-pods` and `fake-states` say how it begins. */
+/** The page over a fake lab. Served by the tests and for looking at it; never built into the lab. `fake-ready`, `fake-off`, `fake-pods` and `fake-states` say how it begins. */
 import { mountPage, readParameters, loadFirstLanguage } from '#ui';
 import { createFakeLab, type FakeOptions } from './fake-lab.ts';
 

@@ -1,4 +1,4 @@
-/** Builds the page over a lab of pretence into a temporary folder and serves it. */
+/** Builds the page over a fake lab into a temporary folder and serves it. */
 import { existsSync, mkdirSync, mkdtempSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -38,7 +38,7 @@ async function builtFolder(): Promise<string> {
 }
 
 /** Resolves to the page's address. */
-export async function servePretence(): Promise<{ url: string; close(): Promise<void> }> {
+export async function serveFakeLab(): Promise<{ url: string; close(): Promise<void> }> {
   const server = await serveFolder({ folder: await builtFolder() });
   return { url: `${server.url}tests/page/ui/fake-lab/index.html`, close: () => server.close() };
 }

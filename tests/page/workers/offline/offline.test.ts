@@ -1,4 +1,4 @@
-/** The zip of the site under Python's file server, in a sub-path: one visit, no server, a new version. The tests follow each other. */
+/** The zip of the site under Python's file server, in a sub-path: one visit, no server, a new version. */
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +9,7 @@ import { PATIENCE_MS } from '../../lab-page.ts';
 import { publishNewVersion } from '../../new-version.ts';
 import { hasPython, pack, servedByPython, unpack } from '../../packed.ts';
 import { playStoreLesson, STORE_LESSON } from '../../store-lesson.ts';
+import { step, STORY } from '../../story.ts';
 
 const HELP = '?controlPlanes=1&workers=0#help';
 
@@ -47,91 +48,96 @@ describe.skipIf(!hasPython)('the site from its zip', () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  test('boots, is kept only after that, and can be installed', async () => {
-    const errors = collectErrors(page);
-    // Looked at from within: the cluster may be ready before a question from here arrives.
-    await page.addInitScript(`window.keptAtReady = (async () => {
+  test('is kept on the first visit, works without its server, and takes a new version', STORY, async () => {
+    await step('boots, is kept only after that, and can be installed', async () => {
+      const errors = collectErrors(page);
+      // Looked at from within: the cluster may be ready before a question from here arrives.
+      await page.addInitScript(`window.keptAtReady = (async () => {
       while (!window.lab?.run) await new Promise((resolve) => setTimeout(resolve, 10));
       return lab.ready.then(() => caches.keys());
     })()`);
-    await page.goto(url + HELP);
-    expect(await page.evaluate('keptAtReady')).toEqual([]);
-    await isKept();
-    const session = await context.newCDPSession(page);
-    expect(await session.send('Page.getAppManifest')).toMatchObject({ url: `${url}manifest.webmanifest`, errors: [] });
-    expect(await session.send('Page.getInstallabilityErrors')).toEqual({ installabilityErrors: [] });
-    expect(server.log()).not.toContain('" 404 ');
-    expect(errors).toEqual([]);
-  });
-
-  test('a teacher’s files are the server’s while it answers, and its last ones after; the bridge’s paths are never kept', async () => {
-    const paths = ['embed.json', 'mine.md', 'version'];
-    for (const text of ['{}', '{ }']) {
-      for (const path of paths) writeFileSync(join(site, path), text);
-      expect(await Promise.all(paths.map(fetched))).toEqual([text, text, text]);
-    }
-    await server.close();
-    await expect.poll(() => Promise.all(paths.map(fetched))).toEqual(['{ }', '{ }', 'TypeError: Failed to fetch']);
-  });
-
-  test('without the server, machines of the first visit get what they had not fetched', async () => {
-    await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
-    expect((await page.evaluate(() => lab.run('kubectl explain pod.spec.nodeName'))).stdout).toContain('NodeName indicates');
-  });
-
-  test('without the server, a restarted browser plays a lesson that it has never seen, in another language', async () => {
-    await context.close();
-    await launch();
-    await page.goto(`${url}index.html?lesson=${STORE_LESSON}&lang=de`);
-    await page.locator('[data-phase=working]').waitFor();
-    await playStoreLesson(page, 1);
-    await page.getByRole('heading', { name: 'Warum', exact: true }).waitFor();
-  });
-
-  test('without the server, the handbook opens and can be searched', async () => {
-    await page.evaluate(() => void (location.hash = 'handbook/search/konsens'));
-    await page.getByRole('link', { name: 'Konsensalgorithmus' }).waitFor();
-    await page.goBack();
-  });
-
-  test('a version that is half uploaded is not taken', async () => {
-    await publishNewVersion(site);
-    renameSync(join(site, 'icon-512.png'), join(folder, 'icon-512.png'));
-    server = await servedByPython(folder, server.port);
-    const state = await page.evaluate(async () => {
-      const registration = await navigator.serviceWorker.ready;
-      await registration.update();
-      const worker = registration.installing!;
-      return new Promise((resolve) => worker.addEventListener('statechange', () => resolve(worker.state)));
+      await page.goto(url + HELP);
+      expect(await page.evaluate('keptAtReady')).toEqual([]);
+      await isKept();
+      const session = await context.newCDPSession(page);
+      expect(await session.send('Page.getAppManifest')).toMatchObject({ url: `${url}manifest.webmanifest`, errors: [] });
+      expect(await session.send('Page.getInstallabilityErrors')).toEqual({ installabilityErrors: [] });
+      expect(server.log()).not.toContain('" 404 ');
+      expect(errors).toEqual([]);
     });
-    expect(state).toBe('redundant');
-    expect(await page.getByText('neue Version').count()).toBe(0);
-    renameSync(join(folder, 'icon-512.png'), join(site, 'icon-512.png'));
-  });
 
-  test('a new version is told of, and the open lab goes on with its own files, which the server no longer has', async () => {
-    await page.evaluate(() => dispatchEvent(new Event('online')));
-    await page.getByText('neue Version').waitFor();
-    await page.getByRole('button', { name: 'Hilfe' }).first().click();
-    await page.getByText('sind offline verfügbar').waitFor();
-    expect(await script()).not.toContain('/new-');
-    expect(await builds()).toHaveLength(2);
-  });
+    await step(
+      'a teacher’s files are the server’s while it answers, and its last ones after; the bridge’s paths are never kept',
+      async () => {
+        const paths = ['embed.json', 'mine.md', 'version'];
+        for (const text of ['{}', '{ }']) {
+          for (const path of paths) writeFileSync(join(site, path), text);
+          expect(await Promise.all(paths.map(fetched))).toEqual([text, text, text]);
+        }
+        await server.close();
+        await expect.poll(() => Promise.all(paths.map(fetched))).toEqual(['{ }', '{ }', 'TypeError: Failed to fetch']);
+      },
+    );
 
-  test('the next load has the new version, and the old one is deleted', async () => {
-    await page.goto(url + HELP);
-    await isKept();
-    expect(await script()).toContain('/new-');
-    expect(await page.getByText('new version of the lab').count()).toBe(0);
-    expect(await builds()).toHaveLength(1);
-  });
+    await step('without the server, machines of the first visit get what they had not fetched', async () => {
+      await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
+      expect((await page.evaluate(() => lab.run('kubectl explain pod.spec.nodeName'))).stdout).toContain('NodeName indicates');
+    });
 
-  test('a load takes what the server has at once, and what is kept where the server hangs', async () => {
-    writeFileSync(join(site, 'index.html'), '<h1>newest</h1>');
-    await page.reload();
-    expect(await page.locator('h1').innerText()).toBe('newest');
-    await server.freeze();
-    await page.reload({ waitUntil: 'domcontentloaded' });
-    expect(await script()).toContain('/new-');
+    await step('without the server, a restarted browser plays a lesson that it has never seen, in another language', async () => {
+      await context.close();
+      await launch();
+      await page.goto(`${url}index.html?lesson=${STORE_LESSON}&lang=de`);
+      await page.locator('[data-phase=working]').waitFor();
+      await playStoreLesson(page, 1);
+      await page.getByRole('heading', { name: 'Warum', exact: true }).waitFor();
+    });
+
+    await step('without the server, the handbook opens and can be searched', async () => {
+      await page.evaluate(() => void (location.hash = 'handbook/search/konsens'));
+      await page.getByRole('link', { name: 'Konsensalgorithmus' }).waitFor();
+      await page.goBack();
+    });
+
+    await step('a version that is half uploaded is not taken', async () => {
+      await publishNewVersion(site);
+      renameSync(join(site, 'icon-512.png'), join(folder, 'icon-512.png'));
+      server = await servedByPython(folder, server.port);
+      const state = await page.evaluate(async () => {
+        const registration = await navigator.serviceWorker.ready;
+        await registration.update();
+        const worker = registration.installing!;
+        return new Promise((resolve) => worker.addEventListener('statechange', () => resolve(worker.state)));
+      });
+      expect(state).toBe('redundant');
+      expect(await page.getByText('neue Version').count()).toBe(0);
+      renameSync(join(folder, 'icon-512.png'), join(site, 'icon-512.png'));
+    });
+
+    await step('a new version is told of, and the open lab goes on with its own files, which the server no longer has', async () => {
+      await page.evaluate(() => dispatchEvent(new Event('online')));
+      await page.getByText('neue Version').waitFor();
+      await page.getByRole('button', { name: 'Hilfe' }).first().click();
+      await page.getByText('sind offline verfügbar').waitFor();
+      expect(await script()).not.toContain('/new-');
+      expect(await builds()).toHaveLength(2);
+    });
+
+    await step('the next load has the new version, and the old one is deleted', async () => {
+      await page.goto(url + HELP);
+      await isKept();
+      expect(await script()).toContain('/new-');
+      expect(await page.getByText('new version of the lab').count()).toBe(0);
+      expect(await builds()).toHaveLength(1);
+    });
+
+    await step('a load takes what the server has at once, and what is kept where the server hangs', async () => {
+      writeFileSync(join(site, 'index.html'), '<h1>newest</h1>');
+      await page.reload();
+      expect(await page.locator('h1').innerText()).toBe('newest');
+      await server.freeze();
+      await page.reload({ waitUntil: 'domcontentloaded' });
+      expect(await script()).toContain('/new-');
+    });
   });
 });

@@ -1,6 +1,7 @@
 /** The wire between real workers: what a dead process, a dead machine and a cut link look like from outside, and that every wait ends. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openLab, until, type LabPage } from '../../../lab-page.ts';
+import { step, STORY } from '../../../story.ts';
 
 declare global {
   interface Window {
@@ -96,29 +97,31 @@ describe('the wire of one control plane and one worker', () => {
     expect((await kubectl('get nodes')).exitCode).toBe(0);
   });
 
-  it('refuses a connection at once where the process is dead and its machine lives', async () => {
-    // Without its kubelet nobody restarts it.
-    await tab.page.evaluate(() => lab.machines.stop('control-plane', 'kubelet'));
-    await until('the kubelet has stopped', async () => (await dial('control-plane', 10_250)).outcome.includes('refused'));
-    await tab.page.evaluate(() => lab.machines.kill('control-plane', 'kube-apiserver'));
-    const { outcome, labMs } = await dial('control-plane', 6443);
-    expect(outcome).toContain('connection refused');
-    expect(labMs).toBeLessThan(1_000);
-    const { stderr, exitCode } = await tab.run('kubectl --server https://10.0.0.11:6443 get nodes');
-    expect([stderr, exitCode]).toEqual([
-      'The connection to the server 10.0.0.11:6443 was refused - did you specify the right host or port?\n',
-      1,
-    ]);
-  });
+  it('tells a dead process from a dead machine', STORY, async () => {
+    await step('refuses a connection at once where the process is dead and its machine lives', async () => {
+      // Without its kubelet nobody restarts it.
+      await tab.page.evaluate(() => lab.machines.stop('control-plane', 'kubelet'));
+      await until('the kubelet has stopped', async () => (await dial('control-plane', 10_250)).outcome.includes('refused'));
+      await tab.page.evaluate(() => lab.machines.kill('control-plane', 'kube-apiserver'));
+      const { outcome, labMs } = await dial('control-plane', 6443);
+      expect(outcome).toContain('connection refused');
+      expect(labMs).toBeLessThan(1_000);
+      const { stderr, exitCode } = await tab.run('kubectl --server https://10.0.0.11:6443 get nodes');
+      expect([stderr, exitCode]).toEqual([
+        'The connection to the server 10.0.0.11:6443 was refused - did you specify the right host or port?\n',
+        1,
+      ]);
+    });
 
-  it('gives no answer where the machine is dead, until a deadline ends the wait', async () => {
-    await tab.page.evaluate(() => lab.machines.powerOff('control-plane'));
-    const { outcome, labMs } = await dial('control-plane', 6443);
-    expect(outcome).toContain('context deadline exceeded');
-    expect(labMs).toBeGreaterThan(4_500);
-    expect(labMs).toBeLessThan(15_000);
-    await tab.page.evaluate(() => lab.machines.powerOn('control-plane'));
-    await until('the API server answers', async () => (await kubectl('get nodes')).exitCode === 0);
+    await step('gives no answer where the machine is dead, until a deadline ends the wait', async () => {
+      await tab.page.evaluate(() => lab.machines.powerOff('control-plane'));
+      const { outcome, labMs } = await dial('control-plane', 6443);
+      expect(outcome).toContain('context deadline exceeded');
+      expect(labMs).toBeGreaterThan(4_500);
+      expect(labMs).toBeLessThan(15_000);
+      await tab.page.evaluate(() => lab.machines.powerOn('control-plane'));
+      await until('the API server answers', async () => (await kubectl('get nodes')).exitCode === 0);
+    });
   });
 
   it('ends a watch whose machine died at the latest when a keep-alive finds out, although nobody told it', async () => {

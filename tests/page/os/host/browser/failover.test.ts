@@ -1,6 +1,6 @@
 /** Three control plane nodes in a real browser lose their etcd leader in every way there is, while clients write: how long it takes, and that nothing is lost. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { failOver, WAYS, type Failover } from './failover.ts';
+import { failOver, WAYS } from './failover.ts';
 import { openLab, type LabPage } from '../../../lab-page.ts';
 import { checkLinearizable, register } from '../../../../simulation/control-plane/etcd/linearizability.ts';
 import {
@@ -13,6 +13,7 @@ import {
   stopLoad,
   type Acknowledged,
 } from './write-load.ts';
+import { step, STORY } from '../../../story.ts';
 
 /** etcd's own, of kubeadm. */
 const ELECTION_TIMEOUT_MS = 1_000;
@@ -20,7 +21,6 @@ const ELECTION_TIMEOUT_MS = 1_000;
 describe('three control plane nodes whose etcd leader fails under write load', () => {
   let tab: LabPage;
   let acknowledged: Acknowledged;
-  const measured: Failover[] = [];
 
   beforeAll(async () => {
     tab = await openLab('?controlPlanes=3&workers=1');
@@ -31,21 +31,23 @@ describe('three control plane nodes whose etcd leader fails under write load', (
   });
   afterAll(() => tab?.close());
 
-  it.each(WAYS)('write again after the leader was lost by %s', async (way) => {
-    const failover = await failOver(tab, way);
-    measured.push(failover);
-    if (way !== 'killing it') expect(failover.newLeader).not.toBe(failover.oldLeader);
-    expect(failover.newTerm).toBeGreaterThan(failover.oldTerm);
-    // Figures are the benchmark's business; here, that it is an election and not a person that brought the cluster back.
-    expect(failover.directMs).toBeLessThan(15 * ELECTION_TIMEOUT_MS);
-    expect(failover.throughBalancerMs).toBeLessThan(30 * ELECTION_TIMEOUT_MS);
-  });
+  it('write again after each kind of failure, and lose nothing', STORY, async () => {
+    for (const way of WAYS)
+      await step(`write again after the leader was lost by ${way}`, async () => {
+        const failover = await failOver(tab, way);
+        if (way !== 'killing it') expect(failover.newLeader).not.toBe(failover.oldLeader);
+        expect(failover.newTerm).toBeGreaterThan(failover.oldTerm);
+        // Figures are the benchmark's business; here, that it is an election and not a person that brought the cluster back.
+        expect(failover.directMs).toBeLessThan(15 * ELECTION_TIMEOUT_MS);
+        expect(failover.throughBalancerMs).toBeLessThan(30 * ELECTION_TIMEOUT_MS);
+      });
 
-  it('have lost no acknowledged write, and every history could have happened one operation at a time', async () => {
-    const history = await stopLoad(tab.page);
-    expect(history.filter(({ op, outcome }) => op === 'put' && outcome === 'ok').length).toBeGreaterThan(WAYS.length);
-    expect(lostWrites(acknowledged, await readRegisters(tab.page))).toEqual([]);
-    const { verdict, key } = checkLinearizable(operationsOf(history), register);
-    expect(verdict, JSON.stringify(history.filter((operation) => operation.register === key))).toBe('legal');
+    await step('have lost no acknowledged write, and every history could have happened one operation at a time', async () => {
+      const history = await stopLoad(tab.page);
+      expect(history.filter(({ op, outcome }) => op === 'put' && outcome === 'ok').length).toBeGreaterThan(WAYS.length);
+      expect(lostWrites(acknowledged, await readRegisters(tab.page))).toEqual([]);
+      const { verdict, key } = checkLinearizable(operationsOf(history), register);
+      expect(verdict, JSON.stringify(history.filter((operation) => operation.register === key))).toBe('legal');
+    });
   });
 });

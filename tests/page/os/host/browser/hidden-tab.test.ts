@@ -1,6 +1,6 @@
 /** A tab that nobody sees keeps the time of its lab. Driven by Puppeteer: Playwright makes every page believe that it is in front. */
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { chromiumArgs } from '../../../../../scripts/chromium.mjs';
 import { browserPath } from '../../../chromium.ts';
 import { PATIENCE_MS, SMALL, until } from '../../../lab-page.ts';
@@ -41,22 +41,24 @@ describe('a tab that nobody sees', () => {
       lab.on('machine', ({ name, state }) => void (state === 'stuck' && window.stuckMachines.push(name)));
       return lab.ready;
     });
+    await (await browser.newPage()).bringToFront();
+    await until('the tab is hidden', () => page.evaluate(() => document.visibilityState === 'hidden'));
+    await page.evaluate(() => {
+      window.pageTicks = 0;
+      setInterval(() => window.pageTicks++, 20);
+    });
   });
+
+  beforeEach(() => page.evaluate(() => lab.time.setRate(1)));
   afterAll(async () => {
     await browser?.close();
     await server?.close();
   });
 
   it('keeps the time of its machines, although the timers of the page itself are held back', async () => {
-    await (await browser.newPage()).bringToFront();
-    await until('the tab is hidden', () => page.evaluate(() => document.visibilityState === 'hidden'));
     const onWorkstation = (): Promise<number> => page.evaluate(async () => Number((await lab.run('date +%s')).stdout));
     // A hidden tab can take seconds to answer on a busy computer, so the page reads all three values at the same moment.
     const read = () => page.evaluate(() => ({ labMs: lab.time.now, realMs: performance.now(), ticks: window.pageTicks }));
-    await page.evaluate(() => {
-      window.pageTicks = 0;
-      setInterval(() => window.pageTicks++, 20);
-    });
     const start = await read();
     const startSeconds = await onWorkstation();
     await until('four seconds have passed on the workstation', async () => (await onWorkstation()) >= startSeconds + 4);

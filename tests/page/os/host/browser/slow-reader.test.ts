@@ -5,6 +5,7 @@ import { chromiumArgs } from '../../../../../scripts/chromium.mjs';
 import { browserPath } from '../../../chromium.ts';
 import { PATIENCE_MS, SMALL, until } from '../../../lab-page.ts';
 import { serveLab } from '../../../serve.ts';
+import { step, STORY } from '../../../story.ts';
 
 const LINES = 16_000;
 const LINE_BYTES = 512;
@@ -62,45 +63,47 @@ describe('a reader that does not read', () => {
     await server?.close();
   });
 
-  it('makes no memory grow while a followed log of eight megabytes waits for it', async () => {
-    const before = await heapBytes();
-    await page.evaluate(async () => {
-      const { body } = await lab.fetch('/api/v1/namespaces/default/pods/talker/log?follow=true');
-      window.reader = body!.getReader();
-      window.begun = new TextDecoder().decode((await window.reader.read()).value);
+  it('holds its sender back without blocking others, and then gets everything', STORY, async () => {
+    await step('makes no memory grow while a followed log of eight megabytes waits for it', async () => {
+      const before = await heapBytes();
+      await page.evaluate(async () => {
+        const { body } = await lab.fetch('/api/v1/namespaces/default/pods/talker/log?follow=true');
+        window.reader = body!.getReader();
+        window.begun = new TextDecoder().decode((await window.reader.read()).value);
+      });
+      let held = await heapBytes();
+      // As long as something is still on its way, memory still changes.
+      await until('nothing is under way any more', async () => {
+        const last = held;
+        held = await heapBytes();
+        return Math.abs(held - last) < 100_000;
+      });
+      expect(held - before).toBeLessThan(GROWTH_BOUND_BYTES);
     });
-    let held = await heapBytes();
-    // As long as something is still on its way, memory still changes.
-    await until('nothing is under way any more', async () => {
-      const last = held;
-      held = await heapBytes();
-      return Math.abs(held - last) < 100_000;
+
+    await step('lets the others be answered meanwhile', async () => {
+      expect((await page.evaluate(() => lab.run('kubectl get pod talker -o name'))).stdout).toBe('pod/talker\n');
     });
-    expect(held - before).toBeLessThan(GROWTH_BOUND_BYTES);
-  });
 
-  it('lets the others be answered meanwhile', async () => {
-    expect((await page.evaluate(() => lab.run('kubectl get pod talker -o name'))).stdout).toBe('pod/talker\n');
-  });
-
-  it('gets everything in order once it reads', async () => {
-    const numbers = await page.evaluate(async (lines) => {
-      const decoder = new TextDecoder();
-      const found: number[] = [];
-      let rest = window.begun;
-      for (;;) {
-        const parts = rest.split('\n');
-        rest = parts.pop()!;
-        for (const part of parts) found.push(Number.parseInt(part, 10));
-        if (found.length >= lines) break;
-        const { value, done } = await window.reader.read();
-        if (done) break;
-        rest += decoder.decode(value, { stream: true });
-      }
-      await window.reader.cancel();
-      return found;
-    }, LINES);
-    expect(numbers.length).toBe(LINES);
-    expect(numbers.every((number, at) => number === at)).toBe(true);
+    await step('gets everything in order once it reads', async () => {
+      const numbers = await page.evaluate(async (lines) => {
+        const decoder = new TextDecoder();
+        const found: number[] = [];
+        let rest = window.begun;
+        for (;;) {
+          const parts = rest.split('\n');
+          rest = parts.pop()!;
+          for (const part of parts) found.push(Number.parseInt(part, 10));
+          if (found.length >= lines) break;
+          const { value, done } = await window.reader.read();
+          if (done) break;
+          rest += decoder.decode(value, { stream: true });
+        }
+        await window.reader.cancel();
+        return found;
+      }, LINES);
+      expect(numbers.length).toBe(LINES);
+      expect(numbers.every((number, at) => number === at)).toBe(true);
+    });
   });
 });

@@ -1,5 +1,5 @@
 /** Time in a real browser: a pause in which nothing moves, steps that are exact, ten minutes at sixty times the speed. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { openLab, until, type LabPage } from '../../../lab-page.ts';
 
 /** What moved in the lab since `watchMovements`, by kind. */
@@ -45,18 +45,23 @@ describe('time of one control plane and one worker', () => {
     });
   };
 
-  beforeAll(async () => {
-    tab = await openLab();
+  async function listen(): Promise<void> {
     await tab.page.evaluate(() => {
       window.terms = [];
       lab.on('raft', ({ term }) => window.terms.push(term));
     });
     await tab.ready();
     await watchMovements();
+  }
+
+  beforeAll(async () => {
+    tab = await openLab();
+    await listen();
   });
   afterAll(() => tab?.close());
 
   it('moves on by itself, with leases renewed and spans told', async () => {
+    await setRate(1);
     const first = await movements();
     await until('leases, spans and Raft movements', async () => {
       const { lease, span, raft } = await movements();
@@ -75,6 +80,8 @@ describe('time of one control plane and one worker', () => {
   });
 
   it('moves by exactly what a step says, and stands still again', async () => {
+    await setRate(0);
+    await settled();
     const before = await movements();
     const startMs = await now();
     await step(1_000);
@@ -88,6 +95,8 @@ describe('time of one control plane and one worker', () => {
   });
 
   it('ends a command that sleeps one second after exactly one second of steps', async () => {
+    await setRate(0);
+    await settled();
     await tab.page.evaluate(() => {
       document.body.dataset['slept'] = 'no';
       void lab.run('sleep 1').then(() => (document.body.dataset['slept'] = 'yes'));
@@ -134,6 +143,9 @@ describe('time of one control plane and one worker', () => {
   });
 
   it('goes on over a power cut from where it was, and what was begun before goes on too', async () => {
+    // The new page has lost the listeners.
+    onTestFinished(listen);
+    await setRate(1);
     await tab.sh('kubectl create deployment late --image=nginx --replicas=2');
     const seen = async (): Promise<string> =>
       (

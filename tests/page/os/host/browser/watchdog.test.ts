@@ -1,6 +1,6 @@
 /** A worker whose thread is really blocked: the page says so and restarts it. Nothing else sets off the alarm. */
 import type { Locator, Worker } from 'playwright';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../../lab-page.ts';
 
 declare global {
@@ -46,6 +46,10 @@ describe('the watchdog', () => {
     tab = await openLab();
     await listen();
   });
+  beforeEach(async () => {
+    if (tab.page.url().includes('embed')) await tab.open(SMALL).then(listen);
+  });
+
   afterAll(() => tab?.close());
 
   it('reports nothing for a boot, a frozen machine, a paused lab or a blocked page', async () => {
@@ -56,11 +60,12 @@ describe('the watchdog', () => {
       for (const endMs = performance.now() + ms; performance.now() < endMs;);
     }, LONG_MS);
     await tab.page.evaluate(() => lab.time.setRate(1).then(() => lab.machines.thaw('worker-1')));
-    await tab.sh('kubectl create configmap kept; sleep 2');
+    await tab.sh('kubectl create configmap awake; sleep 2');
     expect(await takeReported()).toEqual([]);
   });
 
   it('names a blocked control plane node at 60x in the header and on the map, and restarts it with its data', async () => {
+    await tab.sh('kubectl create configmap kept');
     await tab.page.evaluate(() => lab.time.setRate(60));
     await block('control-plane');
     const saving = tab.page.evaluate(() => lab.save().then(String, String));

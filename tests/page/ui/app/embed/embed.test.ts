@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, PATIENCE_MS, until, type LabPage } from '../../../lab-page.ts';
 import { LessonPage } from '../../../lesson-page.ts';
 import { terminalMenu } from '../../../dock.ts';
+import { step, STORY } from '../../../story.ts';
 
 const RUN = `run=${Buffer.from('kubectl create configmap first').toString('base64url')}`;
 const TINY = 'controlPlanes=1&workers=0';
@@ -31,86 +32,90 @@ describe('embedded', () => {
   });
   afterAll(() => tab?.close());
 
-  test('it is a picture until it comes into sight, and then has cards in the same height', async () => {
-    await embed(`start=visible&workers=1&${RUN}`, 3_000);
-    await wants(560);
-    expect(tab.page.workers()).toEqual([]);
-    await tab.page.locator('iframe').scrollIntoViewIfNeeded();
-    await says(/^Healthy/);
-    await wants(560);
-    await expect.poll(() => frame.locator('article.machine:not(.slim) [data-component="kubelet"]').count()).toBe(4);
-    await until('the line has run', () => succeeds('kubectl label configmap first mine=yes'));
-    await button('Open the terminal').click();
-    await wants(730);
-    await terminalMenu(frame, 'Hide');
+  test('it starts in sight, and keeps a cluster for each shape that its URL names', STORY, async () => {
+    await step('it is a picture until it comes into sight, and then has cards in the same height', async () => {
+      await embed(`start=visible&workers=1&${RUN}`, 3_000);
+      await wants(560);
+      expect(tab.page.workers()).toEqual([]);
+      await tab.page.locator('iframe').scrollIntoViewIfNeeded();
+      await says(/^Healthy/);
+      await wants(560);
+      await expect.poll(() => frame.locator('article.machine:not(.slim) [data-component="kubelet"]').count()).toBe(4);
+      await until('the line has run', () => succeeds('kubectl label configmap first mine=yes'));
+      await button('Open the terminal').click();
+      await wants(730);
+      await terminalMenu(frame, 'Hide');
+    });
+
+    await step('its task measures the next write', async () => {
+      await frame.getByRole('radio', { name: 'over 10 s' }).click();
+      await button('Power off the leader').click();
+      await says(/The next write succeeded after \d\.\d s\. You predicted: over 10 s/);
+      await button(/^Power on control-plane-\d/).click();
+      await button('Try again').click();
+      await says('Step 1 of 3');
+    });
+
+    await step('another shape opens under a new name, and stays the reader’s through a reset; `run` acts once', async () => {
+      const query = `${TINY}&panels=map&${RUN}`;
+      await embed(query);
+      await says('opened “default-1cp-0w” instead. “default” is unchanged.');
+      await says(/^Healthy/);
+      await until('the line has run', () => succeeds('kubectl get configmap first'));
+      await frame.evaluate(() => lab.reset({ workers: 1 }));
+      expect(frame.url()).toContain('workers=1');
+      await embed(query);
+      expect(await opened()).toEqual(['default-1cp-0w', 1]);
+      await says(/^Healthy/);
+      expect(await succeeds('sleep 1; kubectl create configmap first')).toBe(true);
+    });
+
+    await step('left in the middle of its task, it goes on from there', async () => {
+      await frame.evaluate(() => lab.machines.powerOff('control-plane'));
+      await embed(TINY);
+      await says('The cluster isn’t ready.');
+      await button('Power on control-plane').click();
+      await says(/^Healthy/);
+      expect(await frame.locator('.notice[data-tone=error]').count()).toBe(0);
+    });
+
+    await step('the first of its panels opens, no other can be reached, and the old cluster is as it was', async () => {
+      await embed('start=click&panels=etcd,api,faults#dashboard');
+      await button('Start the cluster').click();
+      await says(/^Healthy/);
+      expect((await frame.locator('.embedded > div > nav button').allInnerTexts()).map((text) => text.trim())).toEqual([
+        'etcd',
+        'Requests',
+        'Faults',
+      ]);
+      expect(await frame.locator('nav [aria-selected=true]').innerText()).toBe('etcd');
+      expect(await frame.locator('.map, .terminal, .task, section.time').count()).toBe(0);
+      expect(await succeeds('kubectl get configmap -l mine=yes | grep first')).toBe(true);
+    });
   });
 
-  test('its task measures the next write', async () => {
-    await frame.getByRole('radio', { name: 'over 10 s' }).click();
-    await button('Power off the leader').click();
-    await says(/The next write succeeded after \d\.\d s\. You predicted: over 10 s/);
-    await button(/^Power on control-plane-\d/).click();
-    await button('Try again').click();
-    await says('Step 1 of 3');
-  });
+  test('a lesson runs without disturbing its host', STORY, async () => {
+    await step('a lesson takes neither the focus nor the scroll position of its host', async () => {
+      await embed('cluster=other&lesson=who-is-who&step=2', 3_000);
+      await tab.page.locator('input').click();
+      await frame.locator('[data-phase="working"]').waitFor();
+      await new LessonPage(frame).atStep(2);
+      expect(await tab.page.evaluate(() => [document.activeElement?.tagName, scrollY])).toEqual(['INPUT', 0]);
+    });
 
-  test('another shape opens under a new name, and stays the reader’s through a reset; `run` acts once', async () => {
-    const query = `${TINY}&panels=map&${RUN}`;
-    await embed(query);
-    await says('opened “default-1cp-0w” instead. “default” is unchanged.');
-    await says(/^Healthy/);
-    await until('the line has run', () => succeeds('kubectl get configmap first'));
-    await frame.evaluate(() => lab.reset({ workers: 1 }));
-    expect(frame.url()).toContain('workers=1');
-    await embed(query);
-    expect(await opened()).toEqual(['default-1cp-0w', 1]);
-    await says(/^Healthy/);
-    expect(await succeeds('sleep 1; kubectl create configmap first')).toBe(true);
-  });
-
-  test('left in the middle of its task, it goes on from there', async () => {
-    await frame.evaluate(() => lab.machines.powerOff('control-plane'));
-    await embed(TINY);
-    await says('The cluster isn’t ready.');
-    await button('Power on control-plane').click();
-    await says(/^Healthy/);
-    expect(await frame.locator('.notice[data-tone=error]').count()).toBe(0);
-  });
-
-  test('the first of its panels opens, no other can be reached, and the old cluster is as it was', async () => {
-    await embed('start=click&panels=etcd,api,faults#dashboard');
-    await button('Start the cluster').click();
-    await says(/^Healthy/);
-    expect((await frame.locator('.embedded > div > nav button').allInnerTexts()).map((text) => text.trim())).toEqual([
-      'etcd',
-      'Requests',
-      'Faults',
-    ]);
-    expect(await frame.locator('nav [aria-selected=true]').innerText()).toBe('etcd');
-    expect(await frame.locator('.map, .terminal, .task, section.time').count()).toBe(0);
-    expect(await succeeds('kubectl get configmap -l mine=yes | grep first')).toBe(true);
-  });
-
-  test('a lesson takes neither the focus nor the scroll position of its host', async () => {
-    await embed('lesson=who-is-who&step=2', 3_000);
-    await tab.page.locator('input').click();
-    await frame.locator('[data-phase="working"]').waitFor();
-    await new LessonPage(frame).atStep(2);
-    expect(await tab.page.evaluate(() => [document.activeElement?.tagName, scrollY])).toEqual(['INPUT', 0]);
-  });
-
-  test('a lesson runs its commands while the terminal stays closed, and its frame keeps its height', async () => {
-    const lesson = new LessonPage(frame);
-    const height = () => frame.locator('html').getAttribute('data-height');
-    await terminalMenu(frame, 'Hide');
-    await button('Open the terminal').waitFor();
-    const before = await height();
-    await lesson.predict();
-    for (const command of await lesson.commands.all()) await lesson.run(command);
-    await lesson.passed();
-    expect(await lesson.part('mark').count()).toBeGreaterThan(0);
-    expect(await button('Open the terminal').isVisible()).toBe(true);
-    expect(await height()).toBe(before);
-    expect(tab.errors).toEqual([]);
+    await step('a lesson runs its commands while the terminal stays closed, and its frame keeps its height', async () => {
+      const lesson = new LessonPage(frame);
+      const height = () => frame.locator('html').getAttribute('data-height');
+      await terminalMenu(frame, 'Hide');
+      await button('Open the terminal').waitFor();
+      const before = await height();
+      await lesson.predict();
+      for (const command of await lesson.commands.all()) await lesson.run(command);
+      await lesson.passed();
+      expect(await lesson.part('mark').count()).toBeGreaterThan(0);
+      expect(await button('Open the terminal').isVisible()).toBe(true);
+      expect(await height()).toBe(before);
+      expect(tab.errors).toEqual([]);
+    });
   });
 });

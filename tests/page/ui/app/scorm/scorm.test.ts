@@ -1,4 +1,4 @@
-/** The SCORM packages in a small learning platform, which launches what their manifests name. The tests follow each other. */
+/** The SCORM packages in a small learning platform, which launches what their manifests name. */
 import { hash } from 'node:crypto';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -27,7 +27,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
   let context: BrowserContext;
   let page: Page;
   let frame: Frame;
-  let halfway: SmallLms['committed'];
+  let halfPlayed: Promise<SmallLms> | undefined;
   const lms = () => page.evaluate<SmallLms>('lms');
   const hasLab = () => frame.waitForFunction(() => typeof window.lab?.run === 'function');
   const line = () => page.frameLocator('iframe').getByRole('status').innerText();
@@ -57,6 +57,24 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     frame = await until('the lab', () => page.frame({ url: /index\.html/ }));
   }
 
+  /** Plays half of the lesson, with an outage of the platform in its first step. */
+  async function playHalf(): Promise<SmallLms> {
+    await launch('1.2', {});
+    await hasLab();
+    expect((await lms()).committed).toMatchObject({ 'cmi.core.score.raw': '0', 'cmi.core.lesson_status': 'incomplete' });
+    await page.evaluate('lms.isDown = true');
+    await playStoreLesson(frame, 1);
+    await expect.poll(line).toContain('Couldn’t save your progress in the course (Commit: General exception)');
+    await page.evaluate('lms.isDown = false');
+    await playStoreLesson(frame, 2);
+    await expect.poll(line).toContain('50 of 100 points.');
+    await leave();
+    return lms();
+  }
+
+  /** The platform after half of the lesson, which is played only once, for the first test that needs it. */
+  const afterHalf = (): Promise<SmallLms> => (halfPlayed ??= playHalf());
+
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), 'tabernetes-scorm-'));
     await Promise.all([pack('scorm', folder, '--lesson', STORE_LESSON), pack('scorm', folder, '--lang', 'de')]);
@@ -84,21 +102,11 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
   });
 
   test('of one lesson reports each step, and says so while the platform takes none', async () => {
-    await launch('1.2', {});
-    await hasLab();
-    expect((await lms()).committed).toMatchObject({ 'cmi.core.score.raw': '0', 'cmi.core.lesson_status': 'incomplete' });
-    await page.evaluate('lms.isDown = true');
-    await playStoreLesson(frame, 1);
-    await expect.poll(line).toContain('Couldn’t save your progress in the course (Commit: General exception)');
-    await page.evaluate('lms.isDown = false');
-    await playStoreLesson(frame, 2);
-    await expect.poll(line).toContain('50 of 100 points.');
-    await leave();
-    expect(await lms()).toMatchObject({ state: 'ended', committed: { 'cmi.core.score.raw': '50', 'cmi.core.exit': 'suspend' } });
-    halfway = (await lms()).committed;
+    expect(await afterHalf()).toMatchObject({ state: 'ended', committed: { 'cmi.core.score.raw': '50', 'cmi.core.exit': 'suspend' } });
   });
 
   test('goes on from what the platform has kept, to the end, and leaves neither progress nor build on the device', async () => {
+    const halfway = (await afterHalf()).committed;
     await launch('1.2', halfway);
     await hasLab();
     expect((await lessonState(frame)).step).toBe(3);
@@ -110,6 +118,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
   });
 
   test('of the whole path counts the core lessons, and opens the lesson that was left', async () => {
+    const halfway = (await afterHalf()).committed;
     const record = recordIn(halfway['cmi.suspend_data']!, NO_IDS);
     const kept = suspendDataOf(
       { ...record, reached: { score: 0, progress: 0 }, best: { ...record.best, 'who-is-who': [1, 1] } },
@@ -141,6 +150,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
   });
 
   test('of an assignment is the same from the page and from the command, shows the set and counts it', async () => {
+    const halfway = (await afterHalf()).committed;
     const name = 'tabernetes-assignment-scorm-1.2.zip';
     await expect(pack('scorm', folder, '--tasks', `${TASK},nope`)).rejects.toThrow('There is no task "nope"');
     await pack('scorm', folder, '--lessons', STORE_LESSON, '--tasks', TASK);
@@ -190,6 +200,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
   });
 
   test('does not write over what it cannot read', async () => {
+    const halfway = (await afterHalf()).committed;
     const cut = { ...halfway, 'cmi.suspend_data': halfway['cmi.suspend_data']!.slice(0, 100) };
     await launch('1.2', cut);
     expect(await line()).toContain('Couldn’t read your progress');

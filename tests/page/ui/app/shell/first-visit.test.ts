@@ -3,6 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, type LabPage } from '../../../lab-page.ts';
 import { openTab } from '../../../dock.ts';
+import { step, STORY } from '../../../story.ts';
 
 const viewport = { width: 1280, height: 720 };
 
@@ -30,87 +31,92 @@ describe('a first visit', () => {
   });
   afterAll(() => visit?.close());
 
-  test.each([
-    ['a phone', { width: 360, height: 740 }],
-    ['a laptop', viewport],
-  ])('what is this, and where do I start? On %s', async (_, size) => {
-    await visit.page.setViewportSize(size);
-    const welcome = visit.page.locator('.welcome:visible');
-    expect(await read(welcome)).toMatch(/^Learn Kubernetes by [^.]*simulated cluster\.\s+New to Kubernetes\?.*\s+Start lesson 1/);
-    const offers = visit.page.getByRole('button', { name: /^(Start lesson 1|Power off the etcd leader)/ });
-    expect(await offers.first().innerText()).toBe('Start lesson 1');
-    const [box, scene] = [(await welcome.boundingBox())!, (await visit.page.locator('.scene-stage').boundingBox())!];
-    expect(box.y + box.height <= scene.y || box.x >= scene.x + scene.width).toBe(true);
-  });
+  test('answers a newcomer’s questions from the screen alone', STORY, async () => {
+    for (const [device, size] of [
+      ['a phone', { width: 360, height: 740 }],
+      ['a laptop', viewport],
+    ] as const)
+      await step(`what is this, and where do I start? On ${device}`, async () => {
+        await visit.page.setViewportSize(size);
+        const welcome = visit.page.locator('.welcome:visible');
+        expect(await read(welcome)).toMatch(/^Learn Kubernetes by [^.]*simulated cluster\.\s+New to Kubernetes\?.*\s+Start lesson 1/);
+        const offers = visit.page.getByRole('button', { name: /^(Start lesson 1|Power off the etcd leader)/ });
+        expect(await offers.first().innerText()).toBe('Start lesson 1');
+        const [box, scene] = [(await welcome.boundingBox())!, (await visit.page.locator('.scene-stage').boundingBox())!];
+        expect(box.y + box.height <= scene.y || box.x >= scene.x + scene.width).toBe(true);
+      });
 
-  test('sees row captions and at most 25 controls outside the map and its switcher, and can skip to Start', async () => {
-    const { page } = visit;
-    await read(onMap('Stores every object'));
-    const controls = page.locator(':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .switcher *, .skip):visible');
-    expect(await controls.count()).toBeLessThanOrEqual(25);
-    await page.keyboard.press('Tab');
-    expect(await read(page.locator(':focus'))).toBe('Skip to main content');
-    await page.keyboard.press('Enter');
-    expect(await read(page.locator(':focus'))).toBe('Start lesson 1');
-  });
+    await step('sees row captions and at most 25 controls outside the map and its switcher, and can skip to Start', async () => {
+      const { page } = visit;
+      await read(onMap('Stores every object'));
+      const controls = page.locator(
+        ':is(button, a[href], select, input, .xterm, [role=separator]):not(.map *, .switcher *, .skip):visible',
+      );
+      expect(await controls.count()).toBeLessThanOrEqual(25);
+      await page.keyboard.press('Tab');
+      expect(await read(page.locator(':focus'))).toBe('Skip to main content');
+      await page.keyboard.press('Enter');
+      expect(await read(page.locator(':focus'))).toBe('Start lesson 1');
+    });
 
-  test('what does the scheduler do?', async () => {
-    await onMap(/^scheduler/).click();
-    expect(await inPanel(/^Chooses a node/)).toContain('It doesn’t start anything itself');
-  });
+    await step('what does the scheduler do?', async () => {
+      await onMap(/^scheduler/).click();
+      expect(await inPanel(/^Chooses a node/)).toContain('It doesn’t start anything itself');
+    });
 
-  test('who leads etcd, and why?', async () => {
-    const leader = /etcd leader: (\S+)/.exec(await read(visit.page.locator('header').getByText(/etcd leader:/)))![1]!;
-    expect((await visit.machine(leader)).components.find(({ name }) => name === 'etcd')?.raft?.role).toBe('leader');
-    await visit.page.locator('.stage .etcd', { hasText: 'leader' }).click();
-    expect(await inPanel(/is the leader because/)).toContain('at least 2 of the 3 members voted for it');
-    expect(await read(visit.page.locator('aside li', { hasText: 'reads, writes' }))).toMatch(/API server\s+on the same machine/);
-  });
+    await step('who leads etcd, and why?', async () => {
+      const leader = /etcd leader: (\S+)/.exec(await read(visit.page.locator('header').getByText(/etcd leader:/)))![1]!;
+      expect((await visit.machine(leader)).components.find(({ name }) => name === 'etcd')?.raft?.role).toBe('leader');
+      await visit.page.locator('.stage .etcd', { hasText: 'leader' }).click();
+      expect(await inPanel(/is the leader because/)).toContain('at least 2 of the 3 members voted for it');
+      expect(await read(visit.page.locator('aside li', { hasText: 'reads, writes' }))).toMatch(/API server\s+on the same machine/);
+    });
 
-  test('which pods belong to web?', async () => {
-    const ends = (await visit.sh('kubectl get pods -l app=web -o name')).match(/\w{5}$/gm)!;
-    const beside = visit.page.locator('.stage .owner', { has: visit.page.getByText('web', { exact: true }) });
-    await expect
-      .poll(async () =>
-        (await beside.allInnerTexts())
-          .join(' ')
-          .match(/\b\w{5}\b/g)
-          ?.sort(),
-      )
-      .toEqual(ends.sort());
-  });
+    await step('which pods belong to web?', async () => {
+      const ends = (await visit.sh('kubectl get pods -l app=web -o name')).match(/\w{5}$/gm)!;
+      const beside = visit.page.locator('.stage .owner', { has: visit.page.getByText('web', { exact: true }) });
+      await expect
+        .poll(async () =>
+          (await beside.allInnerTexts())
+            .join(' ')
+            .match(/\b\w{5}\b/g)
+            ?.sort(),
+        )
+        .toEqual(ends.sort());
+    });
 
-  test('what happens if this machine dies?', async () => {
-    await onMap('worker-1').click();
-    expect(await inPanel(/becomes NotReady/)).toContain('replace them on other nodes');
-    await onMap('control-plane-2').click();
-    expect(await inPanel(/skips this API server/)).toContain('standbys take over any Leases');
-  });
+    await step('what happens if this machine dies?', async () => {
+      await onMap('worker-1').click();
+      expect(await inPanel(/becomes NotReady/)).toContain('replace them on other nodes');
+      await onMap('control-plane-2').click();
+      expect(await inPanel(/skips this API server/)).toContain('standbys take over any Leases');
+    });
 
-  test('what differs between stacked and external etcd, and what does it cost?', async () => {
-    await visit.page.locator('header').getByText('Settings').click();
-    expect(await inPanel(/Each control plane node runs/)).toContain('its own etcd member');
-    expect(await inPanel(/etcd runs on separate hosts/)).toContain('connects to all members');
-    for (const cost of [/Needs 3 machines/, /Needs 6 machines/]) expect(await inPanel(cost)).toContain('plus the load balancer');
-    expect(visit.errors).toEqual([]);
-  });
+    await step('what differs between stacked and external etcd, and what does it cost?', async () => {
+      await visit.page.locator('header').getByText('Settings').click();
+      expect(await inPanel(/Each control plane node runs/)).toContain('its own etcd member');
+      expect(await inPanel(/etcd runs on separate hosts/)).toContain('connects to all members');
+      for (const cost of [/Needs 3 machines/, /Needs 6 machines/]) expect(await inPanel(cost)).toContain('plus the load balancer');
+      expect(visit.errors).toEqual([]);
+    });
 
-  test('is told what became of its pods', async () => {
-    await visit.page.locator('aside').getByRole('button').first().press('Escape');
-    await openTab(visit.page, 'Details');
-    await visit.sh('kubectl delete pod other --now');
-    const told = visit.page.getByRole('log', { name: 'Recent activity' });
-    await expect.poll(() => told.textContent()).toMatch(/pod other: deleted.*pod [^:]*: Ready/s);
-  });
+    await step('is told what became of its pods', async () => {
+      await visit.page.locator('aside').getByRole('button').first().press('Escape');
+      await openTab(visit.page, 'Details');
+      await visit.sh('kubectl delete pod other --now');
+      const told = visit.page.getByRole('log', { name: 'Recent activity' });
+      await expect.poll(() => told.textContent()).toMatch(/pod other: deleted.*pod [^:]*: Ready/s);
+    });
 
-  test('no longer sees the welcome, and still finds lesson 1 after a reload', async () => {
-    await visit.reload();
-    await visit.page.getByRole('button', { name: 'Start lesson 1' }).waitFor();
-    expect(await visit.page.locator('.welcome').count()).toBe(0);
-  });
+    await step('no longer sees the welcome, and still finds lesson 1 after a reload', async () => {
+      await visit.reload();
+      await visit.page.getByRole('button', { name: 'Start lesson 1' }).waitFor();
+      expect(await visit.page.locator('.welcome').count()).toBe(0);
+    });
 
-  test('can begin in German', async () => {
-    await visit.open('?lang=de');
-    expect(await visit.page.locator('nav.views').textContent()).toContain('Hilfe');
+    await step('can begin in German', async () => {
+      await visit.open('?lang=de');
+      expect(await visit.page.locator('nav.views').textContent()).toContain('Hilfe');
+    });
   });
 });

@@ -1,10 +1,11 @@
-/** How a lesson, its scene and the terminal share the page. The tests follow each other. */
+/** How a lesson, its scene and the terminal share the page. */
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { seriousViolations } from '../../../axe.ts';
 import { showTab } from '../../../dock.ts';
 import { openLab, type LabPage } from '../../../lab-page.ts';
 import { LessonPage } from '../../../lesson-page.ts';
+import { step, STORY } from '../../../story.ts';
 
 const DESK = { width: 1280, height: 720 };
 
@@ -22,104 +23,112 @@ beforeAll(async () => {
   await tab.page.route(`${tab.url}layout-lesson.md`, (route) =>
     route.fulfill({ body: readFileSync('tests/page/ui/app/shell/layout-lesson.md') }),
   );
-  await tab.open('?ephemeral&lesson=layout-lesson.md#map?scene=output');
   lesson = new LessonPage(tab.page);
-  await lesson.atStep(1);
 });
+beforeEach(() => tab.page.setViewportSize(DESK));
+
 afterAll(() => tab?.close());
 
-test('the header has room for the whole status', async () => {
-  const status = part('header .status').filter({ hasText: /etcd leader.*not saved/ });
-  expect(await status.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
-});
-
-test('a reading step has a large terminal, until the learner asks for the scene', async () => {
-  await hasLargeTerminal();
-  await click('Shorter');
-  await hasSixRows();
-  await click('Taller');
-  await hasLargeTerminal();
-  await lesson.part('[data-see]').click();
-  await part('.map [data-machine=worker-1][data-component=kubelet]').waitFor();
-  await lesson.run(lesson.commands.first());
-  await hasLargeTerminal();
-  await regions().toEqual([1, 0, 1]);
-});
-
-test('a scene step keeps its six rows while the learner types', async () => {
-  await lesson.button('continue').click();
-  await lesson.atStep(2);
-  await lesson.type('seq 101 140; echo $((6 * 111))');
-  await part('.xterm-rows').getByText('666').waitFor();
-  await hasSixRows();
-});
-
-test.each([
-  [360, 740],
-  [1280, 400],
-  [640, 360],
-])('at %i×%i, one tab shows at a time, and the lesson keeps its position', async (width, height) => {
-  await tab.page.setViewportSize({ width, height });
-  await showTab(tab.page, 'lesson');
-  await regions().toEqual([1, 0, 0]);
-  await lesson.button('continue').scrollIntoViewIfNeeded();
-  const before = await lesson.button('continue').boundingBox();
-  const small = await part('button').evaluateAll((buttons: HTMLElement[]) =>
-    buttons.filter((button) => Math.min(button.offsetWidth, button.offsetHeight) < 44).map((button) => button.outerHTML),
-  );
-  expect(small).toEqual([]);
-  await showTab(tab.page, 'view');
-  await regions().toEqual([0, 1, 0]);
-  await showTab(tab.page, 'terminal');
-  await regions().toEqual([0, 0, 1]);
-  await terminalBox().toMatchObject({ width });
-  await showTab(tab.page, 'lesson');
-  expect(await lesson.button('continue').boundingBox()).toEqual(before);
-});
-
-test('Run opens the Terminal tab without losing the focus', async () => {
-  await lesson.predict();
-  await lesson.button('run').press('Enter');
-  await part('.lesson-back').getByText('Step complete').waitFor();
-  expect(await part(':focus').count()).toBe(1);
-  expect(await seriousViolations(tab.page)).toEqual([]);
-});
-
-test('"Your turn" keeps the scene, and has no button where Continue was', async () => {
-  await tab.page.setViewportSize(DESK);
-  await hasSixRows();
-  const { x, y } = (await lesson.button('continue').boundingBox())!;
-  await lesson.button('continue').click();
-  await lesson.button('skip').waitFor();
-  expect(await tab.page.evaluate(([left, top]) => !!document.elementFromPoint(left!, top!)?.closest('button'), [x + 40, y + 18])).toBe(
-    false,
-  );
-  await hasLargeTerminal();
-  expect(tab.page.url()).toContain('scene=workloads');
-  expect(tab.errors).toEqual([]);
-});
-
-test('edit shows the editor when the strip has taken the place of Files', async () => {
-  await click('Files');
-  await click('Taller');
-  await hasLargeTerminal();
-  await lesson.type('edit notes.txt');
-  await part('.cm-editor').waitFor();
-});
-
-test('in a frame with a panel but no view, Taller works, and the panel names its tab', async () => {
-  await tab.open('?embed&ephemeral&lesson=layout-lesson.md&panels=lesson,faults,terminal');
+test('each step of a lesson gets its layout, on a desk and on small screens', STORY, async () => {
+  await tab.open('?ephemeral&lesson=layout-lesson.md#map?scene=output');
   await lesson.atStep(1);
-  await hasSixRows();
-  await click('Taller');
-  await terminalBox().toMatchObject({ height: 154 + 144 });
-  await tab.page.setViewportSize({ width: 560, height: 560 });
-  await expect.poll(() => part('[data-page-tab]').allInnerTexts()).toEqual(['Lesson', 'Faults', 'Terminal']);
+
+  await step('the header has room for the whole status', async () => {
+    const status = part('header .status').filter({ hasText: /etcd leader.*not saved/ });
+    expect(await status.evaluate((line) => line.scrollWidth - line.clientWidth)).toBe(0);
+  });
+
+  await step('a reading step has a large terminal, until the learner asks for the scene', async () => {
+    await hasLargeTerminal();
+    await click('Shorter');
+    await hasSixRows();
+    await click('Taller');
+    await hasLargeTerminal();
+    await lesson.part('[data-see]').click();
+    await part('.map [data-machine=worker-1][data-component=kubelet]').waitFor();
+    await lesson.run(lesson.commands.first());
+    await hasLargeTerminal();
+    await regions().toEqual([1, 0, 1]);
+  });
+
+  await step('a scene step keeps its six rows while the learner types', async () => {
+    await lesson.button('continue').click();
+    await lesson.atStep(2);
+    await lesson.type('seq 101 140; echo $((6 * 111))');
+    await part('.xterm-rows').getByText('666').waitFor();
+    await hasSixRows();
+  });
+
+  for (const [width, height] of [
+    [360, 740],
+    [1280, 400],
+    [640, 360],
+  ] as const)
+    await step(`at ${width}×${height}, one tab shows at a time, and the lesson keeps its position`, async () => {
+      await tab.page.setViewportSize({ width, height });
+      await showTab(tab.page, 'lesson');
+      await regions().toEqual([1, 0, 0]);
+      await lesson.button('continue').scrollIntoViewIfNeeded();
+      const before = await lesson.button('continue').boundingBox();
+      const small = await part('button').evaluateAll((buttons: HTMLElement[]) =>
+        buttons.filter((button) => Math.min(button.offsetWidth, button.offsetHeight) < 44).map((button) => button.outerHTML),
+      );
+      expect(small).toEqual([]);
+      await showTab(tab.page, 'view');
+      await regions().toEqual([0, 1, 0]);
+      await showTab(tab.page, 'terminal');
+      await regions().toEqual([0, 0, 1]);
+      await terminalBox().toMatchObject({ width });
+      await showTab(tab.page, 'lesson');
+      expect(await lesson.button('continue').boundingBox()).toEqual(before);
+    });
+
+  await step('Run opens the Terminal tab without losing the focus', async () => {
+    await lesson.predict();
+    await lesson.button('run').press('Enter');
+    await part('.lesson-back').getByText('Step complete').waitFor();
+    expect(await part(':focus').count()).toBe(1);
+    expect(await seriousViolations(tab.page)).toEqual([]);
+  });
+
+  await step('"Your turn" keeps the scene, and has no button where Continue was', async () => {
+    await tab.page.setViewportSize(DESK);
+    await hasSixRows();
+    const { x, y } = (await lesson.button('continue').boundingBox())!;
+    await lesson.button('continue').click();
+    await lesson.button('skip').waitFor();
+    expect(await tab.page.evaluate(([left, top]) => !!document.elementFromPoint(left!, top!)?.closest('button'), [x + 40, y + 18])).toBe(
+      false,
+    );
+    await hasLargeTerminal();
+    expect(tab.page.url()).toContain('scene=workloads');
+    expect(tab.errors).toEqual([]);
+  });
+
+  await step('edit shows the editor when the strip has taken the place of Files', async () => {
+    await click('Files');
+    await click('Taller');
+    await hasLargeTerminal();
+    await lesson.type('edit notes.txt');
+    await part('.cm-editor').waitFor();
+  });
 });
 
-test('hiding the editor returns the keyboard to the Terminal tab', async () => {
-  await showTab(tab.page, 'terminal');
-  await lesson.type('edit notes.txt');
-  await part('.stage').getByRole('button', { name: /^Hide/ }).click();
-  await part('.xterm:focus-within').waitFor();
+test('a frame without a view shares its room between the lesson, a panel and the terminal', STORY, async () => {
+  await step('in a frame with a panel but no view, Taller works, and the panel names its tab', async () => {
+    await tab.open('?embed&ephemeral&lesson=layout-lesson.md&panels=lesson,faults,terminal');
+    await lesson.atStep(1);
+    await hasSixRows();
+    await click('Taller');
+    await terminalBox().toMatchObject({ height: 154 + 144 });
+    await tab.page.setViewportSize({ width: 560, height: 560 });
+    await expect.poll(() => part('[data-page-tab]').allInnerTexts()).toEqual(['Lesson', 'Faults', 'Terminal']);
+  });
+
+  await step('hiding the editor returns the keyboard to the Terminal tab', async () => {
+    await showTab(tab.page, 'terminal');
+    await lesson.type('edit notes.txt');
+    await part('.stage').getByRole('button', { name: /^Hide/ }).click();
+    await part('.xterm:focus-within').waitFor();
+  });
 });

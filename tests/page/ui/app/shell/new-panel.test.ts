@@ -1,10 +1,10 @@
-/** What CONTRIBUTING.md promises: a new panel is one file and one line. `ui/additions.ts` adds both. */
+/** What CONTRIBUTING.md promises: a new panel is one file and one line. `fake-lab/additions.ts` adds both. */
 import { expect, onTestFinished, test } from 'vitest';
 import { createProfile } from '../../../chromium.ts';
-import { servePretence } from '../../fake-lab/serve.ts';
+import { serveFakeLab } from '../../fake-lab/serve.ts';
 
 test('a new panel gets its tab and its address, is fetched when first opened, and says so where it cannot be', async () => {
-  const served = await servePretence();
+  const served = await serveFakeLab();
   const profile = await createProfile();
   const { context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } });
   onTestFinished(async () => {

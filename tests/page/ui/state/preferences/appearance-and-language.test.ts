@@ -1,25 +1,30 @@
-/** The page over a lab of pretence, as its reader wants it: its language, high contrast, the projector. */
+/** The page over a fake lab, as its reader wants it: its language, high contrast, the projector. */
 import type { BrowserContext, Page } from 'playwright';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../axe.ts';
 import { collectErrors, createProfile, type Profile } from '../../../chromium.ts';
-import { servePretence } from '../../fake-lab/serve.ts';
+import { serveFakeLab } from '../../fake-lab/serve.ts';
 
 describe('the page', () => {
-  let served: Awaited<ReturnType<typeof servePretence>>;
+  let served: Awaited<ReturnType<typeof serveFakeLab>>;
   let profile: Profile;
   let context: BrowserContext;
   let page: Page;
+  let launchedLocale = '';
 
   /** A browser whose user reads this language and has chosen nothing yet. */
-  async function launch(locale: string): Promise<void> {
-    await context?.close();
-    ({ context, page } = await profile.launch({ locale, viewport: { width: 1280, height: 720 } }));
-    await page.goto(served.url);
+  async function visitIn(locale: string): Promise<void> {
+    if (locale !== launchedLocale) {
+      await context?.close();
+      ({ context, page } = await profile.launch({ locale }));
+      launchedLocale = locale;
+    }
+    await page.setViewportSize({ width: 1280, height: 720 });
+    if (!page.url().startsWith(served.url)) await page.goto(served.url);
     await page.evaluate(() => localStorage.clear());
   }
   beforeAll(async () => {
-    served = await servePretence();
+    served = await serveFakeLab();
     profile = await createProfile();
   });
   afterAll(async () => {
@@ -36,10 +41,10 @@ describe('the page', () => {
   const view = (name: string) => page.getByRole('navigation').getByRole('button', { name, exact: true }).first();
 
   test('speaks what the browser prefers among what it can, without a flash of English, and else English', async () => {
-    await launch('fr-FR');
+    await visitIn('fr-FR');
     await open();
     await view('Map').waitFor();
-    await launch('de-AT');
+    await visitIn('de-AT');
     await page.addInitScript(() => {
       const seen: string[] = [];
       Object.assign(globalThis, { seen });
@@ -59,7 +64,7 @@ describe('the page', () => {
   });
 
   test('changes its language by keyboard, at once, with shells and selection as they were, and remembers it', async () => {
-    await launch('en-US');
+    await visitIn('en-US');
     await open();
     await page.locator('.etcd').first().click();
     await page.locator('.xterm-helper-textarea').focus();
@@ -84,8 +89,10 @@ describe('the page', () => {
   });
 
   test('says that a language cannot be loaded, and stays as it is', async () => {
+    await visitIn('en-US');
     await open();
     await page.route('**/*.js', (route) => route.abort());
+    onTestFinished(() => page.unroute('**/*.js'));
     await page.getByRole('button', { name: 'Appearance and language' }).click();
     await page.getByRole('radio', { name: 'Deutsch' }).click();
     await page.getByText('Couldn’t switch to Deutsch.').first().waitFor();
@@ -95,7 +102,8 @@ describe('the page', () => {
   });
 
   test('offers its languages on a phone, too', async () => {
-    await page.unroute('**/*.js');
+    await visitIn('en-US');
+
     await page.setViewportSize({ width: 360, height: 740 });
     await page.goto(served.url);
     await page.getByRole('button', { name: 'Appearance and language' }).click();
@@ -112,6 +120,7 @@ describe('the page', () => {
     ['projector, light', '?looks=projector&theme=light'],
     ['projector, dark', '?looks=projector&theme=dark'],
   ])('keeps nobody out, and shows the whole cluster: %s', async (_name, query) => {
+    await visitIn('en-US');
     const errors = collectErrors(page);
     for (const [width, height] of [
       [1920, 1080],
@@ -134,6 +143,7 @@ describe('the page', () => {
   });
 
   test('draws everything larger for a projector, and links still end at their machines', async () => {
+    await visitIn('en-US');
     await open();
     const letters = () =>
       page
@@ -161,8 +171,8 @@ describe('the page', () => {
   });
 
   test('takes high contrast from a system that asks for it, until its reader chooses', async () => {
+    await visitIn('en-US');
     const looks = () => page.evaluate(() => document.documentElement.dataset['looks']);
-    await page.evaluate(() => localStorage.clear());
     await page.emulateMedia({ contrast: 'more' });
     await open();
     expect(await looks()).toBe('contrast');

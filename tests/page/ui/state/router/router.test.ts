@@ -4,6 +4,7 @@ import { openScene, openView } from '../../../dock.ts';
 import { openLab, SMALL, type LabPage } from '../../../lab-page.ts';
 import { LessonPage } from '../../../lesson-page.ts';
 import { learnerIn } from '../../../learner.ts';
+import { step, STORY } from '../../../story.ts';
 
 let tab: LabPage;
 const click = (name: string) => tab.page.getByRole('button', { name, exact: true }).first().click();
@@ -11,75 +12,83 @@ const isAt = (url: string, title: string) =>
   expect.poll(async () => [tab.page.url().replace(tab.url + SMALL, ''), await tab.page.title()]).toEqual([url, `${title} · Tabernetes`]);
 
 beforeAll(async () => {
-  tab = await openLab(undefined, { reportsMemory: true });
-  await tab.ready();
+  tab = await openLab(null, { reportsMemory: true });
 });
 afterAll(() => tab?.close());
 
-test('Back leaves a lesson, Forward reopens it, and a reload stays on the view or quiz beside it', async () => {
-  const lesson = new LessonPage(tab.page);
-  await click('Start lesson 1');
-  await lesson.atStep(1);
-  await tab.page.goBack();
-  await isAt('', 'Map');
-  await tab.page.goForward();
-  await lesson.atStep(1);
-  await click('Dashboard');
-  await tab.reload();
-  await lesson.atStep(1);
-  await isAt('&lesson=who-is-who#dashboard/pods/_', 'Meet the components · pods · Dashboard');
-  await tab.page.evaluate(() => (location.hash = 'learn/quiz/nodes'));
-  await tab.page.locator('.quiz').waitFor();
-  await tab.reload();
-  await tab.page.evaluate(() => lab.lessons.state());
-  await isAt('&lesson=who-is-who#learn/quiz/nodes', 'Quiz: Nodes and networking · Learn');
-  await tab.page.evaluate(() => lab.lessons.close());
-});
-
-test('a scene and the terminal of a phone have URLs', async () => {
-  await tab.page.setViewportSize({ width: 360, height: 740 });
-  await openView(tab.page, 'Map');
-  await openScene(tab.page, 'Service');
-  await click('Terminal');
-  await isAt('#map?scene=service&front=terminal', 'Terminal');
-  await tab.page.goBack();
-  await isAt('#map?scene=service', 'Service · Map');
-  await tab.page.getByRole('region', { name: 'Service scene' }).waitFor();
-  await tab.page.setViewportSize({ width: 1280, height: 720 });
-});
-
-test('Back keeps the work on a task, and Forward returns to it', async () => {
-  await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
-  await learnerIn(tab.page).change('touch mine');
-  await tab.page.goBack();
-  await isAt('#map?scene=service', 'Service · Map');
-  await tab.page.goForward();
-  await learnerIn(tab.page).working();
-  expect(await tab.sh('ls mine')).toBe('mine\n');
-});
-
-test('Back asks before it discards the work on a task that is not stored', async () => {
-  await tab.open(`${SMALL}&ephemeral=1#map?scene=service`);
+test('Back and Forward move through a lesson, a scene and a task', STORY, async () => {
+  // With progress, the page wouldn't offer lesson 1.
+  if (tab.page.url().startsWith(tab.url)) await tab.page.evaluate(() => localStorage.clear());
+  await tab.open(SMALL);
   await tab.ready();
-  await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
-  await new LessonPage(tab.page).type('touch mine');
-  await tab.page.getByRole('button', { name: 'Undo' }).waitFor();
-  await tab.page.goBack();
-  await click('Cancel');
-  await isAt('&ephemeral=1&task=deployment-with-probe&seed=0#task', 'Create a Deployment with a probe · Task');
-  expect(await tab.sh('ls mine')).toBe('mine\n');
-  await tab.page.goBack();
-  await click('Discard my work');
-  await isAt('&ephemeral=1#map?scene=service', 'Service · Map');
-  expect(tab.errors).toEqual([]);
+
+  await step('Back leaves a lesson, Forward reopens it, and a reload stays on the view or quiz beside it', async () => {
+    const lesson = new LessonPage(tab.page);
+    await click('Start lesson 1');
+    await lesson.atStep(1);
+    await tab.page.goBack();
+    await isAt('', 'Map');
+    await tab.page.goForward();
+    await lesson.atStep(1);
+    await click('Dashboard');
+    await tab.reload();
+    await lesson.atStep(1);
+    await isAt('&lesson=who-is-who#dashboard/pods/_', 'Meet the components · pods · Dashboard');
+    await tab.page.evaluate(() => (location.hash = 'learn/quiz/nodes'));
+    await tab.page.locator('.quiz').waitFor();
+    await tab.reload();
+    await tab.page.evaluate(() => lab.lessons.state());
+    await isAt('&lesson=who-is-who#learn/quiz/nodes', 'Quiz: Nodes and networking · Learn');
+    await tab.page.evaluate(() => lab.lessons.close());
+  });
+
+  await step('a scene and the terminal of a phone have URLs', async () => {
+    await tab.page.setViewportSize({ width: 360, height: 740 });
+    await openView(tab.page, 'Map');
+    await openScene(tab.page, 'Service');
+    await click('Terminal');
+    await isAt('#map?scene=service&front=terminal', 'Terminal');
+    await tab.page.goBack();
+    await isAt('#map?scene=service', 'Service · Map');
+    await tab.page.getByRole('region', { name: 'Service scene' }).waitFor();
+    await tab.page.setViewportSize({ width: 1280, height: 720 });
+  });
+
+  await step('Back keeps the work on a task, and Forward returns to it', async () => {
+    await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
+    await learnerIn(tab.page).change('touch mine');
+    await tab.page.goBack();
+    await isAt('#map?scene=service', 'Service · Map');
+    await tab.page.goForward();
+    await learnerIn(tab.page).working();
+    expect(await tab.sh('ls mine')).toBe('mine\n');
+  });
 });
 
-test('the URL stops naming an exam as soon as the learner has left it', async () => {
-  await click('Practice');
-  await tab.page.locator('[data-exam=short] button').click();
-  const leaving = tab.page.waitForEvent('framenavigated', (frame) => frame.url().endsWith('#practice/exam')).then((frame) => frame.url());
-  await click('Leave for now');
-  expect(await leaving).not.toContain('exam=');
+test('the URL of a temporary cluster follows a task and an exam', STORY, async () => {
+  await step('Back asks before it discards the work on a task that is not stored', async () => {
+    await tab.open(`${SMALL}&ephemeral=1#map?scene=service`);
+    await tab.ready();
+    await tab.page.evaluate(() => lab.practice.open('deployment-with-probe', 0));
+    await new LessonPage(tab.page).type('touch mine');
+    await tab.page.getByRole('button', { name: 'Undo' }).waitFor();
+    await tab.page.goBack();
+    await click('Cancel');
+    await isAt('&ephemeral=1&task=deployment-with-probe&seed=0#task', 'Create a Deployment with a probe · Task');
+    expect(await tab.sh('ls mine')).toBe('mine\n');
+    await tab.page.goBack();
+    await click('Discard my work');
+    await isAt('&ephemeral=1#map?scene=service', 'Service · Map');
+    expect(tab.errors).toEqual([]);
+  });
+
+  await step('the URL stops naming an exam as soon as the learner has left it', async () => {
+    await click('Practice');
+    await tab.page.locator('[data-exam=short] button').click();
+    const leaving = tab.page.waitForEvent('framenavigated', (frame) => frame.url().endsWith('#practice/exam')).then((frame) => frame.url());
+    await click('Leave for now');
+    expect(await leaving).not.toContain('exam=');
+  });
 });
 
 test.each([

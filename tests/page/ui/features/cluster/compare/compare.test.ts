@@ -3,6 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('comparing two shapes', () => {
   let opened: LabPage;
@@ -32,87 +33,89 @@ describe('comparing two shapes', () => {
   });
   afterAll(() => opened?.close());
 
-  test('what differs and what it costs can be read before anything starts', async () => {
-    const row = (name: string): Promise<string> => opened.page.getByRole('row', { name }).innerText();
-    expect(await region('Left').innerText()).toContain('runs its own etcd member');
-    expect(await region('Right').innerText()).toContain('etcd runs on separate hosts');
-    expect(await row('Machines needed')).toMatch(/3.*6/s);
-    expect(await row('Lose two control plane nodes')).toMatch(/no quorum.*one API server is enough/s);
-    await opened.page.getByRole('radio', { name: '3 or 5 members' }).click();
-    expect(await row('Machines needed')).toMatch(/3.*5/s);
-    expect(await seriousViolations(opened.page)).toEqual([]);
-  });
+  test('runs both on one clock through the same fault, and leaves the reader’s own cluster as it was', STORY, async () => {
+    await step('what differs and what it costs can be read before anything starts', async () => {
+      const row = (name: string): Promise<string> => opened.page.getByRole('row', { name }).innerText();
+      expect(await region('Left').innerText()).toContain('runs its own etcd member');
+      expect(await region('Right').innerText()).toContain('etcd runs on separate hosts');
+      expect(await row('Machines needed')).toMatch(/3.*6/s);
+      expect(await row('Lose two control plane nodes')).toMatch(/no quorum.*one API server is enough/s);
+      await opened.page.getByRole('radio', { name: '3 or 5 members' }).click();
+      expect(await row('Machines needed')).toMatch(/3.*5/s);
+      expect(await seriousViolations(opened.page)).toEqual([]);
+    });
 
-  test('one clock keeps the time of both through boot, pause, step and speed', { timeout: 3 * PATIENCE_MS }, async () => {
-    const { page } = opened;
-    await opened.page.getByRole('radio', { name: 'Stacked or external' }).click();
-    await region('Left').getByLabel('Control plane nodes').selectOption('1');
-    await region('Right').getByLabel('Control plane nodes').selectOption('2');
-    await region('Right').getByLabel('etcd hosts').selectOption('1');
-    await button('Start both').click();
-    await region('Time in both clusters').waitFor();
-    pausedAtMs = await page.evaluate(() => lab.time.now);
-    const bootedMs = await pause();
-    expect(
-      page.workers().filter((worker) => /\/clock[^/]*$/.test(worker.url())),
-      'one worker runs the own clock and the shared one',
-    ).toHaveLength(1);
-    expect(await timeOf('Right')).toBe(bootedMs);
-    await button('Step 1 s').dblclick();
-    await until('two steps', async () => (await timeOf('Left')) === bootedMs + 2_000);
-    expect(await timeOf('Right')).toBe(bootedMs + 2_000);
-    await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
-    await resume().click();
-    for (const side of ['Left', 'Right']) await region(side).getByText('4 pods running').waitFor();
-    await until('time goes on', async () => (await timeOf('Right')) > bootedMs + 5_000);
-    expect(await pause()).toBe(await timeOf('Right'));
-  });
+    await step('one clock keeps the time of both through boot, pause, step and speed', async () => {
+      const { page } = opened;
+      await opened.page.getByRole('radio', { name: 'Stacked or external' }).click();
+      await region('Left').getByLabel('Control plane nodes').selectOption('1');
+      await region('Right').getByLabel('Control plane nodes').selectOption('2');
+      await region('Right').getByLabel('etcd hosts').selectOption('1');
+      await button('Start both').click();
+      await region('Time in both clusters').waitFor();
+      pausedAtMs = await page.evaluate(() => lab.time.now);
+      const bootedMs = await pause();
+      expect(
+        page.workers().filter((worker) => /\/clock[^/]*$/.test(worker.url())),
+        'one worker runs the own clock and the shared one',
+      ).toHaveLength(1);
+      expect(await timeOf('Right')).toBe(bootedMs);
+      await button('Step 1 s').dblclick();
+      await until('two steps', async () => (await timeOf('Left')) === bootedMs + 2_000);
+      expect(await timeOf('Right')).toBe(bootedMs + 2_000);
+      await page.getByRole('combobox', { name: 'Speed' }).selectOption('20');
+      await resume().click();
+      for (const side of ['Left', 'Right']) await region(side).getByText('4 pods running').waitFor();
+      await until('time goes on', async () => (await timeOf('Right')) > bootedMs + 5_000);
+      expect(await pause()).toBe(await timeOf('Right'));
+    });
 
-  test('the same machine is switched off in both; one goes on, the other has no quorum and keeps its pods', async () => {
-    await opened.page.getByRole('checkbox', { name: 'control-plane-1' }).check();
-    await resume().click();
-    await region('Left').getByText('0 of 1 member isn’t a quorum').waitFor();
-    await region('Right').getByText('etcd is healthy, and 1 API server is ready').waitFor();
-    const offMs = await timeOf('Right');
-    await until('the load balancer has checked', async () => (await timeOf('Right')) > offMs + 10_000);
-    await button('Run kubectl in both').click();
-    await region('Right').getByText('deployment.apps/shop-1 created').waitFor();
-    await region('Left').locator('.refused').waitFor();
-    await pause();
-    expect(await region('Left').innerText()).toContain('4 pods running');
-    expect(await opened.page.getByRole('banner').innerText()).toContain('Stacked: no quorum · External: working');
-    expect(await seriousViolations(opened.page)).toEqual([]);
-    await button('Power on all').click();
-    await resume().click();
-    await region('Left').getByText('kubectl works.').waitFor();
-  });
+    await step('the same machine is switched off in both; one goes on, the other has no quorum and keeps its pods', async () => {
+      await opened.page.getByRole('checkbox', { name: 'control-plane-1' }).check();
+      await resume().click();
+      await region('Left').getByText('0 of 1 member isn’t a quorum').waitFor();
+      await region('Right').getByText('etcd is healthy, and 1 API server is ready').waitFor();
+      const offMs = await timeOf('Right');
+      await until('the load balancer has checked', async () => (await timeOf('Right')) > offMs + 10_000);
+      await button('Run kubectl in both').click();
+      await region('Right').getByText('deployment.apps/shop-1 created').waitFor();
+      await region('Left').locator('.refused').waitFor();
+      await pause();
+      expect(await region('Left').innerText()).toContain('4 pods running');
+      expect(await opened.page.getByRole('banner').innerText()).toContain('Stacked: no quorum · External: working');
+      expect(await seriousViolations(opened.page)).toEqual([]);
+      await button('Power on all').click();
+      await resume().click();
+      await region('Left').getByText('kubectl works.').waitFor();
+    });
 
-  test('each side has a shell of its own', async () => {
-    await button('workstation, External').click();
-    await region('Terminals for both clusters').locator('textarea:focus').waitFor({ state: 'attached' });
-    await opened.page.keyboard.insertText('kubectl delete deployment web');
-    await opened.page.keyboard.press('Enter');
-    await region('Right').getByText('1 pod running').waitFor();
-    expect(await region('Left').innerText()).toContain('4 pods running');
-  });
+    await step('each side has a shell of its own', async () => {
+      await button('workstation, External').click();
+      await region('Terminals for both clusters').locator('textarea:focus').waitFor({ state: 'attached' });
+      await opened.page.keyboard.insertText('kubectl delete deployment web');
+      await opened.page.keyboard.press('Enter');
+      await region('Right').getByText('1 pod running').waitFor();
+      expect(await region('Left').innerText()).toContain('4 pods running');
+    });
 
-  test("the reader's own stood still, and goes on as it was", async () => {
-    expect(await opened.page.evaluate(() => lab.time.now)).toBe(pausedAtMs);
-    await button('End comparison').click();
-    await bothEnded();
-    expect(await ownRate()).toBe(0.5);
-    expect(await opened.sh('kubectl get configmap mine -o name; kubectl get deployments -o name')).toBe('configmap/mine\n');
-    expect(opened.errors).toEqual([]);
-  });
+    await step("the reader's own stood still, and goes on as it was", async () => {
+      expect(await opened.page.evaluate(() => lab.time.now)).toBe(pausedAtMs);
+      await button('End comparison').click();
+      await bothEnded();
+      expect(await ownRate()).toBe(0.5);
+      expect(await opened.sh('kubectl get configmap mine -o name; kubectl get deployments -o name')).toBe('configmap/mine\n');
+      expect(opened.errors).toEqual([]);
+    });
 
-  test('leaving while they start ends both, and a cluster that was paused stays so', async () => {
-    await opened.page.evaluate(() => lab.time.setRate(0));
-    await button('Start both').click();
-    await until('their workers begin', () => opened.page.workers().length > ownWorkers);
-    await opened.page.goBack();
-    await bothEnded();
-    expect(await ownRate()).toBe(0);
-    expect(await region('Time in both clusters').count()).toBe(0);
-    expect(opened.errors).toEqual([]);
+    await step('leaving while they start ends both, and a cluster that was paused stays so', async () => {
+      await opened.page.evaluate(() => lab.time.setRate(0));
+      await button('Start both').click();
+      await until('their workers begin', () => opened.page.workers().length > ownWorkers);
+      await opened.page.goBack();
+      await bothEnded();
+      expect(await ownRate()).toBe(0);
+      expect(await region('Time in both clusters').count()).toBe(0);
+      expect(opened.errors).toEqual([]);
+    });
   });
 });

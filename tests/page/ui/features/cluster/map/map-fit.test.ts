@@ -1,8 +1,8 @@
-/** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a lab of pretence. */
+/** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a fake lab. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { createProfile, type Profile } from '../../../../chromium.ts';
-import { servePretence } from '../../../fake-lab/serve.ts';
+import { serveFakeLab } from '../../../fake-lab/serve.ts';
 
 const SIZES = [
   [360, 740],
@@ -30,13 +30,13 @@ async function flawsOf(frame: HTMLElement) {
 }
 
 describe('a small cluster fits, a large one scrolls down, and arrow keys reach all of it', () => {
-  let served: Awaited<ReturnType<typeof servePretence>>;
+  let served: Awaited<ReturnType<typeof serveFakeLab>>;
   let profile: Profile;
   let context: BrowserContext;
   let page: Page;
 
   beforeAll(async () => {
-    served = await servePretence();
+    served = await serveFakeLab();
     profile = await createProfile();
     ({ context, page } = await profile.launch());
   });

@@ -1,12 +1,15 @@
 /** The map over a real cluster: menus, keyboard, links, a rollout, nodes, messages. */
 import type { Page } from 'playwright';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, SMALL, until, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('the map', () => {
   let tab: LabPage;
   let page: Page;
+  let wasMenuFetchedAtStart: boolean;
+  const isMenuFetched = () => tab.served.some(({ path }) => path.includes('action-menu'));
   const pod = () => page.locator('[data-pod^="default/web-"].ready:not(.ends)').first();
   const worker = () => page.locator('[data-thing="machine"][data-machine^="worker"]');
   const item = (name: string) => page.getByRole('menuitem', { name: new RegExp(`^${name}`) });
@@ -17,25 +20,27 @@ describe('the map', () => {
     ({ page } = tab);
     await tab.ready();
     await tab.sh('kubectl create deployment web --image=nginx:1.27 --replicas=2 && kubectl rollout status deployment/web');
+    wasMenuFetchedAtStart = isMenuFetched();
   });
   afterEach(() => expect(tab.errors).toEqual([]));
   afterAll(() => tab?.close());
 
-  test('fetches the menu at the first right click, and types the line it shows', async () => {
-    const isFetched = () => tab.served.some(({ path }) => path.includes('action-menu'));
-    expect(isFetched()).toBe(false);
-    await pod().click({ button: 'right' });
-    await item('Show details').waitFor();
-    expect(isFetched()).toBe(true);
-    expect(await seriousViolations(page)).toEqual([]);
-    await item('Describe kubectl describe pod web-').click();
-    await page.getByText('Started container nginx').first().waitFor();
-  });
+  test('has a menu that runs commands for a pod', STORY, async () => {
+    await step('fetches the menu at the first right click, and types the line it shows', async () => {
+      expect(wasMenuFetchedAtStart).toBe(false);
+      await pod().click({ button: 'right' });
+      await item('Show details').waitFor();
+      expect(isMenuFetched()).toBe(true);
+      expect(await seriousViolations(page)).toEqual([]);
+      await item('Describe kubectl describe pod web-').click();
+      await page.getByText('Container started').first().waitFor();
+    });
 
-  test('opens a shell in a pod in a tab of its own', async () => {
-    await pod().click({ button: 'right' });
-    await item('Open a shell').click();
-    await page.locator('.xterm').nth(1).getByText('kubectl exec -it web-').first().waitFor();
+    await step('opens a shell in a pod in a tab of its own', async () => {
+      await pod().click({ button: 'right' });
+      await item('Open a shell').click();
+      await page.locator('.xterm').nth(1).getByText('kubectl exec -it web-').first().waitFor();
+    });
   });
 
   test('opens it by a long press, and tells why an eviction is refused', async () => {
@@ -74,6 +79,7 @@ describe('the map', () => {
   });
 
   test('calls new what has the highest revision, also when the youngest pod is an old one', async () => {
+    onTestFinished(async () => void (await tab.sh('kubectl rollout undo deployment/web && kubectl rollout status deployment/web')));
     await tab.sh('kubectl set image deployment/web nginx=nginx:none');
     await page.locator('.pod.bad').waitFor();
     await tab.sh(`sleep 1; kubectl delete pod ${(await pod().getAttribute('data-pod'))!.split('/')[1]}`);
@@ -113,7 +119,12 @@ describe('the map', () => {
   });
 
   test('shows a node as tainted, cordoned and, with its kubelet frozen from the menu, unreachable', async () => {
-    const name = await worker().getAttribute('data-machine');
+    const name = (await worker().getAttribute('data-machine'))!;
+    onTestFinished(async () => {
+      await page.evaluate((machine) => lab.time.setRate(1).then(() => lab.machines.thaw(machine, 'kubelet')), name);
+      await tab.sh(`kubectl taint node ${name} gpu- && kubectl uncordon ${name} && kubectl rollout status deployment/web`);
+      await page.setViewportSize({ width: 1440, height: 900 });
+    });
     await tab.sh(`kubectl taint node ${name} gpu=yes:NoSchedule`);
     await worker().getByText('gpu:NoSchedule').waitFor();
     await tab.sh(`kubectl cordon ${name}`);

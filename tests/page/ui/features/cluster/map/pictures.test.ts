@@ -1,13 +1,13 @@
-/** The map draws a picture while a cluster resumes. The cases share one page, and hold its workers back to see what comes without them. */
+/** The map draws a picture while a cluster resumes. The test holds its workers back to see what comes without them. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { CURRENT } from '#releases';
+
 import { openLab, SMALL, storedValues, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 declare global {
   var releaseWorkers: () => void;
 }
 
-const OWN = `${SMALL}&kubernetesVersion=${CURRENT}`;
 let tab: LabPage;
 
 function holdWorkers(): void {
@@ -50,40 +50,42 @@ beforeAll(async () => {
 });
 afterAll(() => tab?.close());
 
-test('a first visit draws the prepared cluster', async () => {
-  await tab.open(OWN);
-  await expectPictureWith('coredns');
-});
-
-test('a reload draws the stored cluster, whose picture is not written while it idles', async () => {
-  await tab.sh('kubectl run mine --image=nginx && kubectl wait --for=condition=Ready pod/mine && sleep 2');
-  await expect.poll(storedPicture).toMatch(/"name":"mine".*"running"/);
-  const picture = await storedPicture();
-  await tab.sh('sleep 2.5');
-  expect(await storedPicture()).toBe(picture);
-  await tab.reload();
-  await expectPictureWith('mine');
-});
-
-test('a lesson draws its attempt, and leaves the stored picture alone', async () => {
-  await tab.page.evaluate(() => lab.lessons.open('pods-and-manifests'));
-  await tab.sh('kubectl run tried --image=nginx && kubectl wait --for=condition=Ready pod/tried');
-  await tab.page.locator('[data-pod*=tried].ready').waitFor();
-  await tab.page.evaluate(() => lab.files.write('note', 'saved'));
-  const saved = await storedValues(tab.page, 'attempts', 'head/');
-  await tab.page.locator('.shell:visible .xterm-helper-textarea').pressSequentially('cd /tmp\n');
-  await expect.poll(() => storedValues(tab.page, 'attempts', 'head/'), { timeout: 20_000 }).not.toEqual(saved);
-  await tab.reload();
-  await expectPictureWith('tried');
-  expect(await storedPicture()).toContain('"mine"');
-});
-
-test('resume=0 draws no picture, and a reset deletes it', async () => {
-  await tab.open(`${OWN}&resume=0`);
-  await tab.page.locator('.map[aria-busy=false] article.waiting').first().waitFor();
-  await tab.page.evaluate(() => {
-    releaseWorkers();
-    void Promise.allSettled([lab.reset()]);
+test('a picture stands in for the prepared cluster, the stored one and a lesson’s, until a reset deletes it', STORY, async () => {
+  await step('a first visit draws the prepared cluster', async () => {
+    await tab.open(SMALL);
+    await expectPictureWith('coredns');
   });
-  await expect.poll(storedPicture).toBe('');
+
+  await step('a reload draws the stored cluster, whose picture is not written while it idles', async () => {
+    await tab.sh('kubectl run mine --image=nginx && kubectl wait --for=condition=Ready pod/mine && sleep 2');
+    await expect.poll(storedPicture).toMatch(/"name":"mine".*"running"/);
+    const picture = await storedPicture();
+    await tab.sh('sleep 2.5');
+    expect(await storedPicture()).toBe(picture);
+    await tab.reload();
+    await expectPictureWith('mine');
+  });
+
+  await step('a lesson draws its attempt, and leaves the stored picture alone', async () => {
+    await tab.page.evaluate(() => lab.lessons.open('pods-and-manifests'));
+    await tab.sh('kubectl run tried --image=nginx && kubectl wait --for=condition=Ready pod/tried');
+    await tab.page.locator('[data-pod*=tried].ready').waitFor();
+    await tab.page.evaluate(() => lab.files.write('note', 'saved'));
+    const saved = await storedValues(tab.page, 'attempts', 'head/');
+    await tab.page.locator('.shell:visible .xterm-helper-textarea').pressSequentially('cd /tmp\n');
+    await expect.poll(() => storedValues(tab.page, 'attempts', 'head/'), { timeout: 20_000 }).not.toEqual(saved);
+    await tab.reload();
+    await expectPictureWith('tried');
+    expect(await storedPicture()).toContain('"mine"');
+  });
+
+  await step('resume=0 draws no picture, and a reset deletes it', async () => {
+    await tab.open(`${SMALL}&resume=0`);
+    await tab.page.locator('.map[aria-busy=false] article.waiting').first().waitFor();
+    await tab.page.evaluate(() => {
+      releaseWorkers();
+      void Promise.allSettled([lab.reset()]);
+    });
+    await expect.poll(storedPicture).toBe('');
+  });
 });

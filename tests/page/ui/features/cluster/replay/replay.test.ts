@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, type LabPage } from '../../../../lab-page.ts';
 import { openScene, openTab } from '../../../../dock.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('in free play', () => {
   let open: LabPage;
@@ -23,120 +24,122 @@ describe('in free play', () => {
   });
   afterAll(() => open?.close());
 
-  test('Follow a request runs an example, pauses the cluster, and obeys the keys', async () => {
-    const { keyboard } = open.page;
-    await openTab(open.page, 'Details');
-    await button('Follow a request').click();
-    await player()
-      .getByRole('heading', { name: /^kubectl create deployment example/ })
-      .waitFor();
-    await expect.poll(rate).toBe(0);
-    await expect
-      .poll(async () => (await rows()).join('\n'))
-      .toMatch(/POST request[^]*Authorization[^]*201 Created[^]*Binding[^]*StartContainer/);
-    for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await keyboard.press(key);
-    await player().getByRole('heading', { name: 'Authentication' }).waitFor();
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await keyboard.press('End');
-    expect(await position()).toBe((await rows()).length);
-    await keyboard.press('Home');
-    await keyboard.press('Space');
-    await button('Pause').waitFor();
-    await player().getByLabel('Replay speed').selectOption('1');
-    await expect.poll(position).toBeGreaterThan(1);
-    await button('Next').click();
-    await button('Play').waitFor();
-    await keyboard.press('Escape');
-    await expect.poll(rate).toBe(1);
-    await expect.poll(() => button('Follow a request').evaluate((opener) => opener === document.activeElement)).toBe(true);
-  });
-
-  test('says that no election was recorded, and a restore or another view resumes the cluster', async () => {
-    const { id } = await open.page.evaluate(() => lab.snapshots.take());
-    await openTab(open.page, 'Details');
-    await button('Follow a request').click();
-    await open.page.getByRole('radio', { name: 'Leader election' }).click();
-    await open.page.getByText('No leader election has been recorded yet.').waitFor();
-    await expect.poll(rate).toBe(1);
-    for (const close of [() => button('Help').first().click(), () => open.page.evaluate((to) => lab.snapshots.restore(to), id)]) {
-      await button('Map').first().click();
+  test('a learner replays a request, inspects its Service, and replays an election', STORY, async () => {
+    await step('Follow a request runs an example, pauses the cluster, and obeys the keys', async () => {
+      const { keyboard } = open.page;
       await openTab(open.page, 'Details');
       await button('Follow a request').click();
+      await player()
+        .getByRole('heading', { name: /^kubectl create deployment example/ })
+        .waitFor();
       await expect.poll(rate).toBe(0);
-      await close();
-      await player().waitFor({ state: 'detached' });
+      await expect
+        .poll(async () => (await rows()).join('\n'))
+        .toMatch(/POST request[^]*Authorization[^]*201 Created[^]*Binding[^]*StartContainer/);
+      for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await keyboard.press(key);
+      await player().getByRole('heading', { name: 'Authentication' }).waitFor();
+      expect(await seriousViolations(open.page)).toEqual([]);
+      await keyboard.press('End');
+      expect(await position()).toBe((await rows()).length);
+      await keyboard.press('Home');
+      await keyboard.press('Space');
+      await button('Pause').waitFor();
+      await player().getByLabel('Replay speed').selectOption('1');
+      await expect.poll(position).toBeGreaterThan(1);
+      await button('Next').click();
+      await button('Play').waitFor();
+      await keyboard.press('Escape');
       await expect.poll(rate).toBe(1);
-    }
-    expect(await open.sh('kubectl get deployments -o name')).toBe('deployment.apps/example\n');
-  });
-
-  test("the Service scene shows the node's own rules, stale ones too, and looking changes nothing", async () => {
-    const scene = open.page.getByRole('region', { name: 'Service scene' });
-    const shownRules = (): Promise<string[]> => scene.locator('.rule code').allTextContents();
-    const realRules = async (): Promise<string[]> =>
-      (await open.sh("ssh worker-2 iptables-save | grep -o 'default/example -> [0-9.:]*' | cut -d' ' -f3")).trim().split('\n');
-    await open.sh('kubectl expose deployment example --port=80');
-    await openScene(open.page, 'Service');
-    await scene.getByLabel('Node').selectOption('worker-2');
-    await open.page.getByRole('heading', { name: 'worker-2 routes traffic for example to 1 endpoint' }).waitFor();
-    await open.page.evaluate(() => lab.machines.freeze('worker-2', 'kube-proxy'));
-    await open.sh('kubectl delete pod -l app=example && kubectl wait pod -l app=example --for=condition=Ready');
-    await open.page.getByRole('heading', { name: 'One rule still points at a deleted pod' }).waitFor();
-    for (const text of ['stale', 'Deleted', 'No rule', 'frozen', 'rules not updated']) await scene.getByText(text).waitFor();
-    expect(await shownRules()).toEqual(await realRules());
-    expect(await seriousViolations(open.page)).toEqual([]);
-
-    await open.page.evaluate(async () => {
-      // This delivers the changes that came before it.
-      await lab.snapshots.take();
-      lab.on('change', () => (document.body.dataset['changed'] = 'yes'));
+      await expect.poll(() => button('Follow a request').evaluate((opener) => opener === document.activeElement)).toBe(true);
     });
-    await scene.getByLabel('Node').selectOption('worker-1');
-    await open.page.getByRole('heading', { name: 'worker-1 routes traffic for example to 1 endpoint' }).waitFor();
-    await scene.getByLabel('Service').selectOption('kube-system/kube-dns');
-    await open.page.getByRole('heading', { name: 'worker-1 routes traffic for kube-dns to 2 endpoints' }).waitFor();
-    expect(await open.page.evaluate(() => lab.snapshots.take().then(() => document.body.dataset['changed']))).toBeUndefined();
-    await open.page.locator('.switcher').getByRole('radio', { name: 'Cluster' }).click();
-  });
 
-  test('Power off the etcd leader offers the election that really took place, on a phone too', async () => {
-    const raft = async (): Promise<{ name: string; term: number }> =>
-      (await open.page.evaluate(() => lab.machines.list())).flatMap(({ name, components }) =>
-        components.flatMap((each) => (each.raft?.role === 'leader' ? { name, term: each.raft.term } : [])),
-      )[0]!;
-    const old = await raft();
-    await openTab(open.page, 'Details');
-    await button(/^Power off the etcd leader/).click();
-    await open.page.getByText('The cluster survived').waitFor();
-    expect(await player().count()).toBe(0);
-    await button(/^Replay the election/)
-      .first()
-      .click();
-    await player()
-      .getByRole('heading', { name: /^A new leader in/ })
-      .waitFor();
-    const next = await raft();
-    await expect.poll(async () => (await rows())[0]).toContain(`Last heartbeat; from etcd ${old.name} to`);
-    const request = (await rows()).find((row) => row.includes(`Vote request, term ${next.term}; from etcd ${next.name} `));
-    expect(request).toContain(`to etcd ${old.name}, not delivered`);
-    await player()
-      .getByRole('button', { name: new RegExp(`Vote granted; .* to etcd ${next.name}$`) })
-      .last()
-      .click();
-    await player()
-      .getByRole('heading', { name: `${next.name} wins the election` })
-      .waitFor();
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await open.page.setViewportSize({ width: 360, height: 740 });
-    await expect
-      .poll(() =>
-        player()
-          .locator('.diagram')
-          .evaluate((box) => box.scrollWidth - box.clientWidth),
-      )
-      .toBe(0);
-    await button('Back to the cluster').click();
-    await expect.poll(rate).toBe(1);
-    expect(open.errors).toEqual([]);
+    await step('says that no election was recorded, and a restore or another view resumes the cluster', async () => {
+      const { id } = await open.page.evaluate(() => lab.snapshots.take());
+      await openTab(open.page, 'Details');
+      await button('Follow a request').click();
+      await open.page.getByRole('radio', { name: 'Leader election' }).click();
+      await open.page.getByText('No leader election has been recorded yet.').waitFor();
+      await expect.poll(rate).toBe(1);
+      for (const close of [() => button('Help').first().click(), () => open.page.evaluate((to) => lab.snapshots.restore(to), id)]) {
+        await button('Map').first().click();
+        await openTab(open.page, 'Details');
+        await button('Follow a request').click();
+        await expect.poll(rate).toBe(0);
+        await close();
+        await player().waitFor({ state: 'detached' });
+        await expect.poll(rate).toBe(1);
+      }
+      expect(await open.sh('kubectl get deployments -o name')).toBe('deployment.apps/example\n');
+    });
+
+    await step("the Service scene shows the node's own rules, stale ones too, and looking changes nothing", async () => {
+      const scene = open.page.getByRole('region', { name: 'Service scene' });
+      const shownRules = (): Promise<string[]> => scene.locator('.rule code').allTextContents();
+      const realRules = async (): Promise<string[]> =>
+        (await open.sh("ssh worker-2 iptables-save | grep -o 'default/example -> [0-9.:]*' | cut -d' ' -f3")).trim().split('\n');
+      await open.sh('kubectl expose deployment example --port=80');
+      await openScene(open.page, 'Service');
+      await scene.getByLabel('Node').selectOption('worker-2');
+      await open.page.getByRole('heading', { name: 'worker-2 routes traffic for example to 1 endpoint' }).waitFor();
+      await open.page.evaluate(() => lab.machines.freeze('worker-2', 'kube-proxy'));
+      await open.sh('kubectl delete pod -l app=example && kubectl wait pod -l app=example --for=condition=Ready');
+      await open.page.getByRole('heading', { name: 'One rule still points at a deleted pod' }).waitFor();
+      for (const text of ['stale', 'Deleted', 'No rule', 'frozen', 'rules not updated']) await scene.getByText(text).waitFor();
+      expect(await shownRules()).toEqual(await realRules());
+      expect(await seriousViolations(open.page)).toEqual([]);
+
+      await open.page.evaluate(async () => {
+        // This delivers the changes that came before it.
+        await lab.snapshots.take();
+        lab.on('change', () => (document.body.dataset['changed'] = 'yes'));
+      });
+      await scene.getByLabel('Node').selectOption('worker-1');
+      await open.page.getByRole('heading', { name: 'worker-1 routes traffic for example to 1 endpoint' }).waitFor();
+      await scene.getByLabel('Service').selectOption('kube-system/kube-dns');
+      await open.page.getByRole('heading', { name: 'worker-1 routes traffic for kube-dns to 2 endpoints' }).waitFor();
+      expect(await open.page.evaluate(() => lab.snapshots.take().then(() => document.body.dataset['changed']))).toBeUndefined();
+      await open.page.locator('.switcher').getByRole('radio', { name: 'Cluster' }).click();
+    });
+
+    await step('Power off the etcd leader offers the election that really took place, on a phone too', async () => {
+      const raft = async (): Promise<{ name: string; term: number }> =>
+        (await open.page.evaluate(() => lab.machines.list())).flatMap(({ name, components }) =>
+          components.flatMap((each) => (each.raft?.role === 'leader' ? { name, term: each.raft.term } : [])),
+        )[0]!;
+      const old = await raft();
+      await openTab(open.page, 'Details');
+      await button(/^Power off the etcd leader/).click();
+      await open.page.getByText('The cluster survived').waitFor();
+      expect(await player().count()).toBe(0);
+      await button(/^Replay the election/)
+        .first()
+        .click();
+      await player()
+        .getByRole('heading', { name: /^A new leader in/ })
+        .waitFor();
+      const next = await raft();
+      await expect.poll(async () => (await rows())[0]).toContain(`Last heartbeat; from etcd ${old.name} to`);
+      const request = (await rows()).find((row) => row.includes(`Vote request, term ${next.term}; from etcd ${next.name} `));
+      expect(request).toContain(`to etcd ${old.name}, not delivered`);
+      await player()
+        .getByRole('button', { name: new RegExp(`Vote granted; .* to etcd ${next.name}$`) })
+        .last()
+        .click();
+      await player()
+        .getByRole('heading', { name: `${next.name} wins the election` })
+        .waitFor();
+      expect(await seriousViolations(open.page)).toEqual([]);
+      await open.page.setViewportSize({ width: 360, height: 740 });
+      await expect
+        .poll(() =>
+          player()
+            .locator('.diagram')
+            .evaluate((box) => box.scrollWidth - box.clientWidth),
+        )
+        .toBe(0);
+      await button('Back to the cluster').click();
+      await expect.poll(rate).toBe(1);
+      expect(open.errors).toEqual([]);
+    });
   });
 });

@@ -1,9 +1,10 @@
 /** The Cluster and Node scenes over a real cluster, at the sizes that a learner meets. */
 import type { Page } from 'playwright';
-import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { showTab } from '../../../../dock.ts';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('the scenes', () => {
   let tab: LabPage;
@@ -28,69 +29,73 @@ describe('the scenes', () => {
   afterEach(() => expect(tab.errors).toEqual([]));
   afterAll(() => tab?.close());
 
-  test.each([
-    ['a phone', 360, 740],
-    ['a window that leaves as little room as a taller terminal', 1280, 550],
-    ['a window that leaves as little room as a lesson', 1150, 670],
-    ['free play', 1280, 720],
-  ])("keeps every node's agents and the learner's pods in %s", async (_, width, height) => {
-    await page.setViewportSize({ width, height });
-    for (const name of ['kubelet', 'containerd', 'kube-proxy']) await poll(() => inSight(`[data-component="${name}"]`)).toBe(6);
-    await poll(() => inSight('[data-pod^="default/web-"]:not(.square)')).toBe(3);
-    await poll(() => page.locator('.map .frame').evaluate((frame) => frame.scrollHeight - frame.clientHeight)).toBe(0);
-    await headline().toBe('Your 3 pods are running on 3 nodes');
-  });
+  test('show a healthy cluster at every size, and then each of its faults', STORY, async () => {
+    for (const [place, width, height] of [
+      ['a phone', 360, 740],
+      ['a window that leaves as little room as a taller terminal', 1280, 550],
+      ['a window that leaves as little room as a lesson', 1150, 670],
+      ['free play', 1280, 720],
+    ] as const)
+      await step(`keeps every node's agents and the learner's pods in ${place}`, async () => {
+        await page.setViewportSize({ width, height });
+        for (const name of ['kubelet', 'containerd', 'kube-proxy']) await poll(() => inSight(`[data-component="${name}"]`)).toBe(6);
+        await poll(() => inSight('[data-pod^="default/web-"]:not(.square)')).toBe(3);
+        await poll(() => page.locator('.map .frame').evaluate((frame) => frame.scrollHeight - frame.clientHeight)).toBe(0);
+        await headline().toBe('Your 3 pods are running on 3 nodes');
+      });
 
-  test('marks a frozen kube-proxy', async () => {
-    await page.locator('[data-machine="worker-2"][data-component="kube-proxy"]').click({ button: 'right' });
-    await page.getByRole('menuitem', { name: /^Freeze/ }).click();
-    await page.getByRole('button', { name: 'kube-proxy on worker-2, frozen' }).and(page.locator('.hatched')).waitFor();
-    await headline().toBe('kube-proxy on worker-2 is frozen');
-    expect(await seriousViolations(page)).toEqual([]);
-  });
+    await step('marks a frozen kube-proxy', async () => {
+      await page.locator('[data-machine="worker-2"][data-component="kube-proxy"]').click({ button: 'right' });
+      await page.getByRole('menuitem', { name: /^Freeze/ }).click();
+      await page.getByRole('button', { name: 'kube-proxy on worker-2, frozen' }).and(page.locator('.hatched')).waitFor();
+      await headline().toBe('kube-proxy on worker-2 is frozen');
+      expect(await seriousViolations(page)).toEqual([]);
+    });
 
-  test("opens the Node scene from a node's details, with the failing container's state chart, as one tab stop", async () => {
-    await tab.sh(`kubectl run crash --image=busybox --overrides='{"spec":{"nodeName":"worker-1"}}' -- false`);
-    await page.locator('article[data-machine="worker-1"] .title').click();
-    await page.getByRole('button', { name: 'Look inside' }).click();
-    await headline().toMatch(/^The container crash failed with exit code \d+\.$/);
-    await page.getByRole('heading', { name: 'crash · container in the pod crash' }).waitFor();
-    await page.getByRole('timer').getByText('Next restart').waitFor();
-    await page.getByText('Exited → Back-off').first().waitFor();
-    expect(await seriousViolations(page)).toEqual([]);
-    await page.keyboard.press('ArrowDown');
-    expect(await focused()).toContain('kubelet');
-    for (const key of ['Tab', 'Shift+Tab', 'Shift+Tab']) await page.keyboard.press(key);
-    expect(await page.locator('.node-scene :focus').count()).toBe(0);
-    await page.getByRole('button', { name: 'Close the panel' }).click();
-    await page.locator('.node-scene').getByText('Exited → Back-off').first().waitFor();
-    expect(await page.locator('.node-scene :is(button, select, summary, [tabindex]):not([tabindex="-1"])').count()).toBe(1);
-    expect(await seriousViolations(page)).toEqual([]);
-    await page.locator('[data-container="crash"]').press('Enter');
-    await page.locator('aside').getByRole('timer').waitFor();
-  });
+    await step("opens the Node scene from a node's details, with the failing container's state chart, as one tab stop", async () => {
+      await tab.sh(`kubectl run crash --image=busybox --overrides='{"spec":{"nodeName":"worker-1"}}' -- false`);
+      await page.locator('article[data-machine="worker-1"] .title').click();
+      await page.getByRole('button', { name: 'Look inside' }).click();
+      await headline().toMatch(/^The container crash failed with exit code \d+\.$/);
+      await page.getByRole('heading', { name: 'crash · container in the pod crash' }).waitFor();
+      await page.getByRole('timer').getByText('Next restart').waitFor();
+      await page.getByText('Exited → Back-off').first().waitFor();
+      expect(await seriousViolations(page)).toEqual([]);
+      await page.keyboard.press('ArrowDown');
+      expect(await focused()).toContain('kubelet');
+      for (const key of ['Tab', 'Shift+Tab', 'Shift+Tab']) await page.keyboard.press(key);
+      expect(await page.locator('.node-scene :focus').count()).toBe(0);
+      await page.getByRole('button', { name: 'Close the panel' }).click();
+      await page.locator('.node-scene').getByText('Exited → Back-off').first().waitFor();
+      expect(await page.locator('.node-scene :is(button, select, summary, [tabindex]):not([tabindex="-1"])').count()).toBe(1);
+      expect(await seriousViolations(page)).toEqual([]);
+      await page.locator('[data-container="crash"]').press('Enter');
+      await page.locator('aside').getByRole('timer').waitFor();
+    });
 
-  test('chooses another node and pod, and shows a frozen kubelet', async () => {
-    await page.getByLabel('Node to show').selectOption('control-plane-1');
-    await page.getByRole('button', { name: /^kube-scheduler\s*, running/ }).click();
-    await page.getByRole('group', { name: 'Pod sandbox kube-scheduler-control-plane-1' }).getByText('static pod').waitFor();
-    await page.evaluate(() => lab.machines.freeze('control-plane-1', 'kubelet'));
-    await headline().toBe('The kubelet is frozen. The containers keep running.');
-    await page.getByText('needs the kubelet').first().waitFor();
-    expect(await seriousViolations(page)).toEqual([]);
-  });
+    await step('chooses another node and pod, and shows a frozen kubelet', async () => {
+      await page.getByLabel('Node to show').selectOption('control-plane-1');
+      await page.getByRole('button', { name: /^kube-scheduler\s*, running/ }).click();
+      await page.getByRole('group', { name: 'Pod sandbox kube-scheduler-control-plane-1' }).getByText('static pod').waitFor();
+      await page.evaluate(() => lab.machines.freeze('control-plane-1', 'kubelet'));
+      await headline().toBe('The kubelet is frozen. The containers keep running.');
+      await page.getByText('needs the kubelet').first().waitFor();
+      expect(await seriousViolations(page)).toEqual([]);
+    });
 
-  test('says that a node is off, and the header names every machine that is', async () => {
-    await page.getByLabel('Node to show').selectOption('worker-3');
-    await page.evaluate(() => Promise.all(['worker-2', 'worker-3'].map((name) => lab.machines.powerOff(name))));
-    await page.getByText('worker-3 is powered off, so no containers are running on it.').waitFor();
-    await page.locator('header').getByText('worker-2 and worker-3 are off').waitFor();
-    await page.getByRole('radiogroup', { name: 'Scene' }).getByRole('radio', { name: 'Cluster' }).click();
-    await poll(() => inSight('[data-component="kubelet"]')).toBe(6);
-    expect(await seriousViolations(page)).toEqual([]);
+    await step('says that a node is off, and the header names every machine that is', async () => {
+      await page.getByLabel('Node to show').selectOption('worker-3');
+      await page.evaluate(() => Promise.all(['worker-2', 'worker-3'].map((name) => lab.machines.powerOff(name))));
+      await page.getByText('worker-3 is powered off, so no containers are running on it.').waitFor();
+      await page.locator('header').getByText('worker-2 and worker-3 are off').waitFor();
+      await page.getByRole('radiogroup', { name: 'Scene' }).getByRole('radio', { name: 'Cluster' }).click();
+      await poll(() => inSight('[data-component="kubelet"]')).toBe(6);
+      expect(await seriousViolations(page)).toEqual([]);
+    });
   });
 
   test("stays neutral about a lesson's prediction, and draws the step's scene in a phone's tab", async () => {
+    onTestFinished(() => page.evaluate(() => lab.lessons.close()));
     await page.evaluate(() => lab.lessons.open('down-to-the-container', 3).then(() => undefined));
     await page.setViewportSize({ width: 360, height: 740 });
     await showTab(page, 'view');

@@ -1,5 +1,5 @@
 /** The control plane's scenes open from their components, and follow a real cluster. */
-import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { openScene } from '../../../../dock.ts';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, SMALL, type LabPage } from '../../../../lab-page.ts';
@@ -81,6 +81,10 @@ test('Workloads marks a missing ConfigMap until it exists', async () => {
 });
 
 test('Workloads shows a stuck rollout, survives a reload, and says why a gap stays open', async () => {
+  onTestFinished(async () => {
+    await tab.page.evaluate(() => lab.machines.thaw('control-plane', 'kube-controller-manager'));
+    await tab.sh('kubectl set image deployment web nginx=nginx:1.27 && kubectl rollout status deployment web');
+  });
   await lookInside('kube-controller-manager');
   await tab.sh('kubectl set image deployment web nginx=ngnix:1.28');
   await says('.scene-headline').toMatch(/^Deployment web has a pod in \w*Image/);

@@ -3,6 +3,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, SMALL, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('the time bar', () => {
   let opened: LabPage;
@@ -24,78 +25,80 @@ describe('the time bar', () => {
   });
   afterAll(() => opened?.close());
 
-  test('runs until the next Event', async () => {
-    await button('Until').click();
-    await page.getByRole('menuitem', { name: /^Until next event/ }).click();
-    const created = opened.sh('kubectl create deployment web --image=nginx');
-    await page.getByText('An Event was recorded').waitFor();
-    await expect.poll(rate).toBe(0);
-    await button('Resume').first().click();
-    await created;
-    await mark('web rolled out').waitFor();
-  });
+  test('runs until something happens, marks it, and shows the cluster as it was', STORY, async () => {
+    await step('runs until the next Event', async () => {
+      await button('Until').click();
+      await page.getByRole('menuitem', { name: /^Until next event/ }).click();
+      const created = opened.sh('kubectl create deployment web --image=nginx');
+      await page.getByText('An Event was recorded').waitFor();
+      await expect.poll(rate).toBe(0);
+      await button('Resume').first().click();
+      await created;
+      await mark('web rolled out').waitFor();
+    });
 
-  test('runs until the next fault', async () => {
-    await button('Until').click();
-    await page.getByRole('menuitem', { name: /^Until next fault/ }).click();
-    await page.evaluate(() => lab.machines.freeze('worker-1', 'kubelet'));
-    await page.getByText('A fault occurred').waitFor();
-    await expect.poll(rate).toBe(0);
-    await button('Resume').first().click();
-    await page.evaluate(() => lab.machines.thaw('worker-1', 'kubelet'));
-  });
+    await step('runs until the next fault', async () => {
+      await button('Until').click();
+      await page.getByRole('menuitem', { name: /^Until next fault/ }).click();
+      await page.evaluate(() => lab.machines.freeze('worker-1', 'kubelet'));
+      await page.getByText('A fault occurred').waitFor();
+      await expect.poll(rate).toBe(0);
+      await button('Resume').first().click();
+      await page.evaluate(() => lab.machines.thaw('worker-1', 'kubelet'));
+    });
 
-  test('shows a fault that is over and a pod that is gone, without verbs, and says what it has not recorded', async () => {
-    await opened.sh('kubectl delete deployment web');
-    await button(/^pod web-/).waitFor({ state: 'detached' });
-    await mark('kubelet on worker-1 is frozen').click();
-    await button('kubelet on worker-1, frozen').waitFor();
-    await page.getByText('keeps the last 50 marks').waitFor();
-    await button(/^pod web-/).click();
-    await page.getByText('Logs aren’t recorded').waitFor();
-    await page.getByText('This isn’t recorded').waitFor();
-    expect(await button(/^(Delete|Pause)/).count()).toBe(0);
-    expect(await seriousViolations(page)).toEqual([]);
-  });
+    await step('shows a fault that is over and a pod that is gone, without verbs, and says what it has not recorded', async () => {
+      await opened.sh('kubectl delete deployment web');
+      await button(/^pod web-/).waitFor({ state: 'detached' });
+      await mark('kubelet on worker-1 is frozen').click();
+      await button('kubelet on worker-1, frozen').waitFor();
+      await page.getByText('keeps the last 50 marks').waitFor();
+      await button(/^pod web-/).click();
+      await page.getByText('Logs aren’t recorded').waitFor();
+      await page.getByText('This isn’t recorded').waitFor();
+      expect(await button(/^(Delete|Pause)/).count()).toBe(0);
+      expect(await seriousViolations(page)).toEqual([]);
+    });
 
-  test('goes on recording meanwhile, and comes back to now', async () => {
-    await opened.sh('kubectl cordon worker-1');
-    await mark('worker-1 cordoned').waitFor();
-    expect(await status()).toMatch(/At \d\d:\d\d:\d\d: Running with 1 fault/);
-    expect(await status()).not.toContain('cordoned');
-    await button('Now').click();
-    await button('kubelet on worker-1, running').waitFor();
-    await expect.poll(status).toContain('worker-1 cordoned');
-  });
+    await step('goes on recording meanwhile, and comes back to now', async () => {
+      await opened.sh('kubectl cordon worker-1');
+      await mark('worker-1 cordoned').waitFor();
+      expect(await status()).toMatch(/At \d\d:\d\d:\d\d: Running with 1 fault/);
+      expect(await status()).not.toContain('cordoned');
+      await button('Now').click();
+      await button('kubelet on worker-1, running').waitFor();
+      await expect.poll(status).toContain('worker-1 cordoned');
+    });
 
-  test('is walked by keys, and Space pauses only there', async () => {
-    await mark('worker-1 cordoned').press('Home');
-    await button('Previous mark').and(page.locator('[aria-disabled=true]')).waitFor();
-    await page.keyboard.press('Escape');
-    await sentence().waitFor({ state: 'detached' });
-    await page.keyboard.press('Space');
-    await button('Resume').first().waitFor();
-    await page.keyboard.press('Space');
-    await button('Pause').waitFor();
-    await page.locator('header .status').click();
-    await page.keyboard.press('Space');
-    await opened.sh('kubectl get nodes');
-    expect(await rate()).toBe(1);
-  });
+    await step('is walked by keys, and Space pauses only there', async () => {
+      await mark('worker-1 cordoned').press('Home');
+      await button('Previous mark').and(page.locator('[aria-disabled=true]')).waitFor();
+      await page.keyboard.press('Escape');
+      await sentence().waitFor({ state: 'detached' });
+      await page.keyboard.press('Space');
+      await button('Resume').first().waitFor();
+      await page.keyboard.press('Space');
+      await button('Pause').waitFor();
+      await page.locator('header .status').click();
+      await page.keyboard.press('Space');
+      await opened.sh('kubectl get nodes');
+      expect(await rate()).toBe(1);
+    });
 
-  test('leaves the past for a view that cannot show it', async () => {
-    await mark('worker-1 cordoned').click();
-    await page.locator('nav.views').getByText('Dashboard').click();
-    await button('Pause').waitFor();
-    expect(await status()).not.toMatch(/At \d/);
-    await mark('worker-1 cordoned').click();
-    await sentence().waitFor();
-  });
+    await step('leaves the past for a view that cannot show it', async () => {
+      await mark('worker-1 cordoned').click();
+      await page.locator('nav.views').getByText('Dashboard').click();
+      await button('Pause').waitFor();
+      expect(await status()).not.toMatch(/At \d/);
+      await mark('worker-1 cordoned').click();
+      await sentence().waitFor();
+    });
 
-  test('begins anew with another cluster', async () => {
-    await page.evaluate(() => lab.reset());
-    await sentence().waitFor({ state: 'detached' });
-    expect(await mark('cordoned').count()).toBe(0);
-    expect(opened.errors).toEqual([]);
+    await step('begins anew with another cluster', async () => {
+      await page.evaluate(() => lab.reset());
+      await sentence().waitFor({ state: 'detached' });
+      expect(await mark('cordoned').count()).toBe(0);
+      expect(opened.errors).toEqual([]);
+    });
   });
 });

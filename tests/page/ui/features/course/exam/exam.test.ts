@@ -1,5 +1,5 @@
-/** The mock exams as a learner takes them, with real clicks, keys and reloads. The tests share one page and follow each other. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+/** The mock exams as a learner takes them, with real clicks, keys and reloads. */
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText, storedValues } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
@@ -34,6 +34,8 @@ describe('mock exams', () => {
     open.page.setDefaultTimeout(PATIENCE_MS);
     await open.ready();
   });
+  beforeEach(() => open.page.evaluate(() => void (location.hash = 'practice')));
+
   afterAll(() => open?.close());
 
   test('the short exam keeps its clusters, flags, place and clock through a reload, and is graded at the end', async () => {
@@ -79,10 +81,11 @@ describe('mock exams', () => {
     expect(await storedValues(open.page, 'attempts', '')).toEqual([]);
     expect(open.page.url()).not.toContain('exam=');
     expect(open.errors).toEqual([]);
+    await part('.score').getByRole('button', { name: 'Practice', exact: true }).click();
+    await part('[data-exam=architecture]').waitFor();
   });
 
   test('the architecture test gives no feedback until its end, keeps answers through a reload, and saves them as quiz results', async () => {
-    await part('.score').getByRole('button', { name: 'Practice', exact: true }).click();
     await start('architecture');
     await part('.exam [data-choice]').first().click();
     await button('Next question').click();

@@ -1,10 +1,11 @@
-/** The Learn home, a quiz, the handbook and the glossary cards, as a learner uses them. The tests share one page and follow each other. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+/** The Learn home, a quiz, the handbook and the glossary cards, as a learner uses them. */
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { lessonHeads, trackOf, TRACKS } from '#lessons';
 import { english as questions } from '../../../../../../src/ui/i18n/en/quiz-questions.ts';
 import { QUESTIONS } from '../../../../../../src/ui/features/course/quiz/questions.ts';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const OWN_LESSON = `---
 id: terms
@@ -42,47 +43,54 @@ describe('learning without a lesson', () => {
   });
   afterAll(() => open?.close());
 
-  test('the home leads to every lesson of the three tracks, and has not loaded the handbook', async () => {
-    await says('.resume').toContain('Lesson 1 of 18');
-    await expect(part('[data-card=practice]').boundingBox()).resolves.toSatisfy(({ y, height }) => y + height <= 720);
-    expect(await seriousViolations(open.page)).toEqual([]);
-    expect(await part('[data-track] h3').allInnerTexts()).toEqual(['Architecture', 'Kubernetes basics', 'Operate a cluster']);
-    const heads = (await lessonHeads()).filter(({ id }) => id !== 'find-the-fault');
-    for (const track of TRACKS.toReversed()) {
-      await go('learn');
-      await part(`[data-track=${track}] button`).first().click();
-      const own = heads.filter((head) => trackOf(head.part) === track);
-      await says('.resume').toContain(`Lesson 1 of ${own.filter(({ core }) => core).length}`);
-      for (const row of await part('[data-part] [aria-expanded]').all()) await row.click();
-      expect((await part('[data-part] li b').allInnerTexts()).sort()).toEqual(own.map(({ title }) => title).sort());
-      expect(await seriousViolations(open.page)).toEqual([]);
-    }
-    const loaded = await open.page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
-    expect(loaded.filter((name) => /\/(handbook|quiz)-/.test(name))).toEqual([]);
-  });
-
-  test('a quiz works by keyboard, explains a wrong answer, and keeps its result until progress is reset', async () => {
-    await part('[data-part=nodes]').getByRole('button', { name: 'Quiz' }).click();
-    for (const [at, { id, answer }] of QUESTIONS.nodes.entries()) {
-      await says('.quiz h3:focus').toBe(questions[id].ask.replaceAll('`', ''));
-      await part(`[data-choice="${at === 0 ? 'cni' : answer}"]`).press('Space');
-      await open.page.keyboard.press('Enter');
-      await says('.quiz form [role=status]').toMatch(at === 0 ? /^Not quite\. The kubelet calls[^]*Lesson: \w/ : /^Correct!/);
-      if (at === 0) expect(await seriousViolations(open.page)).toEqual([]);
-      await open.page.keyboard.press('Enter');
-    }
-    await says('.quiz').toMatch(/You got 6 of 7 right[^]*Which interface/);
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await button('Continue').click();
-    await open.reload();
-    await says('[data-part=nodes]').toContain('Best: 6 of 7');
-    expect(await storedText(open.page, 'tabernetes-progress')).toBeNull();
+  test('the home leads to its lessons and quizzes', STORY, async () => {
+    // A new page hasn't loaded the handbook yet.
+    await open.ready();
     await go('learn');
-    await button('Reset progress…').click();
-    await button(/^Reset progress$/).click();
-    await button('All 18 core lessons').click();
-    await says('[data-part=nodes]').toContain('7 questions');
-    expect(await storedText(open.page, 'tabernetes-quizzes')).not.toContain('nodes');
+    await open.reload();
+
+    await step('the home leads to every lesson of the three tracks, and has not loaded the handbook', async () => {
+      await says('.resume').toContain('Lesson 1 of 18');
+      await expect(part('[data-card=practice]').boundingBox()).resolves.toSatisfy(({ y, height }) => y + height <= 720);
+      expect(await seriousViolations(open.page)).toEqual([]);
+      expect(await part('[data-track] h3').allInnerTexts()).toEqual(['Architecture', 'Kubernetes basics', 'Operate a cluster']);
+      const heads = (await lessonHeads()).filter(({ id }) => id !== 'find-the-fault');
+      for (const track of TRACKS.toReversed()) {
+        await go('learn');
+        await part(`[data-track=${track}] button`).first().click();
+        const own = heads.filter((head) => trackOf(head.part) === track);
+        await says('.resume').toContain(`Lesson 1 of ${own.filter(({ core }) => core).length}`);
+        for (const row of await part('[data-part] [aria-expanded]').all()) await row.click();
+        expect((await part('[data-part] li b').allInnerTexts()).sort()).toEqual(own.map(({ title }) => title).sort());
+        expect(await seriousViolations(open.page)).toEqual([]);
+      }
+      const loaded = await open.page.evaluate(() => performance.getEntriesByType('resource').map(({ name }) => name));
+      expect(loaded.filter((name) => /\/(handbook|quiz)-/.test(name))).toEqual([]);
+    });
+
+    await step('a quiz works by keyboard, explains a wrong answer, and keeps its result until progress is reset', async () => {
+      await part('[data-part=nodes]').getByRole('button', { name: 'Quiz' }).click();
+      for (const [at, { id, answer }] of QUESTIONS.nodes.entries()) {
+        await says('.quiz h3:focus').toBe(questions[id].ask.replaceAll('`', ''));
+        await part(`[data-choice="${at === 0 ? 'cni' : answer}"]`).press('Space');
+        await open.page.keyboard.press('Enter');
+        await says('.quiz form [role=status]').toMatch(at === 0 ? /^Not quite\. The kubelet calls[^]*Lesson: \w/ : /^Correct!/);
+        if (at === 0) expect(await seriousViolations(open.page)).toEqual([]);
+        await open.page.keyboard.press('Enter');
+      }
+      await says('.quiz').toMatch(/You got 6 of 7 right[^]*Which interface/);
+      expect(await seriousViolations(open.page)).toEqual([]);
+      await button('Continue').click();
+      await open.reload();
+      await says('[data-part=nodes]').toContain('Best: 6 of 7');
+      expect(await storedText(open.page, 'tabernetes-progress')).toBeNull();
+      await go('learn');
+      await button('Reset progress…').click();
+      await button(/^Reset progress$/).click();
+      await button('All 18 core lessons').click();
+      await says('[data-part=nodes]').toContain('7 questions');
+      expect(await storedText(open.page, 'tabernetes-quizzes')).not.toContain('nodes');
+    });
   });
 
   test('a search finds lessons and tasks', async () => {
@@ -122,6 +130,7 @@ describe('learning without a lesson', () => {
   });
 
   test('the handbook opens in a second tab, and its German diagrams fit a phone', async () => {
+    await open.ready();
     const tab = await open.context.newPage();
     await tab.setViewportSize({ width: 360, height: 740 });
     await tab.goto(`${open.url}${SMALL}&lang=de&theme=dark#map`);
@@ -143,6 +152,7 @@ describe('learning without a lesson', () => {
   });
 
   test('a term in a teacher’s lesson has a card for the pointer and the keyboard, which leads to the handbook', async () => {
+    onTestFinished(() => open.page.evaluate(() => lab.lessons.close()));
     await go('learn');
     await open.page.getByText('For teachers').click();
     await part('.path input[type=file]').setInputFiles({ name: 'terms.md', mimeType: 'text/markdown', buffer: Buffer.from(OWN_LESSON) });

@@ -1,10 +1,11 @@
-/** Learn as a newcomer meets it, in the first lesson. The tests follow each other. */
+/** Learn as a newcomer meets it, in the first lesson. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';
 import { openView, showTab } from '../../../../dock.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const DESK = { width: 1280, height: 720 };
 const PHONE = { width: 360, height: 740 };
@@ -42,138 +43,140 @@ describe('Learn', () => {
   });
   afterAll(() => open?.close());
 
-  test('one blue button starts the first lesson, on a cluster of its own', async () => {
-    await enter('MINE=kept; kubectl create configmap mine');
-    await says('.xterm-rows').toContain('configmap/mine created');
-    await open.page.evaluate(() => lab.time.setRate(0.5));
-    await says('.control.primary').toBe('Start lesson 1');
-    await showsOnClick('Start lesson 1', '[data-phase=preparing]', first.steps[0]!.title);
-    await atStep(1);
-    expect(open.page.url()).toContain('lesson=who-is-who');
-    await says('.page > header').toMatch(/Healthy/);
-    // The number of nodes would answer the first prediction.
-    await says('.page > header').not.toMatch(/nodes/);
-    expect(await open.page.title()).toContain(first.title);
-    expect(await open.page.getByText('Power off the etcd leader').count()).toBe(0);
-    expect(await open.sh('kubectl get configmaps')).not.toContain('mine');
-  });
+  test('a newcomer starts the first lesson, leaves it, returns to it and starts over', STORY, async () => {
+    await step('one blue button starts the first lesson, on a cluster of its own', async () => {
+      await enter('MINE=kept; kubectl create configmap mine');
+      await says('.xterm-rows').toContain('configmap/mine created');
+      await open.page.evaluate(() => lab.time.setRate(0.5));
+      await says('.control.primary').toBe('Start lesson 1');
+      await showsOnClick('Start lesson 1', '[data-phase=preparing]', first.steps[0]!.title);
+      await atStep(1);
+      expect(open.page.url()).toContain('lesson=who-is-who');
+      await says('.page > header').toMatch(/Healthy/);
+      // The number of nodes would answer the first prediction.
+      await says('.page > header').not.toMatch(/nodes/);
+      expect(await open.page.title()).toContain(first.title);
+      expect(await open.page.getByText('Power off the etcd leader').count()).toBe(0);
+      expect(await open.sh('kubectl get configmaps')).not.toContain('mine');
+    });
 
-  test('a step is passed by its buttons, and shows how the prediction turned out', async () => {
-    expect(await lesson.part('[data-checks]').count()).toBe(0);
-    await lesson.predict('5');
-    await says('.control.primary').toBe('Run');
-    await lesson.run(lesson.commands.first());
-    await lesson.passed();
-    await says('.xterm-rows').toContain('control-plane Ready');
-    await part('[data-mark-words]').first().waitFor();
-    await says('[data-verdict=wrong]').toContain('Not quite.');
-    await says('[data-announcements]').toContain(`Step complete: ${first.steps[0]!.title}`);
-    await part('[data-thing=component][data-machine=worker-1][data-component=kubelet]').waitFor();
-    expect(await seriousViolations(open.page)).toEqual([]);
-  });
+    await step('a step is passed by its buttons, and shows how the prediction turned out', async () => {
+      expect(await lesson.part('[data-checks]').count()).toBe(0);
+      await lesson.predict('5');
+      await says('.control.primary').toBe('Run');
+      await lesson.run(lesson.commands.first());
+      await lesson.passed();
+      await says('.xterm-rows').toContain('control-plane Ready');
+      await part('[data-mark-words]').first().waitFor();
+      await says('[data-verdict=wrong]').toContain('Not quite.');
+      await says('[data-announcements]').toContain(`Step complete: ${first.steps[0]!.title}`);
+      await part('[data-thing=component][data-machine=worker-1][data-component=kubelet]').waitFor();
+      expect(await seriousViolations(open.page)).toEqual([]);
+    });
 
-  test('words and things highlight each other, a click explains, Escape closes, and other views keep the lesson', async () => {
-    await part('[data-thing=machine][data-machine=workstation]').hover();
-    await says('[data-see].lit').toBe('workstation');
-    await part('[data-see=kube-apiserver]').click();
-    expect(await part('[data-lit]').getAttribute('data-component')).toBe('kube-apiserver');
-    await says('aside').toContain('Talks to');
-    await open.page.keyboard.press('Escape');
-    await says('aside').toBe('');
-    await button('Dashboard').click();
-    await says('.stage').toContain('kube-proxy');
-    await lesson.button('continue').click();
-    await atStep(2);
-    await button('Map').click();
-  });
+    await step('words and things highlight each other, a click explains, Escape closes, and other views keep the lesson', async () => {
+      await part('[data-thing=machine][data-machine=workstation]').hover();
+      await says('[data-see].lit').toBe('workstation');
+      await part('[data-see=kube-apiserver]').click();
+      expect(await part('[data-lit]').getAttribute('data-component')).toBe('kube-apiserver');
+      await says('aside').toContain('Talks to');
+      await open.page.keyboard.press('Escape');
+      await says('aside').toBe('');
+      await button('Dashboard').click();
+      await says('.stage').toContain('kube-proxy');
+      await lesson.button('continue').click();
+      await atStep(2);
+      await button('Map').click();
+    });
 
-  test('on a phone the lesson, the scene and the terminal are tabs, and the views are a menu', async () => {
-    await open.page.setViewportSize(PHONE);
-    await says('nav.tabs').toBe('Lesson Scene Terminal');
-    await part('.scene-stage [data-machine=worker-1]').first().waitFor();
-    await openView(open.page, 'Help');
-    await openView(open.page, 'Learn');
-    await lesson.predict('worker');
-    await lesson.run(lesson.commands.first());
-    for (const does of ['run', 'continue']) expect((await lesson.button(does).boundingBox())!.height).toBeGreaterThanOrEqual(44);
-    await showTab(open.page, 'terminal');
-    await says('.xterm-rows').toContain('created');
-    await says('.lesson-back').toContain('Step complete');
-    await showTab(open.page, 'lesson');
-    expect(await seriousViolations(open.page)).toEqual([]);
-    // The second command hasn't run, so the verdict waits until the learner asks for it.
-    await button('Check answer').click();
-    await says('[data-verdict]').toBe('Correct!');
-    await lesson.button('continue').click();
-    await atStep(3);
-    await open.page.setViewportSize(DESK);
-  });
+    await step('on a phone the lesson, the scene and the terminal are tabs, and the views are a menu', async () => {
+      await open.page.setViewportSize(PHONE);
+      await says('nav.tabs').toBe('Lesson Scene Terminal');
+      await part('.scene-stage [data-machine=worker-1]').first().waitFor();
+      await openView(open.page, 'Help');
+      await openView(open.page, 'Learn');
+      await lesson.predict('worker');
+      await lesson.run(lesson.commands.first());
+      for (const does of ['run', 'continue']) expect((await lesson.button(does).boundingBox())!.height).toBeGreaterThanOrEqual(44);
+      await showTab(open.page, 'terminal');
+      await says('.xterm-rows').toContain('created');
+      await says('.lesson-back').toContain('Step complete');
+      await showTab(open.page, 'lesson');
+      expect(await seriousViolations(open.page)).toEqual([]);
+      // The second command hasn't run, so the verdict waits until the learner asks for it.
+      await button('Check answer').click();
+      await says('[data-verdict]').toBe('Correct!');
+      await lesson.button('continue').click();
+      await atStep(3);
+      await open.page.setViewportSize(DESK);
+    });
 
-  test('a comparison stops the lesson’s cluster until a command of the lesson is run', async () => {
-    const rate = () => seen(() => open.page.evaluate(() => lab.time.rate));
-    await open.page.evaluate(() => (location.hash = 'compare'));
-    await button('Start both').click();
-    await rate().toBe(0);
-    await lesson.button('back').click();
-    await lesson.run(lesson.commands.last());
-    await rate().toBe(1);
-    await says('[data-mark-announcement]').toContain('hello-');
-  });
+    await step('a comparison stops the lesson’s cluster until a command of the lesson is run', async () => {
+      const rate = () => seen(() => open.page.evaluate(() => lab.time.rate));
+      await open.page.evaluate(() => (location.hash = 'compare'));
+      await button('Start both').click();
+      await rate().toBe(0);
+      await lesson.button('back').click();
+      await lesson.run(lesson.commands.last());
+      await rate().toBe(1);
+      await says('[data-mark-announcement]').toContain('hello-');
+    });
 
-  test('another language changes the words and keeps the step and its marks', async () => {
-    await button(/Appearance and language/).click();
-    await open.page.getByLabel('Deutsch').click();
-    await says('[data-step="2"]').toMatch(/Richtig!/);
-    await part('[data-mark-words]').first().waitFor();
-    await open.page.getByLabel('English').click();
-    await open.page.keyboard.press('Escape');
-    await atStep(2);
-  });
+    await step('another language changes the words and keeps the step and its marks', async () => {
+      await button(/Appearance and language/).click();
+      await open.page.getByLabel('Deutsch').click();
+      await says('[data-step="2"]').toMatch(/Richtig!/);
+      await part('[data-mark-words]').first().waitFor();
+      await open.page.getByLabel('English').click();
+      await open.page.keyboard.press('Escape');
+      await atStep(2);
+    });
 
-  test('closed by a script, the own cluster is back with its objects, its shell and its pace', async () => {
-    await open.page.evaluate(() => lab.lessons.close());
-    await says('.page > header').toMatch(/2 of 2 nodes/);
-    expect(open.page.url()).not.toContain('lesson');
-    expect(await part('.time select').first().inputValue()).toBe('0.5');
-    await enter('echo $MINE $(kubectl get configmap mine -o name)');
-    await says('.xterm-rows').toContain('kept configmap/mine');
-  });
+    await step('closed by a script, the own cluster is back with its objects, its shell and its pace', async () => {
+      await open.page.evaluate(() => lab.lessons.close());
+      await says('.page > header').toMatch(/2 of 2 nodes/);
+      expect(open.page.url()).not.toContain('lesson');
+      expect(await part('.time select').first().inputValue()).toBe('0.5');
+      await enter('echo $MINE $(kubectl get configmap mine -o name)');
+      await says('.xterm-rows').toContain('kept configmap/mine');
+    });
 
-  test('the path goes on where one was, and so does a reload, with the guesses', async () => {
-    await button('Learn').click();
-    await says('.path').toContain('Step 3 of');
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await showsOnClick('Continue', '.lesson-pane', 'Restoring your progress');
-    await open.reload();
-    await atStep(2);
-    await lesson.passed();
-    await lesson.part('[data-goto="1"]').click();
-    await says('[data-verdict=wrong]').toContain('Not quite.');
-    await lesson.part('[data-goto="3"]').click();
-  });
+    await step('the path goes on where one was, and so does a reload, with the guesses', async () => {
+      await button('Learn').click();
+      await says('.path').toContain('Step 3 of');
+      expect(await seriousViolations(open.page)).toEqual([]);
+      await showsOnClick('Continue', '.lesson-pane', 'Restoring your progress');
+      await open.reload();
+      await atStep(2);
+      await lesson.passed();
+      await lesson.part('[data-goto="1"]').click();
+      await says('[data-verdict=wrong]').toContain('Not quite.');
+      await lesson.part('[data-goto="3"]').click();
+    });
 
-  test('starting over brings back the first cluster; progress can be forgotten, and a panel leads to its lesson', async () => {
-    await lesson.choose('Start over');
-    await button('Discard my work').click();
-    await atStep(1);
-    expect(await open.sh('kubectl get deployments')).toBe('');
-    await lesson.button('all').click();
-    await button('Reset progress…').click();
-    await button('Reset progress').click();
-    await says('.control.primary').toBe('Start lesson 1');
-    await open.page.evaluate(() => (location.hash = 'map/machine/control-plane/kube-scheduler'));
-    await button('Related lesson').click();
-    await seen(async () => open.page.url()).toContain('lesson=scheduler-writes-a-name');
-  });
+    await step('starting over brings back the first cluster; progress can be forgotten, and a panel leads to its lesson', async () => {
+      await lesson.choose('Start over');
+      await button('Discard my work').click();
+      await atStep(1);
+      expect(await open.sh('kubectl get deployments')).toBe('');
+      await lesson.button('all').click();
+      await button('Reset progress…').click();
+      await button('Reset progress').click();
+      await says('.control.primary').toBe('Start lesson 1');
+      await open.page.evaluate(() => (location.hash = 'map/machine/control-plane/kube-scheduler'));
+      await button('Related lesson').click();
+      await seen(async () => open.page.url()).toContain('lesson=scheduler-writes-a-name');
+    });
 
-  test('alone and only to look at, it has no verbs; progress that cannot be kept is said', async () => {
-    await open.page.addInitScript(() => localStorage.setItem(`tabernetes-progress@${location.pathname}`, '[]'));
-    await open.open('?lesson=who-is-who&step=2&panels=lesson&readonly');
-    await atStep(2);
-    expect(open.page.url()).not.toContain('step');
-    expect(await lesson.part('[data-choice=worker]').isDisabled()).toBe(true);
-    expect(await lesson.part('[data-does=run], [data-does=reset]').count()).toBe(0);
-    await says('.lesson-pane').toContain('Your progress can’t be saved');
-    expect(open.errors).toEqual([]);
+    await step('alone and only to look at, it has no verbs; progress that cannot be kept is said', async () => {
+      await open.page.addInitScript(() => localStorage.setItem(`tabernetes-progress@${location.pathname}`, '[]'));
+      await open.open('?lesson=who-is-who&step=2&panels=lesson&readonly');
+      await atStep(2);
+      expect(open.page.url()).not.toContain('step');
+      expect(await lesson.part('[data-choice=worker]').isDisabled()).toBe(true);
+      expect(await lesson.part('[data-does=run], [data-does=reset]').count()).toBe(0);
+      await says('.lesson-pane').toContain('Your progress can’t be saved');
+      expect(open.errors).toEqual([]);
+    });
   });
 });

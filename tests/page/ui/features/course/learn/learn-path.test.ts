@@ -74,38 +74,46 @@ describe('the path, played in the page', () => {
   afterAll(() => open?.close());
 
   let done = -1;
-  test.each((deeper ?? core).map(({ id }, place) => [id, place] as const))(
-    '%s is played to its end',
-    async (id, place) => {
-      const offer = place === 0 ? open.page.getByRole('button', { name: 'Start lesson 1' }) : open.page.locator('[data-does=next-lesson]');
-      // A lesson that fails does not take the others with it.
-      if (!deeper && done === place - 1) await offer.click();
-      else await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
-      await expect.poll(() => open.page.evaluate(() => lab.lessons.state().then((now) => now.id, String))).toBe(id);
-      const lesson = (await lessonOf(id, 'en', await course.evaluate(({ present }) => present!.seed)))!;
-      for (const [at, step] of lesson.steps.entries()) await play(step, at);
-      await shown.part('[data-open=true]').waitFor();
-      await shown.button('skip').click();
-      await open.page.locator('.lesson-summary').waitFor();
-      if (!deeper) expect(await open.page.locator('[data-does=quiz]').count()).toBe(core[place + 1]?.part === lesson.part ? 0 : 1);
-      done = place;
-      const passed = await course.evaluate(({ present }) => present!.session.state.passed);
-      expect(passed.flatMap(({ outcomes }) => outcomes).filter(({ said, truth }) => said === '' || truth === '')).toEqual([]);
-      expect(passed.flatMap(({ shown }) => Object.entries(shown)).filter(([, value]) => value === '…')).toEqual([]);
+  async function playLesson(id: string, place: number): Promise<void> {
+    const offer = place === 0 ? open.page.getByRole('button', { name: 'Start lesson 1' }) : open.page.locator('[data-does=next-lesson]');
+    // A lesson that fails does not take the others with it.
+    if (!deeper && done === place - 1) await offer.click();
+    else await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
+    await expect.poll(() => open.page.evaluate(() => lab.lessons.state().then((now) => now.id, String))).toBe(id);
+    const lesson = (await lessonOf(id, 'en', await course.evaluate(({ present }) => present!.seed)))!;
+    for (const [at, step] of lesson.steps.entries()) await play(step, at);
+    await shown.part('[data-open=true]').waitFor();
+    await shown.button('skip').click();
+    await open.page.locator('.lesson-summary').waitFor();
+    if (!deeper) expect(await open.page.locator('[data-does=quiz]').count()).toBe(core[place + 1]?.part === lesson.part ? 0 : 1);
+    done = place;
+    const passed = await course.evaluate(({ present }) => present!.session.state.passed);
+    expect(passed.flatMap(({ outcomes }) => outcomes).filter(({ said, truth }) => said === '' || truth === '')).toEqual([]);
+    expect(passed.flatMap(({ shown }) => Object.entries(shown)).filter(([, value]) => value === '…')).toEqual([]);
+  }
+
+  const plays: Promise<void>[] = [];
+  /** A finished lesson opens at its end, so each is played only once, for the first test that needs it. */
+  const played = (id: string, place: number): Promise<void> => (plays[place] ??= playLesson(id, place));
+
+  test.each((deeper ?? core).map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
+
+  test.skipIf(deeper)(
+    'all are ticked and keep their results, and the own cluster gets ready',
+    { timeout: core.length * LESSON_LIMIT_MS },
+    async () => {
+      for (const [place, head] of core.entries()) await played(head.id, place);
+
+      // A lesson that is done keeps its results when it's only opened again.
+      const { id } = core[0]!;
+      await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
+      expect(await course.evaluate(({ progress }, wanted) => progress.all.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
+
+      // The learner's own cluster was left while it booted.
+      await shown.choose('Leave the lesson');
+      await open.ready();
+      expect(open.errors).toEqual([]);
+      await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${core.length} of ${core.length} core lessons done`);
     },
-    LESSON_LIMIT_MS,
   );
-
-  test.skipIf(deeper)('a lesson that is done keeps its results when it is only opened again', async () => {
-    const { id } = core[0]!;
-    await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
-    expect(await course.evaluate(({ progress }, wanted) => progress.all.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
-  });
-
-  test.skipIf(deeper)('all are ticked, and the own cluster, which was left while it booted, gets ready', async () => {
-    await shown.choose('Leave the lesson');
-    await open.ready();
-    expect(open.errors).toEqual([]);
-    await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${core.length} of ${core.length} core lessons done`);
-  });
 });

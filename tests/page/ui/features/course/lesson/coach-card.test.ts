@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('the coach’s card', () => {
   let open: LabPage;
@@ -13,38 +14,42 @@ describe('the coach’s card', () => {
     open = await openLab(null, { viewport: { width: 1280, height: 720 } });
     open.page.setDefaultTimeout(PATIENCE_MS);
     await open.page.route(`${open.url}view-lesson.md`, (route) => route.fulfill({ body: readFileSync('tests/page/view-lesson.md') }));
-    await open.open('?lesson=view-lesson.md');
     lesson = new LessonPage(open.page);
-    await lesson.atStep(1);
-    await lesson.predict('works');
   });
   afterAll(() => open?.close());
 
-  test.each([
-    ['light', 'frist'],
-    ['dark', 'firts'],
-  ] as const)('in the %s theme, points out the name %s, and accepts the cleanup', async (colorScheme, typo) => {
-    const card = lesson.part('[data-coach=slip]');
-    await open.page.emulateMedia({ colorScheme });
-    await open.page.locator(`html[data-theme=${colorScheme}]`).waitFor();
-    await lesson.type(`kubectl create configmap ${typo}`);
-    await card.getByText(`You typed ${typo} instead of first`).waitFor();
-    await card.getByText(`That created the ConfigMap ${typo}`).waitFor();
-    expect(await card.locator('mark').allInnerTexts()).toEqual([typo, 'first']);
-    expect(await open.page.locator('.xterm:focus-within').count()).toBe(1);
-    expect(await open.page.locator('.control.primary:visible').allInnerTexts()).toEqual(['Paste the fix into the terminal']);
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await lesson.type(`kubectl delete configmap ${typo}`);
-    await lesson.part('[data-coach]').waitFor({ state: 'detached' });
-    await expect.poll(async () => (await open.run('kubectl get configmaps -o name')).stdout).toBe('configmap/kube-root-ca.crt\n');
-  });
-
-  test('lets the step pass afterward', async () => {
+  test('points out a mistyped name, and the step passes after the cleanup', STORY, async () => {
+    await open.open('?lesson=view-lesson.md');
     await lesson.atStep(1);
     await lesson.predict('works');
-    await lesson.run(lesson.commands.last());
-    await lesson.passed();
-    expect(open.errors).toEqual([]);
+
+    for (const [colorScheme, typo] of [
+      ['light', 'frist'],
+      ['dark', 'firts'],
+    ] as const)
+      await step(`in the ${colorScheme} theme, points out the name ${typo}, and accepts the cleanup`, async () => {
+        const card = lesson.part('[data-coach=slip]');
+        await open.page.emulateMedia({ colorScheme });
+        await open.page.locator(`html[data-theme=${colorScheme}]`).waitFor();
+        await lesson.type(`kubectl create configmap ${typo}`);
+        await card.getByText(`You typed ${typo} instead of first`).waitFor();
+        await card.getByText(`That created the ConfigMap ${typo}`).waitFor();
+        expect(await card.locator('mark').allInnerTexts()).toEqual([typo, 'first']);
+        expect(await open.page.locator('.xterm:focus-within').count()).toBe(1);
+        expect(await open.page.locator('.control.primary:visible').allInnerTexts()).toEqual(['Paste the fix into the terminal']);
+        expect(await seriousViolations(open.page)).toEqual([]);
+        await lesson.type(`kubectl delete configmap ${typo}`);
+        await lesson.part('[data-coach]').waitFor({ state: 'detached' });
+        await expect.poll(async () => (await open.run('kubectl get configmaps -o name')).stdout).toBe('configmap/kube-root-ca.crt\n');
+      });
+
+    await step('lets the step pass afterward', async () => {
+      await lesson.atStep(1);
+      await lesson.predict('works');
+      await lesson.run(lesson.commands.last());
+      await lesson.passed();
+      expect(open.errors).toEqual([]);
+    });
   });
 
   test('names a mistyped image, and its fix waits for Enter', async () => {

@@ -3,6 +3,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, type LabPage, untilSaved } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 let tab: LabPage;
 let lesson: LessonPage;
@@ -11,48 +12,53 @@ const says = (selector: string) => expect.poll(async () => (await part(selector)
 const rows = () => expect.poll(() => part('.xterm-rows').locator('> div').count());
 
 beforeAll(async () => {
-  tab = await openLab('?lesson=read-execute-save&step=2', { viewport: { width: 1280, height: 720 } });
+  tab = await openLab(null);
   tab.page.setDefaultTimeout(PATIENCE_MS);
   lesson = new LessonPage(tab.page);
-  await lesson.atStep(2);
 });
 afterAll(() => tab?.close());
 
-test("opens the step's file without taking the focus, and keeps its draft through a reload", async () => {
-  await says('.stage .cm-content').toContain('resourceVersion');
-  expect(await part('.cm-focused').count()).toBe(0);
-  await rows().toBe(6);
-  await part('.cm-content').press('Control+Home');
-  await tab.page.keyboard.type('# a draft\n');
-  await untilSaved(tab.page);
-  await tab.reload();
+test('shows a step’s file and the next step’s output', STORY, async () => {
+  await tab.page.setViewportSize({ width: 1280, height: 720 });
+  await tab.open('?lesson=read-execute-save&step=2');
   await lesson.atStep(2);
-  await says('.stage .cm-content').toMatch(/^# a draft[^]*resourceVersion/);
-});
 
-test("saves the file on Run, and shows the next step's output in the editor's place", async () => {
-  await lesson.predict();
-  await lesson.run(lesson.commands.first());
-  expect(await tab.sh('head -1 ben.yaml')).toBe('# a draft\n');
-  await lesson.passed();
-  await lesson.part('[data-result]').waitFor();
-  await lesson.button('continue').click();
-  await lesson.atStep(3);
-  await lesson.predict();
-  await lesson.run(lesson.commands.first());
-  await says('.xterm-rows').toContain('ben.yaml');
-  await part('[data-strip]').waitFor();
-  expect(await seriousViolations(tab.page)).toEqual([]);
-});
+  await step("opens the step's file without taking the focus, and keeps its draft through a reload", async () => {
+    await says('.stage .cm-content').toContain('resourceVersion');
+    expect(await part('.cm-focused').count()).toBe(0);
+    await rows().toBe(6);
+    await part('.cm-content').press('Control+Home');
+    await tab.page.keyboard.type('# a draft\n');
+    await untilSaved(tab.page);
+    await tab.reload();
+    await lesson.atStep(2);
+    await says('.stage .cm-content').toMatch(/^# a draft[^]*resourceVersion/);
+  });
 
-test('has the time bar in its menu, and says that an undo ends background jobs', async () => {
-  expect(await part('.time').count()).toBe(0);
-  await lesson.choose('Show the time bar and Undo');
-  await lesson.type('sleep 999 & touch note');
-  const undo = part('.time').getByRole('button', { name: 'Undo' });
-  await expect.poll(() => undo.getAttribute('title')).toContain('touch note');
-  await undo.click();
-  await says('.xterm-rows').toContain('Any newer background jobs have ended.');
+  await step("saves the file on Run, and shows the next step's output in the editor's place", async () => {
+    await lesson.predict();
+    await lesson.run(lesson.commands.first());
+    expect(await tab.sh('head -1 ben.yaml')).toBe('# a draft\n');
+    await lesson.passed();
+    await lesson.part('[data-result]').waitFor();
+    await lesson.button('continue').click();
+    await lesson.atStep(3);
+    await lesson.predict();
+    await lesson.run(lesson.commands.first());
+    await says('.xterm-rows').toContain('ben.yaml');
+    await part('[data-strip]').waitFor();
+    expect(await seriousViolations(tab.page)).toEqual([]);
+  });
+
+  await step('has the time bar in its menu, and says that an undo ends background jobs', async () => {
+    expect(await part('.time').count()).toBe(0);
+    await lesson.choose('Show the time bar and Undo');
+    await lesson.type('sleep 999 & touch note');
+    const undo = part('.time').getByRole('button', { name: 'Undo' });
+    await expect.poll(() => undo.getAttribute('title')).toContain('touch note');
+    await undo.click();
+    await says('.xterm-rows').toContain('Any newer background jobs have ended.');
+  });
 });
 
 test('opens in a 560 px frame with its question in view, beside six rows of terminal', async () => {

@@ -1,4 +1,4 @@
-/** The open lesson, with a lesson that uses every part of the view. The tests follow each other. */
+/** The open lesson, with a lesson that uses every part of the view. */
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -6,6 +6,7 @@ import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { markProblems } from '../../../../evidence.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('the lesson view', () => {
   let open: LabPage;
@@ -37,209 +38,212 @@ describe('the lesson view', () => {
   });
   afterAll(() => open?.close());
 
-  test('begins with the objectives, and renders quotes, nested lists, rules and images', async () => {
-    await textOf(lesson.part('[data-intro]')).toMatch(/This is the introduction.*Try every part of the view/);
-    await textOf(lesson.part('blockquote, li li')).toBe('A quote A nested item');
-    expect(await lesson.part('hr').count()).toBe(1);
-    await expect.poll(() => lesson.part('img[alt="A dot"]').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
-    expect(await lesson.button('continue').isDisabled()).toBe(true);
-  });
+  test('takes a learner from the introduction to the summary', STORY, async () => {
+    await step('begins with the objectives, and renders quotes, nested lists, rules and images', async () => {
+      await textOf(lesson.part('[data-intro]')).toMatch(/This is the introduction.*Try every part of the view/);
+      await textOf(lesson.part('blockquote, li li')).toBe('A quote A nested item');
+      expect(await lesson.part('hr').count()).toBe(1);
+      await expect.poll(() => lesson.part('img[alt="A dot"]').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
+      expect(await lesson.button('continue').isDisabled()).toBe(true);
+    });
 
-  test('runs a command after the prediction, in the learner’s shell, and keeps its proof in view', async () => {
-    await lesson.type('cd /tmp; GREETING=hello');
-    await run(0).click();
-    await waits('guess').waitFor();
-    await lesson.predict('works');
-    await textOf(part('[data-mark-announcement]')).toMatch(/^Mark 1: in \/tmp\. the proof The line reads: 0{150} hello in \/tmp$/);
-    await textOf(part('.xterm-rows')).toContain('hello in /tmp');
-    await textOf(command(0).locator('[data-marked]')).toBe('the proof');
-    expect(await markProblems(command(0), 1)).toEqual([]);
-    expect(await lesson.part('fieldset').count()).toBe(0);
-  });
+    await step('runs a command after the prediction, in the learner’s shell, and keeps its proof in view', async () => {
+      await lesson.type('cd /tmp; GREETING=hello');
+      await run(0).click();
+      await waits('guess').waitFor();
+      await lesson.predict('works');
+      await textOf(part('[data-mark-announcement]')).toMatch(/^Mark 1: in \/tmp\. the proof The line reads: 0{150} hello in \/tmp$/);
+      await textOf(part('.xterm-rows')).toContain('hello in /tmp');
+      await textOf(command(0).locator('[data-marked]')).toBe('the proof');
+      expect(await markProblems(command(0), 1)).toEqual([]);
+      expect(await lesson.part('fieldset').count()).toBe(0);
+    });
 
-  test.each([
-    ['busy', 'sleep 999\r', () => waits('busy').getByRole('button').click()],
-    ['login', 'ssh worker-1\r', () => lesson.type('exit')],
-    [
-      'editor',
-      'vi notes\r',
-      () =>
-        waits('editor')
-          .getByRole('button')
-          .click()
-          .then(() => hasFocus(part('.xterm')))
-          .then(() => open.page.keyboard.type(':q\n')),
-    ],
-    ['typed', 'echo unfinished', () => waits('typed').getByRole('button').click()],
-  ])('waits while the terminal is taken (%s), and then runs', async (why, keys, free) => {
-    await lesson.type(`GREETING=${why}`);
-    await textOf(part('.xterm-rows')).toMatch(new RegExp(`GREETING=${why} \\S+\\$$`));
-    await open.page.keyboard.type(keys);
-    await textOf(part('.xterm-rows')).toMatch(/(999|worker-1:\S*[$#]|"notes".*|unfinished)$/);
-    await run(0).click();
-    await waits(why).waitFor();
-    await free();
-    await textOf(part('[data-mark-announcement]')).toContain(`${why} in /tmp`);
-  });
+    for (const [why, keys, free] of [
+      ['busy', 'sleep 999\r', () => waits('busy').getByRole('button').click()],
+      ['login', 'ssh worker-1\r', () => lesson.type('exit')],
+      [
+        'editor',
+        'vi notes\r',
+        () =>
+          waits('editor')
+            .getByRole('button')
+            .click()
+            .then(() => hasFocus(part('.xterm')))
+            .then(() => open.page.keyboard.type(':q\n')),
+      ],
+      ['typed', 'echo unfinished', () => waits('typed').getByRole('button').click()],
+    ] as const)
+      await step(`waits while the terminal is taken (${why}), and then runs`, async () => {
+        await lesson.type(`GREETING=${why}`);
+        await textOf(part('.xterm-rows')).toMatch(new RegExp(`GREETING=${why} \\S+\\$$`));
+        await open.page.keyboard.type(keys);
+        await textOf(part('.xterm-rows')).toMatch(/(999|worker-1:\S*[$#]|"notes".*|unfinished)$/);
+        await run(0).click();
+        await waits(why).waitFor();
+        await free();
+        await textOf(part('[data-mark-announcement]')).toContain(`${why} in /tmp`);
+      });
 
-  test('has kept the text that it cleared, and moves the focus to the next Run button', async () => {
-    await part('.xterm').click();
-    await press('Control+y');
-    await press('Enter');
-    await textOf(part('.xterm-rows')).toMatch(/echo unfinished unfinished \S+\$$/);
-    await run(0).press('Enter');
-    await hasFocus(run(1));
-    await textOf(part('.control.primary')).toBe('Run');
-  });
+    await step('has kept the text that it cleared, and moves the focus to the next Run button', async () => {
+      await part('.xterm').click();
+      await press('Control+y');
+      await press('Enter');
+      await textOf(part('.xterm-rows')).toMatch(/echo unfinished unfinished \S+\$$/);
+      await run(0).press('Enter');
+      await hasFocus(run(1));
+      await textOf(part('.control.primary')).toBe('Run');
+    });
 
-  test('runs a waiting command after the lines that were typed ahead, and not into an unfinished one', async () => {
-    await lesson.type('until [ -e /tmp/go ]; do sleep 0.2; done');
-    await open.page.keyboard.type('GREETING=ahead\necho half');
-    await run(0).click();
-    await waits('busy').waitFor();
-    await open.sh('touch /tmp/go');
-    await waits('typed').getByRole('button').click({ timeout: 15_000 });
-    await textOf(part('[data-mark-announcement]')).toContain('ahead in /tmp');
-  });
+    await step('runs a waiting command after the lines that were typed ahead, and not into an unfinished one', async () => {
+      await lesson.type('until [ -e /tmp/go ]; do sleep 0.2; done');
+      await open.page.keyboard.type('GREETING=ahead\necho half');
+      await run(0).click();
+      await waits('busy').waitFor();
+      await open.sh('touch /tmp/go');
+      await waits('typed').getByRole('button').click({ timeout: 15_000 });
+      await textOf(part('[data-mark-announcement]')).toContain('ahead in /tmp');
+    });
 
-  test('tells the coach of a command that fails in a login, but not of the exit code that the login passes on', async () => {
-    const advice = lesson.part('[data-coach=misspelled]');
-    await lesson.type('ssh worker-1');
-    await textOf(part('.xterm-rows')).toMatch(/worker-1:\S*[$#]$/);
-    await lesson.type('crictll ps');
-    await textOf(advice).toContain('You typed crictll. Did you mean crictl?');
-    await lesson.type('exit');
-    await textOf(part('.xterm-rows')).toMatch(/Connection to worker-1 closed\. \S+\$$/);
-    await textOf(advice).toBe('');
-  });
+    await step('tells the coach of a command that fails in a login, but not of the exit code that the login passes on', async () => {
+      const advice = lesson.part('[data-coach=misspelled]');
+      await lesson.type('ssh worker-1');
+      await textOf(part('.xterm-rows')).toMatch(/worker-1:\S*[$#]$/);
+      await lesson.type('crictll ps');
+      await textOf(advice).toContain('You typed crictll. Did you mean crictl?');
+      await lesson.type('exit');
+      await textOf(part('.xterm-rows')).toMatch(/Connection to worker-1 closed\. \S+\$$/);
+      await textOf(advice).toBe('');
+    });
 
-  test('tells the coach of a failed command, and counts a command that is typed by hand', async () => {
-    await lesson.type('kubectl create configmapp first');
-    await lesson.part('[data-coach]').waitFor();
-    await lesson.type('kubectl  create configmap   first');
-    await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
-    await textOf(lesson.part('[data-result]')).toMatch(/Correct!.*The first explanation/);
-    await textOf(part('.control.primary')).toBe('Continue');
-    expect(await seriousViolations(open.page)).toEqual([]);
-  });
+    await step('tells the coach of a failed command, and counts a command that is typed by hand', async () => {
+      await lesson.type('kubectl create configmapp first');
+      await lesson.part('[data-coach]').waitFor();
+      await lesson.type('kubectl  create configmap   first');
+      await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
+      await textOf(lesson.part('[data-result]')).toMatch(/Correct!.*The first explanation/);
+      await textOf(part('.control.primary')).toBe('Continue');
+      expect(await seriousViolations(open.page)).toEqual([]);
+    });
 
-  test('waits for Continue while the engine is at the next step, and then shows that step’s scene', async () => {
-    expect((await state()).step).toBe(2);
-    await lesson.atStep(1);
-    await lesson.button('continue').click();
-    await lesson.atStep(2);
-    await hasFocus(lesson.part('.lesson-title'));
-    await textOf(part('.scene-stage .switcher [aria-checked=true]')).toBe('Node');
-    await lesson.button('back').click();
-    await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
-    await lesson.button('continue').click();
-    await lesson.atStep(2);
-    await hasFocus(lesson.part('.lesson-title'));
-    await part('.time').waitFor();
-  });
+    await step('waits for Continue while the engine is at the next step, and then shows that step’s scene', async () => {
+      expect((await state()).step).toBe(2);
+      await lesson.atStep(1);
+      await lesson.button('continue').click();
+      await lesson.atStep(2);
+      await hasFocus(lesson.part('.lesson-title'));
+      await textOf(part('.scene-stage .switcher [aria-checked=true]')).toBe('Node');
+      await lesson.button('back').click();
+      await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
+      await lesson.button('continue').click();
+      await lesson.atStep(2);
+      await hasFocus(lesson.part('.lesson-title'));
+      await part('.time').waitFor();
+    });
 
-  test('F6 and Shift+F6 go through every region', async () => {
-    const regions = ['.scene-stage', '.time', 'section.terminal', 'header[data-pane]', '.lesson-column'];
-    for (const [key, order] of [
-      ['F6', regions],
-      ['Shift+F6', [...regions.toReversed().slice(1), '.lesson-column']],
-    ] as const) {
-      for (const region of order) {
-        await press(key);
-        await hasFocus(part(region));
+    await step('F6 and Shift+F6 go through every region', async () => {
+      const regions = ['.scene-stage', '.time', 'section.terminal', 'header[data-pane]', '.lesson-column'];
+      for (const [key, order] of [
+        ['F6', regions],
+        ['Shift+F6', [...regions.toReversed().slice(1), '.lesson-column']],
+      ] as const) {
+        for (const region of order) {
+          await press(key);
+          await hasFocus(part(region));
+        }
       }
-    }
-  });
+    });
 
-  test('opens a panel in the dock, below the scene, and Escape returns the focus', async () => {
-    const kubelet = part('.scene-stage button')
-      .filter({ hasText: /^kubelet/ })
-      .first();
-    await kubelet.press('Enter');
-    const [scene, panel] = [(await part('.stage').boundingBox())!, (await part('.terminal aside').boundingBox())!];
-    expect(panel.y).toBeGreaterThanOrEqual(scene.y + scene.height);
-    await expect.poll(() => isInView(part('aside dd').first())).toBe(true);
-    expect(await seriousViolations(open.page)).toEqual([]);
-    await press('F6');
-    await press('F6');
-    await hasFocus(part('aside'));
-    await press('Escape');
-    await part('.xterm').waitFor();
-    await hasFocus(kubelet);
-  });
+    await step('opens a panel in the dock, below the scene, and Escape returns the focus', async () => {
+      const kubelet = part('.scene-stage button')
+        .filter({ hasText: /^kubelet/ })
+        .first();
+      await kubelet.press('Enter');
+      const [scene, panel] = [(await part('.stage').boundingBox())!, (await part('.terminal aside').boundingBox())!];
+      expect(panel.y).toBeGreaterThanOrEqual(scene.y + scene.height);
+      await expect.poll(() => isInView(part('aside dd').first())).toBe(true);
+      expect(await seriousViolations(open.page)).toEqual([]);
+      await press('F6');
+      await press('F6');
+      await hasFocus(part('aside'));
+      await press('Escape');
+      await part('.xterm').waitFor();
+      await hasFocus(kubelet);
+    });
 
-  test('Ctrl+C interrupts a command after a click on Run, unless text is selected', async () => {
-    await run(1).click();
-    await textOf(part('.xterm-rows')).toMatch(/configmap\/kube-root-ca.crt$/);
-    await lesson.part('.lesson-title').click({ clickCount: 3 });
-    await press('Control+c');
-    await open.sh('kubectl create configmap passing; kubectl delete configmap passing');
-    await textOf(part('.xterm-rows')).toContain('configmap/passing');
-    await command(1).locator('code').click();
-    await press('Control+c');
-    await textOf(run(1)).toBe('Run');
-    await run(1).click();
-    await textOf(part('.xterm-rows')).toMatch(/configmap\/kube-root-ca.crt$/);
-    await press('Control+c');
-    await textOf(run(1)).toBe('Run');
-  });
+    await step('Ctrl+C interrupts a command after a click on Run, unless text is selected', async () => {
+      await run(1).click();
+      await textOf(part('.xterm-rows')).toMatch(/configmap\/kube-root-ca.crt$/);
+      await lesson.part('.lesson-title').click({ clickCount: 3 });
+      await press('Control+c');
+      await open.sh('kubectl create configmap passing; kubectl delete configmap passing');
+      await textOf(part('.xterm-rows')).toContain('configmap/passing');
+      await command(1).locator('code').click();
+      await press('Control+c');
+      await textOf(run(1)).toBe('Run');
+      await run(1).click();
+      await textOf(part('.xterm-rows')).toMatch(/configmap\/kube-root-ca.crt$/);
+      await press('Control+c');
+      await textOf(run(1)).toBe('Run');
+    });
 
-  test('holds a command until it’s ready, streams a watch until Stop, and forgets both when the step is reset', async () => {
-    await run(0).click();
-    await textOf(waits('ready')).toContain('Waiting for the gate');
-    await run(1).click();
-    await waits('queued').waitFor();
-    await open.sh('kubectl create configmap gate');
-    await textOf(part('.xterm-rows')).toMatch(/configmap\/gate .* configmap\/first configmap\/gate/);
-    await open.sh('sleep 1; kubectl create configmap second');
-    expect(await markProblems(command(1), 1)).toEqual([]);
-    await textOf(run(1)).toBe('Stop');
-    await run(1).click();
-    await hasFocus(lesson.button('continue'));
-    await lesson.button('reset').click();
-    await lesson.part('[data-open=true]').waitFor();
-    await textOf(part(':is([data-marked], [data-mark-badge])')).toBe('');
-    expect(await open.sh('kubectl get configmaps -o name')).toBe('configmap/first\nconfigmap/kube-root-ca.crt\n');
-  });
+    await step('holds a command until it’s ready, streams a watch until Stop, and forgets both when the step is reset', async () => {
+      await run(0).click();
+      await textOf(waits('ready')).toContain('Waiting for the gate');
+      await run(1).click();
+      await waits('queued').waitFor();
+      await open.sh('kubectl create configmap gate');
+      await textOf(part('.xterm-rows')).toMatch(/configmap\/gate .* configmap\/first configmap\/gate/);
+      await open.sh('sleep 1; kubectl create configmap second');
+      expect(await markProblems(command(1), 1)).toEqual([]);
+      await textOf(run(1)).toBe('Stop');
+      await run(1).click();
+      await hasFocus(lesson.button('continue'));
+      await lesson.button('reset').click();
+      await lesson.part('[data-open=true]').waitFor();
+      await textOf(part(':is([data-marked], [data-mark-badge])')).toBe('');
+      expect(await open.sh('kubectl get configmaps -o name')).toBe('configmap/first\nconfigmap/kube-root-ca.crt\n');
+    });
 
-  test('opens Your turn only on arrival, lets it be skipped, and keeps the scene beside the summary', async () => {
-    await open.sh('kubectl create configmap second');
-    await lesson.passed();
-    expect((await state()).done).toBe(true);
-    expect(await open.sh('kubectl get configmaps')).not.toContain('prepared');
-    await lesson.button('continue').click();
-    await lesson.part('[data-step="3"][data-open=true]').waitFor();
-    expect(await open.sh('kubectl get configmaps')).toContain('prepared');
-    await lesson.button('skip').click();
-    await textOf(part('.lesson-summary')).toMatch(/Three things to remember.*First point.*ConfigMap.*Workloads.*ConfigMaps/);
-    await textOf(part('.stage')).toContain('worker-1');
-    await lesson.part('[data-solution] summary').click();
-    await textOf(lesson.part('[data-solution] pre')).toBe('kubectl create configmap own');
-    await lesson.type('kubectl create configmap own');
-    await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
-    expect(await isInView(part('[data-does=next-lesson]'))).toBe(true);
-    expect(await seriousViolations(open.page)).toEqual([]);
-  });
+    await step('opens Your turn only on arrival, lets it be skipped, and keeps the scene beside the summary', async () => {
+      await open.sh('kubectl create configmap second');
+      await lesson.passed();
+      expect((await state()).done).toBe(true);
+      expect(await open.sh('kubectl get configmaps')).not.toContain('prepared');
+      await lesson.button('continue').click();
+      await lesson.part('[data-step="3"][data-open=true]').waitFor();
+      expect(await open.sh('kubectl get configmaps')).toContain('prepared');
+      await lesson.button('skip').click();
+      await textOf(part('.lesson-summary')).toMatch(/Three things to remember.*First point.*ConfigMap.*Workloads.*ConfigMaps/);
+      await textOf(part('.stage')).toContain('worker-1');
+      await lesson.part('[data-solution] summary').click();
+      await textOf(lesson.part('[data-solution] pre')).toBe('kubectl create configmap own');
+      await lesson.type('kubectl create configmap own');
+      await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
+      expect(await isInView(part('[data-does=next-lesson]'))).toBe(true);
+      expect(await seriousViolations(open.page)).toEqual([]);
+    });
 
-  test('on a phone, has the summary in the lesson’s column, one click away', async () => {
-    await open.page.setViewportSize({ width: 360, height: 740 });
-    await lesson.button('summary').click();
-    await expect.poll(() => isInView(lesson.part('.lesson-summary li').last())).toBe(true);
-    await open.page.setViewportSize({ width: 1280, height: 720 });
-  });
+    await step('on a phone, has the summary in the lesson’s column, one click away', async () => {
+      await open.page.setViewportSize({ width: 360, height: 740 });
+      await lesson.button('summary').click();
+      await expect.poll(() => isInView(lesson.part('.lesson-summary li').last())).toBe(true);
+      await open.page.setViewportSize({ width: 1280, height: 720 });
+    });
 
-  test('shows an author the file’s warnings, and prints the frame and Your turn', async () => {
-    await lesson.choose('For teachers');
-    await textOf(lesson.part('[data-warning]')).toContain('no-such-thing');
-    await open.page.getByRole('button', { name: 'Answer key' }).click();
-    await textOf(part('dialog')).toMatch(/Try every part.*A quote.*A nested item.*Your turn.*configmap own.*First point.*kubernetes\.io/);
-    await press('Escape');
-  });
+    await step('shows an author the file’s warnings, and prints the frame and Your turn', async () => {
+      await lesson.choose('For teachers');
+      await textOf(lesson.part('[data-warning]')).toContain('no-such-thing');
+      await open.page.getByRole('button', { name: 'Answer key' }).click();
+      await textOf(part('dialog')).toMatch(/Try every part.*A quote.*A nested item.*Your turn.*configmap own.*First point.*kubernetes\.io/);
+      await press('Escape');
+    });
 
-  test('shows the passed Your turn and the summary after a reload', async () => {
-    await open.reload();
-    await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
-    await part('.lesson-summary').waitFor();
-    expect(open.errors).toEqual([]);
+    await step('shows the passed Your turn and the summary after a reload', async () => {
+      await open.reload();
+      await textOf(lesson.part('.passed h4')).toBe('Passed, with 1 hint');
+      await part('.lesson-summary').waitFor();
+      expect(open.errors).toEqual([]);
+    });
   });
 });

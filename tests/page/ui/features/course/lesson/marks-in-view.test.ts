@@ -4,12 +4,12 @@
  * `-t 'rbac|services'` runs only those lessons. `play-lesson.ts` makes the same check on the lessons themselves.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { commandsIn, lessonHeads, lessonOf, lineText, marksOf } from '#lessons';
+import { commandsIn, lessonHeads, lessonOf, lineText, marksOf, type Lesson } from '#lessons';
 import { followLesson, markedCommands } from '../../../../../lessons/plays.ts';
 import type { Ran } from '../../../../../../src/authoring/check/lessons/run-buttons.ts';
 import { stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
 import { markProblems } from '../../../../evidence.ts';
-import { openLab, type LabPage } from '../../../../lab-page.ts';
+import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 
 /** The steps of a lesson that have the same layout share one step in the page. */
@@ -23,6 +23,7 @@ const lessons = (await Promise.all((await lessonHeads()).map(async ({ id }) => (
   (lesson) => markedCommands(lesson).length > 0,
 );
 const printed: PrintedStep[] = [];
+const failures = new Map<string, unknown>();
 let tab: LabPage;
 let shownStep = 0;
 
@@ -50,18 +51,28 @@ const stepText = ({ id, large, runs }: PrintedStep): string =>
   `## ${id}\n~~~scene\nlarge: ${large}\n~~~\n` +
   runs.map((ran) => `~~~sh\ncat ${fileOf(id, ran)}\n~~~\n~~~output\nmarks: ${JSON.stringify(marksFor(ran))}\n~~~\n`).join('');
 
-for (const lesson of lessons)
-  test(`${lesson.id} prints each mark's words for a learner who follows its text`, async () => {
-    const marked = (await followLesson(lesson)).filter(({ command }) => markedCommands(lesson).includes(command));
-    const stepOf = ({ command }: Ran): number => lesson.steps.findIndex(({ text }) => commandsIn(text).includes(command));
-    for (const large of ['terminal', 'scene']) {
-      const runs = marked.filter((ran) => stepScene(lesson, stepOf(ran)).large === large);
-      if (runs.length > 0) printed.push({ id: lesson.id, large, runs });
-    }
-  });
+/** Follows a lesson's text in the simulation, which fails if a mark's words aren't printed. */
+async function printedSteps(lesson: Lesson): Promise<PrintedStep[]> {
+  const marked = (await followLesson(lesson)).filter(({ command }) => markedCommands(lesson).includes(command));
+  const stepOf = ({ command }: Ran): number => lesson.steps.findIndex(({ text }) => commandsIn(text).includes(command));
+  return ['terminal', 'scene']
+    .map((large) => ({ id: lesson.id, large, runs: marked.filter((ran) => stepScene(lesson, stepOf(ran)).large === large) }))
+    .filter(({ runs }) => runs.length > 0);
+}
+
+const testName = (id: string): string => `${id} prints each mark's words for a learner who follows its text, and shows its marks`;
 
 describe('in the page', () => {
-  beforeAll(async () => {
+  // eslint-disable-next-line no-empty-pattern -- Vitest requires a destructuring pattern as the first parameter
+  beforeAll(async ({}, { tasks }) => {
+    const chosen = lessons.filter(({ id }) => tasks.some(({ name, mode }) => name === testName(id) && mode !== 'skip'));
+    for (const lesson of chosen) {
+      // A failure is thrown in the lesson's own test, so that the others still run.
+      const [result] = await Promise.allSettled([printedSteps(lesson)]);
+      if (result.status === 'fulfilled') printed.push(...result.value);
+      else failures.set(lesson.id, result.reason);
+    }
+    if (printed.length === 0) return;
     const head = '---\nid: evidence\ntitle: Evidence\nminutes: 5\ncluster: { controlPlanes: 1, workers: 1 }\n---\n';
     tab = await openLab(null, { viewport: { width: 1280, height: 720 } });
     await tab.page.emulateMedia({ reducedMotion: 'reduce' });
@@ -70,23 +81,28 @@ describe('in the page', () => {
     await new LessonPage(tab.page).atStep(1);
     const files = printed.flatMap(({ id, runs }) => runs.map((ran) => [fileOf(id, ran), ran.output] as const));
     await tab.page.evaluate((all) => Promise.all(all.map(([file, text]) => lab.files.write(file, text))), files);
-  });
+  }, lessons.length * PATIENCE_MS);
   afterAll(() => tab?.close());
 
-  test.each(lessons.map((lesson) => [lesson.id, lesson] as const))('%s shows its marks', async (id, lesson) => {
-    const steps = printed.filter((step) => step.id === id);
-    expect(steps.flatMap(({ runs }) => runs)).toHaveLength(markedCommands(lesson).length);
-    const shown = new LessonPage(tab.page);
-    for (const step of steps) {
-      while (shownStep < printed.indexOf(step)) {
-        await shown.button('continue').click();
-        await shown.atStep(++shownStep + 1);
+  for (const lesson of lessons)
+    test(testName(lesson.id), async () => {
+      const { id } = lesson;
+      if (failures.has(id)) throw failures.get(id);
+      const steps = printed.filter((step) => step.id === id);
+      expect(steps.flatMap(({ runs }) => runs)).toHaveLength(markedCommands(lesson).length);
+      const shown = new LessonPage(tab.page);
+      for (const step of steps) {
+        while (shownStep !== printed.indexOf(step)) {
+          const direction = Math.sign(printed.indexOf(step) - shownStep);
+          await shown.button(direction > 0 ? 'continue' : 'back').click();
+          shownStep += direction;
+          await shown.atStep(shownStep + 1);
+        }
+        for (const [at, { line, marked }] of step.runs.entries()) {
+          const command = shown.commands.nth(at);
+          await shown.run(command);
+          expect.soft(await markProblems(command, marked.length), line).toEqual([]);
+        }
       }
-      for (const [at, { line, marked }] of step.runs.entries()) {
-        const command = shown.commands.nth(at);
-        await shown.run(command);
-        expect.soft(await markProblems(command, marked.length), line).toEqual([]);
-      }
-    }
-  });
+    });
 });

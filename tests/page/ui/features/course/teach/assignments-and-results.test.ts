@@ -6,12 +6,13 @@ import { seriousViolations } from '../../../../axe.ts';
 import { openLab, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { playStoreLesson, STORE_LESSON } from '../../../../store-lesson.ts';
 import { openTab } from '../../../../dock.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const TASK = 'deployment-with-probe';
 const OLD = readFileSync('tests/fixtures/old-results.json', 'utf8');
 
 let tab: LabPage;
-let handedIn: string;
+
 beforeAll(async () => void (tab = await openLab(`${SMALL}#learn`)));
 afterAll(() => tab.close());
 
@@ -28,25 +29,6 @@ async function choose(name: string, files: Record<string, string>): Promise<void
   const [chooser] = await Promise.all([tab.page.waitForEvent('filechooser'), button(name).click()]);
   await chooser.setFiles(Object.entries(files).map(([file, text]) => ({ name: file, mimeType: 'text/plain', buffer: Buffer.from(text) })));
 }
-
-test('a link assigns what the teacher picked, and names the IDs that the lab doesn’t have', async () => {
-  await seen('For teachers').click();
-  await button('Create an assignment').click();
-  await tab.page.getByRole('checkbox', { name: 'What etcd stores' }).check();
-  await tab.page.getByRole('checkbox', { name: 'Create a Deployment with a probe' }).check();
-  const link = await tab.page.getByLabel('Link for your students').inputValue();
-  expect(link).toBe(`${tab.url}?lessons=${STORE_LESSON}&tasks=${TASK}`);
-  expect(await seriousViolations(tab.page)).toEqual([]);
-  await tab.open(`${SMALL}&${new URL(link).search.slice(1)},no-such-task`);
-  const card = tab.page.locator('[data-assignment]');
-  await textOf(card).toMatch(/0 of 2 done.*can’t find: no-such-task/);
-  expect(await card.getByRole('listitem').count()).toBe(2);
-  expect(await seriousViolations(tab.page)).toEqual([]);
-  await card.getByRole('button', { name: 'with a probe' }).click();
-  await tab.page.locator('[data-phase=working] [data-does=grade]').click();
-  await button('Back to the assignment').click();
-  await textOf(card).toMatch(/Task · 0 of \d points/);
-});
 
 test('a still picture has the title and machines of its lesson or task, without their texts', async () => {
   const scripts: Promise<string>[] = [];
@@ -68,61 +50,86 @@ test('a still picture has the title and machines of its lesson or task, without 
   await page.close();
 });
 
-test('an embedded lesson and an embedded task hand in results, and only with a name', async () => {
-  await tab.open(`?embed&ephemeral&lesson=${STORE_LESSON}`);
-  await tab.page.evaluate(() => lab.lessons.guess('shared'));
-  await playStoreLesson(tab.page);
-  await seen('Hand in results').click();
-  await tab.page.getByLabel('Your name').fill('  ');
-  await button('Save results').click();
-  await seen('Enter your name').waitFor();
-  await tab.open(`?embed&ephemeral&task=${TASK}`);
-  await tab.page.locator('[data-phase=working] [data-does=grade]').click();
-  await seen('Hand in results').click();
-  await tab.page.getByLabel('Your name').fill('=Ada');
-  handedIn = await download('Save results');
-  expect(JSON.parse(handedIn)).toMatchObject({
-    name: '=Ada',
-    lessons: [{ id: STORE_LESSON, reachedEnd: true }],
-    tasks: [{ id: TASK, attempts: 2 }],
+test('an assignment goes to a student, and its results come back to the teacher', STORY, async () => {
+  let handedIn = '';
+
+  await step('a link assigns what the teacher picked, and names the IDs that the lab doesn’t have', async () => {
+    await seen('For teachers').click();
+    await button('Create an assignment').click();
+    await tab.page.getByRole('checkbox', { name: 'What etcd stores' }).check();
+    await tab.page.getByRole('checkbox', { name: 'Create a Deployment with a probe' }).check();
+    const link = await tab.page.getByLabel('Link for your students').inputValue();
+    expect(link).toBe(`${tab.url}?lessons=${STORE_LESSON}&tasks=${TASK}`);
+    expect(await seriousViolations(tab.page)).toEqual([]);
+    await tab.open(`${SMALL}&${new URL(link).search.slice(1)},no-such-task`);
+    const card = tab.page.locator('[data-assignment]');
+    await textOf(card).toMatch(/0 of 2 done.*can’t find: no-such-task/);
+    expect(await card.getByRole('listitem').count()).toBe(2);
+    expect(await seriousViolations(tab.page)).toEqual([]);
+    await card.getByRole('button', { name: 'with a probe' }).click();
+    await tab.page.locator('[data-phase=working] [data-does=grade]').click();
+    await button('Back to the assignment').click();
+    await textOf(card).toMatch(/Task · 0 of \d points/);
   });
-});
 
-test('progress moves to a device that has none, and a cut file is refused', async () => {
-  await tab.open(`${SMALL}&lessons=${STORE_LESSON}`);
-  await seen('Export or import progress').click();
-  const exported = await download('Export progress');
-  await tab.page.evaluate(() => localStorage.clear());
-  await tab.reload();
-  await seen('Export or import progress').click();
-  await choose('Import progress…', { 'cut.json': exported.slice(0, -20) });
-  await seen('cut.json wasn’t imported').waitFor();
-  await textOf(tab.page.locator('[data-assignment]')).toContain('0 of 1 done');
-  await choose('Import progress…', { 'progress.json': exported });
-  await textOf(tab.page.locator('[data-assignment]')).toContain('1 of 1 done');
-  expect(JSON.parse(await download('Export progress'))).toEqual(JSON.parse(exported));
-});
+  await step('an embedded lesson and an embedded task hand in results, and only with a name', async () => {
+    await tab.open(`?embed&ephemeral&lesson=${STORE_LESSON}`);
+    await tab.page.evaluate(() => lab.lessons.guess('shared'));
+    await playStoreLesson(tab.page);
+    await seen('Hand in results').click();
+    await tab.page.getByLabel('Your name').fill('  ');
+    await button('Save results').click();
+    await seen('Enter your name').waitFor();
+    await tab.open(`?embed&ephemeral&task=${TASK}`);
+    await tab.page.locator('[data-phase=working] [data-does=grade]').click();
+    await seen('Hand in results').click();
+    await tab.page.getByLabel('Your name').fill('=Ada');
+    handedIn = await download('Save results');
+    expect(JSON.parse(handedIn)).toMatchObject({
+      name: '=Ada',
+      lessons: [{ id: STORE_LESSON, reachedEnd: true }],
+      tasks: [{ id: TASK, attempts: 2 }],
+    });
+  });
 
-test('the class view reads picked and dropped files, names a damaged one, and exports CSV', async () => {
-  await seen('For teachers').click();
-  await button('Class results').click();
-  const dialog = tab.page.getByRole('dialog');
-  await choose('Open result files…', { 'cut.json': OLD.slice(0, 500), 'ada.json': handedIn, 'zoe.json': OLD });
-  await textOf(dialog).toMatch(/2 students.* cut\.json: The file is damaged.* =Ada 1 .* Zoë Müller 1 /);
-  const dataTransfer = await tab.page.evaluateHandle((text) => {
-    const dropped = new DataTransfer();
-    for (let at = 0; at < 298; at++) dropped.items.add(new File([text.replace('Zoë Müller', `<b>Student ${at}`)], `${at}.json`));
-    return dropped;
-  }, OLD);
-  await dialog.locator('table').dispatchEvent('drop', { dataTransfer });
-  await textOf(dialog).toMatch(/300 students.*<b>Student 2 /);
-  await openTab(tab.page, 'Lessons');
-  await textOf(dialog.locator('thead')).toMatch(/0 of 300 done.* 300 of 300 done/);
-  expect(await seriousViolations(tab.page)).toEqual([]);
-  await openTab(tab.page, 'Missed questions');
-  await textOf(dialog.locator('[data-question]').first()).toMatch(/300 of 300 wrong A pod named shop .*Under one key that holds all pods/);
-  const rows = (await download('Export CSV')).trimEnd().split('\r\n');
-  expect(rows).toHaveLength(301);
-  expect(rows.filter((row) => row.includes('Ada'))).toEqual([expect.stringMatching(/^"'=Ada",1,0,/)]);
-  expect(tab.errors).toEqual([]);
+  await step('progress moves to a device that has none, and a cut file is refused', async () => {
+    await tab.open(`${SMALL}&lessons=${STORE_LESSON}`);
+    await seen('Export or import progress').click();
+    const exported = await download('Export progress');
+    await tab.page.evaluate(() => localStorage.clear());
+    await tab.reload();
+    await seen('Export or import progress').click();
+    await choose('Import progress…', { 'cut.json': exported.slice(0, -20) });
+    await seen('cut.json wasn’t imported').waitFor();
+    await textOf(tab.page.locator('[data-assignment]')).toContain('0 of 1 done');
+    await choose('Import progress…', { 'progress.json': exported });
+    await textOf(tab.page.locator('[data-assignment]')).toContain('1 of 1 done');
+    expect(JSON.parse(await download('Export progress'))).toEqual(JSON.parse(exported));
+  });
+
+  await step('the class view reads picked and dropped files, names a damaged one, and exports CSV', async () => {
+    await seen('For teachers').click();
+    await button('Class results').click();
+    const dialog = tab.page.getByRole('dialog');
+    await choose('Open result files…', { 'cut.json': OLD.slice(0, 500), 'ada.json': handedIn, 'zoe.json': OLD });
+    await textOf(dialog).toMatch(/2 students.* cut\.json: The file is damaged.* =Ada 1 .* Zoë Müller 1 /);
+    const dataTransfer = await tab.page.evaluateHandle((text) => {
+      const dropped = new DataTransfer();
+      for (let at = 0; at < 298; at++) dropped.items.add(new File([text.replace('Zoë Müller', `<b>Student ${at}`)], `${at}.json`));
+      return dropped;
+    }, OLD);
+    await dialog.locator('table').dispatchEvent('drop', { dataTransfer });
+    await textOf(dialog).toMatch(/300 students.*<b>Student 2 /);
+    await openTab(tab.page, 'Lessons');
+    await textOf(dialog.locator('thead')).toMatch(/0 of 300 done.* 300 of 300 done/);
+    expect(await seriousViolations(tab.page)).toEqual([]);
+    await openTab(tab.page, 'Missed questions');
+    await textOf(dialog.locator('[data-question]').first()).toMatch(
+      /300 of 300 wrong A pod named shop .*Under one key that holds all pods/,
+    );
+    const rows = (await download('Export CSV')).trimEnd().split('\r\n');
+    expect(rows).toHaveLength(301);
+    expect(rows.filter((row) => row.includes('Ada'))).toEqual([expect.stringMatching(/^"'=Ada",1,0,/)]);
+    expect(tab.errors).toEqual([]);
+  });
 });

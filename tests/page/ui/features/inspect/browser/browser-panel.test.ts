@@ -15,6 +15,9 @@ describe('the browser panel', () => {
   const says = (text: string) => tab.page.locator('aside').getByText(text).first().waitFor();
   const click = (name: string) => tab.page.getByRole('button', { name, exact: true }).click();
   const choose = (address: string) => tab.page.getByLabel('Services, Ingresses and HTTPRoutes').selectOption(address);
+  const go = (hash: string) => tab.page.evaluate((wanted) => void (location.hash = wanted), hash);
+  const openPanel = () => go('map/browser/inner.default.svc').then(() => says('API server’s proxy'));
+
   async function sign(entry: string): Promise<void> {
     await frame().getByRole('textbox').fill(entry);
     await frame().getByRole('textbox').press('Enter');
@@ -41,7 +44,8 @@ describe('the browser panel', () => {
   afterAll(() => tab.close());
 
   test('the guestbook is signed by node port, proxy and Ingress', async () => {
-    await click('Open');
+    await go('dashboard/services/default/guestbook');
+    await tab.page.locator('.dashboard').getByRole('button', { name: 'Open', exact: true }).click();
     await says('its node port');
     await sign("it's <b>me</b>");
     await choose('inner.default.svc');
@@ -59,6 +63,7 @@ describe('the browser panel', () => {
   });
 
   test('an HTTPRoute is offered once its CRD exists, and opens through its Gateway', async () => {
+    await openPanel();
     await tab.sh(`kubectl apply -f addons/gateway.yaml && kubectl apply -f applications/gateway-demo.yaml
       kubectl wait --for=condition=Available deployment --all --timeout=5m
       kubectl wait --for=condition=Programmed gateway/demo --timeout=5m`);
@@ -68,6 +73,7 @@ describe('the browser panel', () => {
   });
 
   test('a hostile page runs nothing and fetches nothing', async () => {
+    await openPanel();
     const asked: string[] = [];
     tab.page.on('request', (request) => asked.push(request.url()));
     await choose('hostile.default.svc');

@@ -3,6 +3,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 describe('the add-ons', () => {
   let tab: LabPage;
@@ -27,61 +28,63 @@ describe('the add-ons', () => {
   });
   afterAll(() => tab.close());
 
-  test('three clicks install them, and every chart has a figure', async () => {
-    for (const name of ['metrics-server', 'monitoring', 'logging']) {
-      await tab.page
-        .getByRole('button', { name: `Install ${name}` })
-        .last()
-        .click();
-      await tab.page.getByRole('button', { name: `Remove ${name}`, disabled: false }).waitFor();
-    }
-    await pass(90);
-    await click('Monitoring');
-    await shows(row('etcd leader'), /control-plane leader/);
-    for (const name of ['Disk latency', 'API requests', 'CPU', 'Memory']) await shows(row(name), /control-plane \d/);
-    await shows(row('Pods'), /Running [1-9]/);
-    expect(await tab.sh('kubectl top nodes')).toMatch(/control-plane +\d+m/);
-  });
+  test('are installed by clicks, show a slow disk until it’s repaired, and answer a query', STORY, async () => {
+    await step('three clicks install them, and every chart has a figure', async () => {
+      for (const name of ['metrics-server', 'monitoring', 'logging']) {
+        await tab.page
+          .getByRole('button', { name: `Install ${name}` })
+          .last()
+          .click();
+        await tab.page.getByRole('button', { name: `Remove ${name}`, disabled: false }).waitFor();
+      }
+      await pass(90);
+      await click('Monitoring');
+      await shows(row('etcd leader'), /control-plane leader/);
+      for (const name of ['Disk latency', 'API requests', 'CPU', 'Memory']) await shows(row(name), /control-plane \d/);
+      await shows(row('Pods'), /Running [1-9]/);
+      expect(await tab.sh('kubectl top nodes')).toMatch(/control-plane +\d+m/);
+    });
 
-  test('a slow disk shows in its curve, and its mark leads to what etcd logged', async () => {
-    await open('map/faults');
-    await tab.page.getByRole('combobox', { name: 'Fault', exact: true }).selectOption('slow-disk');
-    await tab.page.getByRole('combobox', { name: 'Machine', exact: true }).selectOption('control-plane');
-    await click('Inject fault');
-    await tab.page.getByRole('button', { name: 'Repair', exact: true }).waitFor();
-    await pass(45);
-    await open('dashboard/monitoring');
-    await shows(disk(), /plane (\d{3} ms|[\d.]+ s)/);
-    await click(/^[\d:]+ .*disk/);
-    await article().getByRole('searchbox').fill('fdatasync');
-    await shows(article(), /Logs from .*etcd-control-plane.*slow fdatasync/s);
-    expect(await seriousViolations(tab.page)).toEqual([]);
-  });
+    await step('a slow disk shows in its curve, and its mark leads to what etcd logged', async () => {
+      await open('map/faults');
+      await tab.page.getByRole('combobox', { name: 'Fault', exact: true }).selectOption('slow-disk');
+      await tab.page.getByRole('combobox', { name: 'Machine', exact: true }).selectOption('control-plane');
+      await click('Inject fault');
+      await tab.page.getByRole('button', { name: 'Repair', exact: true }).waitFor();
+      await pass(45);
+      await open('dashboard/monitoring');
+      await shows(disk(), /plane (\d{3} ms|[\d.]+ s)/);
+      await click(/^[\d:]+ .*disk/);
+      await article().getByRole('searchbox').fill('fdatasync');
+      await shows(article(), /Logs from .*etcd-control-plane.*slow fdatasync/s);
+      expect(await seriousViolations(tab.page)).toEqual([]);
+    });
 
-  test('healed, the curve comes down; keys move the cursor of all charts', async () => {
-    await open('map/faults');
-    await click('Repair');
-    await tab.page.getByText('There are no active faults.').waitFor();
-    await pass(90);
-    await open('dashboard/monitoring');
-    await shows(disk(), /ms, was /);
-    await tab.page.getByLabel('Time range').selectOption('60');
-    await tab.page.locator('input[max="3600000"]').press('Home');
-    for (const name of ['Disk latency', 'CPU']) await shows(row(name), /no data/);
-    await click('Back to now');
-  });
+    await step('healed, the curve comes down; keys move the cursor of all charts', async () => {
+      await open('map/faults');
+      await click('Repair');
+      await tab.page.getByText('There are no active faults.').waitFor();
+      await pass(90);
+      await open('dashboard/monitoring');
+      await shows(disk(), /ms, was /);
+      await tab.page.getByLabel('Time range').selectOption('60');
+      await tab.page.locator('input[max="3600000"]').press('Home');
+      for (const name of ['Disk latency', 'CPU']) await shows(row(name), /no data/);
+      await click('Back to now');
+    });
 
-  test('a query is refused in the words of Prometheus, or drawn and kept in the address', async () => {
-    const field = tab.page.getByLabel('Your own query');
-    await click('Edit query');
-    expect(await field.inputValue()).toContain('histogram_quantile');
-    await field.fill('sum(');
-    await field.press('Enter');
-    await shows(row('Your query').getByRole('alert'), /parse error/);
-    await field.fill('sum by (job) (up) / 2');
-    await field.press('Enter');
-    await shows(row('Your query'), /{job="etcd"} 0.5/);
-    expect(decodeURIComponent(tab.page.url())).toContain('(up) / 2');
-    expect(tab.errors).toEqual([]);
+    await step('a query is refused in the words of Prometheus, or drawn and kept in the address', async () => {
+      const field = tab.page.getByLabel('Your own query');
+      await click('Edit query');
+      expect(await field.inputValue()).toContain('histogram_quantile');
+      await field.fill('sum(');
+      await field.press('Enter');
+      await shows(row('Your query').getByRole('alert'), /parse error/);
+      await field.fill('sum by (job) (up) / 2');
+      await field.press('Enter');
+      await shows(row('Your query'), /{job="etcd"} 0.5/);
+      expect(decodeURIComponent(tab.page.url())).toContain('(up) / 2');
+      expect(tab.errors).toEqual([]);
+    });
   });
 });

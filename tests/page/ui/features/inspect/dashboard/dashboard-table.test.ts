@@ -1,8 +1,9 @@
-/** The dashboard over a lab of pretence: a table of 5,000 pods under a watch, and a part that is added as CONTRIBUTING says. */
+/** The dashboard over a fake lab: a table of 5,000 pods under a watch, and a part that is added as CONTRIBUTING says. */
 import type { BrowserContext, JSHandle, Page } from 'playwright';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../../../../chromium.ts';
-import { servePretence } from '../../../fake-lab/serve.ts';
+import { serveFakeLab } from '../../../fake-lab/serve.ts';
+import { step, STORY } from '../../../../story.ts';
 
 /** In the page: the namespace `many` has pod-1000 to pod-5999. Gives what sends events of its watch. */
 function serveManyPods() {
@@ -30,7 +31,7 @@ function serveManyPods() {
 }
 
 describe('the dashboard', () => {
-  let served: Awaited<ReturnType<typeof servePretence>>;
+  let served: Awaited<ReturnType<typeof serveFakeLab>>;
   let profile: Profile;
   let context: BrowserContext;
   let page: Page;
@@ -43,10 +44,15 @@ describe('the dashboard', () => {
   const focused = () => page.evaluate(() => document.activeElement?.ariaLabel);
 
   beforeAll(async () => {
-    served = await servePretence();
+    served = await serveFakeLab();
     profile = await createProfile();
     ({ context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } }));
     errors = collectErrors(page);
+  });
+
+  beforeEach(async () => {
+    await page.setViewportSize({ width: 1440, height: 900 });
+    if (page.url().startsWith(served.url)) await page.evaluate(() => localStorage.clear());
     await page.goto(`${served.url}?additions`);
     await page.locator('.machine').first().waitFor();
     watch = await page.evaluateHandle(serveManyPods);
@@ -69,34 +75,38 @@ describe('the dashboard', () => {
     ).toBe(5_000 * 30);
   });
 
-  test('keeps scroll, selection and focus while pods come, change and go', async () => {
-    await tick(3_005).check();
-    const before = (await tick(3_005).boundingBox())!.y;
-    await watch.evaluate((send) => [send('ADDED', 0, 300), send('DELETED', 1_000, 100), send('MODIFIED', 3_005, 1, 'Error')]);
-    await table().getByText('Error').waitFor();
-    expect([(await tick(3_005).boundingBox())!.y, await tick(3_005).isChecked(), await focused()]).toEqual([
-      before,
-      true,
-      'Select pod-3005',
-    ]);
-    await scrollTo(0);
-    await tick(0).waitFor();
-    expect(await focused()).toBe('Select pod-3005');
-  });
+  test('follows a watch without losing the reader’s place', STORY, async () => {
+    await step('keeps scroll, selection and focus while pods come, change and go', async () => {
+      await scrollTo(2_000);
+      await tick(3_005).check();
+      const before = (await tick(3_005).boundingBox())!.y;
+      await watch.evaluate((send) => [send('ADDED', 0, 300), send('DELETED', 1_000, 100), send('MODIFIED', 3_005, 1, 'Error')]);
+      await table().getByText('Error').waitFor();
+      expect([(await tick(3_005).boundingBox())!.y, await tick(3_005).isChecked(), await focused()]).toEqual([
+        before,
+        true,
+        'Select pod-3005',
+      ]);
+      await scrollTo(0);
+      await tick(0).waitFor();
+      expect(await focused()).toBe('Select pod-3005');
+    });
 
-  test('keeps the focus on a row that a change moves, and drops the tick of one that is gone', async () => {
-    await table().getByRole('button', { name: 'Status' }).click();
-    await tick(3_005).focus();
-    await watch.evaluate((send) => send('MODIFIED', 3_005, 1, 'Terminating'));
-    await table().getByText('Terminating').waitFor();
-    expect(await focused()).toBe('Select pod-3005');
-    await page.getByText('1 selected').waitFor();
-    await watch.evaluate((send) => send('DELETED', 3_005, 1));
-    await page.getByText('1 selected').waitFor({ state: 'detached' });
-    expect(await focused()).toBe('Pods');
+    await step('keeps the focus on a row that a change moves, and drops the tick of one that is gone', async () => {
+      await table().getByRole('button', { name: 'Status' }).click();
+      await tick(3_005).focus();
+      await watch.evaluate((send) => send('MODIFIED', 3_005, 1, 'Terminating'));
+      await table().getByText('Terminating').waitFor();
+      expect(await focused()).toBe('Select pod-3005');
+      await page.getByText('1 selected').waitFor();
+      await watch.evaluate((send) => send('DELETED', 3_005, 1));
+      await page.getByText('1 selected').waitFor({ state: 'detached' });
+      expect(await focused()).toBe('Pods');
+    });
   });
 
   test('filters after /, and lets the ages in cells go on', async () => {
+    await table().focus();
     await page.keyboard.type('/pod-4711');
     await expect.poll(() => table().locator('.name').allTextContents()).toEqual(['pod-4711']);
     await page.evaluate(() => lab.time.step(10_000));
@@ -104,6 +114,9 @@ describe('the dashboard', () => {
   });
 
   test('shows the columns that fit on a phone, and those that one chooses', async () => {
+    await table().getByRole('button', { name: 'Status' }).click();
+    await page.getByLabel('Filter the rows').fill('pod-4711');
+    await expect.poll(() => table().locator('.name').allTextContents()).toEqual(['pod-4711']);
     await page.setViewportSize({ width: 360, height: 740 });
     await expect.poll(() => table().locator('th').allInnerTexts()).toEqual(['Name', 'Ready', 'Status']);
     expect(await table().locator('[aria-sort=ascending]').innerText()).toBe('Status');

@@ -7,6 +7,7 @@ import { seriousViolations } from '../../../../axe.ts';
 import { collectErrors, createProfile, type Profile } from '../../../../chromium.ts';
 import { editorText } from '../../editor-text.ts';
 import { serveLab } from '../../../../serve.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const ACCOUNT = `
 kubectl create serviceaccount viewer
@@ -75,15 +76,177 @@ describe('the dashboard', () => {
     await served?.close();
   });
 
-  test('scales, and says the same in kubectl', async () => {
-    await open('#dashboard/deployments/default/web');
-    await act('Scale', async () => {
-      await page.getByRole('spinbutton', { name: 'Replicas' }).fill('3');
-      await page.getByText('kubectl scale deployment/web --replicas=3').waitFor();
-      await page.getByRole('spinbutton', { name: 'Replicas' }).press('Enter');
+  test('manages a Deployment and other objects with every action that it has', STORY, async () => {
+    await step('scales, and says the same in kubectl', async () => {
+      await open('#dashboard/deployments/default/web');
+      await act('Scale', async () => {
+        await page.getByRole('spinbutton', { name: 'Replicas' }).fill('3');
+        await page.getByText('kubectl scale deployment/web --replicas=3').waitFor();
+        await page.getByRole('spinbutton', { name: 'Replicas' }).press('Enter');
+      });
+      await page.getByText('3 of 3 pods ready').waitFor();
+      await expect.poll(() => region('Pods').getByRole('row').count()).toBe(4);
     });
-    await page.getByText('3 of 3 pods ready').waitFor();
-    await expect.poll(() => region('Pods').getByRole('row').count()).toBe(4);
+
+    await step('restarts, pauses, resumes and rolls back, and shows pods by revision meanwhile', async () => {
+      await open('#dashboard/deployments/default/web');
+      await act('Restart');
+      await expect.poll(() => kubectl('rollout history deployment/web')).toMatch(/^2 /m);
+      await kubectl('rollout status deployment/web');
+      await act('Pause the rollout');
+      await expectField('deployment/web', '.spec.paused').toBe('true');
+      await act('Resume the rollout');
+      await page.getByRole('button', { name: 'Pause the rollout' }).waitFor();
+      await kubectl('set image deployment/web nginx=nginx:1.999');
+      await region('Pods').getByText('nginx:1.999, new, from').waitFor();
+      await region('Pods')
+        .getByText(/ErrImagePull|ImagePullBackOff/)
+        .waitFor();
+      await region('Why?').getByText('The registry doesn’t have nginx:1.999').waitFor();
+      await region('Revisions').getByRole('button', { name: 'Roll back to 2' }).click();
+      await region('Revisions').getByText('kubectl rollout undo deployment/web --to-revision=2').waitFor();
+      await kubectl('rollout status deployment/web');
+      expect(await kubectl('get deployment web -o jsonpath={.spec.template.spec.containers[0].image}')).toBe('nginx:1.25');
+      await kubectl('set image deployment/web nginx=nginx:1.998');
+      await region('Pods').getByText('nginx:1.998, new, from').waitFor();
+      await act('Roll back');
+      await expectField('deployment/web', '.spec.template.spec.containers[0].image').toBe('nginx:1.25');
+      await kubectl('rollout status deployment/web');
+    });
+
+    await step('follows the logs of all pods, and finds lines', async () => {
+      const log = page.getByRole('log', { name: 'Logs' });
+      await log.getByText('ready for start up').first().waitFor();
+      await page.getByLabel('Search logs').fill('no such words');
+      await log.getByText('No lines match.').waitFor();
+      await page.getByLabel('Search logs').fill('');
+      await log.getByText('ready for start up').first().waitFor();
+      const [file] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
+      expect(await readFile(await file.path(), 'utf8')).toMatch(/ web-.*ready for start up/);
+      expect(await seriousViolations(page)).toEqual([]);
+    });
+
+    await step('edits YAML: checks, shows what would change, stores, and tells a conflict in the server’s words', async () => {
+      await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Edit' }).click();
+      const field = page.getByRole('textbox', { name: 'YAML' });
+      const change = async (from: string, to: string): Promise<void> => {
+        const text = (await editorText(field)).replace(from, to);
+        await field.press('ControlOrMeta+a');
+        await page.keyboard.insertText(text);
+      };
+      await expect.poll(() => editorText(field)).toContain('replicas: 3');
+      expect((await page.locator('[data-editor]').boundingBox())!.width).toBeGreaterThan(page.viewportSize()!.width * 0.7);
+      await change('replicas: 3', 'replicas: many');
+      await button('Apply…').click();
+      await page.getByText(/^Deployment in version "v1" .* cannot unmarshal string into Go struct field/).waitFor();
+      await change('replicas: many', 'replicas: 2');
+      await button('Apply…').click();
+      await page.getByText('+   replicas: 2').waitFor();
+      expect(await page.getByRole('group', { name: 'Changes' }).textContent()).not.toContain('managedFields');
+      expect(await seriousViolations(page)).toEqual([]);
+      await kubectl('annotate deployment web somebody=else');
+      await button('Apply').click();
+      await page.getByText(/the object has been modified; please apply your changes to the latest version and try again/).waitFor();
+      await page.getByText('409 Conflict').waitFor();
+      await button('Discard').click();
+      const version = () => kubectl('get deployment web -o jsonpath={.metadata.resourceVersion}');
+      await kubectl('rollout status deployment/web');
+      await expect.poll(async () => (await editorText(field)).includes(`resourceVersion: "${await version()}"`)).toBe(true);
+      await change('somebody: else', 'somebody: me');
+      await button('Apply…').click();
+      await button('Apply').click();
+      await page.getByText('Saved.', { exact: true }).waitFor();
+      await page.getByText('PUT /apis/apps/v1/namespaces/default/deployments/web').waitFor();
+      expect(await kubectl('get deployment web -o yaml')).toContain('somebody: me');
+    });
+
+    await step('says why a pod is there: its owners, and the verdict on each node by plugin', async () => {
+      await button('app=web').click();
+      await expect.poll(() => page.getByLabel('Filter the rows').inputValue()).toBe('app=web');
+      await expect.poll(() => region('Pods').locator('.name').count()).toBe(3);
+      await region('Pods').getByRole('button', { name: /^web-/ }).first().click();
+      const why = () => expect.poll(async () => (await region('Why?').innerText()).replace(/\s+/g, ' '));
+      await why().toMatch(/owned by ReplicaSet web-.*owned by Deployment web.*The scheduler assigned it to Node worker-/);
+      await why().toMatch(/worker-1: \d+ points.*NodeResourcesFit \d+.*control-plane: filtered out by TaintToleration/);
+      expect(await seriousViolations(page)).toEqual([]);
+    });
+
+    await step('opens logs and a shell in terminal tabs of their own', async () => {
+      const screen = page.locator('.shell:not(.hidden) .xterm-rows');
+      await act('Logs');
+      await screen.getByText('ready for start up').first().waitFor();
+      await act('Shell');
+      await expect.poll(() => screen.innerText()).toMatch(/#\s*$/);
+      await page.keyboard.type('echo in-$(hostname)\n');
+      await screen.getByText('in-web-').waitFor();
+      expect(await page.locator('.shell').count()).toBe(3);
+    });
+
+    await step('deletes from the menu of a row, and the rows that are ticked', async () => {
+      for (const name of ['one', 'two', 'three', 'four']) await kubectl(`create configmap ${name}`);
+      await open('#dashboard/configmaps/default');
+      await button('Actions: one').click();
+      await act('Delete', () => button('Delete one').click());
+      await button('Actions: one').waitFor({ state: 'detached' });
+      await page.getByLabel('Select two').check();
+      await page.getByLabel('Select three').check();
+      await button('Delete').click();
+      await button('Delete 2 objects and their dependents').click();
+      await page.getByText('2 of 2 deleted.').waitFor();
+      await page.getByText('kubectl delete configmaps three two').waitFor();
+      await expectField('configmaps', '.items[*].metadata.name').toBe('four kube-root-ca.crt');
+    });
+
+    await step('cordons, drains and uncordons a node', async () => {
+      await open('#dashboard/nodes/_/worker-1');
+      await act('Cordon');
+      await page.getByText('SchedulingDisabled').first().waitFor();
+      await act('Uncordon');
+      await expectField('node/worker-1', '.spec.unschedulable').toBe('');
+      await act('Drain', () => button('Drain worker-1').click());
+      await page.getByText(/Evicted \d+ of .* DaemonSet pods and static pods stay/).waitFor();
+      await expect.poll(() => kubectl('get pods -o wide')).not.toContain('worker-1');
+      await act('Uncordon');
+    });
+
+    await step('makes a CronJob from a skeleton, runs it now, suspends it and lets it go on', async () => {
+      await open('#dashboard/cronjobs/default');
+      await page.getByRole('button', { name: 'Create…' }).click();
+      const form = region('New CronJob');
+      await form.getByRole('button', { name: 'Check' }).click();
+      await form.getByText('+ kind: CronJob').waitFor();
+      await form.getByRole('button', { name: 'Create' }).click();
+      await page.getByRole('heading', { name: 'example' }).waitFor();
+      await page.getByText('POST /apis/batch/v1/namespaces/default/cronjobs').waitFor();
+      await act('Run now');
+      await region('Jobs').getByRole('button', { name: 'example-by-hand' }).waitFor();
+      await act('Run now');
+      await region('Jobs').getByRole('button', { name: 'example-by-hand' }).nth(1).waitFor();
+      await act('Suspend');
+      await expectField('cronjob/example', '.spec.suspend').toBe('true');
+      await act('Resume');
+      await expectField('cronjob/example', '.spec.suspend').toBe('false');
+      await act('Delete', () => button('Delete example').click());
+      await page.getByText('This object no longer exists.').waitFor();
+    });
+
+    await step('greys what a service account may not do, with the reason', async () => {
+      await open('#dashboard/deployments/default/web');
+      await page.getByLabel('Act as').selectOption({ label: 'default/viewer' });
+      const remove = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Delete' });
+      await expect.poll(() => remove.isDisabled()).toBe(true);
+      await page.getByText(/Disabled for system:serviceaccount:default:viewer: .*No role allows “delete deployments”/).waitFor();
+      await page.getByText('kubectl --as=system:serviceaccount:default:viewer ').waitFor();
+      for (const name of ['Edit', 'Roll back to 1']) await expect.poll(() => button(name).isDisabled()).toBe(true);
+      await kubectl('create role reader --verb=get,list,watch --resource=deployments');
+      await kubectl('create rolebinding reader --role=reader --serviceaccount=default:default');
+      await page.getByLabel('Act as').selectOption({ label: 'default/default' });
+      await region('Pods').getByText('pods is forbidden').waitFor();
+      await page.getByLabel('Act as').selectOption({ label: 'kubernetes-admin' });
+      await expect.poll(() => remove.isDisabled()).toBe(false);
+    });
+
+    expect([...tried].sort()).toEqual(ACTIONS.map((action) => action.title()).sort());
   });
 
   test('is told apart from kubectl and curl at the API server', async () => {
@@ -99,100 +262,6 @@ describe('the dashboard', () => {
     await kubectl('get limitranges -n kube-public -o name');
     await page.evaluate(() => lab.run('curl -k https://10.0.0.10:6443/api/v1/namespaces/kube-public/limitranges'));
     await expect.poll(() => agents.evaluate((seen) => [...seen].sort())).toEqual(['curl', 'dashboard', 'kubectl']);
-  });
-
-  test('restarts, pauses, resumes and rolls back, and shows pods by revision meanwhile', async () => {
-    await open('#dashboard/deployments/default/web');
-    await act('Restart');
-    await expect.poll(() => kubectl('rollout history deployment/web')).toMatch(/^2 /m);
-    await kubectl('rollout status deployment/web');
-    await act('Pause the rollout');
-    await expectField('deployment/web', '.spec.paused').toBe('true');
-    await act('Resume the rollout');
-    await page.getByRole('button', { name: 'Pause the rollout' }).waitFor();
-    await kubectl('set image deployment/web nginx=nginx:1.999');
-    await region('Pods').getByText('nginx:1.999, new, from').waitFor();
-    await region('Pods')
-      .getByText(/ErrImagePull|ImagePullBackOff/)
-      .waitFor();
-    await region('Why?').getByText('The registry doesn’t have nginx:1.999').waitFor();
-    await region('Revisions').getByRole('button', { name: 'Roll back to 2' }).click();
-    await region('Revisions').getByText('kubectl rollout undo deployment/web --to-revision=2').waitFor();
-    await kubectl('rollout status deployment/web');
-    expect(await kubectl('get deployment web -o jsonpath={.spec.template.spec.containers[0].image}')).toBe('nginx:1.25');
-    await kubectl('set image deployment/web nginx=nginx:1.998');
-    await region('Pods').getByText('nginx:1.998, new, from').waitFor();
-    await act('Roll back');
-    await expectField('deployment/web', '.spec.template.spec.containers[0].image').toBe('nginx:1.25');
-    await kubectl('rollout status deployment/web');
-  });
-
-  test('follows the logs of all pods, and finds lines', async () => {
-    const log = page.getByRole('log', { name: 'Logs' });
-    await log.getByText('ready for start up').first().waitFor();
-    await page.getByLabel('Search logs').fill('no such words');
-    await log.getByText('No lines match.').waitFor();
-    await page.getByLabel('Search logs').fill('');
-    await log.getByText('ready for start up').first().waitFor();
-    const [file] = await Promise.all([page.waitForEvent('download'), button('Download').click()]);
-    expect(await readFile(await file.path(), 'utf8')).toMatch(/ web-.*ready for start up/);
-    expect(await seriousViolations(page)).toEqual([]);
-  });
-
-  test('edits YAML: checks, shows what would change, stores, and tells a conflict in the server’s words', async () => {
-    await page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Edit' }).click();
-    const field = page.getByRole('textbox', { name: 'YAML' });
-    const change = async (from: string, to: string): Promise<void> => {
-      const text = (await editorText(field)).replace(from, to);
-      await field.press('ControlOrMeta+a');
-      await page.keyboard.insertText(text);
-    };
-    await expect.poll(() => editorText(field)).toContain('replicas: 3');
-    expect((await page.locator('[data-editor]').boundingBox())!.width).toBeGreaterThan(page.viewportSize()!.width * 0.7);
-    await change('replicas: 3', 'replicas: many');
-    await button('Apply…').click();
-    await page.getByText(/^Deployment in version "v1" .* cannot unmarshal string into Go struct field/).waitFor();
-    await change('replicas: many', 'replicas: 2');
-    await button('Apply…').click();
-    await page.getByText('+   replicas: 2').waitFor();
-    expect(await page.getByRole('group', { name: 'Changes' }).textContent()).not.toContain('managedFields');
-    expect(await seriousViolations(page)).toEqual([]);
-    await kubectl('annotate deployment web somebody=else');
-    await button('Apply').click();
-    await page.getByText(/the object has been modified; please apply your changes to the latest version and try again/).waitFor();
-    await page.getByText('409 Conflict').waitFor();
-    await button('Discard').click();
-    const version = () => kubectl('get deployment web -o jsonpath={.metadata.resourceVersion}');
-    await kubectl('rollout status deployment/web');
-    await expect.poll(async () => (await editorText(field)).includes(`resourceVersion: "${await version()}"`)).toBe(true);
-    await change('somebody: else', 'somebody: me');
-    await button('Apply…').click();
-    await button('Apply').click();
-    await page.getByText('Saved.', { exact: true }).waitFor();
-    await page.getByText('PUT /apis/apps/v1/namespaces/default/deployments/web').waitFor();
-    expect(await kubectl('get deployment web -o yaml')).toContain('somebody: me');
-  });
-
-  test('says why a pod is there: its owners, and the verdict on each node by plugin', async () => {
-    await button('app=web').click();
-    await expect.poll(() => page.getByLabel('Filter the rows').inputValue()).toBe('app=web');
-    await expect.poll(() => region('Pods').locator('.name').count()).toBe(3);
-    await region('Pods').getByRole('button', { name: /^web-/ }).first().click();
-    const why = () => expect.poll(async () => (await region('Why?').innerText()).replace(/\s+/g, ' '));
-    await why().toMatch(/owned by ReplicaSet web-.*owned by Deployment web.*The scheduler assigned it to Node worker-/);
-    await why().toMatch(/worker-1: \d+ points.*NodeResourcesFit \d+.*control-plane: filtered out by TaintToleration/);
-    expect(await seriousViolations(page)).toEqual([]);
-  });
-
-  test('opens logs and a shell in terminal tabs of their own', async () => {
-    const screen = page.locator('.shell:not(.hidden) .xterm-rows');
-    await act('Logs');
-    await screen.getByText('ready for start up').first().waitFor();
-    await act('Shell');
-    await expect.poll(() => screen.innerText()).toMatch(/#\s*$/);
-    await page.keyboard.type('echo in-$(hostname)\n');
-    await screen.getByText('in-web-').waitFor();
-    expect(await page.locator('.shell').count()).toBe(3);
   });
 
   test('shows the log of another container, of the run before, and of the last minute', async () => {
@@ -230,54 +299,6 @@ describe('the dashboard', () => {
     await log.getByText('ready for start up').first().waitFor();
   });
 
-  test('deletes from the menu of a row, and the rows that are ticked', async () => {
-    for (const name of ['one', 'two', 'three', 'four']) await kubectl(`create configmap ${name}`);
-    await open('#dashboard/configmaps/default');
-    await button('Actions: one').click();
-    await act('Delete', () => button('Delete one').click());
-    await button('Actions: one').waitFor({ state: 'detached' });
-    await page.getByLabel('Select two').check();
-    await page.getByLabel('Select three').check();
-    await button('Delete').click();
-    await button('Delete 2 objects and their dependents').click();
-    await page.getByText('2 of 2 deleted.').waitFor();
-    await page.getByText('kubectl delete configmaps three two').waitFor();
-    await expectField('configmaps', '.items[*].metadata.name').toBe('four kube-root-ca.crt');
-  });
-
-  test('cordons, drains and uncordons a node', async () => {
-    await open('#dashboard/nodes/_/worker-1');
-    await act('Cordon');
-    await page.getByText('SchedulingDisabled').first().waitFor();
-    await act('Uncordon');
-    await expectField('node/worker-1', '.spec.unschedulable').toBe('');
-    await act('Drain', () => button('Drain worker-1').click());
-    await page.getByText(/Evicted \d+ of .* DaemonSet pods and static pods stay/).waitFor();
-    await expect.poll(() => kubectl('get pods -o wide')).not.toContain('worker-1');
-    await act('Uncordon');
-  });
-
-  test('makes a CronJob from a skeleton, runs it now, suspends it and lets it go on', async () => {
-    await open('#dashboard/cronjobs/default');
-    await page.getByRole('button', { name: 'Create…' }).click();
-    const form = region('New CronJob');
-    await form.getByRole('button', { name: 'Check' }).click();
-    await form.getByText('+ kind: CronJob').waitFor();
-    await form.getByRole('button', { name: 'Create' }).click();
-    await page.getByRole('heading', { name: 'example' }).waitFor();
-    await page.getByText('POST /apis/batch/v1/namespaces/default/cronjobs').waitFor();
-    await act('Run now');
-    await region('Jobs').getByRole('button', { name: 'example-by-hand' }).waitFor();
-    await act('Run now');
-    await region('Jobs').getByRole('button', { name: 'example-by-hand' }).nth(1).waitFor();
-    await act('Suspend');
-    await expectField('cronjob/example', '.spec.suspend').toBe('true');
-    await act('Resume');
-    await expectField('cronjob/example', '.spec.suspend').toBe('false');
-    await act('Delete', () => button('Delete example').click());
-    await page.getByText('This object no longer exists.').waitFor();
-  });
-
   test('hides a Secret until asked, and says what base64 is not', async () => {
     await kubectl('create secret generic door --from-literal=code=s3cret');
     await open('#dashboard/secrets/default/door');
@@ -287,77 +308,61 @@ describe('the dashboard', () => {
     await region('Data').getByText('base64-encoded, not encrypted').waitFor();
   });
 
-  test('greys what a service account may not do, with the reason', async () => {
+  test('shows custom resources', STORY, async () => {
     await open('#dashboard/deployments/default/web');
-    await page.getByLabel('Act as').selectOption({ label: 'default/viewer' });
-    const remove = page.getByRole('group', { name: 'Actions' }).getByRole('button', { name: 'Delete' });
-    await expect.poll(() => remove.isDisabled()).toBe(true);
-    await page.getByText(/Disabled for system:serviceaccount:default:viewer: .*No role allows “delete deployments”/).waitFor();
-    await page.getByText('kubectl --as=system:serviceaccount:default:viewer ').waitFor();
-    for (const name of ['Edit', 'Roll back to 1']) await expect.poll(() => button(name).isDisabled()).toBe(true);
-    await kubectl('create role reader --verb=get,list,watch --resource=deployments');
-    await kubectl('create rolebinding reader --role=reader --serviceaccount=default:default');
-    await page.getByLabel('Act as').selectOption({ label: 'default/default' });
-    await region('Pods').getByText('pods is forbidden').waitFor();
-    await page.getByLabel('Act as').selectOption({ label: 'kubernetes-admin' });
-    await expect.poll(() => remove.isDisabled()).toBe(false);
-  });
 
-  test('shows objects of kinds that somebody defined, and finds anything by its words', async () => {
-    const definition = {
-      apiVersion: 'apiextensions.k8s.io/v1',
-      kind: 'CustomResourceDefinition',
-      metadata: { name: 'boats.sea.example.com' },
-      spec: {
-        group: 'sea.example.com',
-        scope: 'Namespaced',
-        names: { plural: 'boats', singular: 'boat', kind: 'Boat', listKind: 'BoatList' },
-        versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
-      },
-    };
-    await page.evaluate((text) => lab.run(`kubectl apply -f - <<'X'\n${text}\nX`), JSON.stringify(definition));
-    const kinds = page.getByRole('navigation', { name: 'Kinds' });
-    await kinds.getByRole('button', { name: 'Custom resources' }).click();
-    await kinds.getByRole('button', { name: 'Boats' }).click();
-    await page.getByRole('heading', { name: 'No Boats in default' }).waitFor();
-    await button('Map').click();
-    await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Search' }).fill('web deployment');
-    await page.getByRole('option', { name: 'web Deployment in default' }).waitFor();
-    await page.keyboard.press('Enter');
-    await page.getByRole('heading', { name: 'web', exact: true }).waitFor();
-    expect(errors).toEqual([]);
-  });
+    await step('shows objects of kinds that somebody defined, and finds anything by its words', async () => {
+      const definition = {
+        apiVersion: 'apiextensions.k8s.io/v1',
+        kind: 'CustomResourceDefinition',
+        metadata: { name: 'boats.sea.example.com' },
+        spec: {
+          group: 'sea.example.com',
+          scope: 'Namespaced',
+          names: { plural: 'boats', singular: 'boat', kind: 'Boat', listKind: 'BoatList' },
+          versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+        },
+      };
+      await page.evaluate((text) => lab.run(`kubectl apply -f - <<'X'\n${text}\nX`), JSON.stringify(definition));
+      const kinds = page.getByRole('navigation', { name: 'Kinds' });
+      await kinds.getByRole('button', { name: 'Custom resources' }).click();
+      await kinds.getByRole('button', { name: 'Boats' }).click();
+      await page.getByRole('heading', { name: 'No Boats in default' }).waitFor();
+      await button('Map').click();
+      await page.keyboard.press('Control+k');
+      await page.getByRole('combobox', { name: 'Search' }).fill('web deployment');
+      await page.getByRole('option', { name: 'web Deployment in default' }).waitFor();
+      await page.keyboard.press('Enter');
+      await page.getByRole('heading', { name: 'web', exact: true }).waitFor();
+      expect(errors).toEqual([]);
+    });
 
-  test('shows two kinds, conditions and owners that have the same name', async () => {
-    const apply = (object: object) => kubectl(`apply -f - <<< '${JSON.stringify(object)}'`);
-    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
-    const [names, versions] = [{ plural: 'backups', kind: 'Backup' }, [{ name: 'v1', served: true, storage: true, schema }]];
-    for (const group of ['a.example.com', 'b.example.com']) {
-      const [metadata, spec] = [{ name: `backups.${group}` }, { group, scope: 'Cluster', names, versions }];
-      await apply({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata, spec });
-    }
-    await kubectl('wait --for=condition=Established crd --all');
-    const ownerReferences = ['1', '2'].map((uid) => ({ apiVersion: 'c.example.com/v1', kind: 'Plan', name: 'daily', uid }));
-    const conditions = [{ type: 'Ready', status: 'True' }, null, { type: 'Ready', status: 'False' }];
-    await apply({ apiVersion: 'a.example.com/v1', kind: 'Backup', metadata: { name: 'db', ownerReferences }, status: { conditions } });
-    await open('#dashboard/backups.a.example.com/_/db');
-    await expect.poll(() => region('Conditions').innerText()).toMatch(/Ready True\s+Ready False/);
-    await page.keyboard.press('Control+k');
-    await page.getByRole('combobox', { name: 'Search' }).fill('backups');
-    await expect
-      .poll(() =>
-        page
-          .getByRole('dialog')
-          .getByRole('option', { name: /^Backups/ })
-          .count(),
-      )
-      .toBe(2);
-    await page.keyboard.press('Enter');
-    expect(errors).toEqual([]);
-  });
-
-  test('has no action that was not tried above', () => {
-    expect([...tried].sort()).toEqual(ACTIONS.map((action) => action.title()).sort());
+    await step('shows two kinds, conditions and owners that have the same name', async () => {
+      const apply = (object: object) => kubectl(`apply -f - <<< '${JSON.stringify(object)}'`);
+      const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } };
+      const [names, versions] = [{ plural: 'backups', kind: 'Backup' }, [{ name: 'v1', served: true, storage: true, schema }]];
+      for (const group of ['a.example.com', 'b.example.com']) {
+        const [metadata, spec] = [{ name: `backups.${group}` }, { group, scope: 'Cluster', names, versions }];
+        await apply({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'CustomResourceDefinition', metadata, spec });
+      }
+      await kubectl('wait --for=condition=Established crd --all');
+      const ownerReferences = ['1', '2'].map((uid) => ({ apiVersion: 'c.example.com/v1', kind: 'Plan', name: 'daily', uid }));
+      const conditions = [{ type: 'Ready', status: 'True' }, null, { type: 'Ready', status: 'False' }];
+      await apply({ apiVersion: 'a.example.com/v1', kind: 'Backup', metadata: { name: 'db', ownerReferences }, status: { conditions } });
+      await open('#dashboard/backups.a.example.com/_/db');
+      await expect.poll(() => region('Conditions').innerText()).toMatch(/Ready True\s+Ready False/);
+      await page.keyboard.press('Control+k');
+      await page.getByRole('combobox', { name: 'Search' }).fill('backups');
+      await expect
+        .poll(() =>
+          page
+            .getByRole('dialog')
+            .getByRole('option', { name: /^Backups/ })
+            .count(),
+        )
+        .toBe(2);
+      await page.keyboard.press('Enter');
+      expect(errors).toEqual([]);
+    });
   });
 });

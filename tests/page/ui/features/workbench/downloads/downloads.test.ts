@@ -1,6 +1,6 @@
 /**
  * Downloads by real keys and clicks. The browser resolves every host name to one loopback server, which records each request, so nothing
- * can reach a real host even if the lab's own checks fail. The tests follow each other.
+ * can reach a real host even if the lab's own checks fail.
  */
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import type { BrowserContext, Frame, Page } from 'playwright';
-import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { writeServiceWorker } from '../../../../../../scripts/offline.mjs';
 import { writeScormKit } from '../../../../../../scripts/scorm/kit.mjs';
 import { serveFolder, type FileServer } from '../../../../../../scripts/static-server.mjs';
@@ -18,6 +18,7 @@ import { createBridgeServer } from '../../../../../../src/lab/bridge/server.ts';
 import { seriousViolations } from '../../../../axe.ts';
 import { createProfile, type Profile } from '../../../../chromium.ts';
 import { SMALL, until } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const RAW = 'https://raw.githubusercontent.com/team/shop/main';
 const CHARTS = 'https://team.github.io/charts';
@@ -64,6 +65,12 @@ const run = (line: string) => root.evaluate((text) => lab.run(text).then(({ stdo
 const screen = async () => (await root.locator('.xterm-rows:visible').textContent())!.replace(/\s/g, '');
 const shows = (text: string) => expect.poll(screen, { timeout: 30_000 }).toContain(text.replace(/\s/g, ''));
 const untilPrompt = () => expect.poll(screen, { timeout: 30_000 }).toMatch(/\$$/);
+
+/** Runs a step that sees only its own requests. */
+function recordedStep(name: string, body: () => Promise<void>): Promise<void> {
+  requests = [];
+  return step(name, body);
+}
 
 async function type(line: string): Promise<void> {
   await untilPrompt();
@@ -115,7 +122,7 @@ beforeAll(async () => {
   responses.set(`${CHARTS}/shop-0.1.0.tgz`, Buffer.from(chart, 'base64'));
   await run('kubectl run client --image=busybox:1.36 -- sleep 3600');
 });
-beforeEach(() => void (requests = []));
+
 afterAll(async () => {
   await context?.close();
   bridge.close();
@@ -125,196 +132,199 @@ afterAll(async () => {
   rmSync(folder, { recursive: true });
 });
 
-test('nothing leaves the page before a permission, after a refusal, or when the command has ended', async () => {
-  await type(`kubectl apply -f ${RAW}/web.yaml`);
-  expect(await question().textContent()).toContain(`${RAW}/web.yaml`);
-  expect(await seriousViolations(page)).toEqual([]);
-  await page.keyboard.press('Enter');
-  await shows('you declined the download');
-  await type(`curl ${RAW}/web.yaml`);
-  await question().waitFor();
-  await run('pkill curl');
-  await question().waitFor({ state: 'detached' });
-  expect(requested()).toEqual([]);
-});
+test('a learner permits downloads, only typed commands can use them, and they work offline until they’re revoked', STORY, async () => {
+  await recordedStep('nothing leaves the page before a permission, after a refusal, or when the command has ended', async () => {
+    await type(`kubectl apply -f ${RAW}/web.yaml`);
+    expect(await question().textContent()).toContain(`${RAW}/web.yaml`);
+    expect(await seriousViolations(page)).toEqual([]);
+    await page.keyboard.press('Enter');
+    await shows('you declined the download');
+    await type(`curl ${RAW}/web.yaml`);
+    await question().waitFor();
+    await run('pkill curl');
+    await question().waitFor({ state: 'detached' });
+    expect(requested()).toEqual([]);
+  });
 
-test('a manifest and a chart arrive after one permission for each repository, by bare requests', async () => {
-  await type(`kubectl apply -f ${RAW}/web.yaml`);
-  await click('Allow');
-  await shows('configmap/web created');
-  await type(`ssh worker-1 "curl -s -H 'X-Token: secret' '${RAW}/node.yaml?secret'"`);
-  await shows('name: node');
-  await type(`helm repo add team ${CHARTS} && helm install one team/shop | grep STATUS`);
-  await click('Allow');
-  await shows('STATUS: deployed');
-  expect(requested()).toEqual([`${RAW}/web.yaml`, `${RAW}/node.yaml`, `${CHARTS}/index.yaml`, `${CHARTS}/shop-0.1.0.tgz`]);
-  for (const { method, rawHeaders } of requests) {
-    expect(method).toBe('GET');
-    expect(rawHeaders.join()).not.toMatch(/secret|referer|cookie/i);
-  }
-});
-
-test('a permitted file is downloaded again, and its latest copy stands in with a note', async () => {
-  for (const [response, output] of [
-    ['pushed-1', 'pushed-1'],
-    ['pushed-2', 'pushed-2'],
-    [503, 'HTTP 503.) pushed-2'],
-  ] as const) {
-    responses.set(`${RAW}/app.yaml`, response);
-    await type(`curl -s ${RAW}/app.yaml`);
-    await shows(output);
-  }
-  expect(await run(`curl -s ${RAW}/app.yaml`)).toMatch(/^pushed-2.*saved copy.*only a command that you type/);
-  await type('helm repo update && helm show chart team/shop');
-  await click('Allow');
-  await shows('version: 0.1.0');
-  await type('helm pull team/shop');
-  await shows('the URL isn’t in the line');
-  expect(requested()).toEqual([...Array(3).fill(`${RAW}/app.yaml`), `${CHARTS}/index.yaml`, `${CHARTS}/shop-0.1.0.tgz`]);
-});
-
-test('a redirect of GitHub Pages is named as a possible cause', async () => {
-  await type(`curl ${CHARTS}/moved.yaml`);
-  await shows('may redirect to its own domain');
-  expect(requested()).toEqual([`${CHARTS}/moved.yaml`]);
-});
-
-test.each([
-  ['moved', 'a redirect'],
-  ['gone', '404'],
-  ['busy', '429'],
-  ['huge', 'larger than 16 MiB'],
-])('%s.yaml fails with its cause, and no other request follows', async (name, cause) => {
-  await type(`kubectl apply -f ${RAW}/${name}.yaml`);
-  await shows(cause);
-  await root.getByRole('alert').filter({ hasText: cause }).waitFor();
-  expect(requested()).toEqual([`${RAW}/${name}.yaml`]);
-});
-
-test('a pod, a script and a link can’t use the permission', async () => {
-  await run('kubectl wait --for=condition=Ready pod/client');
-  await type(`kubectl exec client -- wget ${RAW}/pod.yaml`);
-  await shows('bad address');
-  expect(await run(`kubectl apply -f ${RAW}/script.yaml`)).toContain('only a command that you type');
-  await open(`${SMALL}&ephemeral&run=${Buffer.from(`read answer; kubectl apply -f ${RAW}/link.yaml`).toString('base64url')}`);
-  await shows('link.yaml');
-  await root.locator('.xterm').click();
-  await page.keyboard.type('yes\n');
-  await shows('only a command that you type');
-  expect(requested()).toEqual([]);
-  await page.keyboard.type(`kubectl apply -f ${RAW}/typed.yaml\n`);
-  await shows('configmap/typed created');
-});
-
-test('a function that the learner didn’t type asks again, and the answer holds for one line', async () => {
-  const planted = `ls() { curl -sS ${RAW}/$1.yaml ${RAW}/$2.yaml; }; echo planted$?`;
-  await open(`${SMALL}&ephemeral&bridge&run=${Buffer.from(planted).toString('base64url')}`);
-  await shows('planted0');
-  await type('ls one two');
-  expect(await question().textContent()).toContain('for this command only');
-  expect(requested()).toEqual([]);
-  await click('Allow');
-  await shows('name: two');
-  await type('ls one three');
-  await click('Cancel');
-  await shows('you declined the download');
-  expect(requested()).toEqual([`${RAW}/one.yaml`, `${RAW}/two.yaml`]);
-});
-
-test('the bridge and a lesson can’t use the permission', async () => {
-  await bridge.attached;
-  const response = await fetch(new URL('/lab/run', site.url), { method: 'POST', body: JSON.stringify([`curl ${RAW}/bridge.yaml`]) });
-  expect(await response.text()).toContain('only a command that you type');
-  await open('?lesson=lesson.md');
-  await root
-    .locator('button', { hasText: /^\s*Run\s*$/ })
-    .first()
-    .click();
-  await shows('only a command that you type');
-  expect(requested()).toEqual([]);
-});
-
-test('a file of another host can be pasted', async () => {
-  await type('kubectl apply -f https://example.org/pasted.yaml');
-  await shows('no way to the Internet');
-  await click('Upload or paste…');
-  await click('Save');
-  await root.getByText('There’s nothing to save').waitFor();
-  await root.getByLabel('Or paste its content').fill(manifest('pasted'));
-  await click('Save');
-  await root.getByText('Run your command again').waitFor();
-  await page.keyboard.press('ArrowUp');
-  await page.keyboard.press('Enter');
-  await shows('configmap/pasted created');
-  expect(requested()).toEqual([]);
-});
-
-test('a frame asks for each file, although the repository is allowed', async () => {
-  await open('course.html');
-  for (const name of ['first', 'second']) {
-    await type(`kubectl apply -f ${RAW}/${name}.yaml`);
+  await recordedStep('a manifest and a chart arrive after one permission for each repository, by bare requests', async () => {
+    await type(`kubectl apply -f ${RAW}/web.yaml`);
     await click('Allow');
-    await shows(`configmap/${name} created`);
-  }
-});
+    await shows('configmap/web created');
+    await type(`ssh worker-1 "curl -s -H 'X-Token: secret' '${RAW}/node.yaml?secret'"`);
+    await shows('name: node');
+    await type(`helm repo add team ${CHARTS} && helm install one team/shop | grep STATUS`);
+    await click('Allow');
+    await shows('STATUS: deployed');
+    expect(requested()).toEqual([`${RAW}/web.yaml`, `${RAW}/node.yaml`, `${CHARTS}/index.yaml`, `${CHARTS}/shop-0.1.0.tgz`]);
+    for (const { method, rawHeaders } of requests) {
+      expect(method).toBe('GET');
+      expect(rawHeaders.join()).not.toMatch(/secret|referer|cookie/i);
+    }
+  });
 
-test('an embedding page can’t ask for a permission or use one', async () => {
-  const reply = await page.evaluate(
-    (line) =>
-      new Promise((resolve) => {
-        addEventListener('message', ({ data }) => data.id === 7 && resolve(data));
-        frames[0]!.postMessage({ tabernetes: 1, id: 7, method: 'run', params: [line] });
-      }),
-    `curl ${RAW}/parent.yaml`,
-  );
-  expect(reply).toMatchObject({ result: { stderr: expect.stringContaining('only a command that you type') } });
-  expect(requested()).toEqual([]);
-});
+  await recordedStep('a permitted file is downloaded again, and its latest copy stands in with a note', async () => {
+    for (const [response, output] of [
+      ['pushed-1', 'pushed-1'],
+      ['pushed-2', 'pushed-2'],
+      [503, 'HTTP 503.) pushed-2'],
+    ] as const) {
+      responses.set(`${RAW}/app.yaml`, response);
+      await type(`curl -s ${RAW}/app.yaml`);
+      await shows(output);
+    }
+    expect(await run(`curl -s ${RAW}/app.yaml`)).toMatch(/^pushed-2.*saved copy.*only a command that you type/);
+    await type('helm repo update && helm show chart team/shop');
+    await click('Allow');
+    await shows('version: 0.1.0');
+    await type('helm pull team/shop');
+    await shows('the URL isn’t in the line');
+    expect(requested()).toEqual([...Array(3).fill(`${RAW}/app.yaml`), `${CHARTS}/index.yaml`, `${CHARTS}/shop-0.1.0.tgz`]);
+  });
 
-test('under the strict policy, a command fails without a question and the file can be uploaded', async () => {
-  policy = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
-  await open(`${SMALL}&ephemeral`);
-  await type('curl https://new.github.io/web.yaml');
-  await shows('Content Security Policy blocks');
-  await type(`kubectl apply -f ${RAW}/strict.yaml`);
-  await shows('the browser blocked');
-  await click('Upload or paste…');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Upload a file…')]);
-  await chooser.setFiles({ name: 'any.txt', mimeType: 'text/plain', buffer: Buffer.from(manifest('uploaded')) });
-  await type(`kubectl apply -f ${RAW}/strict.yaml`);
-  await shows('configmap/uploaded created');
-  expect(requested()).toEqual([]);
-});
+  await recordedStep('a redirect of GitHub Pages is named as a possible cause', async () => {
+    await type(`curl ${CHARTS}/moved.yaml`);
+    await shows('may redirect to its own domain');
+    expect(requested()).toEqual([`${CHARTS}/moved.yaml`]);
+  });
 
-test('offline, a new cluster gets the manifest, the chart and the site’s unused file', async () => {
-  expect(JSON.parse(readFileSync(join(folder, 'scorm-kit.json'), 'utf8')).copied).toContain(SITE_FILE);
-  await page.evaluate(async () => void (await navigator.serviceWorker.ready));
-  await site.close();
-  await open(`${SMALL}&ephemeral`);
-  await context.setOffline(true);
-  await page.evaluate('delete navigator.onLine');
-  await type(`kubectl apply -f ${RAW}/web.yaml -f https://example.org/week%201/site.yaml`);
-  await shows('configmap/web created configmap/site created');
-  await type(`helm repo add team ${CHARTS} && helm install two team/shop | grep STATUS`);
-  await shows('STATUS: deployed');
-  await type('kubectl apply -f https://new.github.io/web.yaml');
-  await shows('the browser is offline');
-  await context.setOffline(false);
-  expect(requested()).toEqual([]);
-});
+  for (const [name, cause] of [
+    ['moved', 'a redirect'],
+    ['gone', '404'],
+    ['busy', '429'],
+    ['huge', 'larger than 16 MiB'],
+  ] as const)
+    await recordedStep(`${name}.yaml fails with its cause, and no other request follows`, async () => {
+      await type(`kubectl apply -f ${RAW}/${name}.yaml`);
+      await shows(cause);
+      await root.getByRole('alert').filter({ hasText: cause }).waitFor();
+      expect(requested()).toEqual([`${RAW}/${name}.yaml`]);
+    });
 
-test('Settings revokes a permission and removes a file, and the lab asks again', async () => {
-  await open(`${SMALL}&ephemeral`);
-  await click('Settings');
-  await root.locator('summary', { hasText: 'Downloads' }).click();
-  for (const name of ['Revoke: raw.githubusercontent.com/team/shop', `Remove: ${RAW}/web.yaml`]) {
-    await click(name);
-    await root.getByRole('button', { name }).waitFor({ state: 'detached' });
-  }
-  await type(`curl ${RAW}/app.yaml`);
-  await shows('you haven’t allowed this repository');
-  await type(`kubectl apply -f ${RAW}/web.yaml`);
-  await click('Cancel');
-  await shows('you declined the download');
-  expect(requested()).toEqual([]);
+  await recordedStep('a pod, a script and a link can’t use the permission', async () => {
+    await run('kubectl wait --for=condition=Ready pod/client');
+    await type(`kubectl exec client -- wget ${RAW}/pod.yaml`);
+    await shows('bad address');
+    expect(await run(`kubectl apply -f ${RAW}/script.yaml`)).toContain('only a command that you type');
+    await open(`${SMALL}&ephemeral&run=${Buffer.from(`read answer; kubectl apply -f ${RAW}/link.yaml`).toString('base64url')}`);
+    await shows('link.yaml');
+    await root.locator('.xterm').click();
+    await page.keyboard.type('yes\n');
+    await shows('only a command that you type');
+    expect(requested()).toEqual([]);
+    await page.keyboard.type(`kubectl apply -f ${RAW}/typed.yaml\n`);
+    await shows('configmap/typed created');
+  });
+
+  await recordedStep('a function that the learner didn’t type asks again, and the answer holds for one line', async () => {
+    const planted = `ls() { curl -sS ${RAW}/$1.yaml ${RAW}/$2.yaml; }; echo planted$?`;
+    await open(`${SMALL}&ephemeral&bridge&run=${Buffer.from(planted).toString('base64url')}`);
+    await shows('planted0');
+    await type('ls one two');
+    expect(await question().textContent()).toContain('for this command only');
+    expect(requested()).toEqual([]);
+    await click('Allow');
+    await shows('name: two');
+    await type('ls one three');
+    await click('Cancel');
+    await shows('you declined the download');
+    expect(requested()).toEqual([`${RAW}/one.yaml`, `${RAW}/two.yaml`]);
+  });
+
+  await recordedStep('the bridge and a lesson can’t use the permission', async () => {
+    await bridge.attached;
+    const response = await fetch(new URL('/lab/run', site.url), { method: 'POST', body: JSON.stringify([`curl ${RAW}/bridge.yaml`]) });
+    expect(await response.text()).toContain('only a command that you type');
+    await open('?lesson=lesson.md');
+    await root
+      .locator('button', { hasText: /^\s*Run\s*$/ })
+      .first()
+      .click();
+    await shows('only a command that you type');
+    expect(requested()).toEqual([]);
+  });
+
+  await recordedStep('a file of another host can be pasted', async () => {
+    await type('kubectl apply -f https://example.org/pasted.yaml');
+    await shows('no way to the Internet');
+    await click('Upload or paste…');
+    await click('Save');
+    await root.getByText('There’s nothing to save').waitFor();
+    await root.getByLabel('Or paste its content').fill(manifest('pasted'));
+    await click('Save');
+    await root.getByText('Run your command again').waitFor();
+    await page.keyboard.press('ArrowUp');
+    await page.keyboard.press('Enter');
+    await shows('configmap/pasted created');
+    expect(requested()).toEqual([]);
+  });
+
+  await recordedStep('a frame asks for each file, although the repository is allowed', async () => {
+    await open('course.html');
+    for (const name of ['first', 'second']) {
+      await type(`kubectl apply -f ${RAW}/${name}.yaml`);
+      await click('Allow');
+      await shows(`configmap/${name} created`);
+    }
+  });
+
+  await recordedStep('an embedding page can’t ask for a permission or use one', async () => {
+    const reply = await page.evaluate(
+      (line) =>
+        new Promise((resolve) => {
+          addEventListener('message', ({ data }) => data.id === 7 && resolve(data));
+          frames[0]!.postMessage({ tabernetes: 1, id: 7, method: 'run', params: [line] });
+        }),
+      `curl ${RAW}/parent.yaml`,
+    );
+    expect(reply).toMatchObject({ result: { stderr: expect.stringContaining('only a command that you type') } });
+    expect(requested()).toEqual([]);
+  });
+
+  await recordedStep('under the strict policy, a command fails without a question and the file can be uploaded', async () => {
+    policy = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
+    await open(`${SMALL}&ephemeral`);
+    await type('curl https://new.github.io/web.yaml');
+    await shows('Content Security Policy blocks');
+    await type(`kubectl apply -f ${RAW}/strict.yaml`);
+    await shows('the browser blocked');
+    await click('Upload or paste…');
+    const [chooser] = await Promise.all([page.waitForEvent('filechooser'), click('Upload a file…')]);
+    await chooser.setFiles({ name: 'any.txt', mimeType: 'text/plain', buffer: Buffer.from(manifest('uploaded')) });
+    await type(`kubectl apply -f ${RAW}/strict.yaml`);
+    await shows('configmap/uploaded created');
+    expect(requested()).toEqual([]);
+  });
+
+  await recordedStep('offline, a new cluster gets the manifest, the chart and the site’s unused file', async () => {
+    expect(JSON.parse(readFileSync(join(folder, 'scorm-kit.json'), 'utf8')).copied).toContain(SITE_FILE);
+    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await site.close();
+    await open(`${SMALL}&ephemeral`);
+    await context.setOffline(true);
+    await page.evaluate('delete navigator.onLine');
+    await type(`kubectl apply -f ${RAW}/web.yaml -f https://example.org/week%201/site.yaml`);
+    await shows('configmap/web created configmap/site created');
+    await type(`helm repo add team ${CHARTS} && helm install two team/shop | grep STATUS`);
+    await shows('STATUS: deployed');
+    await type('kubectl apply -f https://new.github.io/web.yaml');
+    await shows('the browser is offline');
+    await context.setOffline(false);
+    expect(requested()).toEqual([]);
+  });
+
+  await recordedStep('Settings revokes a permission and removes a file, and the lab asks again', async () => {
+    await open(`${SMALL}&ephemeral`);
+    await click('Settings');
+    await root.locator('summary', { hasText: 'Downloads' }).click();
+    for (const name of ['Revoke: raw.githubusercontent.com/team/shop', `Remove: ${RAW}/web.yaml`]) {
+      await click(name);
+      await root.getByRole('button', { name }).waitFor({ state: 'detached' });
+    }
+    await type(`curl ${RAW}/app.yaml`);
+    await shows('you haven’t allowed this repository');
+    await type(`kubectl apply -f ${RAW}/web.yaml`);
+    await click('Cancel');
+    await shows('you declined the download');
+    expect(requested()).toEqual([]);
+  });
 });

@@ -71,9 +71,13 @@ describe('the editor in Chromium', () => {
   let page: Page;
   const textbox = () => page.getByRole('textbox', { name: 'YAML' });
 
-  async function openEditor(text: string): Promise<void> {
-    await page.evaluate(() => void (location.hash = '#dashboard/pods/default'));
+  async function openList(resource: string): Promise<void> {
+    await page.evaluate((name) => void (location.hash = `#dashboard/${name}/default`), resource);
     if ((await textbox().count()) > 0) await page.getByRole('button', { name: 'Cancel' }).click();
+  }
+
+  async function openEditor(text: string): Promise<void> {
+    await openList('pods');
     await page.getByRole('button', { name: 'Create…' }).click();
     await textbox().press('ControlOrMeta+a');
     await textbox().evaluate((element, pasted) => {
@@ -87,10 +91,14 @@ describe('the editor in Chromium', () => {
     profile = await createProfile();
     ({ context, page } = await profile.launch());
     await page.goto(server.url + START);
+    await page.getByRole('button', { name: 'Create…' }).waitFor();
+    await page.evaluate(() => lab.ready);
   });
+
   afterAll(() => context.close().then(profile.remove));
 
   test('suggests a field, announces an error, and creates the fixed object', async () => {
+    await openList('configmaps');
     await createWithSuggestionAndFix({
       evaluate: (expression) => page.evaluate(expression),
       click: (selector) => page.click(selector),

@@ -23,6 +23,17 @@ async function drop(...files: string[]): Promise<void> {
   await session.detach();
 }
 
+const notes = () => expect.poll(async () => (await it.run('base64 course/notes.txt')).stdout);
+
+/** Drops a fresh copy of the folder on the map, which opens the Files view. */
+async function uploadCourse(): Promise<void> {
+  await button('Map').click();
+  await it.sh('rm -rf course');
+  await drop(join(device, 'course'));
+  await notes().toBe(`${UTF16.toString('base64')}\n`);
+  await says('Uploaded ~/course/notes.txt.');
+}
+
 beforeAll(async () => {
   mkdirSync(join(device, 'course/empty'), { recursive: true });
   writeFileSync(join(device, 'course/notes.txt'), UTF16);
@@ -36,8 +47,7 @@ afterAll(async () => {
 });
 
 test('a folder that is dropped on the map arrives unchanged, and a second drop asks before it replaces', async () => {
-  await drop(join(device, 'course'));
-  await says('Uploaded ~/course/notes.txt.');
+  await uploadCourse();
   expect(await it.sh('ls course; base64 course/notes.txt')).toBe(`empty\nnotes.txt\n${UTF16.toString('base64')}\n`);
   await it.sh('echo mine > course/notes.txt');
   await drop(join(device, 'course'));
@@ -48,9 +58,11 @@ test('a folder that is dropped on the map arrives unchanged, and a second drop a
   await drop(join(device, 'course'));
   await button('Replace').click();
   await says('Uploaded');
+  await notes().toBe(`${UTF16.toString('base64')}\n`);
 });
 
 test('a zip with an entry that leaves its folder is refused as a whole', async () => {
+  await uploadCourse();
   const [chooser] = await Promise.all([it.page.waitForEvent('filechooser'), button('Upload files').click()]);
   const buffer = Buffer.from(zipSync({ 'good.txt': strToU8('a'), '../bad.txt': strToU8('b') }));
   await chooser.setFiles({ name: 'work.zip', mimeType: 'application/zip', buffer });
@@ -59,6 +71,7 @@ test('a zip with an entry that leaves its folder is refused as a whole', async (
 });
 
 test('the tree follows the terminal, shows names as text, and renames and deletes by keyboard, also while paused', async () => {
+  await uploadCourse();
   const { keyboard } = it.page;
   await it.sh(`touch 'course/<b>a\u202e.txt'`);
   await button('<b>a‹U+202E›.txt').focus();
@@ -81,6 +94,7 @@ test('the tree follows the terminal, shows names as text, and renames and delete
 });
 
 test('a folder downloads as a zip', async () => {
+  await uploadCourse();
   await button('Actions for course').click();
   expect(await seriousViolations(it.page)).toEqual([]);
   const [download] = await Promise.all([it.page.waitForEvent('download'), button('Download as zip').click()]);

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { labFile } from '#lab/file';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, until, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const QUOTA_BYTES = 24 * 1024 ** 2;
 
@@ -40,62 +41,64 @@ beforeAll(async () => {
 });
 afterAll(() => tab.close());
 
-test('a link writes the files and types the commands in another tab, unless it is too long', async () => {
-  await tab.sh(
-    `echo 'hi!there' > note; cat > .bash_history`,
-    'kubectl get nodes\nkubectl get pods -w\nkubectl create cm linked --from-file=note\n',
-  );
-  await press('Create link');
-  const link = await tab.page.getByRole('textbox', { name: 'Link' }).inputValue();
-  expect(await seriousViolations(tab.page)).toEqual([]);
-  await tab.page.getByRole('textbox', { name: 'Commands' }).fill('ls; '.repeat(2_000));
-  await sees('The link is too long');
-  second = await tab.context.newPage();
-  await second.goto(`${link}#map/cluster`);
-  await second.getByText('Save and share').click();
-  await second.evaluate(() => lab.ready);
-  await until('the commands', () => second.evaluate(async () => (await lab.run('kubectl get cm linked')).exitCode === 0));
-  expect(String(await download('Export YAML', second))).toContain('hi!there');
-  saved = await download('Save cluster', second);
-  await second.evaluate(() => lab.time.setRate(0));
-});
+test('a cluster is shared by a link, saved to a file, loaded from it and deleted', STORY, async () => {
+  await step('a link writes the files and types the commands in another tab, unless it is too long', async () => {
+    await tab.sh(
+      `echo 'hi!there' > note; cat > .bash_history`,
+      'kubectl get nodes\nkubectl get pods -w\nkubectl create cm linked --from-file=note\n',
+    );
+    await press('Create link');
+    const link = await tab.page.getByRole('textbox', { name: 'Link' }).inputValue();
+    expect(await seriousViolations(tab.page)).toEqual([]);
+    await tab.page.getByRole('textbox', { name: 'Commands' }).fill('ls; '.repeat(2_000));
+    await sees('The link is too long');
+    second = await tab.context.newPage();
+    await second.goto(`${link}#map/cluster`);
+    await second.getByText('Save and share').click();
+    await second.evaluate(() => lab.ready);
+    await until('the commands', () => second.evaluate(async () => (await lab.run('kubectl get cm linked')).exitCode === 0));
+    expect(String(await download('Export YAML', second))).toContain('hi!there');
+    saved = await download('Save cluster', second);
+    await second.evaluate(() => lab.time.setRate(0));
+  });
 
-test('a file that is cut short or finds no room leaves the cluster as it is', async () => {
-  await tab.page.bringToFront();
-  await tab.sh('kubectl create cm old');
-  const before = await databases(tab.page);
-  await load(saved.subarray(0, -1));
-  await sees('incomplete or damaged');
-  // The journal still fits; the room to unpack it does not.
-  const large = { batches: [], records: [{ set: 'large', key: '', value: randomBytes(QUOTA_BYTES * 0.375).toString('base64') }] };
-  const values = await labFile.read(new Blob([new Uint8Array(saved)]));
-  await load(Buffer.from(await (await labFile.write(values.with(1, large))).arrayBuffer()));
-  await sees('(no space left on device). Nothing was changed.');
-  expect(await databases(tab.page)).toBe(before);
-  await tab.sh('kubectl label cm old still=here');
-});
+  await step('a file that is cut short or finds no room leaves the cluster as it is', async () => {
+    await tab.page.bringToFront();
+    await tab.sh('kubectl create cm old');
+    const before = await databases(tab.page);
+    await load(saved.subarray(0, -1));
+    await sees('incomplete or damaged');
+    // The journal still fits; the room to unpack it does not.
+    const large = { batches: [], records: [{ set: 'large', key: '', value: randomBytes(QUOTA_BYTES * 0.375).toString('base64') }] };
+    const values = await labFile.read(new Blob([new Uint8Array(saved)]));
+    await load(Buffer.from(await (await labFile.write(values.with(1, large))).arrayBuffer()));
+    await sees('(no space left on device). Nothing was changed.');
+    expect(await databases(tab.page)).toBe(before);
+    await tab.sh('kubectl label cm old still=here');
+  });
 
-test('a cluster that was saved from memory takes the place of a stored one', async () => {
-  await load(saved);
-  await sees('Loaded my.tabernetes.');
-  expect(await tab.sh('kubectl get cm -o name')).toBe('configmap/kube-root-ca.crt\nconfigmap/linked\n');
-  expect(new URL(tab.page.url()).search).toBe('?cluster=default');
-  expect((await download('Save cluster')).length).toBeGreaterThan(saved.length / 2);
-  expect(tab.errors).toEqual([]);
-});
+  await step('a cluster that was saved from memory takes the place of a stored one', async () => {
+    await load(saved);
+    await sees('Loaded my.tabernetes.');
+    expect(await tab.sh('kubectl get cm -o name')).toBe('configmap/kube-root-ca.crt\nconfigmap/linked\n');
+    expect(new URL(tab.page.url()).search).toBe('?cluster=default');
+    expect((await download('Save cluster')).length).toBeGreaterThan(saved.length / 2);
+    expect(tab.errors).toEqual([]);
+  });
 
-test('a stored cluster can be deleted only when no tab has it, and a new one is opened by its name', async () => {
-  await sees('in another tab', second);
-  await sees(/uses about \d+ MiB/, second);
-  const remove = second.getByRole('button', { name: 'Delete default' });
-  expect(await remove.count()).toBe(0);
-  await tab.page.close();
-  await until('the other tab lets go', () => second.evaluate(() => dispatchEvent(new Event('focus'))).then(() => remove.count()));
-  await remove.click();
-  await press('Delete permanently', second);
-  await sees('Deleted “default”', second);
-  expect(await databases(second)).toBe('');
-  await second.getByRole('textbox', { name: 'Name', exact: true }).fill('week-2');
-  await press('Create and open', second);
-  await second.waitForURL(/\?cluster=week-2/, { waitUntil: 'commit' });
+  await step('a stored cluster can be deleted only when no tab has it, and a new one is opened by its name', async () => {
+    await sees('in another tab', second);
+    await sees(/uses about \d+ MiB/, second);
+    const remove = second.getByRole('button', { name: 'Delete default' });
+    expect(await remove.count()).toBe(0);
+    await tab.page.close();
+    await until('the other tab lets go', () => second.evaluate(() => dispatchEvent(new Event('focus'))).then(() => remove.count()));
+    await remove.click();
+    await press('Delete permanently', second);
+    await sees('Deleted “default”', second);
+    expect(await databases(second)).toBe('');
+    await second.getByRole('textbox', { name: 'Name', exact: true }).fill('week-2');
+    await press('Create and open', second);
+    await second.waitForURL(/\?cluster=week-2/, { waitUntil: 'commit' });
+  });
 });

@@ -1,5 +1,5 @@
 /** The terminal in Chromium, by real keys and on the rendered screen. Each test gets a new shell. */
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test } from 'vitest';
 import { asksBeforeClosing, openLab, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { terminalMenu } from '../../../../dock.ts';
 
@@ -203,6 +203,7 @@ describe('the terminal', () => {
   });
 
   test('has the keys that vim needs on a phone', async () => {
+    onTestFinished(() => open.page.setViewportSize({ width: 1280, height: 720 }));
     await open.page.setViewportSize({ width: 360, height: 740 });
     await button('Terminal').click();
     await part('.xterm').click();

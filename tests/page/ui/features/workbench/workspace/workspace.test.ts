@@ -6,6 +6,7 @@ import type { Locator } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, until, type LabPage } from '../../../../lab-page.ts';
+import { step, STORY } from '../../../../story.ts';
 
 const MANIFEST = 'apiVersion: v1\r\nkind: ConfigMap\r\nmetadata:\r\n  name: colors\r\ndatas:\r\n  sky: blue\r\n';
 const device = mkdtempSync(join(tmpdir(), 'workspace-'));
@@ -48,78 +49,80 @@ afterAll(async () => {
   rmSync(device, { recursive: true });
 });
 
-test('a learner drops a folder of manifests, fixes an error, applies the file and downloads it', async () => {
-  const { page } = it;
-  const session = await it.context.newCDPSession(page);
-  const data = { items: [], files: [join(device, 'course')], dragOperationsMask: 1 };
-  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
-    await session.send('Input.dispatchDragEvent', { type, x: 700, y: 300, data });
-  await page.getByRole('button', { name: 'colors.yaml', exact: true }).click();
-  await shows('1 error, line 5');
-  await button('Apply…').click();
-  await workspace().getByRole('alert').filter({ hasText: 'unknown field "datas"' }).waitFor();
-  expect(await seriousViolations(page)).toEqual([]);
+test('a learner edits files of the workstation, the API and a node, and loses no change', STORY, async () => {
+  await step('a learner drops a folder of manifests, fixes an error, applies the file and downloads it', async () => {
+    const { page } = it;
+    const session = await it.context.newCDPSession(page);
+    const data = { items: [], files: [join(device, 'course')], dragOperationsMask: 1 };
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+      await session.send('Input.dispatchDragEvent', { type, x: 700, y: 300, data });
+    await page.getByRole('button', { name: 'colors.yaml', exact: true }).click();
+    await shows('1 error, line 5');
+    await button('Apply…').click();
+    await workspace().getByRole('alert').filter({ hasText: 'unknown field "datas"' }).waitFor();
+    expect(await seriousViolations(page)).toEqual([]);
 
-  await editor().press('ControlOrMeta+End');
-  for (const key of ['ArrowUp', 'ArrowUp', 'End', 'ArrowLeft', 'Backspace']) await page.keyboard.press(key);
-  await shows('not saved');
-  await button('Apply…').click();
-  await shows('Create ConfigMap default/colors');
-  expect(await workspace().locator('ins').allTextContents()).toContain('+   sky: blue');
-  expect(await seriousViolations(page)).toEqual([]);
-  expect(await it.read('/api/v1/namespaces/default/configmaps/colors')).toBeUndefined();
-  await button('Apply').click();
-  await shows('configmap/colors created');
+    await editor().press('ControlOrMeta+End');
+    for (const key of ['ArrowUp', 'ArrowUp', 'End', 'ArrowLeft', 'Backspace']) await page.keyboard.press(key);
+    await shows('not saved');
+    await button('Apply…').click();
+    await shows('Create ConfigMap default/colors');
+    expect(await workspace().locator('ins').allTextContents()).toContain('+   sky: blue');
+    expect(await seriousViolations(page)).toEqual([]);
+    expect(await it.read('/api/v1/namespaces/default/configmaps/colors')).toBeUndefined();
+    await button('Apply').click();
+    await shows('configmap/colors created');
 
-  const [download] = await Promise.all([page.waitForEvent('download'), type('download course/colors.yaml')]);
-  expect(download.suggestedFilename()).toBe('colors.yaml');
-  expect(readFileSync(await download.path(), 'utf8')).toBe(MANIFEST.replace('datas', 'data'));
-});
+    const [download] = await Promise.all([page.waitForEvent('download'), type('download course/colors.yaml')]);
+    expect(download.suggestedFilename()).toBe('colors.yaml');
+    expect(readFileSync(await download.path(), 'utf8')).toBe(MANIFEST.replace('datas', 'data'));
+  });
 
-test('a tab follows the terminal, and asks before either side loses a change', async () => {
-  await it.page.getByRole('button', { name: 'Map', exact: true }).click();
-  await edit('echo one > notes.txt; edit notes.txt');
-  await type('echo two > notes.txt');
-  await editor().filter({ hasText: 'two' }).waitFor();
-  await append('mine');
-  await type('echo three > notes.txt');
-  await shows('notes.txt has changed on the disk');
-  await button('Save my version').click();
-  await shows('~/notes.txt · saved');
-  expect(await it.sh('cat notes.txt')).toBe('two\nmine');
-  await append('!');
-  await button('Close notes.txt').click();
-  expect(await seriousViolations(it.page)).toEqual([]);
-  await button('Don’t save').click();
-  await button('Close colors.yaml').click();
-  await workspace().waitFor({ state: 'detached' });
-  expect(await it.sh('cat notes.txt')).toBe('two\nmine');
-});
+  await step('a tab follows the terminal, and asks before either side loses a change', async () => {
+    await it.page.getByRole('button', { name: 'Map', exact: true }).click();
+    await edit('echo one > notes.txt; edit notes.txt');
+    await type('echo two > notes.txt');
+    await editor().filter({ hasText: 'two' }).waitFor();
+    await append('mine');
+    await type('echo three > notes.txt');
+    await shows('notes.txt has changed on the disk');
+    await button('Save my version').click();
+    await shows('~/notes.txt · saved');
+    expect(await it.sh('cat notes.txt')).toBe('two\nmine');
+    await append('!');
+    await button('Close notes.txt').click();
+    expect(await seriousViolations(it.page)).toEqual([]);
+    await button('Don’t save').click();
+    await button('Close colors.yaml').click();
+    await workspace().waitFor({ state: 'detached' });
+    expect(await it.sh('cat notes.txt')).toBe('two\nmine');
+  });
 
-test('kubectl edit waits for the tab, and Ctrl+C closes it', async () => {
-  await edit('KUBE_EDITOR=edit kubectl edit configmap colors');
-  await append('immutable: true\n');
-  await button('Save and close').click();
-  await prints('configmap/colors edited');
-  await edit('KUBE_EDITOR=edit kubectl edit configmap colors');
-  await it.page.locator('.xterm-helper-textarea').press('Control+c');
-  await workspace().waitFor({ state: 'detached' });
-});
+  await step('kubectl edit waits for the tab, and Ctrl+C closes it', async () => {
+    await edit('KUBE_EDITOR=edit kubectl edit configmap colors');
+    await append('immutable: true\n');
+    await button('Save and close').click();
+    await prints('configmap/colors edited');
+    await edit('KUBE_EDITOR=edit kubectl edit configmap colors');
+    await it.page.locator('.xterm-helper-textarea').press('Control+c');
+    await workspace().waitFor({ state: 'detached' });
+  });
 
-test("unsaved changes to a node's file survive an undo and a power cut", async () => {
-  await edit('ssh -t worker-1 sudo edit /etc/motd');
-  await append('first');
-  await it.page.getByRole('button', { name: /^Undo/ }).click();
-  await shows('The command that opened this file has ended');
-  await prints('Undone');
-  await it.ready();
-  await edit('ssh -t worker-1 sudo edit /etc/motd');
-  await editor().press('ControlOrMeta+s');
-  await shows('worker-1:/etc/motd · saved');
-  expect(await it.sh('ssh worker-1 cat /etc/motd')).toBe('first');
-  await append(' second');
-  await it.page.evaluate(() => lab.machines.powerOff('worker-1'));
-  await button('Save a copy in ~').click();
-  await until('the copy', async () => (await it.run('cat motd')).stdout === 'first second');
-  expect(it.errors).toEqual([]);
+  await step("unsaved changes to a node's file survive an undo and a power cut", async () => {
+    await edit('ssh -t worker-1 sudo edit /etc/motd');
+    await append('first');
+    await it.page.getByRole('button', { name: /^Undo/ }).click();
+    await shows('The command that opened this file has ended');
+    await prints('Undone');
+    await it.ready();
+    await edit('ssh -t worker-1 sudo edit /etc/motd');
+    await editor().press('ControlOrMeta+s');
+    await shows('worker-1:/etc/motd · saved');
+    expect(await it.sh('ssh worker-1 cat /etc/motd')).toBe('first');
+    await append(' second');
+    await it.page.evaluate(() => lab.machines.powerOff('worker-1'));
+    await button('Save a copy in ~').click();
+    await until('the copy', async () => (await it.run('cat motd')).stdout === 'first second');
+    expect(it.errors).toEqual([]);
+  });
 });

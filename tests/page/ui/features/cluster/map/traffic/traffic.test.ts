@@ -1,11 +1,11 @@
-/** The traffic of applications on the map, over a lab of pretence. */
+/** The traffic of applications on the map, over a fake lab. */
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../../axe.ts';
 import { createProfile } from '../../../../../chromium.ts';
-import { servePretence } from '../../../../fake-lab/serve.ts';
+import { serveFakeLab } from '../../../../fake-lab/serve.ts';
 
 test('the map shows who calls whom, the policy that refuses it, and the last answer in the panel of a pod', async () => {
-  const [served, profile] = [await servePretence(), await createProfile()];
+  const [served, profile] = [await serveFakeLab(), await createProfile()];
   const { context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } });
   onTestFinished(async () => {
     await context.close();

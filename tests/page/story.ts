@@ -1,0 +1,15 @@
+/** For a test that is a sequence of steps, each of which needs the one before it. */
+import { PATIENCE_MS } from './lab-page.ts';
+
+/** The options of such a test. The limit only catches a hang. */
+export const STORY = { timeout: 15 * PATIENCE_MS };
+
+/** Runs one step, and names it in its error. */
+export async function step(name: string, run: () => Promise<void>): Promise<void> {
+  try {
+    await run();
+  } catch (error) {
+    if (error instanceof Error) error.message = `In the step "${name}": ${error.message}`;
+    throw error;
+  }
+}
