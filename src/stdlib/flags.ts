@@ -73,6 +73,19 @@ export function declareFlags(namesByType: FlagNames): FlagSpec[] {
   );
 }
 
+/** A flag's name as it's typed: `-f` or `--force`. */
+export const withDashes = (name: string): string => `${name.length > 1 ? '--' : '-'}${name}`;
+
+/**
+ * The end of a help text, which names what the real program has and the lab refuses or ignores. Pass the lists that produce the errors and
+ * warnings, so that the help can't differ from them.
+ */
+export function limitsHelp(refused: readonly string[], ignored: readonly string[] = []): string {
+  const section = (heading: string, names: readonly string[]): string =>
+    names.length > 0 ? `\n${heading} in the lab:\n${names.join(', ').replace(/(.{1,76}(?:,|$)) ?/g, '  $1\n')}` : '';
+  return section('Not supported', refused) + section('No effect', ignored);
+}
+
 /** The state of reading one command line. */
 interface Reading {
   readonly args: readonly string[];

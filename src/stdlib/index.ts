@@ -18,7 +18,17 @@ export { formatDuration, parseDuration, parseTimeSpan, tryParseDuration } from '
 export { editDistance } from './edit-distance.ts';
 export { errorMessage, ignoreFailure, isError } from './errors.ts';
 export type { FlagType } from './flag-values.ts';
-export { declareFlags, FlagError, parseFlags, type FlagNames, type FlagOptions, type Flags, type FlagSpec } from './flags.ts';
+export {
+  declareFlags,
+  FlagError,
+  limitsHelp,
+  parseFlags,
+  withDashes,
+  type FlagNames,
+  type FlagOptions,
+  type Flags,
+  type FlagSpec,
+} from './flags.ts';
 export { fnv1a } from './fnv.ts';
 export { compileGlob, type Glob } from './glob.ts';
 export {

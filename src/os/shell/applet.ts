@@ -1,6 +1,7 @@
 /** Shared code for the generic programs: getopt-style options, opening operands, and error messages in the style of coreutils. */
 import { BrokenPipeError, chargeExhaustion, exhaustionText, FileError, type ByteReader, type Process, type Program } from '#host';
 import { mistakeWarning } from '#releases';
+import { withDashes } from '#stdlib';
 import { busyboxUsage } from './busybox.ts';
 import { openForReading } from './io.ts';
 import { failureText } from './messages.ts';
@@ -80,8 +81,7 @@ export function applet(spec: OptionSpec, run: Run, usageExitCode = 1): Program {
   const start: Run = async (process, options) => {
     const stdin = pacedReader(process.stdin, createPace(process));
     for (const name of spec.ignored ?? '')
-      if (options.has(name))
-        await process.stderr.write(`${process.name}: warning: the lab ignores the option ${name.length > 1 ? '--' : '-'}${name}\n`);
+      if (options.has(name)) await process.stderr.write(`${process.name}: warning: the lab ignores the option ${withDashes(name)}\n`);
     // Read standard input ahead if an option's value names it, as in `-f /dev/stdin`. Unlike operands, such files are read synchronously.
     const values = options.sequence.flatMap(({ name, value }) => (name === undefined ? [] : [value]));
     return run(await bufferStdin({ ...process, stdin }, values), options);

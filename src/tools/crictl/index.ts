@@ -5,7 +5,7 @@
 import type { Process, Program } from '#host';
 import { releaseOf } from '#releases';
 import { withStdinFile } from '#shell';
-import { declareFlags, FlagError, parseFlags, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
+import { declareFlags, FlagError, limitsHelp, parseFlags, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 import { log, type CrictlCommand } from './command.ts';
 import { containerCommands } from './containers.ts';
 import { connectionSettings } from './endpoints.ts';
@@ -37,13 +37,15 @@ const UNSUPPORTED_COMMANDS: readonly string[] =
     ' ',
   );
 
+const namesOf = (flags: FlagNames = {}): string[] => declareFlags(flags).map(({ name }) => `--${name}`);
+
 const help = (version: string): string =>
   `NAME:\n   crictl - inspect this node's container runtime\n\nUSAGE:\n   crictl [global options] command [command options] [arguments...]\n\nVERSION:\n   ${version}\n\nCOMMANDS:\n${Object.keys(
     commands,
   )
     .sort()
     .map((name) => `   ${name}\n`)
-    .join('')}`;
+    .join('')}${limitsHelp([...UNSUPPORTED_COMMANDS, ...namesOf(UNSUPPORTED_GLOBAL_FLAGS)])}`;
 
 function commandHelp(name: string, specs: readonly FlagSpec[]): string {
   const lines = specs.map((spec) => `   --${spec.name}${spec.type === 'bool' ? '' : ' value'}${spec.short ? `, -${spec.short}` : ''}\n`);
@@ -72,7 +74,8 @@ async function run(process: Process): Promise<void> {
   // Reject an unknown flag even after an argument, so that a typo stops the whole command. The real crictl would treat it as another ID.
   const options = { dialect: 'go', groupsShorthands: true, isInterspersed: !command.endsFlagsAtArgument } as const;
   const flags = parseFlags(argv, [...specs, ...unsupported], options);
-  if (flags.on('help') || flags.args[0] === 'help') return process.stdout.write(commandHelp(name, specs));
+  if (flags.on('help') || flags.args[0] === 'help')
+    return process.stdout.write(commandHelp(name, specs) + limitsHelp(namesOf(command.unsupported)));
   refuseUnsupported(flags, unsupported);
   const { timeoutMs, isDebug } = connectionSettings(process, global);
   const runtime = createRuntime(process, timeoutMs, isDebug ? (message) => log(process, 'debug', message) : undefined);

@@ -118,7 +118,9 @@ function warningsOf(release: Release, command: Command, flags: Flags): string[] 
   return [
     ...(isRemovedIn(release, command) ? [removalWarning(`etcdctl ${command.name}`, command.until!)] : []),
     ...removedFlags.map(({ name, until }) => removalWarning(`etcdctl ${command.name} --${name}`, until!)),
-    ...['max-recv-bytes', 'max-request-bytes'].filter((name) => flags.given(name)).map((name) => `--${name} has no effect in this lab`),
+    ...GLOBAL_FLAGS.filter(({ name, isIneffective }) => isIneffective && flags.given(name)).map(
+      ({ name }) => `--${name} has no effect in this lab`,
+    ),
   ];
 }
 

@@ -5,22 +5,31 @@ import { parseFlags, type Flags, type FlagSpec as BasicFlagSpec } from '#stdlib'
 export interface FlagSpec extends BasicFlagSpec, Availability {
   readonly initial: string;
   readonly usage: string;
+  /** Whether the flag only prints a warning. The help says so too. */
+  readonly isIneffective?: boolean;
 }
 
 export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
   { name: 'cacert', type: 'string', initial: '', usage: "CA file that the server's certificate must be signed by" },
   { name: 'cert', type: 'string', initial: '', usage: 'client certificate file to log in with' },
   { name: 'command-timeout', initial: '5s', type: 'duration', usage: 'how long to wait for a response once connected' },
-  { name: 'debug', initial: 'false', type: 'bool', usage: 'log what the client is doing (no effect in the lab)' },
+  { name: 'debug', initial: 'false', type: 'bool', usage: 'log what the client is doing', isIneffective: true },
   { name: 'dial-timeout', initial: '2s', type: 'duration', usage: 'how long to try to connect' },
   {
     name: 'discovery-srv',
     short: 'd',
     type: 'string',
     initial: '',
-    usage: "look up the endpoints in this domain's DNS SRV records (no effect in the lab)",
+    usage: "look up the endpoints in this domain's DNS SRV records",
+    isIneffective: true,
   },
-  { name: 'discovery-srv-name', type: 'string', initial: '', usage: 'suffix of the SRV service name, for a domain with several clusters' },
+  {
+    name: 'discovery-srv-name',
+    type: 'string',
+    initial: '',
+    usage: 'suffix of the SRV service name, for a domain with several clusters',
+    isIneffective: true,
+  },
   { name: 'endpoints', initial: '127.0.0.1:2379', type: 'list', usage: 'client URLs of the members to contact, separated by commas' },
   { name: 'hex', initial: 'false', type: 'bool', usage: 'show keys and values in hexadecimal' },
   { name: 'insecure-discovery', initial: 'true', type: 'bool', usage: 'also use discovered endpoints that have no TLS' },
@@ -39,8 +48,22 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
   },
   { name: 'keepalive-timeout', initial: '6s', type: 'duration', usage: 'how long to wait for the reply to that ping' },
   { name: 'key', type: 'string', initial: '', usage: 'private key file that belongs to --cert' },
-  { name: 'max-recv-bytes', type: 'int', initial: '0', usage: 'largest response to accept, in bytes', since: 'etcdctlMessageLimits' },
-  { name: 'max-request-bytes', type: 'int', initial: '0', usage: 'largest request to send, in bytes', since: 'etcdctlMessageLimits' },
+  {
+    name: 'max-recv-bytes',
+    type: 'int',
+    initial: '0',
+    usage: 'largest response to accept, in bytes',
+    isIneffective: true,
+    since: 'etcdctlMessageLimits',
+  },
+  {
+    name: 'max-request-bytes',
+    type: 'int',
+    initial: '0',
+    usage: 'largest request to send, in bytes',
+    isIneffective: true,
+    since: 'etcdctlMessageLimits',
+  },
   {
     name: 'password',
     type: 'string',

@@ -10,9 +10,12 @@ const listed = <Entry extends Availability>(release: Release, entries: readonly 
 const indented = (release: Release, text: string): string => (release.has('etcdctlSpacedHelp') ? text.replace(/^\t/gm, '  ') : text);
 
 function flagLines(release: Release, specs: readonly FlagSpec[]): string {
-  const shown = listed(release, specs).map(({ name, short, initial, type, usage }) => {
+  const shown = listed(release, specs).map(({ name, short, initial, type, usage, isIneffective }) => {
     const value = type === 'string' ? JSON.stringify(initial) : type === 'list' ? `[${initial}]` : initial;
-    return [`  ${short ? `-${short}, ` : '    '}--${name}${type === 'bool' ? `[=${initial}]` : `=${value}`}`, usage] as const;
+    return [
+      `  ${short ? `-${short}, ` : '    '}--${name}${type === 'bool' ? `[=${initial}]` : `=${value}`}`,
+      isIneffective ? `${usage} (no effect in the lab)` : usage,
+    ] as const;
   });
   return shown.map(([flag, usage]) => `${flag}\t${usage}\n`).join('');
 }

@@ -159,6 +159,7 @@ export const clusterCommands: readonly Command[] = [
       bool: 'ha keep-context force',
       string: 'namespace driver,d vm-driver cpus memory,m disk-size container-runtime,c cni network-plugin kubernetes-version',
     },
+    ineffective: Object.keys(INEFFECTIVE),
     run: start,
   },
   { name: 'status', short: 'Print the state of each node', flags: { string: 'node,n output,o' }, run: status },

@@ -42,6 +42,8 @@ export interface Command {
   /** The arguments, as the usage line shows them. */
   readonly usage?: string;
   readonly flags?: FlagNames;
+  /** The names of the flags that only print a warning. */
+  readonly ineffective?: readonly string[];
   /** The fewest and the most arguments. The default is none. */
   readonly argCount?: readonly [min: number, max: number];
   run(invocation: Invocation): Promise<number | void>;

@@ -1,6 +1,6 @@
 /** minikube's main function finds the command, parses its flags, and prints help and errors. */
 import { BrokenPipeError, type Process, type Program } from '#host';
-import { declareFlags, errorMessage, FlagError, formatTable, parseFlags } from '#stdlib';
+import { declareFlags, errorMessage, FlagError, formatTable, limitsHelp, parseFlags, withDashes } from '#stdlib';
 import { addonCommands } from './addons.ts';
 import { clusterCommands } from './cluster.ts';
 import { MinikubeError, USAGE_EXIT_CODE, type Command, type Surroundings } from './command.ts';
@@ -48,11 +48,11 @@ function listOf(commands: readonly Command[]): string {
   return `${ABOUT}\n\nCommands:\n${table}\n\nUse "minikube COMMAND --help" for a command's flags.\n`;
 }
 
-function helpOf({ name, short, usage, flags = {} }: Command): string {
+function helpOf({ name, short, usage, flags = {}, ineffective = [] }: Command): string {
   const lines = [...declareFlags(flags), ...GLOBAL_FLAGS].map(
     (flag) => `  ${flag.short ? `-${flag.short},` : '   '} --${flag.name}${flag.type === 'bool' ? '' : ` ${flag.type}`}\n`,
   );
-  return `${short}.\n\nFlags:\n${lines.join('')}\nUsage:\n  minikube ${name} [flags]${usage ? ` ${usage}` : ''}\n`;
+  return `${short}.\n\nFlags:\n${lines.join('')}${limitsHelp([], ineffective.map(withDashes))}\nUsage:\n  minikube ${name} [flags]${usage ? ` ${usage}` : ''}\n`;
 }
 
 /** Splits off the global flags that come before the command, so that `minikube -p dev node list` works. */
@@ -71,7 +71,7 @@ async function run(process: Process, surroundings: Surroundings): Promise<number
     if (ELSEWHERE.has(first)) throw new MinikubeError(`The lab's minikube has no command "${first}". ${ELSEWHERE.get(first)}`);
     if (group.length === 0 || /^[^-]/.test(words[1] ?? ''))
       throw new FlagError(`unknown command "${words[group.length === 0 ? 0 : 1]}" for "minikube${group.length === 0 ? '' : ` ${first}`}"`);
-    return process.stdout.write(listOf(group)).then(() => 0);
+    return process.stdout.write(listOf(group) + limitsHelp(first === '' ? [...ELSEWHERE.keys()] : [])).then(() => 0);
   }
   const rest = [...globals, ...words.slice(command.name.split(' ').length)];
   const flags = parseFlags(rest, [...GLOBAL_FLAGS, ...declareFlags(command.flags ?? {})]);

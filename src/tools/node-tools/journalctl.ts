@@ -1,7 +1,7 @@
 /** journalctl reads the machine's journal, which is in memory, bounded, and holds only this boot. Options that need more are refused. */
 import type { Process, Program } from '#host';
 import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
-import { parseTimeSpan } from '#stdlib';
+import { limitsHelp, parseTimeSpan, withDashes } from '#stdlib';
 import type { JournalEntry, NodeServices } from '#systemd';
 import { chooseEntries } from './journal-filters.ts';
 import { FORMATS, journalLine } from './journal-formats.ts';
@@ -15,6 +15,7 @@ const UNSUPPORTED: readonly string[] = `after-cursor cursor cursor-file director
   force header image interval list-boots list-catalog machine namespace no-full output-fields relinquish-var root rotate setup-keys
   show-cursor smart-relinquish-var sync update-catalog user user-unit verify verify-key`.split(/\s+/);
 const UNSUPPORTED_LETTERS = 'cDFiMN';
+const REFUSED: readonly string[] = [...UNSUPPORTED, ...UNSUPPORTED_LETTERS];
 const UNSUPPORTED_FORMATS: readonly string[] = ['export', 'json-seq', 'json-sse', 'short-delta', 'short-monotonic', 'verbose'];
 
 const VACUUM: Readonly<Record<string, (value: string) => boolean>> = {
@@ -60,7 +61,7 @@ Show what this machine's services have logged since it booted.
      --no-hostname        Leave out the host name
      --disk-usage         Show the size of the journal
   -o --output=FORMAT      ${FORMATS.join(', ')}
-`;
+${limitsHelp([...REFUSED.map(withDashes), ...UNSUPPORTED_FORMATS.map((format) => `-o ${format}`)])}`;
 
 /** Attaches the next word to -n or -b if it looks like their optional value. */
 function withAttachedValues(argv: readonly string[]): string[] {
@@ -74,8 +75,8 @@ function withAttachedValues(argv: readonly string[]): string[] {
 }
 
 function checkOptions(options: GivenOptions): void {
-  const unsupported = [...UNSUPPORTED, ...UNSUPPORTED_LETTERS].find((name) => options.has(name));
-  if (unsupported) throw new UsageError(`the lab doesn't support ${unsupported.length > 1 ? '--' : '-'}${unsupported}`);
+  const unsupported = REFUSED.find((name) => options.has(name));
+  if (unsupported) throw new UsageError(`the lab doesn't support ${withDashes(unsupported)}`);
   const format = options.value('o') ?? 'short';
   if (UNSUPPORTED_FORMATS.includes(format)) throw new UsageError(`the lab doesn't support the output format '${format}'`);
   if (!FORMATS.includes(format)) throw new UsageError(`Unknown output format '${format}'.`);

@@ -8,7 +8,7 @@ import { allBuiltins } from '../builtins/index.ts';
 import type { Programs } from '../program.ts';
 import { genericPrograms, PROGRAM_GROUPS } from '../programs/index.ts';
 import { allSummaries, type Summary } from './summaries.ts';
-import { optionLines, synopsisOf } from './usage.ts';
+import { limitsOf, optionLines, synopsisOf } from './usage.ts';
 
 const HAS_SUBCOMMANDS: readonly string[] = 'kubectl k kubeadm helm etcdctl etcdutl crictl minikube benchmark'.split(' ');
 const HAS_HELP: readonly string[] = [
@@ -63,7 +63,7 @@ async function usageParts(process: Process, name: string, summary: Summary, prog
   return {
     SYNOPSIS: synopsisOf(name, summary, options.length > 0),
     DESCRIPTION: programs.has(name) ? '' : 'This command is built into the shell. See bash(1).',
-    OPTIONS: options.join('\n'),
+    OPTIONS: options.map((line) => `${line}\n`).join('') + limitsOf(spec),
     KEYS: name === 'vi' || name === 'vim' ? VIM_KEYS : '',
     'SHELL BUILTIN COMMANDS': name === 'bash' ? [...allBuiltins().keys()].sort().join(', ') : '',
   };

@@ -1,4 +1,5 @@
 /** Describes how a command is used, for its manual page and its `--help`. */
+import { limitsHelp, withDashes } from '#stdlib';
 import { usageLine } from '../busybox.ts';
 import type { OptionSpec } from '../options.ts';
 import { allSummaries, type Summary } from './summaries.ts';
@@ -15,12 +16,13 @@ export function optionLines(spec: OptionSpec): string[] {
     const forms = [...new Set([name, ...Object.keys(long).filter((other) => long[other] === name)])];
     const takesValue = [...values, ...longValues].includes(name);
     const mayTakeValue = [...optionalValues, ...longOptionalValues].includes(name);
-    return (
-      forms.map((form) => (form.length === 1 ? `-${form}` : `--${form}`)).join(', ') +
-      (takesValue ? ' VALUE' : mayTakeValue ? `[${forms.at(-1)!.length > 1 ? '=' : ''}VALUE]` : '')
-    );
+    return forms.map(withDashes).join(', ') + (takesValue ? ' VALUE' : mayTakeValue ? `[${forms.at(-1)!.length > 1 ? '=' : ''}VALUE]` : '');
   });
 }
+
+/** The options that a program refuses or ignores, for the end of its list of options. */
+export const limitsOf = ({ unsupported = '', ignored = '' }: OptionSpec): string =>
+  limitsHelp([...unsupported].map(withDashes), [...ignored].map(withDashes));
 
 export function synopsisOf(name: string, summary: Summary | undefined, hasOptions: boolean): string {
   const usage = summary?.operands === undefined ? usageLine(name).slice(name.length) : ` ${summary.operands}`;
@@ -33,5 +35,5 @@ export function helpText(name: string, spec: OptionSpec): string {
     .map((line) => `  ${line}\n`)
     .join('');
   const about = summary ? `${summary.about[0]!.toUpperCase()}${summary.about.slice(1)}.\n` : '';
-  return `Usage: ${synopsisOf(name, summary, options !== '')}\n${about}${options && `\nOptions:\n${options}`}`;
+  return `Usage: ${synopsisOf(name, summary, options !== '')}\n${about}${options && `\nOptions:\n${options}`}${limitsOf(spec)}`;
 }

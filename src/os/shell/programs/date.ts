@@ -49,6 +49,7 @@ export const date = applet(
   {
     flags: 'uR',
     values: 'dr',
+    unsupported: 's',
     optionalValues: 'I',
     long: { utc: 'u', universal: 'u', date: 'd', reference: 'r', 'iso-8601': 'I', 'rfc-email': 'R' },
     longValues: ['rfc-3339'],

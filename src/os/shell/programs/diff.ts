@@ -104,6 +104,7 @@ export const diff = applet(
   {
     flags: 'ucqsaNribwBZ',
     values: 'UCLx',
+    unsupported: 'y',
     long: {
       unified: 'u',
       context: 'c',

@@ -1,6 +1,7 @@
 /** yq's flags and its help. */
-import { declareFlags, parseFlags, type Flags, type FlagSpec } from '#stdlib';
+import { declareFlags, limitsHelp, parseFlags, type Flags, type FlagSpec } from '#stdlib';
 import { unsupported } from './node.ts';
+import { UNSUPPORTED_OPERATORS } from './syntax.ts';
 
 const flag = (names: string, type: FlagSpec['type'], usage: string): FlagSpec & { readonly usage: string } => ({
   ...declareFlags({ [type]: names })[0]!,
@@ -48,6 +49,8 @@ export function readFlags(argv: readonly string[]): Flags {
   return flags;
 }
 
+const LIMITS = limitsHelp([...UNSUPPORTED.map(({ name }) => `--${name}`), ...UNSUPPORTED_OPERATORS]);
+
 export const helpText = (): string => `yq queries and edits YAML and JSON, and keeps comments and the order of keys.
 
 Usage:
@@ -67,4 +70,4 @@ Available Commands:
   eval-all    Read all documents, and run the expression once (or ea)
 
 Flags:
-${FLAGS.map(({ name, short, type, usage }) => `  ${short ? `-${short}, ` : ''}--${name}${type === 'bool' ? '' : ` ${type}`}\n        ${usage}\n`).join('')}`;
+${FLAGS.map(({ name, short, type, usage }) => `  ${short ? `-${short}, ` : ''}--${name}${type === 'bool' ? '' : ` ${type}`}\n        ${usage}\n`).join('')}${LIMITS}`;

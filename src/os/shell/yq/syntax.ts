@@ -29,8 +29,9 @@ export interface Binary {
 /** From the loosest to the tightest. */
 const PRECEDENCE: readonly string[] = ['; ,', ':', 'or and', '|', 'ireduce', '= |= += -= == != < <= > >= as ref', '* *= / % + - //'];
 const ATTRIBUTES: readonly string[] = 'style tag type anchor alias comments linecomment headcomment footcomment'.split(' ');
-const UNSUPPORTED = `line column shuffle pivot system collect tz with_dtf format_datetime to_xml from_xml @xml @xmld load_xml from_props @propsd
-  load_props from_csv @csvd from_tsv @tsvd`;
+export const UNSUPPORTED_OPERATORS: readonly string[] =
+  `line column shuffle pivot system collect tz with_dtf format_datetime to_xml from_xml @xml @xmld load_xml from_props @propsd
+  load_props from_csv @csvd from_tsv @tsvd`.split(/\s+/);
 
 const LITERAL = /^(?:0[xX][\da-fA-F]+|-?\d+(?:\.\d+)?(?:[eE][-+]?\d+)?|true|True|TRUE|false|False|FALSE|null|Null|NULL|~)/;
 const TOKENS: readonly RegExp[] = [
@@ -46,7 +47,7 @@ const TOKENS: readonly RegExp[] = [
 export const normalName = (name: string): string => name.replaceAll('_', '').toLowerCase();
 
 function tokenize(source: string, functionNames: readonly string[]): string[] {
-  const refused = UNSUPPORTED.split(/\s+/).map(normalName);
+  const refused = UNSUPPORTED_OPERATORS.map(normalName);
   const words = new Set([...functionNames, ...ATTRIBUTES, 'or', 'and', 'as', 'ref', 'ireduce']);
   const tokens: string[] = [];
   for (let at = 0; at < source.length;) {

@@ -1,6 +1,6 @@
 /**
  * Simulates Mike Farah's yq, version 4, which queries and edits YAML. This file handles input and output. syntax.ts parses an expression,
- * and compile.ts translates it for jq's engine. docs/reference/DIFFERENCES.md lists the formats and operators that it refuses.
+ * and compile.ts translates it for jq's engine. `yq --help` lists the flags and operators that it refuses.
  */
 import { exhaustionText, FileError, INPUT_LENGTH_MAX, MemoryExhausted, type Process, type Program } from '#host';
 import { Base64Error, decodeMarked, errorMessage, FlagError, hasRawBytes, PatternError, type Flags } from '#stdlib';

@@ -1,11 +1,14 @@
 /** The command line of systemctl. */
 import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
+import { limitsHelp, withDashes } from '#stdlib';
 import { FORMATS } from '../journal-formats.ts';
 
 export const FILE_CHANGES: readonly string[] = ['enable', 'reenable', 'disable', 'mask', 'unmask', 'edit'];
 
 /** Unsupported options that target another machine, service manager or root directory. */
 const ELSEWHERE = { host: 'H', machine: 'M', user: 'user', global: 'global', root: 'root', image: 'image', marked: 'marked' } as const;
+const UNSUPPORTED: readonly string[] = ['wait', 'with-dependencies'];
+const UNSUPPORTED_FOR_FILES: readonly string[] = ['dry-run', 'runtime'];
 
 const SPEC: OptionSpec = {
   flags: 'aflqrihT',
@@ -55,7 +58,7 @@ Options:
   -p --property=NAME   The properties that show prints
   -q --quiet           Only set the exit code
      --state=STATE     List only the units in this state
-`;
+${limitsHelp([...Object.keys(ELSEWHERE), ...UNSUPPORTED, ...UNSUPPORTED_FOR_FILES.map((name) => `${name} for unit files`)].map(withDashes))}`;
 
 /** Reads the options. Throws UsageError, also for a real option that the lab can't honor. */
 export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
@@ -63,7 +66,7 @@ export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
   for (const [longName, name] of Object.entries(ELSEWHERE))
     if (options.has(name)) throw new UsageError(`--${longName} isn't supported: the lab's systemctl manages this machine's system units`);
   const [verb = ''] = options.operands;
-  const unsupported = options.last('wait', 'with-dependencies', ...(FILE_CHANGES.includes(verb) ? ['dry-run', 'runtime'] : []));
+  const unsupported = options.last(...UNSUPPORTED, ...(FILE_CHANGES.includes(verb) ? UNSUPPORTED_FOR_FILES : []));
   if (unsupported) throw new UsageError(`--${unsupported.name!} isn't supported for ${verb}`);
   const [mode = 'replace', format = 'short'] = [options.has('fail') ? 'fail' : options.value('job-mode'), options.value('o')];
   if (mode !== 'replace') throw new UsageError(`the lab doesn't support the job mode '${mode}'`);
