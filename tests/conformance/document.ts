@@ -45,38 +45,30 @@ export function documentOf(results: Results): string {
     const agree = played.reduce((count, { columns }) => count - columns[at]!.length, total);
     return total === 0 ? '–' : `**${agree} of ${total} (${((100 * agree) / total).toFixed(1)}%)**`;
   });
-  const rows = scenarios.map(({ name, total, columns }) => {
-    const cells = columns.map((steps) => (steps ? total - steps.length : '–'));
-    return `| ${name} (${total}) | ${cells.join(' | ')} |`;
-  });
-  const lists = scenarios.flatMap(({ name, columns }) => {
-    const items = [...new Set(columns.flatMap((steps) => steps ?? []))].map((step) => {
+  const items = scenarios.flatMap(({ name, columns }) =>
+    [...new Set(columns.flatMap((steps) => steps ?? []))].map((step) => {
       const ways = COLUMNS.filter((_, at) => columns[at]?.includes(step));
-      const where = ways.length === COLUMNS.length ? 'all' : ways.join(', ');
-      return `- \`${step.replaceAll('`', "'")}\` (${where}): ${reasons[step] ?? 'The cause is unknown.'}`;
-    });
-    return items.length === 0 ? [] : [`### ${name}\n\n${items.join('\n')}\n`];
-  });
+      const where = ways.length === COLUMNS.length ? name : [name, ...ways].join(', ');
+      return `- \`${step.replaceAll('`', "'")}\` (${where}): ${reasons[step] ?? 'The cause is unknown.'}\n`;
+    }),
+  );
   return `# Conformance
 
-This page compares the lab with terminal sessions that were recorded on a real Kubernetes 1.33 control plane. A step matches if it has the same exit code and the same output, apart from IDs, times, IP addresses, and the lab's own sentences in help texts and about quantities. The recording used simulated kubelets, so node capacities, container timing and logs can differ.
+This page compares the lab with ${scenarios.length} terminal sessions that were recorded on a real Kubernetes 1.33 control plane with simulated kubelets. A step matches if it has the same exit code and output, apart from IDs, times, IP addresses, and the lab's own sentences in help texts and about quantities.
 
-Each session is replayed in three ways:
+| Replay | How it runs | Matching steps |
+| --- | --- | --- |
+| real kubectl | kubectl ${results.kubectl} connects to a lab in a browser through the bridge. | ${sums[0]} |
+| lab kubectl | The lab's own kubectl runs on that lab's workstation. | ${sums[1]} |
+| simulated | The lab's kubectl runs in a simulated cluster. A test fails unless exactly the listed steps differ. | ${sums[2]} |
 
-- **real kubectl**: kubectl ${results.kubectl} connects to a lab in a browser through the bridge.
-- **lab kubectl**: the lab's own kubectl runs on that lab's workstation.
-- **simulated**: the lab's own kubectl runs in a simulated cluster. A test fails unless exactly the listed steps differ.
-
-\`npm run conformance\` measures the first two and generates this page from [tests/conformance](../../tests/conformance/README.md). They run in real time, so a race can end differently in the next run. The table counts the matching steps.
-
-| Scenario (steps) | ${COLUMNS.join(' | ')} |
-| --- | --- | --- | --- |
-${rows.join('\n')}
-| **All** | ${sums.join(' | ')} |
+\`npm run conformance\` measures the first two and generates this page from [tests/conformance](../../tests/conformance/README.md). They run in real time, so a race can end differently in the next run.
 
 ## Steps that differ
 
-${lists.join('\n')}
+A step differs in all three replays unless some are named.
+
+${items.join('')}
 ${behavioursChapter(loadBehaviours())}`;
 }
 
