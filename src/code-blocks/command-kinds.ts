@@ -38,7 +38,7 @@ const KINDS = [
   ['query', /^k(?:ubectl)? (?:-n \S+ )?(?:get|describe|logs|top) |^(?:k(?:ubectl)? exec .* -- )?(?:curl|wget|nslookup|dig) /],
 ] as const;
 
-/** A `server` and a `watch` run until they're stopped. A `query` changes nothing, so it may be repeated. */
+/** The kind of a command. A `server` or `watch` runs until it's stopped. A `query` changes nothing, so it's safe to repeat. */
 export type CommandKind = (typeof KINDS)[number][0];
 
 export function kindOfCommand(command: string): CommandKind {

@@ -111,7 +111,7 @@ function startsWithCommand(lines: readonly string[], commands: readonly Command[
     return (
       indentOf(first) === 0 && commands.filter(({ text }) => /^\S+ /.test(text) && rate(text) === 'known').length * 2 >= content.length
     );
-  // Single words may be a list of names whose first entry happens to be a program's name.
+  // If all the commands are single words, the block may be a list of names, so accept only an obvious first command.
   if (commands.every(({ text }) => !/\s/.test(text)) && content.length > commands.length) return /^(ls|pwd|env|\.\/.*)$/.test(first);
   const hasLikely = commands.some(({ line }) => isLikely(lines[line]!) || opensGroup(lines, line));
   return hasLikely || (commands.length === content.length && commands.length <= MAX_DOUBTFUL_LINES && /^([A-Z_\d]+=|\w+$)/.test(first));

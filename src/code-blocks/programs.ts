@@ -29,7 +29,10 @@ const ASSIGNMENTS = /^([A-Za-z_]\w*=(?!=|$)\S*( +|$))+/;
 /** Only this many characters at the start of a line are rated, which bounds the cost of every pattern. */
 export const RATED_LENGTH = 300;
 
-/** `known` starts with a known program or with shell syntax, `likely` has a command's shape, and `possible` could also be output. */
+/**
+ * How command-like a line is: `known` starts with a known program or shell syntax, `likely` looks like a command, and `possible` may be
+ * output.
+ */
 export type Rating = 'known' | 'likely' | 'possible' | undefined;
 
 export const isTool = (name: string): boolean => TOOLS.has(name) || /^[a-z][a-z0-9]*(ctl|adm|-cli)$/.test(name);

@@ -9,7 +9,7 @@ export interface CourseSettings {
   /** The course's ID, which also names its stored cluster. It stays the same from build to build. */
   readonly id: string;
   readonly title?: string;
-  /** `url` is like `https://github.com/OWNER/NAME`. `folder` is where the course's files are in it, or empty for its root. */
+  /** The course's Git repository, such as `https://github.com/OWNER/NAME`. `folder` is the course's path in it, or empty for the root. */
   readonly repository?: { readonly url: string; readonly folder: string };
   /** The spec of a new cluster. It has a version only if the author named one. */
   readonly cluster: Partial<ClusterSpec>;

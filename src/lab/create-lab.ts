@@ -54,7 +54,7 @@ function clusterApi(
       read: (id) => clusters.store.read(id),
     },
     async reset(changes: Partial<ClusterSpec> = {}) {
-      // Without changes, a course's cluster gets the course's spec, which may have changed since the cluster was stored.
+      // A reset without arguments uses the course's current spec, which may have changed since the cluster was stored.
       const courseSpec = options.course && Object.keys(changes).length === 0 ? options.spec : undefined;
       const requested = courseSpec ?? changes;
       const spec = completeSpec(requested, courseSpec ? undefined : withSupportedValues(version.effectiveSpec(state.stored.spec)));

@@ -19,7 +19,7 @@ const BINARY = /^application\/(vnd\.kubernetes\.protobuf|cbor)/;
 async function bodyOf(request: Request): Promise<string | Uint8Array | undefined> {
   if (request.body === null) return undefined;
   if (BINARY.test(request.headers.get('content-type') ?? '')) return new Uint8Array(await request.arrayBuffer());
-  // Firefox has no `Request.body`, even if there is a body.
+  // Firefox doesn't implement `Request.body`, so read the body as text there.
   if (!request.body) return (await request.text()) || undefined;
   const decoder = new TextDecoder();
   let text = '';

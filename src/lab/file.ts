@@ -5,7 +5,7 @@
 import { LabError } from './facts/facts.ts';
 import { requireSizeWithinLimit, type FileFormat } from './storage/saved-cluster.ts';
 
-/** Increase this for any change that older builds can't read, including changes to disk contents. Format 1 had no Kubernetes version. */
+/** The file format's version. Increase it for any change that older builds can't read, including changes to disk contents. */
 const FORMAT = 3;
 const FIRST_LINE = /^tabernetes cluster (\d{1,6})\n/;
 const FIRST_LINE_BYTES_MAX = 32;

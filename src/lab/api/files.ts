@@ -22,7 +22,7 @@ export interface LabFiles {
   write(path: string, data: FileData): Promise<void>;
   /** Returns a directory's entries, sorted by name. The default is the home directory. */
   list(path?: string): Promise<FileEntry[]>;
-  /** Follows symbolic links. Resolves to undefined if nothing is there. */
+  /** Returns a file's metadata, following symbolic links. Resolves to undefined if it doesn't exist. */
   stat(path: string): Promise<FileEntry | undefined>;
   /** Deletes a file, or a directory with everything in it. */
   remove(path: string): Promise<void>;

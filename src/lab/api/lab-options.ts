@@ -55,9 +55,12 @@ export interface LabOptions extends DownloadOptions {
   readonly fetchThrough: (workstation: () => workstation.Fetcher) => Lab['fetch'];
   /** The format for `lab.save` and `lab.load`. It's injected from `#lab/file` because it needs the platform's Blob. */
   readonly file: FileFormat;
-  /** The workstation gets this course's files, URLs and Services on `localhost`. The course's `cluster` isn't applied: pass it as `spec`. */
+  /**
+   * An author's course, whose files, URLs and `localhost` Services the workstation gets. Its `cluster` field isn't applied: pass that as
+   * `spec`.
+   */
   readonly course?: LabCourse | undefined;
-  /** Without this option, the methods of `lab.lessons` reject. */
+  /** Enables lessons. Without this option, the methods of `lab.lessons` reject. */
   readonly lessons?: LessonOptions;
   /** Snapshots of booted clusters. A new cluster resumes from one instead of booting, unless its spec has a seed. */
   readonly prepared?: PreparedClusters | undefined;

@@ -37,7 +37,10 @@ export interface MachineInfo {
   readonly name: string;
   readonly roles: readonly MachineRole[];
   readonly power: 'on' | 'off';
-  /** `down`: its worker died. `frozen`: a fault has stopped it. `stuck`: its worker isn't responding, until it recovers or is restarted. */
+  /**
+   * The machine's state. `down` means that its worker crashed, `frozen` that a fault has suspended it, and `stuck` that its worker isn't
+   * responding.
+   */
   readonly state: 'running' | 'booting' | 'off' | 'down' | 'frozen' | 'stuck';
   readonly address: string;
   readonly zone: string;
@@ -89,7 +92,7 @@ export type ChooseTab = (tabs: readonly TerminalTab[]) => workstation.TabChoice;
 
 /** The options of `lab.connect`. */
 export interface ConnectOptions {
-  /** `GET` by default. The API server authorizes `POST` as the verb `create`. */
+  /** The HTTP method, `GET` by default. The API server authorizes `POST` as the verb `create`. */
   readonly method?: string | undefined;
   readonly headers?: readonly (readonly [string, string])[];
   readonly signal?: AbortSignal;
@@ -133,7 +136,7 @@ export interface LabEvents {
   /** `wallMs` is the span's start on the lab's wall clock, which ignores any machine's clock skew. */
   readonly span: management.SpanRecord & { readonly machine: string; readonly wallMs: number };
   readonly log: management.LogRecord & { readonly machine: string; readonly wallMs: number };
-  /** Frames exchanged with `peer` since the last report from `machine`. Both ends may report the same frames. */
+  /** The network frames that `machine` has exchanged with `peer` since its last report. Both machines may report the same frames. */
   readonly traffic: { readonly machine: string; readonly peer: string; readonly sent: number; readonly received: number };
   readonly raft: {
     readonly machine: string;
@@ -229,8 +232,8 @@ export interface Lab {
      */
     inspect(name: string, component: string, question?: unknown): Promise<unknown>;
     /**
-     * The state machines of a machine: its own, and those of its components, leader elections, etcd member, pods and containers.
-     * Its own comes first. A machine that is off, booting, down or stuck returns only that one. The call takes no lab time.
+     * Returns the XState state machines running on a machine: first the machine's own, then those of its components, leader elections, etcd
+     * member, pods and containers. If the machine is off, booting, down or stuck, there is only its own. The call takes no lab time.
      */
     lifecycles(name: string): Promise<readonly Lifecycle[]>;
     /** Counts the resources that a machine's processes hold. */

@@ -20,7 +20,7 @@ interface LessonListed {
 /** The progress in the open lesson. */
 interface LessonState {
   readonly id: string;
-  /** The open step; the last one when all are done. */
+  /** The number of the open step, or of the last step when all are done. */
   readonly step: number;
   /** The checks of all steps. They test the cluster's state, never the typed text. */
   readonly checks: readonly CheckResult[];

@@ -16,7 +16,7 @@ export interface TimelineEntry {
   readonly kind: 'cause' | 'consequence' | 'change' | 'recovery';
   /** A sentence that describes the entry, with object names in backticks. */
   readonly text: string;
-  /** It happened `count` times, from `wallMs` to `lastWallMs` on the lab's clock. */
+  /** How often the event happened, between `wallMs` and `lastWallMs` on the lab's clock. */
   readonly count: number;
   readonly wallMs: number;
   readonly lastWallMs: number;

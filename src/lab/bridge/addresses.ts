@@ -55,7 +55,7 @@ export function credentialRefusal(
   return [role ? 403 : 401, 'the routes under /lab/ need the credentials of kubernetes-admin'];
 }
 
-/** A browser's WebSocket can't set headers, so it sends its token as a subprotocol, in base64url. */
+/** Matches the subprotocol in which a browser sends its token, in base64url, because its WebSocket can't set headers. */
 const TOKEN_PROTOCOL = /^base64url\.bearer\.authorization\.k8s\.io\./;
 
 const protocolsOf = (headers: IncomingHttpHeaders): string[] =>

@@ -109,7 +109,7 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   'snapshots.remove': changes('string', (lab, id: string) => lab.snapshots.remove(id)),
 };
 
-/** Throws an error that lists the methods if `name` is unknown. */
+/** Looks up a method by name. For an unknown name, it throws an error that lists the valid ones. */
 export function methodNamed<Found>(methods: Readonly<Record<string, Found>>, name: string): Found {
   if (Object.hasOwn(methods, name)) return methods[name]!;
   throw new Error(

@@ -8,7 +8,7 @@ import { Bridge } from './server.ts';
 import { createTabLink, type TabLink } from './tab-link.ts';
 import { userOf } from './users.ts';
 
-/** An open port. */
+/** A TLS port on which the bridge is listening. */
 export interface BridgeListener {
   readonly url: string;
   kubeconfigFor(user: string, groups?: readonly string[]): Promise<string>;

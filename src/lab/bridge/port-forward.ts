@@ -133,7 +133,7 @@ class PortForwardSession {
           const [channel = DATA_CHANNEL] = message;
           const stream = channel === DATA_CHANNEL ? id : pair.error;
           if (status !== 101) refusal.push(message);
-          // The first message of each channel only repeats the port.
+          // Skip the first message of each channel, which only repeats the port number.
           else if (!openChannels.has(channel)) openChannels.add(channel);
           else if (stream !== undefined) await this.#transport.send(dataFrame(stream, message.subarray(1)));
         },

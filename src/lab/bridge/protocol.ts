@@ -90,7 +90,7 @@ export function createSendWindow(): SendWindow {
   };
 }
 
-/** A binary message: the exchange's number in four bytes, then the payload. */
+/** Builds a binary message: the request's ID in four bytes, then the payload. */
 export function packChunk(id: number, payload: Uint8Array): Uint8Array<ArrayBuffer> {
   const message = new Uint8Array(payload.length + 4);
   new DataView(message.buffer).setUint32(0, id);

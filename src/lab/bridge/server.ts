@@ -137,7 +137,7 @@ export class Bridge implements BridgeServer {
 
   async kubeconfigFor(user: ReturnType<typeof userOf>): Promise<string> {
     const { url } = await this.openTlsListener();
-    // Test suites that were written for kind or envtest expect a client certificate.
+    // Add a client certificate for `lab.listen()`, because test suites that were written for kind or envtest expect one.
     const client = this.#hasOwnLab ? this.#users.certificateFor(user) : undefined;
     return kubeconfigFor(url, this.#identity.certificate, user, this.#users.tokenFor(user), client);
   }

@@ -73,7 +73,7 @@ export class SpdyCodec {
     return frames;
   }
 
-  /** The frame that accepts a stream. Frames have to be sent in the order in which they were created. */
+  /** Builds the frame that accepts a stream. These frames share one zlib stream, so send them in the order in which they were built. */
   replyFrame(id: number): Buffer {
     const noHeaders = (this.#hasReplied ? deflateRawSync : deflateSync)(uint32(0), FLUSHED);
     this.#hasReplied = true;

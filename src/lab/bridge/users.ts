@@ -25,7 +25,7 @@ const DEFAULT_GROUPS: ReadonlyMap<string, readonly string[]> = new Map([
 interface Client {
   /** The client's certificates in base64 DER, leaf first. It's undefined without TLS, where the default user is the administrator. */
   readonly chain: readonly string[] | undefined;
-  /** The body of a TokenReview, in any encoding. */
+  /** The raw body of a TokenReview request, which is searched for tokens that this bridge issued. */
   readonly review?: Buffer | undefined;
 }
 

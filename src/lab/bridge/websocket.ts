@@ -22,7 +22,7 @@ export interface WebSocketConnection {
 
 /** The constant that RFC 6455 adds to the client's key. */
 const HANDSHAKE_ID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
-/** A message longer than this ends the connection: nothing in Kubernetes sends one. */
+/** The largest accepted message, far above anything that Kubernetes sends. A longer one closes the connection. */
 const MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
 /** How long the other side may take to answer our close. */
 const CLOSE_WITHIN_MS = 2_000;

@@ -3,8 +3,8 @@
 const LITTLE_GIB = 4;
 
 /**
- * Firefox and Safari don't report the device's memory, so the lab assumes a medium amount. On plain HTTP, even a small Chromebook doesn't
- * report it, so the lab assumes little.
+ * Returns the device's memory. If the browser doesn't report it (Firefox, Safari), it's NaN, which counts as neither little nor spare. On
+ * plain HTTP, no browser reports it, so little memory is assumed.
  */
 const memoryGiB = (): number =>
   (navigator as { readonly deviceMemory?: number }).deviceMemory ?? (globalThis.isSecureContext === false ? LITTLE_GIB : NaN);

@@ -17,7 +17,7 @@ export interface ClusterStore extends LabStore {
   savePicture(picture: string | undefined): Promise<void>;
 }
 
-/** The store of a cluster in IndexedDB. Rejects where storage is denied, and before any write if the cluster has a newer format. */
+/** Opens a cluster's store in IndexedDB. Rejects if storage is denied or, before writing anything, if the cluster has a newer format. */
 export async function openStore(cluster: string, onLost: (reason: string) => void): Promise<ClusterStore> {
   const { DATA_CENTRE, databaseName, openIndexedDbDisk, peekVersion, renameOldDisk, STORAGE_FULL } = await import('#host/browser');
   const { requireKnownFormat, STORED_FORMAT } = await import('#lab');

@@ -8,7 +8,10 @@ import { withEarlyWorkers } from './early-workers.ts';
 import { siteWorkers } from './site-workers.ts';
 import { startWorker, type StartWorker } from './start-worker.ts';
 
-/** Workers on a file: page can't import modules, so the single-file build embeds them as plain scripts (scripts/build-single.mjs). */
+/**
+ * Starts the workers that the single-file build embeds as plain scripts (scripts/build-single.mjs). On a `file:` page, they can't import
+ * modules.
+ */
 function packedWorkers(json: string): StartWorker {
   const { pieces, entries } = JSON.parse(json) as { pieces: string[]; entries: Record<string, number[]> };
   const scripts = new Map(Object.entries(entries).map(([entry, numbers]) => [entry, scriptBlob(...numbers.map((at) => pieces[at]!))]));

@@ -71,7 +71,7 @@ export class ClusterBoot {
     this.#status.generation++;
   }
 
-  /** Switches on every machine that is stored as on. With `stored`, each one resumes from its own disk if it can. */
+  /** Starts a boot of every machine that the stored state has as powered on. With `'stored'`, each resumes from its own disk if it can. */
   begin(origin?: SnapshotSource | 'stored'): void {
     const generation = ++this.#status.generation;
     const isCurrent = (): boolean => generation === this.#status.generation;

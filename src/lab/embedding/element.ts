@@ -124,7 +124,7 @@ export abstract class LabElement extends HTMLElement {
     return new Promise((resolve, reject) => {
       if (!this.#frame) throw new Error('the lab is not in the page');
       const id = ++this.#ids;
-      // Cloning now makes an uncloneable argument fail only this call.
+      // Clone the message now, so that an argument that can't be cloned fails only this call, and not the sending of the queue.
       const message = structuredClone({ tabernetes: PROTOCOL, id, method, params });
       this.#calls.set(id, { message, resolve, reject });
       this.#post(message);

@@ -7,7 +7,7 @@ export const PROTOCOL = 1;
 /** How far the learner is in the open lesson. */
 export interface Progress {
   readonly lesson: string;
-  /** Counts from 1. It stays at the last step when all are done. */
+  /** The open step's number, from 1. It stays at the last step when all are done. */
   readonly step: number;
   readonly steps: number;
   /** The fraction of steps that the learner has passed, from 0 to 1. Steps that the lab solved for the learner don't count. */

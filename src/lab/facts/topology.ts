@@ -4,7 +4,7 @@ import type { ClusterSpec } from '#spec';
 /** The cost and fault tolerance of a topology. */
 export interface TopologyFacts {
   readonly topology: ClusterSpec['topology'];
-  /** Machines in all: load balancer, control plane nodes, etcd hosts, workers, workstation. */
+  /** The total number of machines: load balancer, control plane nodes, etcd hosts, workers and workstation. */
   readonly machines: number;
   /** How many more machines it needs than a cluster with one control plane node and the same worker nodes. */
   readonly machinesForAvailability: number;

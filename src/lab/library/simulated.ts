@@ -21,7 +21,7 @@ const HEAD_START_MS = 60_000;
 
 /** The options of a simulated lab. */
 export interface SimulationOptions {
-  /** A call that takes more lab time rejects. Default: ten minutes. */
+  /** The most lab time that one call may take before it rejects. The default is ten minutes. */
   readonly limitMs?: number;
   /** A cache from `createPreparedClusters()`, with which labs of the same spec boot only once. A spec with a `seed` always boots. */
   readonly prepared?: PreparedClusterCache;

@@ -20,7 +20,9 @@ export class BootStatus {
 
   constructor(private readonly options: LabOptions) {}
 
-  /** `START_FIRST` applies only to a lab's first boot on new workers. Reused workers are ready sooner if everything starts together. */
+  /**
+   * Returns `START_FIRST` for a lab's first boot on new workers. Later boots reuse workers, and are faster if everything starts together.
+   */
   get startFirst(): typeof START_FIRST | undefined {
     const { from, mayStart } = this.options;
     return this.generation === 1 && !from && !mayStart ? START_FIRST : undefined;

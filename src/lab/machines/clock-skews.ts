@@ -31,7 +31,7 @@ export function createClockSkews({ roster, power, faults }: MachineParts, certif
       const machine = power.management(name);
       await Promise.all([
         machine.clockSkew(ms + (steps.get(name) ?? 0)),
-        // A skewed clock issues certificates with wrong dates, so earlier certificate checks no longer count.
+        // Discard the earlier certificate checks, because a machine with a skewed clock issues certificates with wrong dates.
         ms !== 0 && ignoreFailure(certificates.forgetChecks(), 'the lab reports a failed save'),
       ]);
       if (power.running.get(name) !== machine) return;

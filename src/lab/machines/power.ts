@@ -13,7 +13,7 @@ import type { Roster } from './roster.ts';
 
 type Signal = Parameters<management.MachineManagement['signal']>[1];
 
-/** Every method that takes a name throws or rejects if no machine has that name. */
+/** The power switches of a lab's machines. Every method that takes a name throws or rejects if no machine has that name. */
 export class Power {
   /** Notified when machines that were switched on together have finished booting. The caller's promise waits for the listeners. */
   readonly onBooted = new Listeners<[], Promise<void>>();

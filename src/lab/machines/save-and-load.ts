@@ -26,7 +26,7 @@ export async function copyDisks(
   state: StoredLab,
   { running }: Power,
 ): Promise<management.DiskImage[]> {
-  // A round trip to each machine ensures that even a busy one has received the pause.
+  // Make a round trip to each machine first, so that even a busy one has received the pause.
   await Promise.all([...running.values()].map((machine) => machine.counts()));
   const images: management.DiskImage[] = [];
   let length = 0;

@@ -55,7 +55,7 @@ export function encodeSnapshot({ machines, ...header }: ClusterSnapshot, isRelat
   return [{ ...header, format: FORMAT, ...(isRelative && { isRelative }) } satisfies Header, ...tables, ...encoded];
 }
 
-/** Throws a LabError if the values aren't a whole snapshot of this format. */
+/** Decodes a snapshot. Throws a LabError if it's incomplete or in another format. */
 export function decodeSnapshot([first, ...rest]: readonly unknown[]): ClusterSnapshot {
   const { format, isRelative, ...header } = (first ?? {}) as Header;
   const texts = rest.filter((value) => Array.isArray(value)).flat() as string[];

@@ -26,7 +26,7 @@ const isInternal = ([name, value]: readonly [string, string]): boolean =>
 
 export class RevisionFloor {
   #floor = 0;
-  /** Higher than any revision that external clients have seen. */
+  /** The floor to use after the next restore, which is higher than any revision that external clients have seen. */
   #nextFloor = 0;
   /** The newest revision that the current cluster has reported. */
   #reached = 0;

@@ -16,7 +16,7 @@ export const SNAPSHOT_BYTES_MAX = SNAPSHOT_LIMITS.mebibytes * 1024 ** 2;
 
 const diskOf = (id: string): string => `.snapshot-${id}`;
 
-/** Callers must not run `add` and `remove` concurrently. */
+/** The snapshots of one lab. Callers must not run `add` and `remove` concurrently. */
 export class SnapshotStore {
   /** The snapshots' IDs, names and times, oldest first. */
   #infos: readonly SnapshotInfo[];

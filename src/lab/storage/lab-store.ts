@@ -6,7 +6,7 @@ import { SLOW_DISK_MS } from './disk-latency.ts';
 /** The faults that a disk can have. */
 export type DiskFault = 'full' | 'slow' | 'read-only' | 'corrupt-tail';
 
-/** `incarnation` increases with every boot, which distinguishes one boot's messages and writes from another's. */
+/** A machine's stored state. `incarnation` is its boot number, which tells one boot's messages and writes from another's. */
 export interface StoredMachine {
   readonly power: 'on' | 'off';
   readonly incarnation: number;
@@ -60,11 +60,11 @@ export interface StoredLab {
   /** The write latency of slow disks in milliseconds, by machine name. A slow disk that isn't listed has the default latency. */
   readonly diskLatencies?: Readonly<Record<string, number>> | undefined;
   readonly certificates: StoredCertificates;
-  /** The application of the fault `noisy-client` is deployed. */
+  /** Set while the application of the `noisy-client` fault is deployed. */
   readonly hasNoisyClient?: true | undefined;
   /** Enables strict validation. Clusters stored by earlier versions lack it, so their invalid manifests keep working. */
   readonly refusesMistakes?: true | undefined;
-  /** Set only during a load. It names the previous cluster's disks, which the journal's disks have yet to replace. */
+  /** The previous cluster's disks, which `lab.load` has yet to replace with the loaded ones. It's set only during a load. */
   readonly replaces?: readonly string[] | undefined;
   /** Whether the machines use their second set of disks. Each restore writes to the unused set and then flips this flag. */
   readonly usesSecondDisks?: true | undefined;

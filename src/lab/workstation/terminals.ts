@@ -74,7 +74,7 @@ async function connect(terminal: OpenTerminal, terminals: Set<OpenTerminal>): Pr
 
 /** The part of `Power` that the terminals use. */
 interface WorkstationPower {
-  /** Throws if the workstation isn't running. */
+  /** Returns the workstation's management API, or throws if it isn't running. */
   workstation(): workstation.WorkstationManagement;
   readonly running: ReadonlyMap<string, unknown>;
 }

@@ -16,7 +16,7 @@ export interface SeenEtcdCall {
   readonly error: string;
   /** The number of keys that a Range found. */
   readonly count: number;
-  /** The first returned key's version. `value` is the start of its value. */
+  /** The version of the first key returned. The `value` field holds the beginning of that key's value. */
   readonly version: number;
   readonly value: string;
   /** The database size in bytes, from a Status response. */

@@ -75,7 +75,7 @@ function membersOf(machines: Machines): Pick<EtcdFact, 'leader' | 'term' | 'memb
   });
   const serving = members.filter(({ state }) => state.startsWith('serving'));
   const term = Math.max(0, ...serving.map((member) => member.term));
-  // A partitioned member may still report itself as the leader of an older term.
+  // Require the latest term, because a partitioned member may still report itself as the leader of an older one.
   const leader = serving.find((member) => member.role === 'leader' && member.term === term);
   return { leader: leader?.machine ?? '', term, members, running: serving.length };
 }

@@ -9,7 +9,7 @@ const FORWARD_RATE = 60;
 /** The lab time rate during a lesson's setup. */
 export const PREPARING_RATE = 10;
 
-/** A wait up to this long isn't fast-forwarded. It exists to let events arrive, which takes real time. */
+/** The longest wait that isn't fast-forwarded. Such short waits exist to let events arrive, which takes real time. */
 const REAL_TIME_WAIT_MAX_MS = 2_000;
 
 export interface PlayContext {

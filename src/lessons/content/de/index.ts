@@ -1,5 +1,5 @@
 /** The German lessons. Each file is named after its lesson's ID. */
 const files = import.meta.glob<string>('./*.md', { query: '?raw', import: 'default', eager: true });
 
-/** Lesson → text of its translation. */
+/** The text of each German translation, by lesson ID. */
 export const de: ReadonlyMap<string, string> = new Map(Object.entries(files).map(([path, text]) => [path.slice(2, -3), text]));

@@ -72,7 +72,10 @@ export class AttemptStore {
   readonly #basedOn = new Map<string, number | undefined>();
   #lastTurn: Promise<void> = Promise.resolve();
 
-  /** `onOvertaken` is called if another tab has saved a newer version, which happens when it takes the lock from a frozen tab. */
+  /**
+   * `onOvertaken` is called if another tab has saved a newer version of an attempt, which it can do after taking the lock from this frozen
+   * tab.
+   */
   constructor(
     private readonly device: Device,
     private readonly listener: { onChange(): void; onOvertaken(key: string): void },

@@ -24,7 +24,7 @@ export interface Device {
   readonly keepsAttempts: boolean;
   /** `ID~VALUE` for an embedded frame whose URL names a step or seed. Such a frame gets a separate stored attempt under this name. */
   readonly link?: string | undefined;
-  /** Asks whether a link to another step or seed may replace the learner's work. If it's missing, links always may. */
+  /** Asks whether a link to another step or seed may replace the learner's work. Without this function, the answer is always yes. */
   readonly mayReplace?: ((title: string) => Promise<boolean>) | undefined;
   readonly values: ValueStore;
   /** Stores the running exam's record. Its writes are synchronous, so a reload can't interrupt one. */

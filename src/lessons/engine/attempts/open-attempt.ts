@@ -5,7 +5,7 @@ import { problemOf, timeAfter } from '../progress/records.ts';
 import { isExamKey, type AttemptHead, type AttemptStore, type AttemptView, type StoredAttempt } from './attempt-store.ts';
 import type { Claim, Device } from './device.ts';
 
-/** The first save is delayed so that it doesn't compete with a cluster that has just started or been restored. */
+/** The delay before the first save, so that it doesn't compete with a cluster that has just started or been restored. */
 const FIRST_SAVE_AFTER_MS = 1_000;
 /** The pause between snapshots while a command keeps making changes. */
 const SAVE_AGAIN_AFTER_MS = 500;
@@ -80,7 +80,7 @@ export class OpenAttempt {
   /** Stops waiting for the current save, whose call to the cluster would never settle if the cluster closes. */
   #giveUp: (() => void) | undefined;
 
-  /** `previous` resolves when an earlier attempt with its key has released its lock. */
+  /** `previous` resolves when the earlier attempt with the same key has released its lock. */
   constructor(
     readonly subject: Subject,
     private readonly host: AttemptHost,

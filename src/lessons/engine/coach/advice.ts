@@ -166,7 +166,7 @@ interface Evidence {
   readonly error: string;
 }
 
-/** The command probably hasn't done what the learner wanted, and its output doesn't say why. */
+/** Advice for a command that probably didn't do what the learner wanted, when its output doesn't say why. */
 export interface Note {
   readonly kind: 'note';
   readonly about:

@@ -130,7 +130,7 @@ export class Coach {
     return this.#known.isDisturbed;
   }
 
-  /** The object that the learner last changed with a command of their own. The UI diagnoses it. */
+  /** The object that the learner last changed with a command of their own, for which the UI shows a diagnosis. */
   get changed(): Effect | undefined {
     return this.#typed.changedIn(this.#index);
   }

@@ -159,7 +159,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const failure = hasFailed ? failureOf(command, calls, plan, line.requests) : undefined;
   if (failure && failure.kind !== 'failed') return failure;
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
-  // Point to the step's subcommand, because fixing the error of the wrong one wouldn't help.
+  // If the learner used the wrong subcommand, point to the step's subcommand instead of explaining the error.
   if (hasFailed && line.nearDue && line.nearDue.typed.verb !== line.nearDue.expected.verb) return slipAdvice(line, line.nearDue, leftovers);
   const isVague = /^(?:other|unreachable|invalid)$/.test(failure?.reason ?? reason);
   if (hasFailed) return (isVague ? nearSolutionAdvice(line) : undefined) ?? failure;

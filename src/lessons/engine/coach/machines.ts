@@ -58,7 +58,7 @@ export function outagesOf(machines: readonly MachineInfo[], faults: readonly Lab
 
 /** A step's intended effect on machines. */
 export interface Intent {
-  /** `down` has the machines known in advance to go down. `downMax` is the most that any one solution takes down. */
+  /** The machines that the step's solutions take down. `downMax` is the most machines that any one solution takes down. */
   readonly down: readonly string[];
   readonly downMax: number;
   readonly bringsBack: boolean;

@@ -9,7 +9,7 @@ import type { Slip } from './near-miss.ts';
 
 type Range = Pick<Term, 'pos' | 'end'>;
 
-/** In a word longer than this, only the differing part is marked. */
+/** In a word longer than this, only the part that differs is highlighted, rather than the whole word. */
 const WHOLE_MAX = 32;
 /** A command with more lines than this is shortened around its marked parts. */
 const LINES_MAX = 4;

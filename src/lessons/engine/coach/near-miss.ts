@@ -31,7 +31,7 @@ export interface Ending {
 const COSMETIC =
   namesIn(`--silent --show-error --quiet --yes --wait --now --timeout --request-timeout --max-time --grace-period --stdin --tty
   --no-pager --no-headers --lines --tail --head --include --ignore-not-found`);
-/** Omitting one of these flags isn't a mistake if the command succeeded. */
+/** Flags that only unblock a command, so omitting one isn't a mistake if the command succeeded anyway. */
 const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-emptydir-data --allow-change-held-packages --cacert --cert --key
   --endpoints --insecure --`);
 /** Extra terms that change what a command does. Any other extra flag is considered harmless. */

@@ -29,7 +29,7 @@ export interface PathMark {
   readonly names: readonly string[];
   /** The outages that the lesson itself had caused before this step began. */
   readonly baseline: readonly Outage[];
-  /** The machines that the lesson itself has taken down or brought back in this step, or that a check has accepted. */
+  /** The machines whose outage or recovery in this step is fine, because the lesson caused it or a check passed after it. */
   readonly accepted: readonly string[];
   /** The machines in `accepted` that the learner, not the lesson, took down. */
   readonly chosen: readonly string[];

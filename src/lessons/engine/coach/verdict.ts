@@ -128,8 +128,8 @@ export function tokensOnlyIn(one: string, other: string): string[] {
 }
 
 /**
- * Compares a call with the hidden solutions. Values from the step's text are required, but a solution's own choices, such as a binding's
- * name, aren't.
+ * Compares a call with the step's hidden solutions. A different value counts only if the step's text specifies it, and not if the solution
+ * chose it freely, such as a RoleBinding's name.
  */
 function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Call> | undefined {
   if (onlyReads(typed) && !ending.hasFailed) return undefined;

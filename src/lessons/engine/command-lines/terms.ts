@@ -14,7 +14,7 @@ export interface Word {
   readonly isComputed?: boolean;
 }
 
-/** Two terms mean the same if their keys and values are equal. */
+/** A word together with its role in the command. Two terms mean the same if their keys and values are equal. */
 export interface Term extends Word {
   /**
    * The word's role: `host`, `program`, `verb`, `kind`, `name`, `argument`, `backslash`, `overridden`, `unquoted`, `--flag`, `--`,

@@ -112,7 +112,7 @@ export class LessonAttempts {
       return { ...(await this.replay(id, undefined, showsEnd || yourTurn === 'open')), loss: hasChanged ? 'changed' : 'version' };
     const isOver = { 'after-steps': true, 'after-your-turn': !lesson.yourTurn || typeof yourTurn === 'object', never: false }[startsOver];
     if (isOver && passed.length === lesson.steps.length) return this.replay(id);
-    // The progress is saved sooner than the cluster, so it may know of one more hint or wrong answer.
+    // Take the wrong answers and hints from the saved progress, which is written sooner than the cluster and may have one more.
     const { refused, hints } = latest?.seed === head.seed ? latest : {};
     return { lesson, seed: head.seed, stored, from: { passed, refused, hints, step: shown } };
   }

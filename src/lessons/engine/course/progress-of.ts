@@ -9,7 +9,7 @@ import type { Attempt } from './standby.ts';
 export const FIND_THE_FAULT = 'find-the-fault';
 export const FAULT_COUNT = 40;
 
-/** The most time that one gap between saves adds to the time spent. After that, the learner counts as away. */
+/** The most time that one gap between saves adds to the time spent. A longer gap means that the learner was away. */
 const AWAY_AFTER_MS = 5 * 60_000;
 
 type Open = Attempt & { readonly session: LessonSession };

@@ -17,7 +17,7 @@ export interface ExamItem {
   /** Its share of the score, in percent. */
   readonly weight: number;
   readonly of: number;
-  /** Undefined until it's graded. */
+  /** The points earned, or undefined until the item is graded. */
   readonly points?: number;
   readonly isFlagged?: boolean;
   /** Whether the task's cluster has been saved, or the question has been answered. */
@@ -27,9 +27,9 @@ export interface ExamItem {
   /** The Kubernetes version that the task had when the exam was drawn. Questions have none. */
   readonly kubernetesVersion?: string | undefined;
   readonly keepsRemoved?: boolean | undefined;
-  /** Missing if the task wasn't visited or couldn't be graded. */
+  /** The task's detailed grade. It's missing if the task was never opened or couldn't be graded. */
   readonly grade?: Grade;
-  /** A question's right choice, and the learner's. */
+  /** For a question, `answer` is the right choice and `choice` is the learner's. */
   readonly answer?: string;
   readonly choice?: string;
 }
@@ -38,7 +38,7 @@ export interface ExamItem {
 export interface ExamRecord {
   readonly kind: ExamKind;
   readonly startedMs: number;
-  /** When the learner ended it or the time was up. */
+  /** When the learner ended the exam, or its time ran out. */
   readonly endedMs?: number;
   /** The index of the current item. */
   readonly at: number;

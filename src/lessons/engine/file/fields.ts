@@ -124,7 +124,7 @@ export class Field {
 /** The nesting limit, which is deeper than any real manifest. */
 const DEPTH_MAX = 60;
 
-/** Rejects deep nesting, duplicate keys, and aliases, which could expand to gigabytes. The parser's own duplicate check is quadratic. */
+/** Rejects deep nesting, aliases (which could expand to gigabytes) and duplicate keys (the parser's own check for them is quadratic). */
 function demandPlain(source: Source): void {
   const fail = (node: unknown, reason: string): never => new Field(node as Node, source, '', 0).fail(reason);
   visit(source.document, {

@@ -18,7 +18,7 @@ export type Inline =
   | { readonly kind: 'link'; readonly address: string; readonly parts: readonly Inline[] }
   /** A link to another page, a file or a folder. `path` has the same base directory as the lesson's own path. */
   | { readonly kind: 'file'; readonly path: string; readonly parts: readonly Inline[] }
-  /** `address` is a `data:` URL or is on the lab's own site, and `parts` is the alternative text. */
+  /** An image. `address` is a `data:` URL or is on the lab's own site, and `parts` is the alternative text. */
   | { readonly kind: 'image'; readonly address: string; readonly parts: readonly Inline[] };
 
 /** Words that the terminal highlights in a command's output, and the sentence that explains them. */
@@ -195,7 +195,7 @@ export interface Scene {
   readonly workload?: Template;
   /** A file on the workstation to open in the editor, on top of the visualization. */
   readonly file?: Template;
-  /** When the step passes, the latest recording of this kind opens. */
+  /** The kind of recording, if any, whose latest replay opens when the step passes. */
   readonly replay?: (typeof REPLAYS)[number];
 }
 
@@ -241,7 +241,7 @@ export type Part = (typeof PARTS)[number];
 
 /** The metadata that the lesson list shows. */
 export interface LessonHead {
-  /** The name of its folder. */
+  /** The lesson's ID, which is the name of its folder. */
   readonly id: string;
   readonly number: number;
   readonly title: string;
@@ -271,7 +271,7 @@ export interface Lesson extends LessonHead, Frame {
   readonly cluster: Partial<ClusterSpec>;
   /** The actions that run before the first step. */
   readonly setup: readonly Play[];
-  /** The IDs of the handbook chapter's statements that the lesson demonstrates. */
+  /** The IDs of the statements in the handbook that this lesson demonstrates. */
   readonly covers: readonly string[];
   /** The guided steps. */
   readonly steps: readonly Step[];

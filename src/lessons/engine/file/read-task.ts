@@ -186,7 +186,7 @@ function translatePlain(task: Task, text: string, start: Place): Task {
   };
 }
 
-/** Throws LessonError for a translation that doesn't fit its task. */
+/** Applies a translation to a task. Throws LessonError if its structure doesn't match the task's. */
 export function translateTask(task: Task, text: string, file: string): Task {
   const { value, warnings } = readTranslatedVariant(text, file, task.variant, (plain, lineOf) =>
     readWhole(file, 'lesson', (start) => translatePlain(task, plain, start), lineOf),

@@ -4,7 +4,7 @@ import { LessonError, problemAt, type Dialect, type Place, type Problem, type Re
 /** The most mistakes, and the most warnings, that are listed. */
 const PROBLEMS_MAX = 100;
 
-/** Records a mistake. Outside of `readWhole`, it throws. */
+/** Records a mistake for `readWhole` to report with all others. Outside of `readWhole`, it throws at once. */
 export function report(place: Place, reason: string): void {
   if (!place.reading) throw new LessonError(place, reason);
   place.reading.errors.push(problemAt(place, reason));

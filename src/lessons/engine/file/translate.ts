@@ -133,7 +133,7 @@ export function translateHead<Head extends LessonHead>(lesson: Head, text: strin
   };
 }
 
-/** Throws LessonError if the translation's structure doesn't match the lesson's. */
+/** Applies a translation to a lesson. Throws LessonError if its structure doesn't match the lesson's. */
 export function translateLesson(lesson: Lesson, text: string, file: string): Lesson {
   const hasBlocks = allSteps(lesson).some(({ checks, guess, act }) => checks.length > 0 || guess || act);
   const dialect = lesson.isPage ? 'page' : hasBlocks ? 'lesson' : 'walk-through';

@@ -13,7 +13,7 @@ const ALL = 'all';
 const BLOCK = /^```variants *\n([\s\S]*?)^``` *$/m;
 /** Matches `[[name]]`, including any quotes around it. */
 const PLACEHOLDER = /(["']?)\[\[([a-z][a-z0-9-]*)\]\]\1/;
-/** Stops the endless expansion of values that refer to each other. */
+/** The limit on placeholder replacements, which stops values that refer to each other from expanding forever. */
 const REPLACEMENTS_MAX = 1_000;
 
 /** A variant's values by name. `line` is missing for a value that a translation inherits from the original file. */

@@ -135,7 +135,7 @@ export class MissFinder {
     if (operator === '&&' || operator === '||') {
       const sides = operands.map((each) => this.missesOf(each, scope, wanted)).filter(({ length }) => length > 0);
       if ((operator === '&&') === wanted) return sides.flat();
-      // In `!(a && b)` and `!a || b`, the first side only selects, so the last one is the requirement.
+      // In `!(a && b)` and `!a || b`, `a` only selects the items, so report `b`, which is the real requirement.
       if (!wanted) return sides.at(-1) ?? [];
       // Report the alternative that is closest to passing. Avoid one about another kind of object, which is usually a way that the step
       // doesn't teach.

@@ -21,9 +21,9 @@ type Machines = MachineFacts['machines'];
 
 /** Objects of these kinds disappear in a healthy cluster, although they have no owner. */
 const TRANSIENT: readonly string[] = [
-  // These expire.
+  // Events and CSRs expire.
   ...['events', 'events.events.k8s.io', 'certificatesigningrequests'],
-  // A Lease's holder creates it again.
+  // A deleted Lease is recreated by its holder.
   'leases',
   // These come and go with their Service, so only the Service is tracked.
   ...['endpoints', 'ipaddresses.networking.k8s.io'],

@@ -415,7 +415,7 @@ export function shownTimeline({ task, session, grade, isRevealed }: OpenTask, la
     : undefined;
 }
 
-/** A call was interrupted because the task was closed, or because something else was opened. */
+/** Thrown when a call is interrupted because the task was closed, or something else was opened. */
 export class TaskLeft extends Error {
   constructor() {
     super('the task was closed');

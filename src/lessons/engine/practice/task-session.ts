@@ -33,12 +33,12 @@ type Failures = Map<TaskCheck, Values | undefined>;
 const ANSWER_WITHIN_MS = 20_000;
 /** Lab time that the cluster gets to act on the learner's last command. */
 const SETTLE_MS = 30_000;
-/** Extra lab time for anything that a valid solution has restarted to recover, so that it doesn't count as damage. */
+/** The extra lab time in which components that a valid solution has restarted can recover, so that they don't count as damage. */
 const RECOVER_MS = 90_000;
 /** The lab time between samples of a check that must stay true for a while. */
 const HOLD_STEP_MS = 5_000;
 const REPORTED_WITHIN_MS = 2_000;
-/** An overloaded API server rejects some requests, so the grader of an incident asks again for the lists that are missing. */
+/** How often an incident's grader retries a failed list request, because an overloaded API server rejects some. */
 const LIST_RETRIES = { count: 5, afterMs: 1_000 };
 /** The extra kinds that are read to explain a failed check, besides those in its expression. */
 const EXPLAINING: readonly string[] = ['pods', ...TEMPLATE_OWNERS];
@@ -83,7 +83,7 @@ export class TaskSession {
     return this.#recorder?.events.slice();
   }
 
-  /** Available once `setUp` has resolved. */
+  /** The cluster's state after the setup. It's available once `setUp` has resolved. */
   get baseline(): Baseline | undefined {
     return this.#baseline;
   }

@@ -16,7 +16,7 @@ export interface ReviewCard {
   readonly dueMs: number;
   /** When the question was missed or last reviewed. */
   readonly atMs: number;
-  /** Set after the first review. */
+  /** The spaced repetition state, which is set after the first review. */
   readonly memory?: Memory;
   /** The question's text. It's stored only for a teacher's lesson, whose file may be gone later. */
   readonly question?: QuestionTexts;

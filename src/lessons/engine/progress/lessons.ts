@@ -13,7 +13,7 @@ export interface AttemptSteps {
   readonly hints?: readonly string[];
 }
 
-/** The inherited fields describe the best attempt. */
+/** A lesson's saved progress. The fields from `AttemptSteps` describe the best attempt. */
 export interface LessonProgress extends AttemptSteps {
   /** The latest attempt. It's omitted if that is also the best attempt. */
   readonly latest?: AttemptSteps;

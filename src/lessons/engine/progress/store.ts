@@ -10,7 +10,7 @@ import { QUIZZES, SITTINGS } from './quizzes.ts';
 import { isRecord, problemOf, type RecordKind, type TextStore } from './records.ts';
 import { FAULTS, HELP, TASKS } from './tasks.ts';
 
-/** Format 1 had no `resets`, and kept the exams in a list. */
+/** The version of the stored format. Format 1 had no `resets`, and kept the exams in a list. */
 const FORMAT = 2;
 
 const EXAMS: RecordKind<ExamRecord> = {

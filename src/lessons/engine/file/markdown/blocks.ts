@@ -73,7 +73,7 @@ const titled = (parts: readonly Inline[], blocks: readonly Block[]): Block => ({
   blocks: parts.length > 0 ? [{ kind: 'paragraph', parts: [{ kind: 'strong', parts }] }, ...blocks] : blocks,
 });
 
-/** GitHub's alerts are quotes that start with a word such as `[!NOTE]`. */
+/** Reads a block quote. One that starts with a marker such as `[!NOTE]` is a GitHub alert, and gets that word as its title. */
 function quoteOf({ children }: Element): Block {
   const blocks = innerBlocks(children);
   const [first, ...rest] = blocks[0]?.kind === 'paragraph' ? blocks[0].parts : [];
