@@ -3,7 +3,7 @@
 import { decodeBase64, encodeBase64Url } from '#stdlib';
 import { DEFAULT_SPEC } from '#spec';
 import type { Lab } from '../api/lab.ts';
-import { printed } from './printed.ts';
+import { outputOf } from './command-output.ts';
 
 /** Common web servers refuse a request line of more than 8 KiB. */
 export const LINK_LENGTH_MAX = 8_000;
@@ -52,11 +52,11 @@ async function readFiles(lab: Lab): Promise<Work['files']> {
   const own = `-type f ! -path './.kube/*' ! -path './.ssh/*' ! -name .bash_history`;
   // Find only files newer than ~/.samples, which is the last file that the workstation's first boot writes.
   const since = '$(ls .samples || echo /etc/hostname)';
-  const found = await printed(lab, `cd; find . ${own} -newer ${since} -printf '%m %s ' -print0`);
+  const found = await outputOf(lab, `cd; find . ${own} -newer ${since} -printf '%m %s ' -print0`);
   const files: Work['files'][number][] = [];
   for (const [, mode = '', size, path = ''] of found.matchAll(/(\d+) (\d+) \.\/([^\0]+)\0/g)) {
     if (Number(size) > LINK_LENGTH_MAX) files.push({ path });
-    else files.push({ path, line: fileLine(path, mode, (await printed(lab, `base64 ${quoted(`./${path}`)}`)).replace(/\s/g, '')) });
+    else files.push({ path, line: fileLine(path, mode, (await outputOf(lab, `base64 ${quoted(`./${path}`)}`)).replace(/\s/g, '')) });
   }
   return files;
 }
@@ -91,7 +91,7 @@ async function readShape(lab: Lab): Promise<Work['shape']> {
 
 /** Reads the cluster's topology and the learner's files and shell history. The workstation must be running and the lab unpaused. */
 export async function readWork(lab: Lab): Promise<Work> {
-  const history = await printed(lab, 'if [ -f ~/.bash_history ]; then cat ~/.bash_history; fi');
+  const history = await outputOf(lab, 'if [ -f ~/.bash_history ]; then cat ~/.bash_history; fi');
   return { shape: await readShape(lab), files: await readFiles(lab), commands: history.trimEnd().split('\n').map(commandOf).join('\n') };
 }
 

@@ -2,7 +2,7 @@
 import { writeYaml } from '#stdlib/yaml';
 import type { Lab } from '../api/lab.ts';
 import { portable, type Listed } from './portable.ts';
-import { printed } from './printed.ts';
+import { outputOf } from './command-output.ts';
 
 /** Resources that are specific to this cluster's machines or history, and are never exported. */
 const CLUSTER_SPECIFIC = /^(events|nodes|csinodes|ipaddresses|leases|volumeattachments|certificatesigningrequests)(\.\w+\.k8s\.io)?$/;
@@ -43,9 +43,9 @@ function isOwn({ kind, metadata }: Listed): boolean {
 
 /** Returns YAML for `kubectl apply -f`. Rejects with kubectl's error if the cluster is unreachable or the current context lacks access. */
 export async function exportObjects(lab: Pick<Lab, 'run'>): Promise<{ readonly count: number; readonly yaml: string }> {
-  const resources = (await printed(lab, 'kubectl api-resources --verbs=list,create -o name')).trim().split('\n');
+  const resources = (await outputOf(lab, 'kubectl api-resources --verbs=list,create -o name')).trim().split('\n');
   const wanted = resources.filter((resource) => /^[\w.-]+$/.test(resource) && !CLUSTER_SPECIFIC.test(resource));
-  const { items } = JSON.parse(await printed(lab, `kubectl get ${wanted.join()} -A --show-managed-fields -o json`)) as { items: Listed[] };
+  const { items } = JSON.parse(await outputOf(lab, `kubectl get ${wanted.join()} -A --show-managed-fields -o json`)) as { items: Listed[] };
   const own = items.filter(isOwn).sort((a, b) => rankOf(a) - rankOf(b));
   // Use the lab's YAML writer, because Kubernetes reads YAML 1.1, where a string such as "yes" needs quotes.
   const documents = own.map((object) => writeYaml(portable(object)));

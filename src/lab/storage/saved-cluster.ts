@@ -128,8 +128,8 @@ function isFile(stored: string): boolean {
   }
 }
 
-function demand(isSound: boolean, part: string): void {
-  if (!isSound) throw new LabError({ what: 'file-unsound', part });
+function requireValid(isValid: boolean, part: string): void {
+  if (!isValid) throw new LabError({ what: 'file-unsound', part });
 }
 
 /** Validates and migrates a file's values. Throws a LabError that names the first invalid part. */
@@ -138,24 +138,24 @@ export function checkSaved([first, ...disks]: readonly unknown[]): SavedCluster 
   const found = isObject(given.spec) && given.spec.kubernetesVersion;
   if (typeof found === 'string' && !oneOf(...MINORS)(found))
     throw new LabError({ what: 'file-release', found: found.slice(0, 20), known: MINORS });
-  for (const [name, check] of Object.entries(STATE)) demand(check(given[name]), name);
+  for (const [name, check] of Object.entries(STATE)) requireValid(check(given[name]), name);
   const state = migrateState(Object.fromEntries(Object.keys(STATE).map((name) => [name, given[name]])) as SavedState);
   const { plan, links } = state;
   const names = new Set(plan.map(({ name }) => name));
   const addresses = new Set(plan.map(({ address }) => address));
-  demand(plan.length <= MAX_MACHINES && names.size === plan.length && addresses.size === plan.length, 'plan');
+  requireValid(plan.length <= MAX_MACHINES && names.size === plan.length && addresses.size === plan.length, 'plan');
   for (const single of ['workstation', ...(state.spec.controlPlanes > 0 ? ['load-balancer'] : [])])
-    demand(names.has(single) && plan.every(({ name, role }) => (name === single) === (role === single)), 'plan');
-  demand(
+    requireValid(names.has(single) && plan.every(({ name, role }) => (name === single) === (role === single)), 'plan');
+  requireValid(
     Object.keys(links)
       .flatMap((link) => link.split('>'))
       .every((name) => names.has(name)),
     'links',
   );
-  demand(disks.length === plan.length, 'disks');
+  requireValid(disks.length === plan.length, 'disks');
   const images = disks as management.DiskImage[];
   for (const [at, image] of images.entries())
-    demand(
+    requireValid(
       disk(image) && image.records.every(({ set, key, value }) => set !== FILES || (key.startsWith('/') && isFile(value))),
       plan[at]!.name,
     );
