@@ -43,7 +43,7 @@ export class Dock {
   #opener: HTMLElement | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `url` is that of the lab's `index.html`. */
+  /** `url` points to the lab's `index.html`. */
   constructor(url: URL, texts: Texts, sheet: CSSStyleSheet) {
     this.#url = url;
     this.#texts = texts;
@@ -79,7 +79,7 @@ export class Dock {
     if (takesFocus) this.link.call('dock.set', [{ focus: true }]);
   }
 
-  /** Follows the page's layout, colors and language. */
+  /** Updates the dock to match the page's current layout, colors and language. */
   update(): void {
     const { theme, ...appearance } = readAppearance();
     const height = this.#height;

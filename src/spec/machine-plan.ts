@@ -5,7 +5,7 @@ import { whyNameInvalid } from './machine-names.ts';
 /** The role that the lab provisioned a machine for. A `host` starts blank, and the learner can install anything on it. */
 export type MachineRole = 'control-plane' | 'worker' | 'etcd' | 'load-balancer' | 'workstation' | 'host';
 
-/** The limit per tab, across all its clusters. */
+/** The most machines that one tab can run, across all its clusters. */
 export const MAX_MACHINES = 60;
 
 export interface PlannedMachine {

@@ -45,9 +45,10 @@ export interface UrlSpec {
 }
 
 /**
- * Decides which clusters a URL's `kubernetesVersion` applies to. Beside other spec `fields`, as in a share link, it applies only to the
- * user's own cluster, unless the lab is embedded. Otherwise it applies to lessons and tasks, and also to the user's own cluster if the URL
- * opens no lesson or task.
+ * Decides which clusters a URL's `kubernetesVersion` applies to.
+ *
+ * If the URL has other spec `fields` too, as a share link does, and isn't embedded, the version applies only to the user's own cluster.
+ * Otherwise it applies to lessons and tasks, and also to the user's own cluster unless the URL opens a lesson or task.
  */
 export function urlSpec(fields: Spec, kubernetesVersion: string | undefined, url: { embed: boolean; opensLessonOrTask: boolean }): UrlSpec {
   const courseVersion = url.embed || Object.keys(fields).length === 0 ? kubernetesVersion : undefined;

@@ -25,7 +25,7 @@ declare global {
 /** How long a cluster takes to become idle after it's ready. */
 const IDLE_AFTER_MS = 2_000;
 
-/** Limits the wait, so that the offline copy is made even if the cluster never becomes idle. */
+/** The most rounds to wait for the cluster to become idle, so that the offline copy is made even if it never does. */
 const IDLE_WAITS_MAX = 10;
 
 async function untilIdle(page: MountedPage): Promise<void> {

@@ -21,7 +21,7 @@ export interface Mark {
   readonly yourTurn: 'open' | YourTurnResult | undefined;
 }
 
-/** A mark as it's stored with an attempt. Its fields are part of the attempts' format. */
+/** A session's state as it's stored with an attempt. Its fields are part of the stored format. */
 export interface StoredMark extends Omit<Mark, 'observed'> {
   readonly observed: Omit<ObserverMark, 'historyAt'>;
   readonly history: History;
@@ -46,7 +46,7 @@ interface Marked {
 
 /** Takes and tracks the snapshots of one session. The session state saved for a snapshot is dropped along with that snapshot. */
 export class SessionSnapshots {
-  /** The session's own snapshots that still exist and haven't been collected, oldest first. */
+  /** The snapshots that the session took itself and that `collect` hasn't returned yet, oldest first. */
   #own: LessonSnapshot[] = [];
   /** Resolves when the latest snapshot has been taken. */
   taking: Promise<unknown> = Promise.resolve();

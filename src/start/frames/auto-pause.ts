@@ -25,7 +25,7 @@ export class AutoPause {
     lab.on('cluster', awaitBoot);
   }
 
-  /** Time runs until the returned function is called. */
+  /** Keeps lab time running until the returned function is called. */
   keepRunning(): () => void {
     const reason = {};
     this.#reasons.add(reason);
