@@ -48,7 +48,7 @@ export {
 } from './ip.ts';
 export { loadRegexps } from './load-regexps.ts';
 export { memoize } from './memoize.ts';
-export { PatternError } from './pattern-error.ts';
+export { PatternError, type PatternMistake } from './pattern-error.ts';
 export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './patterns.ts';
 export { int64Of, type Int64 } from './int64.ts';
 export { decodeMarked, encodeMarked, type TextFormat } from './marked-text.ts';

@@ -1,10 +1,14 @@
 /** The one error that regular expressions and globs throw. */
 
+/** The syntax errors in a POSIX expression that sed or awk report in their own way. */
+export type PatternMistake = 'unclosed-group' | 'nothing-to-repeat' | 'bad-brackets' | 'class-outside-brackets';
+
 /** A pattern is malformed (`syntax`), too large (`size`), or took too long to match (`steps`). The message is in its dialect's words. */
 export class PatternError extends Error {
   constructor(
     readonly kind: 'syntax' | 'size' | 'steps',
     message: string,
+    readonly mistake?: PatternMistake,
   ) {
     super(message);
   }

@@ -1,7 +1,7 @@
 /** etcd's own auto-compaction (`--auto-compaction-*`), off unless asked for: Kubernetes' API servers compact by themselves. */
+import { isEtcdError } from '#etcd/errors';
 import { errorMessage } from '#stdlib';
 import type { EtcdConfig } from './config.ts';
-import { isEtcdError } from './errors.ts';
 import type { EtcdMember } from './member.ts';
 
 /** The revision compactor's check interval (etcd's revInterval). */

@@ -1,7 +1,7 @@
 /** Uses a member's peer connections to explain a proposal's timeout, and to check whether a membership change is safe. */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { NONE, type RaftId, type Raft } from '#raft';
-import { etcdError } from './errors.ts';
 import { raftIdOf, type Membership } from './membership.ts';
 import type { Transport } from './peer-transport.ts';
 

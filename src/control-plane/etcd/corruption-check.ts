@@ -1,7 +1,7 @@
 /** The initial corruption check: a member that restarts compares the hash of its keys with the hashes of its peers. */
+import { etcdError } from '#etcd/errors';
 import { createRpcClient, RpcError, type DialOptions, type Process } from '#host';
 import { errorMessage } from '#stdlib';
-import { etcdError } from './errors.ts';
 import { urlTarget } from './identity.ts';
 import type { EtcdMember } from './member.ts';
 

@@ -2,8 +2,8 @@
  * Applies committed requests and membership changes to the replicated state, in order. It's synchronous, so the applied index,
  * configuration and state are always consistent for a snapshot.
  */
+import { etcdError } from '#etcd/errors';
 import type { Configuration, Entry, Snapshot } from '#raft';
-import { etcdError } from './errors.ts';
 import { raftIdOf } from './membership.ts';
 import type { HeaderAt } from './mvcc/apply-kv.ts';
 import type { StoreEvent } from './mvcc/version.ts';

@@ -65,7 +65,10 @@ export function etcdError(name: EtcdErrorName): RpcError {
   return new RpcError(code, text);
 }
 
-/** Whether an error is the named etcd error. It compares messages, so it also recognizes an error that arrived over RPC. */
-export function isEtcdError(error: unknown, name: EtcdErrorName): boolean {
-  return error instanceof Error && error.message === ERRORS[name][1];
+/** Whether an error is one of the named etcd errors. Only the message crosses gRPC, so it compares messages, as clientv3 does. */
+export function isEtcdError(error: unknown, ...names: readonly EtcdErrorName[]): boolean {
+  return error instanceof Error && names.some((name) => error.message === ERRORS[name][1]);
 }
+
+/** Whether an etcd server sent this error, as opposed to gRPC reporting a failed connection. */
+export const isFromEtcdServer = (error: RpcError): boolean => error.message.startsWith('etcdserver:');

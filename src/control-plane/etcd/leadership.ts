@@ -1,6 +1,6 @@
 /** Handles leader changes and leadership transfers for a member. */
+import { etcdError } from '#etcd/errors';
 import type { Role } from '#raft';
-import { etcdError } from './errors.ts';
 import { LeaseExpiry } from './lease/expiry.ts';
 import type { MemberCore } from './member-core.ts';
 import { raftIdOf } from './membership.ts';

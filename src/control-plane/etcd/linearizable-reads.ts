@@ -2,8 +2,8 @@
  * Linearizable reads with Raft's ReadIndex, like etcd's linearizableReadLoop. Reads that arrive during one confirmation round share the
  * next one. They proceed once this member has applied the confirmed index.
  */
+import { etcdError } from '#etcd/errors';
 import type { ConfirmedRead } from '#raft';
-import { etcdError } from './errors.ts';
 
 interface Reader {
   readonly resolve: () => void;

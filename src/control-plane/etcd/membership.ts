@@ -3,8 +3,8 @@
  * and Raft uses their low 52 bits as a number.
  */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import type { Configuration, RaftId } from '#raft';
-import { etcdError } from './errors.ts';
 
 type Member = etcd.Member;
 

@@ -3,10 +3,10 @@
  * backoff. Undeliverable messages are dropped, because Raft retries. Snapshots use the same stream.
  */
 import type { raftPeer } from '#contracts';
+import { isEtcdError } from '#etcd/errors';
 import { createRpcClient, type Clock, type DialOptions, type Network, type Random, type RpcClient, type RpcStream } from '#host';
 import type { Message, RaftId } from '#raft';
 import { errorMessage } from '#stdlib';
-import { isEtcdError } from './errors.ts';
 import { urlTarget } from './identity.ts';
 
 type PeerEnvelope = raftPeer.PeerEnvelope;

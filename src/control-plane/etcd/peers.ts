@@ -1,7 +1,7 @@
 /** Accepts messages from peers, and keeps the peer streams in sync with the membership. */
 import type { raftPeer } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import type { Message } from '#raft';
-import { etcdError } from './errors.ts';
 import type { MemberCore } from './member-core.ts';
 import { raftIdOf } from './membership.ts';
 

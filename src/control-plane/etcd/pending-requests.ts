@@ -1,9 +1,9 @@
 /** The requests that wait for Raft: writes and membership changes until they are applied, and reads until they are linearizable. */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import type { RpcCall } from '#host';
 import type { ConfirmedRead } from '#raft';
 import { timeoutCause } from './connectivity.ts';
-import { etcdError } from './errors.ts';
 import { LinearizableReads } from './linearizable-reads.ts';
 import type { MemberCore } from './member-core.ts';
 import { isLongerThan } from './mvcc/key-range.ts';

@@ -2,9 +2,9 @@
  * Tracks proposed requests until they're applied. Without a leader, a proposal is held until one is elected. A proposal that times out may
  * still take effect later.
  */
+import { etcdError } from '#etcd/errors';
 import { RpcError } from '#host';
 import type { ProposalOutcome } from '#raft';
-import { etcdError } from './errors.ts';
 
 /** Hands one request to Raft. */
 export type Submit = () => ProposalOutcome;

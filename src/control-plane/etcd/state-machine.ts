@@ -3,10 +3,10 @@
  * log produces the same state on every member.
  */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { AuthStore } from './auth/auth-store.ts';
 import { checkRequestPermitted } from './auth/request-permissions.ts';
 import { ClusterVersion } from './cluster-version.ts';
-import { etcdError } from './errors.ts';
 import { Lessor } from './lease/lessor.ts';
 import { Membership } from './membership.ts';
 import { applyDeleteRange, applyLeaseRevoke, applyPut, applyTxn, type HeaderAt } from './mvcc/apply-kv.ts';

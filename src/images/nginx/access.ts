@@ -26,10 +26,10 @@ function authenticate(exchange: Exchange, realm: string, fileName: string): Repl
     logError(exchange, `open() "${path}" failed ${systemError(text)}`);
     return statusReply(text.code === 'ENOENT' ? 403 : 500);
   }
-  const { user, problem } = checkPassword(process.crypto, text, authorization);
+  const { user, problem, isUnknownUser } = checkPassword(process.crypto, text, authorization);
   if (user) exchange.values.set('remote_user', user);
   if (!problem) return undefined;
-  if (user) logError(exchange, problem.endsWith('not found') ? `${problem} in "${path}"` : problem);
+  if (user) logError(exchange, isUnknownUser ? `${problem} in "${path}"` : problem);
   return challenge;
 }
 

@@ -159,7 +159,7 @@ async function finish(exchange: Exchange, reply: Reply): Promise<HttpAnswer> {
   exchange.status = status;
   if (status === 444 && reply.body === undefined) {
     await logAccess(exchange);
-    throw new NetworkError('ECONNRESET', 'EOF');
+    throw new NetworkError('ECONNRESET', 'EOF', 'eof');
   }
   const product = scope.isOn('server_tokens', true) ? `nginx/${instance.version}` : 'nginx';
   const body = reply.body ?? (status < 300 ? '' : statusPage(reply.status, product));

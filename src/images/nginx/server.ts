@@ -116,7 +116,7 @@ export async function startMaster(
   const handlerOf = ({ number }: Port): HttpHandler =>
     costingCpu(process, (request) => {
       const port = instance.configuration.ports.get(number);
-      if (!port) return Promise.reject(new NetworkError('ECONNRESET', 'EOF'));
+      if (!port) return Promise.reject(new NetworkError('ECONNRESET', 'EOF', 'eof'));
       // Without workers, connections are accepted but requests hang.
       return workers.length > 0 ? handleRequest(instance, port, request) : new Promise(() => undefined);
     });

@@ -1,6 +1,6 @@
 /** redis-cli runs the command in its arguments, or one per input line. Replies are formatted for a terminal, and raw for a pipe. */
 import { NetworkError, readAll, type Process, type Program } from '#host';
-import { promptedLines, readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
+import { OptionError, promptedLines, readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { errorMessage } from '#stdlib';
 import { connectRedis, type RedisClient } from './client.ts';
 import { parseInlineCommand, isError, type Reply } from './resp.ts';
@@ -140,8 +140,8 @@ export const redisCli: Program = async (process) => {
     return await run(process, readOptions(process.argv, SPEC));
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    const option = /(?:option|argument) (?:-- )?'-?(-?[^']*)'/.exec(error.message)?.[1];
-    await process.stderr.write(`${option ? `Unrecognized option or bad number of args for: '-${option}'` : error.message}\n`);
+    const message = error instanceof OptionError ? `Unrecognized option or bad number of args for: '${error.option}'` : error.message;
+    await process.stderr.write(`${message}\n`);
     return 1;
   }
 };

@@ -1,5 +1,5 @@
 // Decodes request bodies: checks types, finds unknown fields, canonicalizes quantities and applies defaults.
-import { badRequest, parseGroupVersion, type FieldSchema, type KubeObject } from '#apimachinery';
+import { badRequest, parseGroupVersion, StatusError, type FieldSchema, type KubeObject } from '#apimachinery';
 import { releaseNamed, type Release } from '#releases';
 import { apiVersionOf, type Kind } from './kind.ts';
 import { schemaNamed } from './schema/compile.ts';
@@ -13,10 +13,20 @@ export interface DecodeResult<T extends KubeObject = KubeObject> {
   unknownFields: string[];
 }
 
+/** The 400 for a body of another kind, or with a value of the wrong type. */
+export class DecodeError extends StatusError {
+  constructor(
+    found: { readonly kind: string; readonly version: string },
+    expectedKind: string,
+    readonly detail: string,
+  ) {
+    super(badRequest(`${found.kind} in version "${found.version}" cannot be handled as a ${expectedKind}: ${detail}`).status);
+  }
+}
+
 /**
- * Decodes a parsed body as an object of the kind, without modifying the body. For a value of the wrong type, throws badRequest with the API
- * server's message ('Pod in version "v1" cannot be handled as a Pod: …'). Set `isConverted` for the result of a strategic patch or an
- * apply, which Kubernetes converts instead of parsing.
+ * Decodes a parsed body as an object of the kind, without modifying the body. Throws DecodeError, or another 400 for a non-object or the
+ * wrong API version. Set `isConverted` for the result of a strategic patch or an apply, which Kubernetes converts instead of parsing.
  */
 export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown, release?: Release, isConverted = false): DecodeResult<T> {
   const wanted = apiVersionOf(kind);
@@ -34,9 +44,7 @@ export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown,
       ? kind.ownSchema.decode(body, isConverted)
       : decodeBySchema(body, schemaNamed(kind.schema, release), isConverted);
   } catch (error) {
-    throw badRequest(
-      `${kind.kind} in version "${parseGroupVersion(wanted).version}" cannot be handled as a ${kind.kind}: ${(error as Error).message}`,
-    );
+    throw new DecodeError({ kind: kind.kind, version: parseGroupVersion(wanted).version }, kind.kind, (error as Error).message);
   }
   if (apiVersion !== wanted)
     throw badRequest(`the API version in the data (${String(apiVersion)}) does not match the expected API version (${wanted})`);
@@ -48,8 +56,10 @@ export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown,
 function wrongKind(kind: Pick<Kind, 'group' | 'kind'>, apiVersion: string, name: string): Error {
   const { version } = parseGroupVersion(apiVersion);
   const internalName = (text: string): string => (text === '' ? 'core' : (text.split('.')[0] ?? text));
-  return badRequest(
-    `${name} in version "${version}" cannot be handled as a ${kind.kind}: converting (${version}.${name}) to (${internalName(kind.group)}.${kind.kind}): unknown conversion`,
+  return new DecodeError(
+    { kind: name, version },
+    kind.kind,
+    `converting (${version}.${name}) to (${internalName(kind.group)}.${kind.kind}): unknown conversion`,
   );
 }
 

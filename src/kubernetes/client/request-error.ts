@@ -15,8 +15,9 @@ export class RequestError extends Error {
     readonly url: string,
     /** The host and port, such as `10.0.0.10:6443`. */
     readonly host: string,
+    options?: ErrorOptions,
   ) {
-    super(`${method.slice(0, 1)}${method.slice(1).toLowerCase()} "${url}": ${reason}`);
+    super(`${method.slice(0, 1)}${method.slice(1).toLowerCase()} "${url}": ${reason}`, options);
     this.name = 'RequestError';
   }
 }
@@ -31,15 +32,14 @@ export class RetryTimeoutError extends RequestError {
 
 /** Formats a NetworkError as Go does, with `dial tcp ADDRESS` in front of a failure to connect. */
 function reasonOf(error: NetworkError, host: string): string {
-  if (error.message.startsWith('dial ')) return error.message;
-  // A plain-text reply to the TLS handshake means that the server speaks HTTP.
-  if (error.message === 'tls: first record does not look like a TLS handshake') return 'http: server gave HTTP response to HTTPS client';
-  if (error.message.startsWith('connect: ') || error.message === 'i/o timeout') return `dial tcp ${host}: ${error.message}`;
+  if (error.kind === 'unknown-host') return error.message;
+  if (error.kind === 'server-expects-plain') return 'http: server gave HTTP response to HTTPS client';
+  if (error.code === 'EHOSTUNREACH' || error.kind === 'dial-timeout') return `dial tcp ${host}: ${error.message}`;
   if (error.code === 'ECONNREFUSED') return `dial tcp ${host}: connect: connection refused`;
   return error.message;
 }
 
 /** Wraps a NetworkError in a RequestError. Other errors are returned unchanged. */
 export function requestErrorOf(error: unknown, method: string, url: string, host: string): unknown {
-  return error instanceof NetworkError ? new RequestError(error.code, reasonOf(error, host), method, url, host) : error;
+  return error instanceof NetworkError ? new RequestError(error.code, reasonOf(error, host), method, url, host, { cause: error }) : error;
 }

@@ -30,7 +30,7 @@ export function resolveServer(server: string, files: Files | undefined): ServerA
     address() {
       if (isDottedQuad(name)) return name;
       const address = files ? localAddressOf(files, name) : name === 'localhost' ? '127.0.0.1' : undefined;
-      if (!address) throw new NetworkError('EHOSTUNREACH', `dial tcp: lookup ${name}: no such host`);
+      if (!address) throw new NetworkError('EHOSTUNREACH', `dial tcp: lookup ${name}: no such host`, 'unknown-host');
       return address;
     },
   };

@@ -46,7 +46,12 @@ export type Result =
       /** For a course's repository, `git clone` may add its files to this existing folder. */
       readonly joinableFolder?: string;
     }
-  | { readonly error: string; readonly status?: number };
+  | {
+      readonly error: string;
+      readonly status?: number;
+      /** The lab never contacts this host, so programs report it as a name that doesn't resolve. */
+      readonly isOutOfReach?: true;
+    };
 
 /**
  * A request for a file. `supplied` only searches the files that the lab was given. `missing` may show a dialog and contact another host.

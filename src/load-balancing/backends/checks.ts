@@ -45,7 +45,7 @@ export const describeCheck = ({ status, code, info }: CheckResult): string =>
 
 function failureOf(error: unknown): CheckResult {
   if (!(error instanceof NetworkError)) throw error;
-  if (error.code === 'ETIMEDOUT') return { status: error.message === 'i/o timeout' ? 'L4TOUT' : 'L7TOUT' };
+  if (error.code === 'ETIMEDOUT') return { status: error.kind === 'dial-timeout' ? 'L4TOUT' : 'L7TOUT' };
   if (error.code === 'EPROTO') return { status: 'L6RSP', info: 'SSL handshake failure' };
   if (error.code === 'ECONNREFUSED') return { status: 'L4CON', info: REFUSED };
   return { status: 'L4CON', info: error.code === 'EHOSTUNREACH' ? 'No route to host' : 'Connection reset by peer' };

@@ -57,7 +57,7 @@ async function forward(
   } catch (error) {
     client.close();
     if (!(error instanceof NetworkError)) throw error;
-    const hasConnected = !['ECONNREFUSED', 'EHOSTUNREACH'].includes(error.code) && error.message !== 'i/o timeout';
+    const hasConnected = !['ECONNREFUSED', 'EHOSTUNREACH'].includes(error.code) && error.kind !== 'dial-timeout';
     if (hasConnected)
       return error.code === 'ETIMEDOUT' ? respond(request, end, 'sH', ownPage(504)) : respond(request, end, 'SH', ownPage(502));
     const unavailable = respond(request, end, 'SC', ownPage(503));

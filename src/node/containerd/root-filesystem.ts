@@ -119,12 +119,10 @@ export interface Executable {
 }
 
 /** Thrown with runc's message when a command can't be executed. */
-export class ExecError extends Error {
-  /** Whether the command wasn't found, as opposed to found but not executable. */
-  get isMissing(): boolean {
-    return /no such file or directory$|is a directory$|not found in \$PATH$/.test(this.message);
-  }
-}
+export class ExecError extends Error {}
+
+/** The command wasn't found, as opposed to found but not executable. */
+export class MissingCommandError extends ExecError {}
 
 const INTERPRETER_DEPTH_MAX = 4;
 
@@ -162,8 +160,8 @@ export function findExecutable(
   const open = (path: string, words: readonly string[], depth: number): Executable => {
     const real = resolveLinks(path);
     const stat = root.stat(real);
-    if (!stat) throw new ExecError(`exec: "${name}": stat ${path}: no such file or directory`);
-    if (stat.kind === 'directory') throw new ExecError(`exec: "${name}": is a directory`);
+    if (!stat) throw new MissingCommandError(`exec: "${name}": stat ${path}: no such file or directory`);
+    if (stat.kind === 'directory') throw new MissingCommandError(`exec: "${name}": is a directory`);
     if ((stat.mode & 0o111) === 0) throw new ExecError(`exec: "${name}": permission denied`);
     const text = root.readText(real);
     // The file's content identifies the program, so copies work too.
@@ -183,5 +181,5 @@ export function findExecutable(
     const stat = root.stat(candidate);
     if (stat && stat.kind !== 'directory' && (stat.mode & 0o111) !== 0) return open(candidate, argv, 0);
   }
-  throw new ExecError(`exec: "${name}": executable file not found in $PATH`);
+  throw new MissingCommandError(`exec: "${name}": executable file not found in $PATH`);
 }

@@ -32,6 +32,7 @@ import {
   findExecutable,
   hostMount,
   imageVolumes,
+  MissingCommandError,
   sandboxMounts,
   textMount,
   unpack,
@@ -235,7 +236,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
     try {
       return findExecutable(root, resolved, argv, env, request.cwd, process.machineProgram);
     } catch (error) {
-      const program = error instanceof ExecError && error.isMissing ? setup?.missingCommand(argv[0]!, isMain) : undefined;
+      const program = error instanceof MissingCommandError ? setup?.missingCommand(argv[0]!, isMain) : undefined;
       if (!program) throw error;
       return { program, argv };
     }

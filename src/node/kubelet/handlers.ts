@@ -39,7 +39,7 @@ const OUTPUT_MAX = 10 * 1024;
 function dialFailure(error: unknown, host: string, port: number): string {
   if (!(error instanceof NetworkError)) return errorMessage(error);
   if (error.code === 'ETIMEDOUT') return `dial tcp ${host}:${port}: i/o timeout`;
-  if (error.message.startsWith('dial ')) return error.message;
+  if (error.kind === 'unknown-host') return error.message;
   return `dial tcp ${host}:${port}: ${error.code === 'ECONNREFUSED' ? 'connect: connection refused' : error.message}`;
 }
 

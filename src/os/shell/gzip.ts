@@ -14,7 +14,7 @@ export const gzip = (content: Uint8Array, level = 6): Uint8Array => gzipSync(con
 
 /** Returns the content of all members of a gzip file. Throws GzipError and MemoryExhausted. */
 export function gunzip(bytes: Uint8Array): Uint8Array {
-  if (!isGzip(bytes)) throw new GzipError('not in gzip format');
+  if (!isGzip(bytes)) throw new GzipError('header');
   const chunks: Uint8Array[] = [];
   let length = 0;
   const stream = new Gunzip((chunk) => {
@@ -30,12 +30,11 @@ export function gunzip(bytes: Uint8Array): Uint8Array {
     const { code } = error as FlateError;
     // Like gzip, this ignores what follows a whole member if it isn't another one. Archives are often padded with zeros.
     const isTrailingData = code === FlateErrorCode.InvalidHeader && chunks.length > 0;
-    if (code === FlateErrorCode.UnexpectedEOF) throw new GzipError('unexpected end of file');
-    if (!isTrailingData) throw new GzipError('invalid compressed data--format violated', { cause: error });
+    if (code === FlateErrorCode.UnexpectedEOF) throw new GzipError('truncated');
+    if (!isTrailingData) throw new GzipError('corrupt', { cause: error });
   }
   // Detect a file that is truncated inside its header, which fflate treats as empty. A real empty gzip file ends with its size, which is
   // zero.
-  if (length === 0 && (bytes.length < EMPTY_FILE_BYTES || bytes.subarray(-4).some((byte) => byte !== 0)))
-    throw new GzipError('unexpected end of file');
+  if (length === 0 && (bytes.length < EMPTY_FILE_BYTES || bytes.subarray(-4).some((byte) => byte !== 0))) throw new GzipError('truncated');
   return concatBytes(chunks);
 }

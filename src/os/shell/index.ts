@@ -9,7 +9,7 @@ export { withStdinFile } from './stdin-file.ts';
 export { prepareLaunch, runProgram, spawnChild } from './launch.ts';
 export { SMALL_MIRROR } from './programs/system/packages.ts';
 export { createConfirm } from './confirm.ts';
-export { readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
+export { OptionError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms, oldNslookup } from './programs/busybox.ts';
 export { type Completer } from './completion.ts';
 export { linesOf, readBytes } from './input.ts';
@@ -30,7 +30,7 @@ export { executableKey, executableText, machineExecutable, type Programs } from 
 export { download, edit, importZipWriter, waitingEdit } from './programs/page.ts';
 export { manWith, yq } from './programs/lazy.ts';
 export { curlWith, genericPrograms, shell, wgetWith } from './programs/index.ts';
-export { archiveOf, entriesOf, treeOf, type ArchiveEntry } from './programs/tar.ts';
+export { archiveOf, entriesOf, treeOf, TruncatedArchiveError, type ArchiveEntry } from './programs/tar.ts';
 export { substituteVariables } from './programs/text/envsubst.ts';
 export { createShellSession, type ShellSession } from './session.ts';
 export { promptedLines, readPassword, withoutPromptMarks } from './terminal/prompts.ts';

@@ -16,8 +16,25 @@ export class UsageError extends Error {
 /** Invalid options or operands. The program prints the message, if there is one, and a usage hint. */
 export class MisuseError extends UsageError {}
 
+/** An option that getopt rejects. The message is getopt's, and the fields are for programs that have their own wording. */
+export class OptionError extends MisuseError {
+  constructor(
+    readonly kind: 'unknown' | 'ambiguous' | 'missing-value' | 'unexpected-value',
+    /** The option as the message names it, such as `-x` or `--name`. */
+    readonly option: string,
+    message: string,
+  ) {
+    super(message);
+  }
+
+  /** The letter of a short option. */
+  get letter(): string | undefined {
+    return this.option.length === 2 ? this.option[1] : undefined;
+  }
+}
+
 /** Thrown for `--help` if the program has no help of its own. */
-export class HelpRequest extends MisuseError {}
+export class HelpRequest extends OptionError {}
 
 /** Options a program takes: letters without a value, letters with one, and the long names of both. */
 export interface OptionSpec {
@@ -103,7 +120,11 @@ function findLongName(typed: string, spec: OptionSpec): string | undefined {
   if (names.has(typed)) return typed;
   const candidates = spec.abbreviations && typed !== '' ? [...names].filter((name) => name.startsWith(typed)) : [];
   if (candidates.length > 1)
-    throw new MisuseError(`option '--${typed}' is ambiguous; possibilities: ${candidates.map((name) => `'--${name}'`).join(' ')}`);
+    throw new OptionError(
+      'ambiguous',
+      `--${typed}`,
+      `option '--${typed}' is ambiguous; possibilities: ${candidates.map((name) => `'--${name}'`).join(' ')}`,
+    );
   return candidates[0];
 }
 
@@ -114,7 +135,7 @@ function readLong(word: string, spec: OptionSpec, takeNext: () => string | undef
   const longName = findLongName(typed, spec);
   if (longName === undefined) {
     if (spec.allowUnknown) return { name: typed, value: attached ?? '' };
-    throw new (word === '--help' ? HelpRequest : MisuseError)(`unrecognized option '${word}'`);
+    throw new (word === '--help' ? HelpRequest : OptionError)('unknown', word, `unrecognized option '${word}'`);
   }
   const name = spec.long?.[longName] ?? longName;
   const isLetter = name.length === 1;
@@ -122,10 +143,11 @@ function readLong(word: string, spec: OptionSpec, takeNext: () => string | undef
     return { name, value: attached ?? '' };
   if (isLetter ? spec.values?.includes(name) : spec.longValues?.includes(name)) {
     const value = attached ?? takeNext();
-    if (value === undefined) throw new MisuseError(`option '--${longName}' requires an argument`);
+    if (value === undefined) throw new OptionError('missing-value', `--${longName}`, `option '--${longName}' requires an argument`);
     return { name, value };
   }
-  if (attached !== undefined) throw new MisuseError(`option '--${longName}' doesn't allow an argument`);
+  if (attached !== undefined)
+    throw new OptionError('unexpected-value', `--${longName}`, `option '--${longName}' doesn't allow an argument`);
   return { name, value: '' };
 }
 
@@ -138,10 +160,10 @@ function readLetters(word: string, spec: OptionSpec, takeNext: () => string | un
     if (spec.optionalValues?.includes(name)) return [...found, { name, value: rest }];
     if (spec.values?.includes(name)) {
       const value = rest || takeNext();
-      if (value === undefined) throw new MisuseError(`option requires an argument -- '${name}'`);
+      if (value === undefined) throw new OptionError('missing-value', `-${name}`, `option requires an argument -- '${name}'`);
       return [...found, { name, value }];
     }
-    if (!spec.flags?.includes(name) && !spec.allowUnknown) throw new MisuseError(`invalid option -- '${name}'`);
+    if (!spec.flags?.includes(name) && !spec.allowUnknown) throw new OptionError('unknown', `-${name}`, `invalid option -- '${name}'`);
     found.push({ name, value: '' });
   }
   return found;

@@ -66,13 +66,15 @@ export class DownloadError extends Error {
   constructor(
     cause: string,
     readonly status?: number,
+    /** Whether the lab never contacts this host. */
+    readonly isOutOfReach = false,
   ) {
     super(cause);
   }
 }
 
 function pageOf(result: Awaited<ReturnType<NonNullable<Process['uplink']>>>): Page | undefined {
-  if (result && 'error' in result) throw new DownloadError(result.error, result.status);
+  if (result && 'error' in result) throw new DownloadError(result.error, result.status, result.isOutOfReach);
   return result && { status: 200, contentType: 'application/octet-stream', bytes: result.bytes };
 }
 

@@ -1,5 +1,5 @@
 /** Reads POSIX regular expressions with GNU's extensions, and their relatives in awk and find. The error texts are glibc's. */
-import { PatternError } from '../pattern-error.ts';
+import { PatternError, type PatternMistake } from '../pattern-error.ts';
 import type { PatternOptions } from '../patterns.ts';
 import { NESTING_MAX, REPEAT_MAX, tooBig } from './limits.ts';
 import { ANY, assertion, choice, CLASS_NAMES, CONTROL_ESCAPES, Cursor, NOT_NEWLINE, quoteCode, sequence } from './tree.ts';
@@ -20,8 +20,8 @@ const MUSL_CLASSES: Readonly<Record<string, string>> = { ...GNU_CLASSES, d: '0-9
 const UNMATCHED_BRACKET = 'Unmatched [, [^, [:, [., or [=';
 const NOTHING_TO_REPEAT = 'Invalid preceding regular expression';
 
-function fail(message: string): never {
-  throw new PatternError('syntax', message);
+function fail(message: string, mistake?: PatternMistake): never {
+  throw new PatternError('syntax', message, mistake);
 }
 
 interface Count {
@@ -89,12 +89,12 @@ class PosixReader extends Cursor {
       // In a basic expression, an operator with nothing before it is an ordinary character.
       const hasOperand = last !== undefined && last.type !== 'assertion';
       const start = this.at;
-      if (!hasOperand && this.isExtended && this.sees('{') && !this.allowsLiteralBrace) fail(NOTHING_TO_REPEAT);
+      if (!hasOperand && this.isExtended && this.sees('{') && !this.allowsLiteralBrace) fail(NOTHING_TO_REPEAT, 'nothing-to-repeat');
       const repeat = hasOperand || this.isExtended ? this.repeat() : undefined;
       if (!repeat) items.push(this.atom(depth, items.length === 0));
       else if (hasOperand) items[items.length - 1] = { type: 'repeat', body: last, ...repeat };
       else {
-        if (this.options.program !== 'grep') fail(NOTHING_TO_REPEAT);
+        if (this.options.program !== 'grep') fail(NOTHING_TO_REPEAT, 'nothing-to-repeat');
         const operator = this.source[start] === '{' ? '{...}' : this.source[start]!;
         if (items.every(({ type }) => type === 'assertion')) this.collected.warnings.push(`${operator} at start of expression`);
         if (repeat.min === 0) items.pop();
@@ -141,7 +141,7 @@ class PosixReader extends Cursor {
     const { dialect, program, multiline } = this.options;
     if (this.take(`${this.prefix}(`)) return this.group(depth);
     if (this.sees(`${this.prefix})`) && (!this.isExtended || program === 'sed')) fail('Unmatched ) or \\)');
-    if (dialect === 'basic' && program === 'sed' && this.sees('\\{')) fail(NOTHING_TO_REPEAT);
+    if (dialect === 'basic' && program === 'sed' && this.sees('\\{')) fail(NOTHING_TO_REPEAT, 'nothing-to-repeat');
     if (this.rawBytes && this.take('.')) return this.characterClass(`[^${this.rawBytes}${multiline ? '\\n' : ''}]`);
     if (this.take('.')) return this.characterClass(multiline ? NOT_NEWLINE : ANY);
     if (this.take('[')) return this.bracket();
@@ -153,7 +153,7 @@ class PosixReader extends Cursor {
   private group(depth: number): Node {
     const index = this.collected.names.push(undefined) - 1;
     const body = this.alternatives(depth + 1);
-    if (!this.take(`${this.prefix})`)) fail('Unmatched ( or \\(');
+    if (!this.take(`${this.prefix})`)) fail('Unmatched ( or \\(', 'unclosed-group');
     this.closedGroups.add(index);
     return { type: 'group', index, body };
   }
@@ -192,15 +192,15 @@ class PosixReader extends Cursor {
 
   /** Reads one member of a bracket expression: a character's code, or a named class in RE2's syntax. */
   private member(): number | string {
-    if (this.isDone) fail(UNMATCHED_BRACKET);
+    if (this.isDone) fail(UNMATCHED_BRACKET, 'bad-brackets');
     const mark = this.match(/\[([:.=])/y)?.[1];
     if (mark) {
       const end = this.source.indexOf(`${mark}]`, this.at);
-      if (end < 0) fail(UNMATCHED_BRACKET);
+      if (end < 0) fail(UNMATCHED_BRACKET, 'bad-brackets');
       const name = this.source.slice(this.at, end);
       this.at = end + 2;
-      if (mark === ':') return CLASS_NAMES.includes(name) ? `[:${name}:]` : fail('Invalid character class name');
-      return [...name].length === 1 ? name.codePointAt(0)! : fail('Invalid collation character');
+      if (mark === ':') return CLASS_NAMES.includes(name) ? `[:${name}:]` : fail('Invalid character class name', 'bad-brackets');
+      return [...name].length === 1 ? name.codePointAt(0)! : fail('Invalid collation character', 'bad-brackets');
     }
     if (!this.take('\\')) return this.code();
     const { dialect, program } = this.options;
@@ -212,7 +212,7 @@ class PosixReader extends Cursor {
   private bracket(): Node {
     const { program, dialect, isMusl } = this.options;
     const isNegated = this.take('^');
-    if (this.isDone) fail('Invalid regular expression');
+    if (this.isDone) fail('Invalid regular expression', 'bad-brackets');
     const first = this.at;
     let members = '';
     while (this.at === first || !this.take(']')) {
@@ -226,7 +226,7 @@ class PosixReader extends Cursor {
       members += `-${quoteCode(to)}`;
     }
     if (program && !isMusl && /^:[a-z]+:\]$/.test(this.source.slice(first, this.at)))
-      fail('character class syntax is [[:space:]], not [:space:]');
+      fail('character class syntax is [[:space:]], not [:space:]', 'class-outside-brackets');
     return this.characterClass(`[${isNegated ? `^${this.rawBytes}` : ''}${members}]`);
   }
 }

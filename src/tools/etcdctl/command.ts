@@ -27,6 +27,9 @@ export class CommandError extends Error {
   }
 }
 
+/** An error whose message is a complete log line, so it's printed without a prefix. */
+export class LoggedError extends CommandError {}
+
 /** Runs a child program, as in `watch -- echo` or `lock -- sleep 5`, and returns its exit code. */
 export type RunCommand = (args: readonly string[], env: Readonly<Record<string, string>>) => Promise<number>;
 

@@ -2,12 +2,13 @@
  * etcdctl's main function finds the command, reads the flags, ETCDCTL_ variables and certificates, and runs it.
  * make-mirror, downgrade, completion, DNS discovery and protobuf output aren't supported.
  */
+import { isEtcdError } from '#etcd/errors';
 import { keptOpen, RpcError, type Process, type Program } from '#host';
 import { availableIn, isRemovedIn, releaseOf, removalWarning, type Release } from '#releases';
 import { withStdinFile, type Programs } from '#shell';
 import { FlagError, type Flags } from '#stdlib';
 import { bytesOf } from '#stdlib/template';
-import { CommandError, EXIT, type Command, type Context } from './command.ts';
+import { CommandError, EXIT, LoggedError, type Command, type Context } from './command.ts';
 import { commands } from './commands/index.ts';
 import { clientsOf } from './connect.ts';
 import { failureOf, logLine } from './failure.ts';
@@ -100,7 +101,7 @@ async function checkVariables(process: Process, flags: Flags, argv: readonly str
         }),
       );
     else if (flags.given(spec.name) && argv.some((arg) => arg === `--${spec.name}` || arg.startsWith(`--${spec.name}=`)))
-      throw new CommandError(
+      throw new LoggedError(
         logLine(process, 'fatal', {
           caller: 'flags/flag.go:85',
           msg: 'conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag)',
@@ -179,7 +180,7 @@ async function runCommand(process: Process, programs: Programs, command: Command
       if (!(failure instanceof RpcError)) throw failure;
       const text = await failureOf(process, failure, endpoints[0] ?? '');
       // The real client logs in while it connects, so a failed login counts as a bad connection.
-      throw new CommandError(text, text.startsWith('etcdserver: authentication failed') ? EXIT.badConnection : EXIT.error);
+      throw new CommandError(text, isEtcdError(failure, 'authFailed') ? EXIT.badConnection : EXIT.error);
     });
     // After Ctrl+C, `lock` and `elect` still have to revoke their lease. Other commands exit immediately.
     return (await (command.name === 'lock' || command.name === 'elect' ? work : Promise.race([work, interruption]))) ?? 0;
@@ -217,7 +218,7 @@ export const etcdctl = (programs: Programs): Program =>
         return EXIT.error;
       }
       if (!(error instanceof CommandError)) throw error;
-      await process.stderr.write(error.message.startsWith('{') ? error.message : `Error: ${error.message}\n`);
+      await process.stderr.write(error instanceof LoggedError ? error.message : `Error: ${error.message}\n`);
       return error.exitCode;
     }
   });

@@ -1,5 +1,6 @@
 /** etcdctl's output for a failed call: the client's warning and the final error. */
 import { NotSentError } from '#etcd/client';
+import { isFromEtcdServer } from '#etcd/errors';
 import { RpcError, type Process } from '#host';
 import { etcdVersionOf, releaseOf } from '#releases';
 
@@ -32,7 +33,6 @@ export async function failureOf(process: Process, failure: unknown, target: stri
     );
     return 'context deadline exceeded';
   }
-  if (failure.code === 'Unavailable' && !failure.message.startsWith('etcdserver:'))
-    return `rpc error: code = Unavailable desc = ${failure.message}`;
+  if (failure.code === 'Unavailable' && !isFromEtcdServer(failure)) return `rpc error: code = Unavailable desc = ${failure.message}`;
   return failure.message;
 }

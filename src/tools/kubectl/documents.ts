@@ -4,6 +4,16 @@ import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
 import { jsonComplaint } from './json-syntax.ts';
 
+/** A YAML syntax error in kubectl's words. `complaint` is the parser's own message. */
+export class InvalidYamlError extends CommandError {
+  constructor(
+    source: string,
+    readonly complaint: string,
+  ) {
+    super(`error parsing ${source}: error converting YAML to JSON: ${complaint}`);
+  }
+}
+
 /** Decodes UTF-8, or UTF-16 if there's a byte order mark, as in files that PowerShell writes. */
 export function manifestText(bytes: Uint8Array): string {
   const [first, second] = bytes;
@@ -28,12 +38,12 @@ export function parseManifest(text: string, source: string, allowsFlowYaml = fal
   return jsonDocuments(text, source);
 }
 
-/** The values of a YAML text's documents; empty ones are left out. Throws CommandError with kubectl's text. */
+/** The values of a YAML text's documents; empty ones are left out. Throws InvalidYamlError. */
 export function parseDocuments(text: string, source: string): unknown[] {
   try {
     return readYamlDocuments(text);
   } catch (error) {
-    throw error instanceof YamlError ? new CommandError(`error parsing ${source}: error converting YAML to JSON: ${error.message}`) : error;
+    throw error instanceof YamlError ? new InvalidYamlError(source, error.message) : error;
   }
 }
 

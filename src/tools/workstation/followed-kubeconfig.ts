@@ -3,8 +3,8 @@
  * learners may switch to a restricted user or break that file, and the page must still see the cluster. So a working configuration is
  * replaced only by one with an administrator's permissions.
  */
-import { parseKubeconfig, readKubeconfig, restClient, type RestConfig } from '#client';
-import type { Process } from '#host';
+import { parseKubeconfig, readKubeconfig, RequestError, restClient, type RestConfig } from '#client';
+import { CertificateError, type Process } from '#host';
 import { isValidAt } from '#provisioning';
 import { ignoreFailure } from '#stdlib';
 
@@ -113,9 +113,9 @@ export class FollowedKubeconfig {
    * Records a failed request, so that the kubeconfig is checked again: its certificate files may have changed. An x509 error starts the
    * check at once, because the server may belong to a new cluster.
    */
-  noteFailure(message: string): void {
+  noteFailure(error?: unknown): void {
     this.#mayDiffer = true;
-    this.#isServerUntrusted = message.includes('x509:');
+    this.#isServerUntrusted = error instanceof RequestError && error.cause instanceof CertificateError;
     if (this.#isServerUntrusted && !this.settling) void this.#check();
   }
 

@@ -2,7 +2,7 @@
 import { restClient, type RestClient } from '#client';
 import type { workstation } from '#contracts';
 import { header, type Duplex, type HeaderPairs, type Process } from '#host';
-import { decodeBase64Text, errorMessage } from '#stdlib';
+import { decodeBase64Text } from '#stdlib';
 import { FollowedKubeconfig } from './followed-kubeconfig.ts';
 
 /** The header that identifies an external client's connection. Each gets its own connection in the lab, so that failures stay isolated. */
@@ -161,12 +161,12 @@ export function createFetches(
           repeats: OWN_CLIENTS.includes(header(lowered, 'user-agent') ?? ''),
         });
         if (response.status < 400) kubeconfig.noteSuccess();
-        else if (response.status === 401 || response.status === 403) kubeconfig.noteFailure('refused');
+        else if (response.status === 401 || response.status === 403) kubeconfig.noteFailure();
         if (response.status === 101) upgraded.set(id, response.duplex);
         onHead({ status: response.status, headers: response.headers });
         for await (const chunk of response.chunks()) await onChunk(chunk);
       } catch (error) {
-        if (!aborter.signal.aborted) kubeconfig.noteFailure(errorMessage(error));
+        if (!aborter.signal.aborted) kubeconfig.noteFailure(error);
         throw error;
       } finally {
         fetches.delete(id);

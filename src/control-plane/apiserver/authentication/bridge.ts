@@ -33,7 +33,7 @@ export function trustedLeaf({ certificates, config, log }: Core, encoded: readon
   let problem: string | undefined;
   try {
     const chain = encoded.map((text) => certificates.parse(decodeBase64(text)));
-    problem = whyUntrusted(chain, config.clientCas, 'client auth', nowMs, certificates);
+    problem = whyUntrusted(chain, config.clientCas, 'client auth', nowMs, certificates)?.message;
     if (!problem) return chain[0];
   } catch (error) {
     problem = errorMessage(error);

@@ -42,6 +42,6 @@ export async function storeDecision(
   const current = await core.store.get(kind, key);
   const decision = await decide(current);
   if ('put' in decision) return decision.put;
-  if (!current) throw new Error('what is not there can neither be kept nor removed');
+  if (!current) throw new Error('cannot keep or delete an object that does not exist');
   return current.object;
 }

@@ -14,9 +14,9 @@ import {
   type ListMeta,
   resourceVersionTooLarge,
 } from '#apimachinery';
+import { isEtcdError } from '#etcd/errors';
 import { ignoreFailure } from '#stdlib';
 import type { Core, Exchange } from '../core.ts';
-import { isCompacted } from '../store/errors.ts';
 import { prefixEnd } from '../store/etcd.ts';
 import type { StoredPage } from '../store/object-store.ts';
 import type { Version } from '../watch-cache/version.ts';
@@ -101,7 +101,7 @@ async function continued(core: Core, kind: Kind, selection: Selection, options: 
   try {
     return await listFromEtcd(core, kind, selection, options, Math.max(0, revision), start);
   } catch (error) {
-    if (isCompacted(error)) throw expiredContinue(start);
+    if (isEtcdError(error, 'compacted')) throw expiredContinue(start);
     throw error;
   }
 }
@@ -112,8 +112,8 @@ async function exactly(core: Core, kind: Kind, selection: Selection, options: Li
   try {
     return await listFromEtcd(core, kind, selection, options, Number(options.resourceVersion), '');
   } catch (error) {
-    if (isCompacted(error)) throw listExpired();
-    if (error instanceof Error && error.message.includes('future revision')) {
+    if (isEtcdError(error, 'compacted')) throw listExpired();
+    if (isEtcdError(error, 'futureRevision')) {
       throw resourceVersionTooLarge(options.resourceVersion, String(await core.store.currentRevision()));
     }
     throw error;

@@ -1,5 +1,5 @@
 /** PATCH: turns a JSON patch, merge patch, strategic merge patch or server-side apply into an update of the stored object. */
-import { apiVersionOf, applyDefaults, conversionError, decodeObject, schemaNamed, type Kind, type Subresource } from '#api';
+import { apiVersionOf, applyDefaults, conversionError, DecodeError, decodeObject, schemaNamed, type Kind, type Subresource } from '#api';
 import {
   applyConfiguration,
   applyJsonPatch,
@@ -150,9 +150,9 @@ function patchError(patch: ParsedPatch, patched: JsonObject, detail: string): Er
 
 /** Returns a decoding error's message, or the conversion error's if the document was converted. Rethrows other errors. */
 function decodingProblem(error: unknown, kind: Kind, document: unknown, isConverted: boolean): string {
-  if (!(error instanceof StatusError) || !error.message.includes(' cannot be handled as a ')) throw error;
+  if (!(error instanceof DecodeError)) throw error;
   const conversion = isConverted && !kind.ownSchema ? conversionError(document, schemaNamed(kind.schema)) : undefined;
-  return conversion ?? error.message.slice(error.message.indexOf(': ') + 2);
+  return conversion ?? error.detail;
 }
 
 /** The result of a server-side apply as an object of its kind, defaults filled in. Throws 500 for a bad value, as Kubernetes does. */

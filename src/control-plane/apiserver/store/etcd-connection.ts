@@ -1,5 +1,6 @@
 /** Adapts the etcd client to the store's `Etcd` interface. */
 import type { EtcdClient } from '#etcd/client';
+import { isFromEtcdServer } from '#etcd/errors';
 import type { Etcd, EtcdWatch, EtcdWatchListener } from './etcd.ts';
 import type { etcd } from '#contracts';
 import { RpcError } from '#host';
@@ -40,7 +41,7 @@ function follow(client: EtcdClient, request: etcd.WatchCreateRequest, listener: 
 
 /** Matches clientv3's messages: etcd's errors are unchanged, and connection errors get gRPC's prefix. */
 function rethrowAsGoError(error: unknown): never {
-  if (!(error instanceof RpcError) || error.code !== 'Unavailable' || error.message.startsWith('etcdserver:')) throw error;
+  if (!(error instanceof RpcError) || error.code !== 'Unavailable' || isFromEtcdServer(error)) throw error;
   throw new RpcError(error.code, `rpc error: code = ${error.code} desc = ${error.message}`);
 }
 

@@ -39,8 +39,7 @@ async function dialError(network: Network, url: string, { identity, rootCas }: E
     return undefined;
   } catch (error) {
     if (!(error instanceof NetworkError)) throw error;
-    if (error.message === 'client sent an HTTP request to an HTTPS server') return 'error reading server preface: EOF';
-    if (error.message.startsWith('dial tcp: lookup')) return dialling(error.message);
+    if (error.kind === 'server-expects-tls') return 'error reading server preface: EOF';
     if (error.code === 'EPROTO') return `transport: authentication handshake failed: ${error.message}`;
     const { message, reason = message } = requestErrorOf(error, 'GET', url, address) as Error & { reason?: string };
     return dialling(reason);

@@ -260,7 +260,7 @@ class EtcdObjectStore implements ObjectStore {
   ): Promise<KubeObject | undefined> {
     if ('put' in decision && decision.linked) return this.putLinked(kind, key, decision.put, current?.modRevision ?? 0, decision.linked);
     if ('put' in decision) return this.putGuarded(kind, key, decision.put, current?.modRevision ?? 0);
-    if (!current) throw new Error('what is not there can neither be kept nor removed');
+    if (!current) throw new Error('cannot keep or delete an object that does not exist');
     if ('remove' in decision) return this.removeGuarded(key, current.modRevision, current.object);
     if (mayBeStale) return undefined;
     return current.isOutdated ? this.putGuarded(kind, key, current.object, current.modRevision) : current.object;

@@ -66,7 +66,7 @@ async function refusal(response: HttpResponse): Promise<StatusError> {
 
 /** Sends a request to a node's kubelet. Throws StatusError, including when the kubelet is unreachable. */
 async function requestKubelet(core: Core, exchange: Exchange, nodeName: string, request: HttpRequest): Promise<HttpResponse> {
-  if (!core.kubelets) throw serviceUnavailable('this server has no way to its nodes');
+  if (!core.kubelets) throw serviceUnavailable('the API server has no kubelet client configured');
   const { address, port } = await kubeletOf(core, nodeName);
   try {
     return await core.kubelets.request(address, port, request, exchange.signal);

@@ -74,7 +74,7 @@ async function readChange(
 export async function serveScale(core: Core, exchange: Exchange, kind: Kind, subresource: Subresource): Promise<ObjectReply> {
   const { name, namespace, verb } = exchange.info;
   const access = subresource.scale;
-  if (!access) throw new Error(`${kind.plural}/scale says not how to read its parent`);
+  if (!access) throw new Error(`the scale subresource of ${kind.plural} does not define how to read its parent object`);
   if (verb === 'get') {
     const stored = await core.store.get(kind, storageKey(kind, name, namespace));
     if (!stored) throw notFound({ group: kind.group, resource: kind.plural }, name);

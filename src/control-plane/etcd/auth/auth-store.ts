@@ -1,6 +1,6 @@
 /** The replicated users, roles and permissions, modeled on etcd's AuthStore. Tokens are kept separately, in each member's memory. */
 import type { etcd } from '#contracts';
-import { etcdError } from '../errors.ts';
+import { etcdError } from '#etcd/errors';
 import type { AuthChange, AuthInfo, Secret } from './auth-requests.ts';
 import { isCovered, isSameRange, isValidRange, permissionOrder } from './permissions.ts';
 

@@ -1,5 +1,6 @@
 /** An etcd client with typed calls and failover between servers. It's modeled on clientv3, but doesn't reconnect watches. */
 import type { etcd } from '#contracts';
+import { isEtcdError, isFromEtcdServer } from '#etcd/errors';
 import { RpcError, type CallOptions, type Clock, type Random, type RpcStream } from '#host';
 import { Endpoints, NotSentError, type Endpoint, type EndpointSettings } from './endpoints.ts';
 import { createLogin, isTokenRefused, noLogin, type Credentials, type Login } from './login.ts';
@@ -70,10 +71,11 @@ const RETRIES_MAX = 100;
 
 const isUnavailable = (error: unknown): error is RpcError => error instanceof RpcError && error.code === 'Unavailable';
 /** Whether etcd itself timed out. Such a call isn't retried, because that would only double the wait. */
-const isEtcdTimeout = (error: RpcError): boolean => error.message.startsWith('etcdserver: request timed out');
+const isEtcdTimeout = (error: RpcError): boolean =>
+  isEtcdError(error, 'timeout', 'timeoutLeaderFail', 'timeoutConnectionLost', 'timeoutLeaderTransfer');
 
 /** Whether a learner refused the call, as it does with most. Like clientv3, the client then tries the next endpoint. */
-const isFromLearner = (error: unknown): boolean => error instanceof RpcError && error.message.endsWith('not supported for learner');
+const isFromLearner = (error: unknown): boolean => isEtcdError(error, 'notSupportedForLearner');
 
 class Caller {
   constructor(
@@ -154,8 +156,7 @@ class Caller {
 
   #note(endpoint: Endpoint, error: unknown): void {
     if (!(error instanceof RpcError)) return;
-    const isOfServer = error.message.startsWith('etcdserver:');
-    if (error.code === 'DeadlineExceeded' || (error.code === 'Unavailable' && !isOfServer)) endpoint.failed();
+    if (error.code === 'DeadlineExceeded' || (error.code === 'Unavailable' && !isFromEtcdServer(error))) endpoint.failed();
   }
 
   async stream<In, Out>(method: string): Promise<{ stream: RpcStream<In, Out>; endpoint: Endpoint }> {

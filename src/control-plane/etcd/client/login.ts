@@ -1,5 +1,5 @@
 /** Logs in with a password and attaches the token to every call, like clientv3's auth token bundle. */
-import { RpcError } from '#host';
+import { isEtcdError } from '#etcd/errors';
 
 export interface Credentials {
   readonly name: string;
@@ -19,11 +19,8 @@ export interface Login {
 /** For clients without a user. */
 export const noLogin: Login = Object.freeze({ metadata: () => Promise.resolve(undefined), forget: () => undefined });
 
-const AUTH_NOT_ENABLED = 'etcdserver: authentication is not enabled';
-const REFUSALS: readonly string[] = Object.freeze(['etcdserver: invalid auth token', 'etcdserver: revision of auth store is old']);
-
 /** Whether a call failed because of its token alone. */
-export const isTokenRefused = (error: unknown): boolean => error instanceof RpcError && REFUSALS.includes(error.message);
+export const isTokenRefused = (error: unknown): boolean => isEtcdError(error, 'invalidAuthToken', 'authOldRevision');
 
 /** Calls `authenticate` lazily, and caches the token. */
 export function createLogin(
@@ -36,7 +33,7 @@ export function createLogin(
     try {
       return (await authenticate(user)).token;
     } catch (error) {
-      if (error instanceof RpcError && error.message === AUTH_NOT_ENABLED) return undefined;
+      if (isEtcdError(error, 'authNotEnabled')) return undefined;
       token = undefined;
       throw error;
     }

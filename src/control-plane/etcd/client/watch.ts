@@ -1,5 +1,6 @@
 /** One watch of a client, on a stream of its own. */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { RpcError, type Clock, type RpcStream } from '#host';
 
 export interface WatchOptions {
@@ -69,7 +70,7 @@ export async function openWatch(
   options.signal?.addEventListener('abort', cancel, { once: true });
   const ended = (response: etcd.WatchResponse): RpcError => {
     compactRevision = response.compactRevision;
-    if (compactRevision !== undefined) return new RpcError('OutOfRange', 'etcdserver: mvcc: required revision has been compacted');
+    if (compactRevision !== undefined) return etcdError('compacted');
     return new RpcError('Canceled', response.cancelReason ?? 'etcdserver: watch canceled');
   };
   let created: etcd.WatchResponse;

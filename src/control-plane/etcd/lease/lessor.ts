@@ -2,7 +2,7 @@
  * The replicated lease table, with TTLs and attached keys. Only the leader tracks deadlines, in expiry.ts. Lease checkpoints aren't
  * simulated, which matches etcd 3.5's default.
  */
-import { etcdError } from '../errors.ts';
+import { etcdError } from '#etcd/errors';
 import { NO_LEASE } from '../mvcc/version.ts';
 
 export interface Lease {

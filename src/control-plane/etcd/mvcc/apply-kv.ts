@@ -1,6 +1,6 @@
 /** Applies Put, DeleteRange and Txn to the store, and updates the leases of the affected keys. */
 import type { etcd } from '#contracts';
-import { etcdError } from '../errors.ts';
+import { etcdError } from '#etcd/errors';
 import type { Lessor } from '../lease/lessor.ts';
 import { compareHolds } from './compare.ts';
 import { keyRange } from './key-range.ts';

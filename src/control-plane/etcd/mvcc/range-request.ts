@@ -1,6 +1,6 @@
 /** Executes a Range request with its limit, revision filters and sort order, like etcd's executeRange. */
 import type { etcd } from '#contracts';
-import { etcdError } from '../errors.ts';
+import { etcdError } from '#etcd/errors';
 import { keyRange } from './key-range.ts';
 import type { Store } from './store.ts';
 

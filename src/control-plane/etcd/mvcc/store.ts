@@ -4,7 +4,7 @@
  * options, transactions and request validation are in the neighboring files.
  */
 import type { etcd } from '#contracts';
-import { etcdError } from '../errors.ts';
+import { etcdError } from '#etcd/errors';
 import type { KeyRange } from './key-range.ts';
 import { RevisionLog } from './revision-log.ts';
 import { SortedKeys } from './sorted-keys.ts';

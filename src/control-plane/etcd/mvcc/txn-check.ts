@@ -1,6 +1,6 @@
 /** Rejects invalid writes before they reach the log, such as those with empty keys, duplicate keys or too many operations. */
 import type { etcd } from '#contracts';
-import { etcdError } from '../errors.ts';
+import { etcdError } from '#etcd/errors';
 import { keyRange, rangeHas, type KeyRange } from './key-range.ts';
 import { checkRangeRequest } from './range-request.ts';
 import { NO_LEASE } from './version.ts';

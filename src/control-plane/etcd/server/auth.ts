@@ -1,9 +1,9 @@
 /** The Auth service: switching authentication on and off, users, roles, permissions, and logging in. Changes go through the log. */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import type { Crypto, Random } from '#host';
 import type { AuthChange, Secret } from '../auth/auth-requests.ts';
 import { ROOT } from '../auth/auth-store.ts';
-import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import type { GuardedCall } from './callers.ts';
 

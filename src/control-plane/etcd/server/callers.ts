@@ -1,7 +1,7 @@
 /** Identifies a caller by its token, or else by its client certificate (etcd's AuthInfoFromCtx and AuthInfoFromTLS). */
+import { etcdError } from '#etcd/errors';
 import type { RpcCall } from '#host';
 import type { AuthInfo } from '../auth/auth-requests.ts';
-import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 
 /** Name of the metadata that carries a token. */

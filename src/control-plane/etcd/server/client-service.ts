@@ -1,8 +1,8 @@
 /** Combines the services on the client port (2379), with the learner and auth checks of etcd's interceptors. */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { RpcError, type RpcCall, type RpcService, type RpcStream } from '#host';
 import type { MemberCosts } from '../costs.ts';
-import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { authMethods } from './auth.ts';
 import type { Callers, GuardedCall } from './callers.ts';

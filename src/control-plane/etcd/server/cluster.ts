@@ -1,8 +1,8 @@
 /** The Cluster service: adding (as learner too), promoting, removing, updating and listing members; changes that would lose quorum are refused. */
 import type { etcd } from '#contracts';
+import { etcdError, isEtcdError } from '#etcd/errors';
 import type { Crypto } from '#host';
 import { checkKeepsQuorum } from '../connectivity.ts';
-import { etcdError, isEtcdError } from '../errors.ts';
 import { checkUrl, memberIdOf } from '../identity.ts';
 import type { EtcdMember } from '../member.ts';
 import { raftIdOf } from '../membership.ts';

@@ -1,9 +1,9 @@
 /** The Lease service. Grants and revokes go through the log. Keepalives and TTL queries are forwarded to the leader. */
 import type { etcd } from '#contracts';
+import { etcdError, isEtcdError } from '#etcd/errors';
 import type { Random, RpcClient, RpcStream } from '#host';
 import { errorMessage } from '#stdlib';
 import { ROOT } from '../auth/auth-store.ts';
-import { etcdError, isEtcdError } from '../errors.ts';
 import { LEASE_TTL_SECONDS_MAX } from '../lease/lessor.ts';
 import type { EtcdMember } from '../member.ts';
 import { NO_LEASE } from '../mvcc/version.ts';

@@ -1,9 +1,9 @@
 /** The Maintenance service: status, alarms, defragmentation, hashes, leadership, and the snapshot as a stream. */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import type { RpcStream } from '#host';
 import { NONE } from '#raft';
 import { etcdVersionOf } from '#releases';
-import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { raftIdOf } from '../membership.ts';
 import { utf8Length } from '../mvcc/key-range.ts';

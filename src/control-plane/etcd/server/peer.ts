@@ -1,9 +1,9 @@
 /** The service on the peer port (2380): Raft messages, the member list, hash checks and calls forwarded to the leader. */
 import type { etcd, raftPeer } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { RpcError, type RpcService, type RpcStream } from '#host';
 import type { PeerMembers } from '../bootstrap.ts';
 import { hashForPeer, type HashRequest } from '../corruption-check.ts';
-import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { receiveFromPeer } from '../peers.ts';
 import { promoteHere, type ClusterSettings } from './cluster.ts';

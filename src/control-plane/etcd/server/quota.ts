@@ -1,6 +1,6 @@
 /** The database quota. A write that would exceed it raises the NOSPACE alarm, which blocks puts and new leases until it's disarmed. */
+import { etcdError, isEtcdError } from '#etcd/errors';
 import type { RpcCall } from '#host';
-import { etcdError, isEtcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { requestCost } from '../mvcc/request-cost.ts';
 import type { NewRequest } from '../requests.ts';

@@ -3,8 +3,8 @@
  * and cancellation.
  */
 import type { etcd } from '#contracts';
+import { etcdError } from '#etcd/errors';
 import { RpcError, type RpcStream } from '#host';
-import { etcdError } from '../errors.ts';
 import type { EtcdMember } from '../member.ts';
 import { utf8Length } from '../mvcc/key-range.ts';
 import type { StoreEvent } from '../mvcc/version.ts';

@@ -5,6 +5,9 @@ import { callWithPattern, takesPattern } from './patterns.ts';
 import { Double, type Expression } from './syntax.ts';
 import { CelError, compare, Duration, equals, fromJson, isMap, numberOf, Optional, Timestamp, unescapeField } from './values.ts';
 
+/** A missing key or index, which optional access turns into an empty optional. */
+class AbsentError extends CelError {}
+
 /** Looks up a variable by name, so that values can be computed lazily. */
 export type Variables = (name: string) => unknown;
 
@@ -31,7 +34,7 @@ function field(of: unknown, name: string): unknown {
   if (of instanceof Optional)
     return of.isPresent && isMap(of.value) && name in of.value ? new Optional(fromJson(of.value[name])) : new Optional(undefined);
   if (!isMap(of)) throw new CelError('no such overload');
-  if (!Object.hasOwn(of, name) || of[name] === undefined) throw new CelError(`no such key: ${name}`);
+  if (!Object.hasOwn(of, name) || of[name] === undefined) throw new AbsentError(`no such key: ${name}`);
   return fromJson(of[name]);
 }
 
@@ -46,7 +49,7 @@ function item(of: unknown, key: unknown): unknown {
   if (!Array.isArray(of)) return field(of, String(numberOf(key) ?? (key as string)));
   const index = numberOf(key);
   if (index === undefined) throw new CelError('no such overload');
-  if (index < 0 || index >= of.length) throw new CelError(`index out of bounds: ${index}`);
+  if (index < 0 || index >= of.length) throw new AbsentError(`index out of bounds: ${index}`);
   return fromJson(of[index]);
 }
 
@@ -133,7 +136,7 @@ class Evaluation {
       const found = read();
       return found instanceof Optional ? found : new Optional(found);
     } catch (error) {
-      if (error instanceof CelError && /^(no such key|index out of bounds)/.test(error.message)) return new Optional(undefined);
+      if (error instanceof AbsentError) return new Optional(undefined);
       throw error;
     }
   }

@@ -30,14 +30,18 @@ export function md5Crypt(crypto: Crypto, password: string, magic: string, salt: 
 }
 
 /** Returns the user in an Authorization header, and a `problem` if authentication fails. */
-export function checkPassword(crypto: Crypto, file: string, authorization: string): { user?: string; problem?: string } {
+export function checkPassword(
+  crypto: Crypto,
+  file: string,
+  authorization: string,
+): { user?: string; problem?: string; isUnknownUser?: true } {
   const [, user, password = ''] = /^([^:\n]+):(.*)$/.exec(binaryString(decodeBase64(BASIC.exec(authorization)?.[1] ?? ''))) ?? [];
   if (!user) return { problem: 'no user/password was provided for basic authentication' };
   const hash = file
     .split(/\r?\n/)
     .find((line) => line.startsWith(`${user}:`))
     ?.split(':')[1];
-  if (hash === undefined) return { user, problem: `user "${user}" was not found` };
+  if (hash === undefined) return { user, problem: `user "${user}" was not found`, isUnknownUser: true };
   const [, magic, salt = ''] = /^(\$(?:apr)?1\$)([^$]{0,8})/.exec(hash) ?? [];
   if (!magic && !/^\{(SHA|PLAIN)\}/.test(hash))
     return { user, problem: `user "${user}": the lab reads only $apr1$, $1$, {SHA} and {PLAIN}` };

@@ -40,7 +40,7 @@ export async function tunnelBytes(connection: Connection, wire: ByteWire, onFaul
     );
     if (hasBody) await sendBodyBytes(body, isChunked, (bytes) => wire.send(bytes));
     const lines = await input.head();
-    if (!lines) throw new NetworkError('ECONNRESET', 'EOF');
+    if (!lines) throw new NetworkError('ECONNRESET', 'EOF', 'eof');
     const status = Number(lines[0]!.split(' ')[1]);
     const answered = readHeaders(lines.slice(1));
     const isEmpty = request.method === 'HEAD' || status === 204 || status === 304;

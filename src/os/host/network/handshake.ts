@@ -4,7 +4,7 @@
  */
 import { isDottedQuad, encodeBase64, concatBytes } from '#stdlib';
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
-import type { DialOptions } from './network.ts';
+import { CertificateError, NetworkError, type DialOptions, type TlsProblem } from './network.ts';
 import type { ClientHello, ServerHello, Shown } from './packets.ts';
 import { createNewest } from '../crypto/newest.ts';
 import { canBeRoot } from '../crypto/x509.ts';
@@ -15,29 +15,32 @@ const isKeyOf = ({ publicKey }: Certificate, held: Uint8Array): boolean =>
 /** The time for validity checks, or undefined to ignore the dates. */
 type CheckedAt = number | undefined;
 
-function whyExpired(leaf: Certificate, wallMs: CheckedAt): string | undefined {
+const expired = (detail = ''): TlsProblem => ({
+  message: `x509: certificate has expired or is not yet valid${detail}`,
+  kind: 'certificate-expired',
+});
+
+function whyExpired(leaf: Certificate, wallMs: CheckedAt): TlsProblem | undefined {
   if (wallMs === undefined) return undefined;
-  if (wallMs > leaf.notAfterMs)
-    return `x509: certificate has expired or is not yet valid: current time ${isoSeconds(wallMs)} is after ${isoSeconds(leaf.notAfterMs)}`;
-  if (wallMs < leaf.notBeforeMs)
-    return `x509: certificate has expired or is not yet valid: current time ${isoSeconds(wallMs)} is before ${isoSeconds(leaf.notBeforeMs)}`;
+  if (wallMs > leaf.notAfterMs) return expired(`: current time ${isoSeconds(wallMs)} is after ${isoSeconds(leaf.notAfterMs)}`);
+  if (wallMs < leaf.notBeforeMs) return expired(`: current time ${isoSeconds(wallMs)} is before ${isoSeconds(leaf.notBeforeMs)}`);
   return undefined;
 }
 
-/** Verifies a chain from its leaf to one of `roots`. Returns Go's error message, or undefined if it's trusted. */
+/** Verifies a chain from its leaf to one of `roots`. Returns Go's error, or undefined if it's trusted. */
 export function whyUntrusted(
   chain: readonly Certificate[],
   roots: readonly Certificate[],
   usage: 'client auth' | 'server auth',
   wallMs: CheckedAt,
   crypto: VerifyCache,
-): string | undefined {
+): TlsProblem | undefined {
   const leaf = chain[0];
-  if (!leaf) return 'tls: no certificates configured';
-  const expired = whyExpired(leaf, wallMs);
-  if (expired) return expired;
+  if (!leaf) return { message: 'tls: no certificates configured' };
+  const expiry = whyExpired(leaf, wallMs);
+  if (expiry) return expiry;
   // A certificate that names no usage is good for any.
-  if (leaf.usages.length > 0 && !leaf.usages.includes(usage)) return 'x509: certificate specifies an incompatible key usage';
+  if (leaf.usages.length > 0 && !leaf.usages.includes(usage)) return { message: 'x509: certificate specifies an incompatible key usage' };
   // Accept a leaf that is itself among the trusted roots, even if it isn't a CA.
   if (roots.some(({ serial, der }) => serial === leaf.serial && der.join() === leaf.der.join())) return undefined;
   let below = leaf;
@@ -46,7 +49,7 @@ export function whyUntrusted(
     const root = roots.find(
       (candidate) => candidate.subject.commonName === child.issuer.commonName && canBeRoot(candidate) && crypto.signed(candidate, child),
     );
-    if (root) return wallMs !== undefined && wallMs > root.notAfterMs ? 'x509: certificate has expired or is not yet valid' : undefined;
+    if (root) return wallMs !== undefined && wallMs > root.notAfterMs ? expired() : undefined;
     const intermediate = chain.find(
       (candidate) =>
         candidate !== child &&
@@ -54,10 +57,10 @@ export function whyUntrusted(
         candidate.subject.commonName === child.issuer.commonName &&
         crypto.signed(candidate, child),
     );
-    if (!intermediate) return 'x509: certificate signed by unknown authority';
+    if (!intermediate) return { message: 'x509: certificate signed by unknown authority' };
     below = intermediate;
   }
-  return 'x509: too many intermediates for path building';
+  return { message: 'x509: too many intermediates for path building' };
 }
 
 const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;
@@ -66,6 +69,9 @@ const matchesName = (pattern: string, name: string): boolean =>
   pattern === name || (pattern.startsWith('*.') && !isDottedQuad(name) && name.slice(name.indexOf('.')) === pattern.slice(1));
 
 const hasAlternativeNames = ({ dnsNames, ipAddresses }: Certificate): boolean => dnsNames.length + ipAddresses.length > 0;
+
+const nameMismatch = (message: string | undefined): TlsProblem | undefined =>
+  message ? { message, kind: 'certificate-name-mismatch' } : undefined;
 
 function whyWrongName(leaf: Certificate, serverName: string): string | undefined {
   if (!hasAlternativeNames(leaf) && matchesName(leaf.subject.commonName, serverName))
@@ -146,24 +152,27 @@ export const shownOf = (identity: Identity | undefined): Shown => ({
   heldKey: identity?.key.publicKey ?? new Uint8Array(0),
 });
 
-/** Verifies the server's certificate. Returns an error message, or undefined if the client accepts it. */
+/** Verifies the server's certificate. Returns the dial's error, or undefined if the client accepts it. */
 export function whyServerRefused(
   sent: ClientHello,
   answer: ServerHello,
   { rootCas: roots, verifiesLikeCurl }: DialOptions,
   cache: VerifyCache,
   wallMs: CheckedAt,
-): string | undefined {
+): NetworkError | undefined {
   if (!roots) return undefined;
   const chain = answer.chain.map((der) => cache.parse(der));
   const leaf = chain[0];
-  if (!leaf) return 'tls: received empty certificates message';
+  if (!leaf) return new NetworkError('EPROTO', 'tls: received empty certificates message');
   // Go checks the name before the authorities, and curl checks it last.
   const untrusted = verifiesLikeCurl
-    ? (whyUntrusted(chain, roots, 'server auth', wallMs, cache) ?? whyWrongNameForCurl(leaf, sent.serverName))
-    : (whyExpired(leaf, wallMs) ?? whyWrongName(leaf, sent.serverName) ?? whyUntrusted(chain, roots, 'server auth', wallMs, cache));
-  if (untrusted) return `tls: failed to verify certificate: ${untrusted}`;
-  if (!isKeyOf(leaf, answer.heldKey)) return 'tls: invalid signature by the server certificate: ECDSA verification failure';
+    ? (whyUntrusted(chain, roots, 'server auth', wallMs, cache) ?? nameMismatch(whyWrongNameForCurl(leaf, sent.serverName)))
+    : (whyExpired(leaf, wallMs) ??
+      nameMismatch(whyWrongName(leaf, sent.serverName)) ??
+      whyUntrusted(chain, roots, 'server auth', wallMs, cache));
+  if (untrusted) return new CertificateError(untrusted);
+  if (!isKeyOf(leaf, answer.heldKey))
+    return new NetworkError('EPROTO', 'tls: invalid signature by the server certificate: ECDSA verification failure');
   return undefined;
 }
 
@@ -173,15 +182,17 @@ export function checkClient(
   rules: { clientCas: readonly Certificate[]; required: boolean },
   cache: VerifyCache,
   wallMs: CheckedAt,
-): { certificate: Certificate | undefined; problem?: string } | { alert: string } {
-  if (shown.chain.length === 0) return rules.required ? { alert: 'remote error: tls: certificate required' } : { certificate: undefined };
+): { certificate: Certificate | undefined; problem?: string } | { alert: TlsProblem } {
+  if (shown.chain.length === 0)
+    return rules.required
+      ? { alert: { message: 'remote error: tls: certificate required', kind: 'client-certificate-required' } }
+      : { certificate: undefined };
   const chain = shown.chain.map((der) => cache.parse(der));
   const untrusted = whyUntrusted(chain, rules.clientCas, 'client auth', wallMs, cache);
-  if (untrusted && !rules.required) return { certificate: undefined, problem: untrusted };
-  if (untrusted)
-    return {
-      alert: untrusted.includes('expired') ? 'remote error: tls: expired certificate' : 'remote error: tls: unknown certificate authority',
-    };
-  if (!isKeyOf(chain[0]!, shown.heldKey)) return { alert: 'remote error: tls: error decrypting message' };
+  if (untrusted && !rules.required) return { certificate: undefined, problem: untrusted.message };
+  if (untrusted?.kind === 'certificate-expired')
+    return { alert: { message: 'remote error: tls: expired certificate', kind: untrusted.kind } };
+  if (untrusted) return { alert: { message: 'remote error: tls: unknown certificate authority' } };
+  if (!isKeyOf(chain[0]!, shown.heldKey)) return { alert: { message: 'remote error: tls: error decrypting message' } };
   return { certificate: chain[0]! };
 }

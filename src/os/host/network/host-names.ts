@@ -8,7 +8,7 @@ export function resolvingNetwork(process: Resolver): Network {
   const { network } = process;
   const dialName: Network['dial'] = async (name, port, options) => {
     const [address] = await lookUp(process, name).catch((error: unknown) => {
-      throw error instanceof DnsError ? new NetworkError('EHOSTUNREACH', `dial tcp: lookup ${name}: no such host`) : error;
+      throw error instanceof DnsError ? new NetworkError('EHOSTUNREACH', `dial tcp: lookup ${name}: no such host`, 'unknown-host') : error;
     });
     return network.dial(address!, port, options?.rootCas ? { serverName: name, ...options } : options);
   };

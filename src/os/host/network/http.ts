@@ -182,7 +182,7 @@ async function exchange(stream: WireStream, request: HttpRequest, peer: Peer): P
   // The server may respond before it has read the whole body, so don't wait for the upload.
   if (!isWhole && !wantsUpgrade) sendBody(stream, body).catch((error: unknown) => stream.cancel(errorMessage(error)));
   const head = (await stream.receive()) as unknown as { status: number; headers: HeaderPairs; body?: BodyChunk } | undefined;
-  if (!head) throw new NetworkError('ECONNRESET', 'EOF');
+  if (!head) throw new NetworkError('ECONNRESET', 'EOF', 'eof');
   if (wantsUpgrade && head.status !== 101) stream.end();
   const { text, chunks } = head.body === undefined ? streamedBody(stream) : wholeBody(head.body);
   const duplex = duplexOf(stream);
@@ -235,7 +235,7 @@ export function createHttpClient(network: Pick<Network, 'dial'>, clock: Clock, t
         const stop =
           timeoutMs === Infinity
             ? undefined
-            : clock.after(timeoutMs, () => fail(new NetworkError('ETIMEDOUT', 'context deadline exceeded')));
+            : clock.after(timeoutMs, () => fail(new NetworkError('ETIMEDOUT', 'context deadline exceeded', 'request-deadline')));
         const onAbort = (): void => {
           if (settled) stream?.cancel('cancelled');
           else fail(new NetworkError('ECANCELED', 'context canceled'));

@@ -216,7 +216,7 @@ export function createMultiplexer(
   });
   let endedBy: (() => NetworkError) | undefined;
   connection.onEnd((reason) => {
-    endedBy = () => reason ?? new NetworkError('ECONNRESET', 'EOF');
+    endedBy = () => reason ?? new NetworkError('ECONNRESET', 'EOF', 'eof');
     for (const stream of streams.values()) stream.fail(endedBy());
   });
   return {

@@ -94,17 +94,17 @@ function createHandler(parts: StackParts) {
       case 'open':
         return diallers.onOpen(machine, packet);
       case 'alert':
-        return diallers.fail(packet.to, new NetworkError('EPROTO', packet.message));
+        return diallers.fail(packet.to, new NetworkError('EPROTO', packet.message, packet.kind));
       case 'refused':
         return diallers.onRefused(packet.to);
       case 'unreachable':
-        return diallers.fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host'));
+        return diallers.fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host', 'no-route'));
       case 'hand-over':
         return diallers.onHandOver(machine, packet);
       case 'session-end':
         return parts.relaying.endSession(machine, packet.from, packet.how);
       case 'hang-up':
-        return diallers.fail(packet.to, new NetworkError('ECONNRESET', 'EOF'));
+        return diallers.fail(packet.to, new NetworkError('ECONNRESET', 'EOF', 'eof'));
       case 'relay-state':
         return parts.relays.onState(machine, packet);
       case 'relay-reset':

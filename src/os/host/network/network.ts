@@ -21,14 +21,46 @@ export type NetworkErrorCode =
   | 'EPIPE'
   | 'ECANCELED';
 
+/** Tells apart failures with the same code, where a program reports them differently. */
+export type NetworkErrorKind =
+  // EHOSTUNREACH
+  | 'unknown-host'
+  | 'no-route'
+  // ETIMEDOUT and ECONNRESET. `read` is the failure of an established connection.
+  | 'dial-timeout'
+  | 'request-deadline'
+  | 'read'
+  | 'eof'
+  // EPROTO
+  | 'server-expects-plain'
+  | 'server-expects-tls'
+  | 'server-has-no-certificate'
+  | 'client-certificate-required'
+  | 'certificate-expired'
+  | 'certificate-name-mismatch';
+
 /** Rejection of a network operation. `message` ends as Go prints the cause, e.g. `connect: connection refused`. */
 export class NetworkError extends Error {
   constructor(
     readonly code: NetworkErrorCode,
     message: string,
+    readonly kind?: NetworkErrorKind,
   ) {
     super(message);
     this.name = 'NetworkError';
+  }
+}
+
+/** Why a TLS handshake failed, as data that can cross threads. */
+export interface TlsProblem {
+  readonly message: string;
+  readonly kind?: NetworkErrorKind;
+}
+
+/** The client rejected the server's certificate. */
+export class CertificateError extends NetworkError {
+  constructor(readonly problem: TlsProblem) {
+    super('EPROTO', `tls: failed to verify certificate: ${problem.message}`, problem.kind);
   }
 }
 

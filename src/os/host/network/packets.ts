@@ -1,5 +1,5 @@
 /** The packets that network stacks exchange: TCP and TLS events as plain objects. A frame wraps a packet on a link between machines. */
-import type { Address, Message, SessionEnd, SessionLimits } from './network.ts';
+import type { Address, Message, SessionEnd, SessionLimits, TlsProblem } from './network.ts';
 
 /** Identifies a connection end within its machine. */
 export type EndId = number;
@@ -53,7 +53,7 @@ export type Packet =
    * ID.
    */
   | { readonly t: 'open'; readonly to: EndId; readonly ticket?: string; readonly resumedFrom?: EndId; readonly backend?: Address }
-  | { readonly t: 'alert'; readonly to: EndId; readonly message: string }
+  | ({ readonly t: 'alert'; readonly to: EndId } & TlsProblem)
   | { readonly t: 'refused'; readonly to: EndId }
   | { readonly t: 'unreachable'; readonly to: EndId }
   | {

@@ -32,8 +32,9 @@ export class RpcError extends Error {
   constructor(
     readonly code: RpcCode,
     message: string,
+    options?: ErrorOptions,
   ) {
-    super(message);
+    super(message, options);
     this.name = 'RpcError';
   }
 }
@@ -81,10 +82,10 @@ const toRpcError = (error: unknown): RpcError => {
   if (error instanceof RpcError) return error;
   if (error instanceof NetworkError) {
     // As in gRPC, a broken or timed-out connection is `Unavailable`. Only a call's own deadline is `DeadlineExceeded`.
-    if (error.message.startsWith('read:')) return new RpcError('Unavailable', `error reading from server: ${error.message}`);
+    if (error.kind === 'read') return new RpcError('Unavailable', `error reading from server: ${error.message}`);
     if (error.code === 'ETIMEDOUT') return new RpcError('DeadlineExceeded', 'context deadline exceeded');
     if (error.code === 'ECANCELED') return new RpcError('Canceled', 'context canceled');
-    return new RpcError('Unavailable', error.message);
+    return new RpcError('Unavailable', error.message, { cause: error });
   }
   return new RpcError('Unknown', errorMessage(error));
 };

@@ -1,4 +1,5 @@
 /** A simplified replacement for the NFS protocol. The client sends its changes in order, and the server responds with whole files. */
+import { NetworkError } from '../network/network.ts';
 import { RpcError } from '../network/rpc.ts';
 import type { Files, FileStat } from './files.ts';
 
@@ -73,7 +74,8 @@ export function applyNfsEntry(files: Files, { path, stat, content = '', isAppend
 export function nfsMountProblem(device: string, error: unknown): string {
   if (!(error instanceof RpcError)) return `Failed to resolve server ${device.split(':')[0]!}: Name or service not known`;
   if (error.code === 'NotFound') return `mounting ${device} failed, reason given by server: No such file or directory`;
-  if (/refused/.test(error.message)) return 'Connection refused';
-  if (/no route|unreachable/.test(error.message)) return 'No route to host';
+  const cause = error.cause instanceof NetworkError ? error.cause : undefined;
+  if (cause?.code === 'ECONNREFUSED') return 'Connection refused';
+  if (cause?.kind === 'no-route') return 'No route to host';
   return error.code === 'DeadlineExceeded' ? 'Connection timed out' : 'Protocol not supported';
 }

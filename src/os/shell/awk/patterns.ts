@@ -1,5 +1,5 @@
 /** Compiles awk's regular expressions, and reports an invalid one with mawk's or BusyBox's message. */
-import { PatternError, type Pattern, type Regexps } from '#stdlib';
+import { PatternError, type Pattern, type PatternMistake, type Regexps } from '#stdlib';
 import { UsageError } from '../applet.ts';
 import { fromByteString } from '../record-reader.ts';
 import { tokenize } from './tokens.ts';
@@ -7,12 +7,12 @@ import { tokenize } from './tokens.ts';
 /** Limits the cache of compiled patterns, because a program can build any number of them from its input. */
 const KEPT_MAX = 64;
 
-/** Maps glibc's error messages to mawk's. */
-const MAWK_REASONS: readonly (readonly [glibc: RegExp, mawk: string])[] = [
-  [/^Unmatched \(/, "missing ')'"],
-  [/^Invalid preceding/, 'missing operand'],
-  [/^Unmatched \[|^Invalid (regular|character class|collation)/, 'bad class -- [], [^] or ['],
-];
+/** mawk's messages, where they differ from glibc's. */
+const MAWK_REASONS: Readonly<Partial<Record<PatternMistake, string>>> = {
+  'unclosed-group': "missing ')'",
+  'nothing-to-repeat': 'missing operand',
+  'bad-brackets': 'bad class -- [], [^] or [',
+};
 
 /** Returns a function that compiles a pattern, or throws UsageError. `where` is the location for mawk's error message, such as `line 3`. */
 export function awkCompiler(regexps: Regexps, isBusybox: boolean): (source: string, where?: string) => Pattern {
@@ -25,7 +25,7 @@ export function awkCompiler(regexps: Regexps, isBusybox: boolean): (source: stri
     } catch (error) {
       if (!(error instanceof PatternError)) throw error;
       if (isBusybox) throw new UsageError(`bad regex '${fromByteString(source)}': ${error.message}`);
-      const reason = MAWK_REASONS.find(([glibc]) => glibc.test(error.message))?.[1] ?? error.message;
+      const reason = (error.mistake && MAWK_REASONS[error.mistake]) ?? error.message;
       throw new UsageError(`${where}: regular expression compile failed (${reason})\n${fromByteString(source)}`, 2);
     }
   };

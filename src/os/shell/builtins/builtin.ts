@@ -2,7 +2,7 @@
 import { ShellError } from '../control-flow.ts';
 import { messageFor, type DialectMessage } from '../dialect.ts';
 import { isSpecialBuiltin } from '../errors.ts';
-import { MisuseError, readOptions, type GivenOptions } from '../options.ts';
+import { HelpRequest, OptionError, readOptions, type GivenOptions } from '../options.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
 
 const importUsage = () => import('./usage.ts');
@@ -65,14 +65,14 @@ export const invalidOption = (option: string): DialectMessage => ({
   ash: `illegal option ${option}`,
 });
 
-async function refuseOption(shell: RunningShell, name: string, { message }: MisuseError): Promise<number> {
-  const letter = / -- '([^])'$/.exec(message)?.[1] ?? '-';
-  if (message.startsWith('option requires')) {
+async function refuseOption(shell: RunningShell, name: string, error: OptionError): Promise<number> {
+  const letter = error.letter ?? '-';
+  if (error.kind === 'missing-value') {
     const rest = `arg for -${letter} option`;
     return refuseUsage(shell, name, { bash: `-${letter}: option requires an argument`, dash: `No ${rest}`, ash: `no ${rest}` });
   }
   const usage = shell.state.dialect === 'bash' ? (await loadPart(shell, importUsage)).usageOf(name) : '';
-  if (usage && message.endsWith("'--help'")) return printLines(shell, [`${name}: ${usage}`]).then(() => 2);
+  if (usage && error instanceof HelpRequest) return printLines(shell, [`${name}: ${usage}`]).then(() => 2);
   const isReal = usage
     .match(/(?<=-)\w+/g)
     ?.join('')
@@ -82,12 +82,12 @@ async function refuseOption(shell: RunningShell, name: string, { message }: Misu
 
 export type BuiltinBody = (options: GivenOptions, shell: RunningShell, name: string) => Promise<number>;
 
-function tryOptions(args: readonly string[], letters: string): GivenOptions | MisuseError {
+function tryOptions(args: readonly string[], letters: string): GivenOptions | OptionError {
   const spec = { flags: letters.replace(/.:/g, ''), values: letters.match(/.(?=:)/g)?.join('') ?? '', stopAtOperand: true };
   try {
     return readOptions(letters.startsWith('*') ? ['--', ...args] : args, spec);
   } catch (error) {
-    if (error instanceof MisuseError) return error;
+    if (error instanceof OptionError) return error;
     throw error;
   }
 }
@@ -104,9 +104,9 @@ export const withOptions = (name: string, letters: DialectMessage, body: Builtin
     const ofBash = messageFor(letters, 'bash');
     let options = tryOptions(args, ofBash);
     if (known !== ofBash) {
-      const foreign = options instanceof MisuseError ? undefined : options.sequence.find((option) => !known.includes(option.name ?? ''));
+      const foreign = options instanceof OptionError ? undefined : options.sequence.find((option) => !known.includes(option.name ?? ''));
       if (!foreign || !(await shell.tolerate(`${name} -${foreign.name}`))) options = tryOptions(args, known);
     }
-    return options instanceof MisuseError ? refuseOption(shell, name, options) : body(options, shell, name);
+    return options instanceof OptionError ? refuseOption(shell, name, options) : body(options, shell, name);
   },
 });

@@ -222,7 +222,7 @@ export const jq: Program = async (process) => {
       return 2;
     }
     const message = error instanceof JqError ? error.message : `error: Could not open file: ${failureText(error)}`;
-    await process.stderr.write(`jq: ${message.startsWith('parse error') ? `${message.slice(0, 11)}:${message.slice(12)}` : message}\n`);
+    await process.stderr.write(`jq: ${message}\n`);
     return 2;
   }
 };

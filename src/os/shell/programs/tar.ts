@@ -105,6 +105,9 @@ const numberAt = (block: Uint8Array, at: number, length: number): number => pars
 const paxValue = (records: Uint8Array, key: 'path' | 'linkpath'): string | undefined =>
   [...new TextDecoder().decode(records).matchAll(/(?:^|\n)\d+ (\w+)=([^\n]*)/g)].find(([, name]) => name === key)?.[2];
 
+/** The archive ends in the middle of a member. */
+export class TruncatedArchiveError extends UsageError {}
+
 /** Yields an archive's members. Throws UsageError if the input isn't a valid archive. */
 export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntry> {
   const blocks = new Blocks(reader);
@@ -117,7 +120,7 @@ export async function* entriesOf(reader: ByteReader): AsyncGenerator<ArchiveEntr
     if (!textAt(header, 257, 6).startsWith('ustar')) throw new UsageError('This does not look like a tar archive');
     const size = numberAt(header, 124, 12);
     const padding = await blocks.take(padded(size));
-    if (!padding) throw new UsageError('Unexpected EOF in archive');
+    if (!padding) throw new TruncatedArchiveError('Unexpected EOF in archive');
     const content = padding.subarray(0, size);
     const type = textAt(header, 156, 1) || '0';
     if (type === 'L') longName = textAt(content, 0, size);

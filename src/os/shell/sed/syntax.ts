@@ -13,6 +13,9 @@ export class SedSyntaxError extends Error {
   }
 }
 
+/** GNU sed reports an unclosed block at character 0 of its expression. */
+export class UnmatchedBraceError extends SedSyntaxError {}
+
 /** A compiled regular expression, or undefined for the empty pattern `//`, which reuses the previous one. */
 export type Pattern = Compiled | undefined;
 
@@ -140,7 +143,7 @@ class Reader {
       });
     } catch (error) {
       if (!(error instanceof PatternError)) throw error;
-      const at = error.message.startsWith('character class syntax') ? undefined : this.afterSeparator;
+      const at = error.mistake === 'class-outside-brackets' ? undefined : this.afterSeparator;
       throw new SedSyntaxError(at, error.message, `bad regex '${source}': ${error.message}`);
     }
   }
@@ -307,7 +310,7 @@ export function parseSed(script: string, isExtended: boolean, regexps: Regexps):
     if (command.letter === ':') labels.set(command.text, commands.length);
     commands.push(command);
   }
-  if (open.length > 0) throw new SedSyntaxError(open.at(-1)!.at, "unmatched `{'", 'unterminated {');
+  if (open.length > 0) throw new UnmatchedBraceError(open.at(-1)!.at, "unmatched `{'", 'unterminated {');
   labels.set('', commands.length);
   for (const jump of commands.filter(({ letter }) => 'btT'.includes(letter))) {
     const message = `can't find label for jump to \`${jump.text}'`;

@@ -1,5 +1,5 @@
 /** `etcdctl auth` enables and disables authentication, and shows its status. */
-import { RpcError } from '#host';
+import { isEtcdError } from '#etcd/errors';
 import { CommandError, EXIT, type Command, type Context } from '../command.ts';
 
 const ROOT = 'root';
@@ -7,8 +7,6 @@ const ROOT = 'root';
 function requireNoArgs({ args }: Context, verb: string): void {
   if (args.length > 0) throw new CommandError(`auth ${verb} command does not accept any arguments`, EXIT.badArgs);
 }
-
-const hasMessage = (error: unknown, message: string): boolean => error instanceof RpcError && error.message === `etcdserver: ${message}`;
 
 const enable: Command = {
   name: 'auth enable',
@@ -22,9 +20,9 @@ const enable: Command = {
       await request('AuthEnable', {});
     } catch (error) {
       // If the root user lacks the root role, etcdctl creates and grants it, and then retries.
-      if (!hasMessage(error, 'root user does not have root role')) throw error;
+      if (!isEtcdError(error, 'rootRoleNotExist')) throw error;
       await request('RoleAdd', { name: ROOT }).catch((failure: unknown) => {
-        if (!hasMessage(failure, 'role name already exists')) throw failure;
+        if (!isEtcdError(failure, 'roleAlreadyExist')) throw failure;
       });
       await request('UserGrantRole', { user: ROOT, role: ROOT });
       await request('AuthEnable', {});

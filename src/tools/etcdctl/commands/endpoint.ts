@@ -1,6 +1,6 @@
 /** `etcdctl endpoint`: status, health and hashkv of each endpoint, or with --cluster of every member. */
 import type { EtcdClient } from '#etcd/client';
-import { RpcError } from '#host';
+import { isEtcdError } from '#etcd/errors';
 import { formatDuration } from '#stdlib';
 import { CommandError, EXIT, type Command, type Context } from '../command.ts';
 import { failureOf } from '../failure.ts';
@@ -20,8 +20,6 @@ export async function selectedEndpoints({ flags, client, timeoutMs, endpoints }:
   const { members } = await client().memberList({ linearizable: true }, { timeoutMs });
   return members.flatMap(({ clientUrls }) => clientUrls);
 }
-
-const isDenied = (failure: unknown): boolean => failure instanceof RpcError && failure.message === 'etcdserver: permission denied';
 
 /** Runs `act` and returns a description of its failure, or an empty string if it succeeds. */
 async function failed(act: () => Promise<unknown>, describeFailure: (failure: unknown) => Promise<string>): Promise<string> {
@@ -53,7 +51,7 @@ async function healthOf({ client, timeoutMs, process }: Context, endpoint: strin
     (await failed(
       () => own.range({ key: 'health' }, { timeoutMs }),
       // "Permission denied" counts as healthy, because the member needed a quorum to get that far.
-      async (failure) => (isDenied(failure) ? '' : failureOf(process, failure, endpoint)),
+      async (failure) => (isEtcdError(failure, 'permissionDenied') ? '' : failureOf(process, failure, endpoint)),
     )) || (await alarmsAt(own, timeoutMs));
   return { endpoint, isHealthy: error === '', took: formatDuration(process.clock.monotonicMs() - startedMs), error };
 }

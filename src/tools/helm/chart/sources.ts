@@ -1,6 +1,6 @@
 /** Collects the files of a chart from a directory or an archive, with the checks of Helm's `pkg/chart/loader`. */
 import { MemoryExhausted, readerOf, type Files, type Process } from '#host';
-import { directoryName, entriesOf, GzipError, joinPath, loadGzip, resolvePath, UsageError } from '#shell';
+import { directoryName, entriesOf, GzipError, joinPath, loadGzip, resolvePath, TruncatedArchiveError, UsageError } from '#shell';
 import { quoteGo } from '#stdlib';
 import { HelmError } from '../command.ts';
 import type { ChartFile } from './chart.ts';
@@ -88,8 +88,8 @@ async function decompress(process: Process, bytes: Uint8Array, budget: SizeBudge
   } catch (error) {
     if (error instanceof MemoryExhausted) budget.spend(Infinity);
     if (!(error instanceof GzipError)) throw error;
-    if (error.message === 'not in gzip format') throw new HelmError('gzip: invalid header');
-    throw new HelmError(error.message === 'unexpected end of file' ? 'unexpected EOF' : 'flate: corrupt input');
+    if (error.kind === 'header') throw new HelmError('gzip: invalid header');
+    throw new HelmError(error.kind === 'truncated' ? 'unexpected EOF' : 'flate: corrupt input');
   }
 }
 
@@ -109,7 +109,7 @@ export async function readArchive(process: Process, bytes: Uint8Array, budget = 
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
     throw new HelmError(
-      tar.length < TAR_BLOCK_BYTES || error.message.includes('EOF') ? 'unexpected EOF' : 'archive/tar: invalid tar header',
+      tar.length < TAR_BLOCK_BYTES || error instanceof TruncatedArchiveError ? 'unexpected EOF' : 'archive/tar: invalid tar header',
     );
   }
   if (found.length === 0) throw new HelmError('no files in chart archive');

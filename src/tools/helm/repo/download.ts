@@ -12,7 +12,7 @@ import {
   type Process,
 } from '#host';
 import { CHART_REPOSITORY_URL, examplePage } from '#kubectl';
-import { DownloadError, isBeyondLab, NO_INTERNET, pageResponse, resolveOutside, type Outside } from '#shell';
+import { DownloadError, isBeyondLab, pageResponse, resolveOutside, type Outside } from '#shell';
 import { concatBytes, encodeBase64 } from '#stdlib';
 import { HelmError } from '../command.ts';
 import { USER_AGENT } from '../version.ts';
@@ -135,7 +135,7 @@ export async function download(process: Process, address: string, access: Access
       if (!(result instanceof URL)) return result;
     }
   } catch (error) {
-    if (error instanceof DownloadError && error.message.startsWith(NO_INTERNET)) throw new NoInternetError(address);
+    if (error instanceof DownloadError && error.isOutOfReach) throw new NoInternetError(address);
     if (error instanceof NetworkError || error instanceof DownloadError || error instanceof DnsError)
       throw new HelmError(`Get "${address}": ${error.message}`);
     throw error;

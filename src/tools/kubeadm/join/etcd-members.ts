@@ -2,6 +2,7 @@
 import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { etcd } from '#contracts';
+import { isEtcdError } from '#etcd/errors';
 import { createRpcClient, NetworkError, resolvingNetwork, RpcError, type DialOptions, type Process } from '#host';
 import { CommandError } from '../command-error.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
@@ -123,14 +124,14 @@ export function etcdMembers(process: Process, endpoints: readonly string[], time
       await withRetries(
         'promote learner',
         () => once('Cluster/MemberPromote', { id }),
-        (error) => error.message === 'etcdserver: can only promote a learner member',
+        (error) => isEtcdError(error, 'notLearner'),
       );
     },
     async remove(id) {
       await withRetries(
         'remove member',
         () => once('Cluster/MemberRemove', { id }),
-        (error) => error.message === 'etcdserver: member not found',
+        (error) => isEtcdError(error, 'memberNotFound'),
       );
     },
   };

@@ -17,7 +17,7 @@ import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, flagsExcept, l
 import type { Command, Invocation } from '../command.ts';
 import { dryRunOf } from '../dry-run.ts';
 import { CommandError, ErrorList } from '../errors.ts';
-import { parseDocuments } from '../documents.ts';
+import { InvalidYamlError, parseDocuments } from '../documents.ts';
 import { printedName } from '../discovery.ts';
 import { objectPrinter } from '../printers/output.ts';
 import { PATCH_TYPES, patchFlags, report, sendPatch } from '../patches.ts';
@@ -38,7 +38,7 @@ function readPatch(text: string): unknown {
     return typeof patch === 'string' ? JSON.stringify(patch) : patch;
   } catch (error) {
     throw new CommandError(
-      `unable to parse ${quoteGo(text)}: ${(error as Error).message.replace(/^error parsing patch: (error converting YAML to JSON: )?/, '')}`,
+      `unable to parse ${quoteGo(text)}: ${error instanceof InvalidYamlError ? error.complaint : (error as Error).message}`,
     );
   }
 }

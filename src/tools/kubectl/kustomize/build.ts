@@ -2,7 +2,7 @@
 import type { JsonObject, KubeObject } from '#apimachinery';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import { isObject, parseDocuments } from '../documents.ts';
+import { InvalidYamlError, isObject, parseDocuments } from '../documents.ts';
 import { readUrl } from '../documentation/read-url.ts';
 import { CommandError } from '../errors.ts';
 import { missingText, rootDirectory, rootFile } from './files.ts';
@@ -71,16 +71,18 @@ interface Layer {
   readonly resources: Resource[];
 }
 
-/** Reads a file's resources. Throws CommandError, whose message starts with `MalformedYAMLError` if the YAML is invalid. */
+/** A resource file isn't valid YAML, so its entry isn't tried as a base. */
+class MalformedYamlError extends CommandError {}
+
+/** Reads a file's resources. Throws CommandError. */
 async function resourcesOfFile(process: Process, root: string, path: string): Promise<Resource[]> {
   const url = fileUrl(root, path);
   const text = url ? await readUrl(process, url) : process.files.readText(rootFile(process, root, path));
   try {
     return parseDocuments(text, path).flatMap(checked).map(resourceOf);
   } catch (error) {
-    if (!(error instanceof CommandError) || !error.message.includes('error converting YAML to JSON')) throw error;
-    const complaint = error.message.replace(/^.*error converting YAML to JSON: /, '');
-    throw new CommandError(`MalformedYAMLError: ${complaint} in File: ${path}`);
+    if (!(error instanceof InvalidYamlError)) throw error;
+    throw new MalformedYamlError(`MalformedYAMLError: ${error.complaint} in File: ${path}`);
   }
 }
 
@@ -113,9 +115,8 @@ async function addResource(layer: Layer, entry: string): Promise<void> {
   try {
     append(layer.resources, await resourcesOfFile(process, directory, entry));
   } catch (error) {
-    const reason = reasonOf(error);
-    const asFile = `accumulating resources from '${entry}': ${reason}`;
-    if (isUrl(entry) || isUrl(directory) || reason.startsWith('MalformedYAMLError')) throw new CommandError(asFile);
+    const asFile = `accumulating resources from '${entry}': ${reasonOf(error)}`;
+    if (isUrl(entry) || isUrl(directory) || error instanceof MalformedYamlError) throw new CommandError(asFile);
     await withPrefix(`accumulation err='${asFile}'`, () => {
       refuseOtherRepository(entry);
       return include(layer, rootDirectory(process, directory, resolvePath(directory, entry)), 'base');

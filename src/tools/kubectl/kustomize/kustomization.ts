@@ -2,7 +2,7 @@
 import type { JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { joinPath } from '#shell';
-import { isObject, parseDocuments } from '../documents.ts';
+import { InvalidYamlError, isObject, parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import type { FieldSpec } from './field-path.ts';
 
@@ -134,8 +134,8 @@ function parse(text: string, fileName: string): JsonObject {
   try {
     documents = parseDocuments(text, fileName);
   } catch (error) {
-    if (!(error instanceof CommandError)) throw error;
-    throw new CommandError(`invalid Kustomization: ${error.message.replace(/^.*error converting YAML to JSON: /, '')}`);
+    if (!(error instanceof InvalidYamlError)) throw error;
+    throw new CommandError(`invalid Kustomization: ${error.complaint}`);
   }
   const [value] = documents;
   if (value === undefined) throw new CommandError('kustomization.yaml is empty');

@@ -4,6 +4,7 @@ import {
   baseName,
   DownloadError,
   fileErrorText,
+  OptionError,
   readOptions,
   repositoryArchiveUrl,
   repositoryOf,
@@ -39,11 +40,10 @@ function readCloneOptions(args: readonly string[]): GivenOptions {
   try {
     return readOptions(args, OPTIONS);
   } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    const [, dashes, name] = /'(--)?([^']*)'/.exec(error.message) ?? [];
-    const option = `${dashes ? 'option' : 'switch'} \`${name}'`;
-    if (/^(?:unrecognized|invalid)/.test(error.message)) throw new UsageError(`error: unknown ${option}\n${USAGE}`, 129);
-    throw new UsageError(`error: ${option} ${error.message.includes('requires') ? 'requires a value' : 'takes no value'}`, 129);
+    if (!(error instanceof OptionError)) throw error;
+    const option = error.letter ? `switch \`${error.letter}'` : `option \`${error.option.slice(2)}'`;
+    if (error.kind === 'unknown') throw new UsageError(`error: unknown ${option}\n${USAGE}`, 129);
+    throw new UsageError(`error: ${option} ${error.kind === 'missing-value' ? 'requires a value' : 'takes no value'}`, 129);
   }
 }
 

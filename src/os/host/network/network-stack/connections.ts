@@ -34,7 +34,7 @@ export interface Relayed {
 export const isRelayedBy = (relay: Relayed | undefined, gate: Gate, backend?: Address): boolean =>
   relay?.gate === gate && (backend === undefined || relay.backend === backend);
 
-export const connectionReset = (): NetworkError => new NetworkError('ECONNRESET', 'read: connection reset by peer');
+export const connectionReset = (): NetworkError => new NetworkError('ECONNRESET', 'read: connection reset by peer', 'read');
 
 /** A connection about to be established. */
 export interface NewConnection {
@@ -173,11 +173,12 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
         continue;
       }
       const unansweredMs = end.unansweredSinceMs === undefined ? 0 : timers.nowMs - end.unansweredSinceMs;
-      if (unansweredMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out'));
+      if (unansweredMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out', 'read'));
       // The simulated TCP has no ACKs, so a ping checks that the other machine is still reachable.
       else if (unansweredMs > 0 && userTimeoutMs !== Infinity) send(held, { t: 'ping', to: remoteId, from: end.id });
       else if (end.pingedMs !== undefined) {
-        if (timers.nowMs - end.pingedMs >= KEEP_ALIVE_TIMEOUT_MS) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out'));
+        if (timers.nowMs - end.pingedMs >= KEEP_ALIVE_TIMEOUT_MS)
+          end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out', 'read'));
       } else if (timers.nowMs - end.lastReceivedMs >= KEEP_ALIVE_IDLE_MS) {
         end.pingedMs = timers.nowMs;
         send(held, { t: 'ping', to: remoteId, from: end.id });

@@ -130,7 +130,7 @@ export function createDiallers(parts: StackParts): Diallers {
     if (dial && retry(dial, dial.relay?.backend)) return;
     fail(
       id,
-      dial?.relay?.session ? new NetworkError('ECONNRESET', 'EOF') : new NetworkError('ECONNREFUSED', 'connect: connection refused'),
+      dial?.relay?.session ? new NetworkError('ECONNRESET', 'EOF', 'eof') : new NetworkError('ECONNREFUSED', 'connect: connection refused'),
     );
   };
   const helloFor = (address: Address, options: DialOptions, sessionKey: string): ClientHello => {
@@ -159,7 +159,7 @@ export function createDiallers(parts: StackParts): Diallers {
     const sessionKey = isTls ? sessionKeyOf(requested.address, requested.port, options) : '';
     const hello = isTls ? helloFor(requested.address, options, sessionKey) : undefined;
     const local: Endpoint = { address: staysHere ? LOOPBACK : own, port: namespaces.ephemeralPort(space) };
-    const timedOut = (): void => fail(dial.id, new NetworkError('ETIMEDOUT', 'i/o timeout'));
+    const timedOut = (): void => fail(dial.id, new NetworkError('ETIMEDOUT', 'i/o timeout', 'dial-timeout'));
     const stopTimer = timers.set(options.timeoutMs ?? DIAL_TIMEOUT_MS, () => queue.enqueue(timedOut));
     const letGo = scope.hold('connection', () => {
       stopTimer();
@@ -234,7 +234,7 @@ export function createDiallers(parts: StackParts): Diallers {
         if (refusal) {
           dialling.delete(packet.to);
           transmit(machine, { t: 'reset', to: packet.from });
-          return dial.settle(new NetworkError('EPROTO', refusal));
+          return dial.settle(refusal);
         }
         dial.pending = { from: packet.from, hello: packet.hello };
         transmit(machine, {
@@ -272,7 +272,7 @@ export function createDiallers(parts: StackParts): Diallers {
       if (way === 'none')
         return session
           ? onBackendFailed(packet.to, 'refused')
-          : fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host'));
+          : fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host', 'no-route'));
       transmit(machine, {
         t: 'syn',
         from: packet.to,

@@ -2,7 +2,7 @@
 import { isIpv4 } from '#stdlib';
 import { checkClient, shownOf } from '../handshake.ts';
 import type { ProcessScope } from '../../machine/process-scope.ts';
-import { NetworkError, type Address, type Connection, type Listener, type ListenOptions, type Peer } from '../network.ts';
+import { NetworkError, type Address, type Connection, type Listener, type ListenOptions, type Peer, type TlsProblem } from '../network.ts';
 import type { ClientHello, EndId, Packet } from '../packets.ts';
 import { isLoopback, LOOPBACK, type BoundListener, type Namespace } from './namespaces.ts';
 import { hasRoute, type Path } from './paths.ts';
@@ -185,22 +185,29 @@ export function createListeners(parts: StackParts): Listeners {
     }
     const { identity, identityFor, clientCas = [] } = listener.options;
     const shown = identityFor?.(hello.serverName) ?? identity;
-    if (!shown) return transmit(machine, { t: 'alert', to: packet.from, message: 'remote error: tls: internal error' });
+    if (!shown)
+      return transmit(machine, {
+        t: 'alert',
+        to: packet.from,
+        message: 'remote error: tls: internal error',
+        kind: 'server-has-no-certificate',
+      });
     const answer = { ...shownOf(shown), wantsCertificate: clientCas.length > 0 };
     accepting.set(id, { listener, syn: packet, stopTimer: timers.set(DIAL_TIMEOUT_MS, () => forget(id)) });
     transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address, hello: answer });
   };
   const answer = (listener: BoundListener, machine: Address | undefined, packet: Syn): void => {
-    const alert = (message: string): void => listener.scope.deliver(() => transmit(machine, { t: 'alert', to: packet.from, message }));
+    const alert = (problem: TlsProblem): void =>
+      listener.scope.deliver(() => transmit(machine, { t: 'alert', to: packet.from, ...problem }));
     const id = connections.newId();
     const { hello } = packet;
     const { identity, identityFor, acceptsPlain } = listener.options;
     if ((!identity && !identityFor) || (acceptsPlain && !hello)) {
-      if (hello) return alert('tls: first record does not look like a TLS handshake');
+      if (hello) return alert({ message: 'tls: first record does not look like a TLS handshake', kind: 'server-expects-plain' });
       transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address });
       return listener.scope.deliver(() => accept(listener, packet, machine, id));
     }
-    if (!hello) return alert('client sent an HTTP request to an HTTPS server');
+    if (!hello) return alert({ message: 'client sent an HTTP request to an HTTPS server', kind: 'server-expects-tls' });
     listener.scope.deliver(() => handshake(listener, hello, machine, packet, id));
   };
   /** Passes a SYN to the port's listener, or refuses it if there is none. */
@@ -258,7 +265,7 @@ export function createListeners(parts: StackParts): Listeners {
         const { clientCas = [], clientAuth, ignoresDates } = listener.options;
         const demands = { clientCas, required: clientAuth === 'require' };
         const verdict = checkClient(packet.shown, demands, verifyCache, ignoresDates ? undefined : wallMs());
-        if ('alert' in verdict) return transmit(machine, { t: 'alert', to: syn.from, message: verdict.alert });
+        if ('alert' in verdict) return transmit(machine, { t: 'alert', to: syn.from, ...verdict.alert });
         const session = { certificate: verdict.certificate, problem: verdict.problem, clientCas: listener.options.clientCas };
         // A rejected certificate may become valid, as when a clock is corrected, so its session gets no ticket.
         const ticket =

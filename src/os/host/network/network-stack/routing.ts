@@ -100,7 +100,9 @@ export function createRouting(own: Address, namespaces: Namespaces, card: StackC
       const route = bestRoute(table, address);
       // Fall back to the default route if nothing matched, because a string that isn't an IPv4 address matches no route at all.
       if ((route ?? bestRoute(table, '0.0.0.0'))?.via === gateway) return undefined;
-      return new NetworkError('EHOSTUNREACH', `connect: ${route ? ROUTE_ERRORS[route.type ?? 'unreachable'] : 'network is unreachable'}`);
+      const type = route?.type ?? 'unreachable';
+      const message = `connect: ${route ? ROUTE_ERRORS[type] : 'network is unreachable'}`;
+      return new NetworkError('EHOSTUNREACH', message, type === 'unreachable' ? 'no-route' : undefined);
     },
     onAnnouncement(machine, held, claimed) {
       const kept = claims.filter((claim) => claim.machine !== machine || (held.includes(claim.address) && claim.address !== claimed));

@@ -15,7 +15,7 @@ import {
 import { encodeBase64 } from '#stdlib';
 import { UsageError, type GivenOptions } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
-import { NO_INTERNET, pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
+import { pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
 import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
@@ -120,7 +120,7 @@ async function outsidePage(process: Process, url: URL, options: GivenOptions, bu
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error;
     if (error.status) throw new CurlError(22, `The requested URL returned error: ${error.status}\n(${error.message})`);
-    if (error.message.startsWith(NO_INTERNET)) throw new CurlError(6, `Could not resolve host: ${url.hostname}\n(${error.message})`);
+    if (error.isOutOfReach) throw new CurlError(6, `Could not resolve host: ${url.hostname}\n(${error.message})`);
     throw new CurlError(7, `Failed to connect to ${url.hostname}: ${error.message}`);
   }
 }

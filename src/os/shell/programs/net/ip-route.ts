@@ -8,7 +8,9 @@ import { addressOf, IpError, networkAdmin, readPrefix, readArguments, unsupporte
 const ROUTES_MAX = 1_024;
 const TYPES = ['blackhole', 'unreachable', 'prohibit'] as const;
 const TYPE_ERRORS = { blackhole: 'Invalid argument', unreachable: 'No route to host', prohibit: 'Permission denied' } as const;
-const INVALID_GATEWAY = 'Error: Nexthop has invalid gateway.';
+
+/** `route` reports this error in other words than `ip` does. */
+class InvalidGatewayError extends IpError {}
 
 const answer = (text: string): IpError => new IpError(`RTNETLINK answers: ${text}`);
 const deviceOf = ({ type, device = 'eth0' }: Route): string | undefined => (type ? undefined : device);
@@ -109,7 +111,7 @@ function newRoute(process: Process, words: Arguments): Route {
   if (!type && !via && !device) throw answer('No such device');
   const onLink = routesOf(process).filter((route) => scopeOf(route) === 'link' && (!device || deviceOf(route) === device));
   const toGateway = via === undefined ? undefined : bestRoute(onLink, via);
-  if (via && !toGateway) throw new IpError(INVALID_GATEWAY);
+  if (via && !toGateway) throw new InvalidGatewayError('Error: Nexthop has invalid gateway.');
   if (source && !process.network.addresses.includes(source)) throw new IpError('Error: Invalid prefsrc address.');
   if (source && source !== process.network.addresses[0]) throw unsupported("another source than the machine's first address");
   const metric = Number(words.get('metric')) || undefined;
@@ -187,7 +189,7 @@ export const route = applet({ flags: 'nev4', stopAtOperand: true }, async (proce
     return 0;
   } catch (error) {
     if (!(error instanceof IpError)) throw error;
-    const reason = error.message === INVALID_GATEWAY ? 'Network is unreachable' : error.message.replace(/^[^:]+: /, '');
+    const reason = error instanceof InvalidGatewayError ? 'Network is unreachable' : error.message.replace(/^[^:]+: /, '');
     await process.stderr.write(`${process.isBusybox ? 'route: ' : ''}SIOC${verb === 'add' ? 'ADD' : 'DEL'}RT: ${reason}\n`);
     return 7;
   }

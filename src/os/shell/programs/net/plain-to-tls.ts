@@ -4,7 +4,7 @@ import { pageResponse } from '../../outside.ts';
 
 /** Returns the server's response if the error is such a refusal. Throws any other error again. */
 export function plainToTlsResponse(error: unknown): HttpResponse {
-  if (!(error instanceof NetworkError && error.message.endsWith('HTTP request to an HTTPS server'))) throw error;
+  if (!(error instanceof NetworkError && error.kind === 'server-expects-tls')) throw error;
   const bytes = new TextEncoder().encode('Client sent an HTTP request to an HTTPS server.\n');
   return pageResponse({ status: 400, contentType: 'text/plain', bytes });
 }

@@ -15,7 +15,7 @@ import {
 } from '#host';
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { openForWriting } from '../../io.ts';
-import { NO_INTERNET, nothingOutside, pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
+import { nothingOutside, pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
 import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
@@ -47,7 +47,7 @@ function readUrl(text: string): URL {
 class TransientError extends UsageError {}
 
 function complaint(error: NetworkError, address: string): UsageError {
-  if (error.code === 'ETIMEDOUT' && error.message.includes('deadline')) return new TransientError('download timed out');
+  if (error.kind === 'request-deadline') return new TransientError('download timed out');
   const reasons: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'Connection refused',
     EHOSTUNREACH: 'No route to host',
@@ -65,10 +65,8 @@ async function outsidePage(process: Process, url: URL, builtIn: Outside): Promis
     return await resolveOutside(process, url, builtIn);
   } catch (error) {
     if (!(error instanceof DownloadError)) throw error;
-    const { message } = error;
-    throw new UsageError(
-      message.startsWith(NO_INTERNET) ? `bad address '${url.hostname}'\n(${message})` : `can't download '${url.href}': ${message}`,
-    );
+    const { message, isOutOfReach } = error;
+    throw new UsageError(isOutOfReach ? `bad address '${url.hostname}'\n(${message})` : `can't download '${url.href}': ${message}`);
   }
 }
 

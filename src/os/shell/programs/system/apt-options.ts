@@ -2,7 +2,7 @@
 import type { Program } from '#host';
 import type { Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
-import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '../../options.ts';
+import { OptionError, readOptions, UsageError, type GivenOptions, type OptionSpec } from '../../options.ts';
 
 /** The exit code of apt's errors. */
 const FAILED = 100;
@@ -57,10 +57,10 @@ function readAptOptions(given: readonly string[]): GivenOptions {
       .flatMap((setting) => SETTINGS[/^(.*::.*)=(?:true|yes|on|1)$/.exec(setting.toLowerCase())?.[1] ?? ''] ?? []);
     return readOptions([...implied, ...argv], SPEC);
   } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    const [, letter, word = ''] = /-- '(.)'|'(--[^']*)'/.exec(error.message) ?? [];
-    if (error.message.includes('requires')) throw new UsageError(`E: Option ${letter ? `-${letter}` : word} requires an argument.`, FAILED);
-    const named = letter ? `'${letter}' [from ${argv.find((each) => /^-[^-]/.test(each) && each.includes(letter)) ?? ''}]` : word;
+    if (!(error instanceof OptionError)) throw error;
+    const { kind, option, letter } = error;
+    if (kind === 'missing-value') throw new UsageError(`E: Option ${option} requires an argument.`, FAILED);
+    const named = letter ? `'${letter}' [from ${argv.find((each) => /^-[^-]/.test(each) && each.includes(letter)) ?? ''}]` : option;
     throw new UsageError(
       `E: Command line option ${named} is not understood in combination with the other options${letter ? '.' : ''}`,
       FAILED,

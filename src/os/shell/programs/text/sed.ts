@@ -10,7 +10,7 @@ import { canonicalPath, resolvePath } from '../../paths.ts';
 import { regexpsFor } from '../../regular-expression.ts';
 import { SedRun } from '../../sed/run.ts';
 import { EXIT_IO, ScriptFiles, SedInput, SedOutput } from '../../sed/streams.ts';
-import { parseSed, SedSyntaxError, type Command } from '../../sed/syntax.ts';
+import { parseSed, SedSyntaxError, UnmatchedBraceError, type Command } from '../../sed/syntax.ts';
 
 /** The part of a script that one -e or -f gives. */
 interface Piece {
@@ -31,14 +31,14 @@ async function readPieces(process: Tool, options: GivenOptions): Promise<Piece[]
 }
 
 /** Formats a syntax error's position in its -e expression or -f file. */
-function placeOf(pieces: readonly Piece[], { at, message }: SedSyntaxError): string {
-  let [index, offset] = [0, at!];
+function placeOf(pieces: readonly Piece[], error: SedSyntaxError): string {
+  let [index, offset] = [0, error.at!];
   while (index < pieces.length - 1 && offset > pieces[index]!.text.length + 1) offset -= pieces[index++]!.text.length + 1;
   const { text, file } = pieces[index]!;
   const before = text.slice(0, offset);
   if (file !== undefined) return `file ${file} line ${before.split('\n').length}`;
   const number = pieces.slice(0, index + 1).filter((piece) => piece.file === undefined).length;
-  return `-e expression #${number}, char ${message === "unmatched `{'" ? 0 : byteLength(before)}`;
+  return `-e expression #${number}, char ${error instanceof UnmatchedBraceError ? 0 : byteLength(before)}`;
 }
 
 async function compile(process: Tool, pieces: readonly Piece[], isExtended: boolean): Promise<Command[]> {

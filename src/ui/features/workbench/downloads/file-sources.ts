@@ -85,5 +85,9 @@ export async function requestFile(downloads: Downloads, file: MissingFile, signa
   }
   if (!signal.aborted && !file.savedCopy && fileNameOf(url) !== '' && !(isGuess && result === 404))
     downloads.showOffer({ url, failure: result });
-  return { error: causeOf(english, result), ...(typeof result === 'number' && { status: result }) };
+  return {
+    error: causeOf(english, result),
+    ...(typeof result === 'number' && { status: result }),
+    ...((result === 'disabled' || result === 'otherHost') && { isOutOfReach: true }),
+  };
 }

@@ -172,7 +172,7 @@ describe('the proxy', () => {
       reason: 'ServiceUnavailable',
       message: 'error trying to reach service: dial tcp 10.244.1.2:8080: connect: connection refused',
     });
-    reply = new NetworkError('ECONNRESET', 'tls: first record does not look like a TLS handshake');
+    reply = new NetworkError('EPROTO', 'tls: first record does not look like a TLS handshake', 'server-expects-plain');
     expect((await lab.ask({ path: `${here}/pods/https:web:8080/proxy/` })).json.message).toBe(
       'error trying to reach service: http: server gave HTTP response to HTTPS client',
     );
