@@ -53,6 +53,7 @@ export type { Dialect, Match, Pattern, PatternOptions, Regexps } from './pattern
 export { int64Of, type Int64 } from './int64.ts';
 export { decodeMarked, encodeMarked, type TextFormat } from './marked-text.ts';
 export { NESTING_MAX } from './nesting.ts';
+export { isObject } from './objects.ts';
 export { decodePercent, encodePercent } from './percent.ts';
 export { quoteGo } from './quote.ts';
 export { bytesOf, createStreamDecoder, hasRawBytes, textOf, withoutByteOrderMark } from './raw-text.ts';
@@ -61,5 +62,6 @@ export { readToml, type TomlTable, type TomlValue } from './toml.ts';
 export { parseGoBool, parseGoDecimal, StrconvError } from './strconv.ts';
 export { characterWidth, textWidth, truncateToWidth } from './text-width.ts';
 export { timeZoneNamed, type TimeZone } from './time-zones.ts';
+export { dateAndTime, fileNameTime, gnuFullTime, goLogTime, isoNanoseconds, isoSeconds, timeOfDay } from './timestamps.ts';
 export { splitUrl, type UrlParts } from './url.ts';
 export { sendNumbered, serveNumbered } from './numbered-calls.ts';

@@ -1,8 +1,6 @@
 /** Reads and writes files that may start with a byte order mark, as those from Windows do. Encoding what was decoded gives the same bytes. */
 import { binaryString } from './base64.ts';
-import { bytesOf, textOf } from './raw-text.ts';
-
-const BYTE_ORDER_MARK = '\uFEFF';
+import { BYTE_ORDER_MARK, bytesOf, textOf, withoutByteOrderMark } from './raw-text.ts';
 
 export interface TextFormat {
   readonly encoding: 'utf-8' | 'utf-16le' | 'utf-16be';
@@ -18,8 +16,7 @@ export function decodeMarked(bytes: Uint8Array): TextFormat & { readonly text: s
     encoding === 'utf-8'
       ? textOf(bytes)
       : binaryString(new Uint16Array(bytes.length / 2).map((_, at) => view.getUint16(2 * at, encoding === 'utf-16le')));
-  const hasByteOrderMark = text.startsWith(BYTE_ORDER_MARK);
-  return { text: text.slice(Number(hasByteOrderMark)), encoding, hasByteOrderMark };
+  return { text: withoutByteOrderMark(text), encoding, hasByteOrderMark: text.startsWith(BYTE_ORDER_MARK) };
 }
 
 export function encodeMarked(text: string, { encoding, hasByteOrderMark }: TextFormat): Uint8Array {

@@ -14,7 +14,9 @@ export const byteCharacter = (byte: number): string => String.fromCharCode(byte 
 
 export const hasRawBytes = (text: string): boolean => RAW_BYTE.test(text);
 
-export const withoutByteOrderMark = (text: string): string => (text.startsWith('\ufeff') ? text.slice(1) : text);
+export const BYTE_ORDER_MARK = '\uFEFF';
+
+export const withoutByteOrderMark = (text: string): string => (text.startsWith(BYTE_ORDER_MARK) ? text.slice(1) : text);
 
 /** Encodes text as UTF-8, and restores the bytes that `textOf` couldn't decode. Bytes are returned as they are. */
 export function bytesOf(text: string | Uint8Array): Uint8Array {

@@ -9,6 +9,7 @@ import {
   type IncomingRequest,
   type Process,
 } from '#host';
+import { goLogTime } from '#stdlib';
 
 const BODY_BYTES_MAX = 1024 ** 2;
 const REQUEST_CPU_MS = 0.2;
@@ -49,7 +50,7 @@ const seconds = (ms: number): string => (ms / 1_000).toFixed(3);
 
 /** Writes a line to nginx's error log. */
 export function logProblem({ process, request, host }: Visit, text: string): Promise<void> {
-  const time = new Date(process.clock.wallMs()).toISOString().slice(0, 19).replace('T', ' ').replaceAll('-', '/');
+  const time = goLogTime(process.clock.wallMs());
   return process.stderr.write(
     `${time} [error] ${process.pid}#${process.pid}: ${text}, client: ${request.peer.address}, server: ${host}, request: "${lineOf(request)}"\n`,
   );

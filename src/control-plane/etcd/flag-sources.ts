@@ -1,7 +1,7 @@
 /** Besides its command line, etcd reads flags from `ETCD_` variables. A configuration file replaces both. */
 import type { Process } from '#host';
 import type { Release } from '#releases';
-import { errorMessage, FlagError, quoteGo, type Flags } from '#stdlib';
+import { errorMessage, FlagError, isObject, quoteGo, type Flags } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { flagSpecsOf, parseEtcdFlags } from './command-line.ts';
 import { StartError } from './start-error.ts';
@@ -15,17 +15,15 @@ interface Settings {
   readonly notes: readonly Note[];
 }
 
-const isMap = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
-
 function flatten([key, value]: [string, unknown]): [string, unknown][] {
   const side = /^(client|peer)-transport-security$/.exec(key)?.[1];
-  if (!side || !isMap(value)) return [[key, value]];
+  if (!side || !isObject(value)) return [[key, value]];
   return Object.entries(value).map(([name, inner]) => [side === 'peer' ? `peer-${name}` : name, inner]);
 }
 
 function fromFile(process: Process, release: Release, path: string): Settings {
   const file: unknown = readYaml(readNamedFile(process, path)) ?? {};
-  if (!isMap(file)) throw new Error(`error unmarshaling JSON: ${path} must hold a map of settings`);
+  if (!isObject(file)) throw new Error(`error unmarshaling JSON: ${path} must hold a map of settings`);
   const specs = flagSpecsOf(release);
   const notes: Note[] = [
     [

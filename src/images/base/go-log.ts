@@ -1,8 +1,6 @@
 /** The lines that Go's log package and klog write. */
 import type { Process } from '#host';
-
-/** Formats a time as Go's log package does: `2026/11/20 10:50:10`. */
-export const goLogTime = (wallMs: number): string => new Date(wallMs).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
+import { goLogTime } from '#stdlib';
 
 /** A line of Go's log package, on standard error. */
 export const goLog = ({ clock, stderr }: Process, text: string): Promise<void> => stderr.write(`${goLogTime(clock.wallMs())} ${text}\n`);

@@ -1,6 +1,7 @@
 /** Makes a well-known server fail at startup where the real one would: if it lacks a variable, a writable directory or enough memory. */
 import { FileError, type Process, type Program } from '#host';
 import { resolvePath } from '#shell';
+import { dateAndTime } from '#stdlib';
 import type { WritablePath } from './image-facts.ts';
 import type { ImageFacts } from './index.ts';
 import { isConfigured, settingOf, settingsOf } from './settings.ts';
@@ -15,7 +16,7 @@ const ERRNOS: Readonly<Record<string, number>> = { EPERM: 1, ENOENT: 2, EACCES: 
 export function missingVariable({ env, clock }: Process, { requires = [] }: ImageFacts): string | undefined {
   const isSet = (name: string): boolean =>
     name === 'ALLOW_EMPTY_PASSWORD' ? /^(yes|true|1)$/i.test(env[name] ?? '') : Boolean(env[name] || env[`${name}_FILE`]);
-  const time = `${new Date(clock.wallMs()).toISOString().slice(0, 19).replace('T', ' ')}+00:00`;
+  const time = `${dateAndTime(clock.wallMs())}+00:00`;
   return requires.find(({ anyOf }) => !anyOf.some(isSet))?.error.replace('{time}', time);
 }
 

@@ -1,5 +1,6 @@
 /** nginx's access and error logs. The image links its log files to the standard streams; a volume on /var/log/nginx hides the links. */
 import { FileError, header, type Process } from '#host';
+import { goLogTime } from '#stdlib';
 import { LOG_LEVELS } from './arguments.ts';
 import { attempt, demand, systemError } from './errors.ts';
 import type { Exchange, Log, Logs } from './exchange.ts';
@@ -41,7 +42,7 @@ export function openLogs(process: Process, { directives, main, ports, prefix }: 
 
 /** Formats a line of the error log. */
 export function errorLine({ clock, pid }: Process, level: string, message: string): string {
-  const time = new Date(clock.wallMs()).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
+  const time = goLogTime(clock.wallMs());
   return `${time} [${level}] ${pid}#${pid}: ${message}\n`;
 }
 

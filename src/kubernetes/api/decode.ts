@@ -1,6 +1,7 @@
 // Decodes request bodies: checks types, finds unknown fields, canonicalizes quantities and applies defaults.
 import { badRequest, parseGroupVersion, StatusError, type FieldSchema, type KubeObject } from '#apimachinery';
 import { releaseNamed, type Release } from '#releases';
+import { isObject } from '#stdlib';
 import { apiVersionOf, type Kind } from './kind.ts';
 import { schemaNamed } from './schema/compile.ts';
 import { decodeBySchema } from './schema/decoding.ts';
@@ -30,7 +31,7 @@ export class DecodeError extends StatusError {
  */
 export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown, release?: Release, isConverted = false): DecodeResult<T> {
   const wanted = apiVersionOf(kind);
-  if (typeof body !== 'object' || body === null || Array.isArray(body)) {
+  if (!isObject(body)) {
     const found = Array.isArray(body) ? 'array' : body === null ? 'null' : typeof body === 'boolean' ? 'bool' : typeof body;
     throw badRequest(
       `the object provided is unrecognized (must be of type ${kind.kind}): couldn't get version/kind; json parse error: json: cannot unmarshal ${found} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" } (${JSON.stringify(body)})`,

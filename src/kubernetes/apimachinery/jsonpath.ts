@@ -1,7 +1,7 @@
 // kubectl's JSONPath templates: {.items[*].metadata.name}, {range}…{end}, filters, recursion, slices, unions.
+import { isObject } from '#stdlib';
 import { parseTemplate, type Node, type TemplateNode } from './jsonpath-parser.ts';
 import { formatSortedJson } from './json.ts';
-import type { JsonObject } from './meta.ts';
 
 /** A parsed template. */
 export interface JsonPath {
@@ -15,8 +15,6 @@ export interface JsonPathOptions {
   /** Prints a number, or a value in an error. The default is JSON. */
   format?: (value: unknown) => string;
 }
-
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** The most intermediate values that evaluating one template may produce. Each `..` and each union multiplies them. */
 const VALUES_MAX = 5_000_000;

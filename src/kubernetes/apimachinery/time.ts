@@ -1,9 +1,9 @@
 // Times of the API: RFC 3339 with seconds (Time) or microseconds (MicroTime), always UTC.
-import { humanDuration, quoteGo } from '#stdlib';
+import { humanDuration, isoSeconds, quoteGo } from '#stdlib';
 
 /** Formats epoch milliseconds as 2006-01-02T15:04:05Z. */
 export function formatTime(ms: number): string {
-  return `${new Date(ms).toISOString().slice(0, 19)}Z`;
+  return isoSeconds(ms);
 }
 
 /** Formats epoch milliseconds as 2006-01-02T15:04:05.000000Z, keeping fractions of a millisecond. */

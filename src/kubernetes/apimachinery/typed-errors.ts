@@ -1,12 +1,10 @@
 // Validates an applied configuration against its schema before server-side apply merges it, as structured-merge-diff does.
+import { isObject } from '#stdlib';
 import { goMapText } from './field-errors.ts';
 import { untypedSchema, type FieldSchema } from './field-schema.ts';
 import { formatPath } from './field-set.ts';
 import { formatJson } from './json.ts';
-import type { JsonObject } from './meta.ts';
 import { elementOf } from './typed-values.ts';
-
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const expected = (type: string, value: unknown): string => `expected ${type}, got &{${goMapText(value)}}`;
 

@@ -1,4 +1,5 @@
 // Server-side apply's schema-aware operations (structured-merge-diff's typed package): list a value's fields, compare, merge and prune.
+import { isObject } from '#stdlib';
 import { deepCopy, deepEqual } from './equality.ts';
 import { untypedSchema, type FieldSchema } from './field-schema.ts';
 import { emptySet, insertPath, isEmptySet, type FieldSet } from './field-set.ts';
@@ -12,7 +13,6 @@ export interface Comparison {
 }
 
 type Path = readonly string[];
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns a list item's path element, built from its keys (including defaults) or, in a set, from its value. */
 export function elementOf(item: unknown, schema: FieldSchema): string {

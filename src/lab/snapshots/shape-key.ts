@@ -1,10 +1,9 @@
 /** Computes the key under which the prepared cluster for a spec is found. */
 import type { ClusterSpec } from '#spec';
+import { isObject } from '#stdlib';
 
 const sorted = (_key: string, value: unknown): unknown =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)))
-    : value;
+  isObject(value) ? Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1))) : value;
 
 /** Returns the same key for specs that produce the same disks. `keepsRemoved` is ignored, because machines get it at every start. */
 export const shapeKey = ({ keepsRemoved: _, hosts, ...spec }: ClusterSpec): string =>

@@ -1,7 +1,7 @@
 /** The contents of a saved cluster file, and their validation. The file is untrusted input. */
 import type { management } from '#contracts';
 import { MINORS } from '#releases';
-import { checkBase64 } from '#stdlib';
+import { checkBase64, isObject } from '#stdlib';
 import { isMachineName, MAX_MACHINES, whySpecInvalid, withStoredVersion, withSupportedValues, type ClusterSpec } from '#spec';
 import { isDiskLatency } from './disk-latency.ts';
 import { LabError } from '../facts/facts.ts';
@@ -26,7 +26,6 @@ const INCARNATION_MAX = 2 ** 30;
 
 type Check = (value: unknown) => boolean;
 
-const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
 const text: Check = (value) => typeof value === 'string';
 const like =
   (pattern: RegExp): Check =>

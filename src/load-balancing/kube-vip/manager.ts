@@ -5,7 +5,7 @@
 import { inClusterConfig, klogTelemetry, leaderElect, readKubeconfig, resources, restClient, type RestClient } from '#client';
 import type { Address, Kernel, Process } from '#host';
 import { addressesOf } from '#shell';
-import { errorMessage, ignoreFailure } from '#stdlib';
+import { errorMessage, goLogTime, ignoreFailure } from '#stdlib';
 import { followServices } from './services.ts';
 import { ADMIN_CONF, isOn, unusedVariables, versionOf, type Settings } from './settings.ts';
 
@@ -23,7 +23,7 @@ interface Manager {
 }
 
 export function log({ clock, stderr }: Process, level: 'INFO' | 'WARN' | 'ERROR', message: string): void {
-  const time = new Date(clock.wallMs()).toISOString().slice(0, 19).replaceAll('-', '/').replace('T', ' ');
+  const time = goLogTime(clock.wallMs());
   void ignoreFailure(stderr.write(`${time} ${level} ${message}\n`), 'A daemon keeps running when its output is closed.');
 }
 

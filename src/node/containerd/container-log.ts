@@ -1,5 +1,6 @@
 /** Container logs in the CRI's format: `<RFC 3339 time> <stream> <F|P> <line>`; lines over 16 KiB are cut into partial ones (P). */
 import { createRateLimit, FILE_SPACE_BYTES, type ByteReader, type Clock, type Process } from '#host';
+import { isoNanoseconds } from '#stdlib';
 
 const LINE_BYTES_MAX = 16 * 1024;
 /** Like the kubelet's containerLogMaxSize. A larger file is rotated to `<name>.1`. */
@@ -30,11 +31,6 @@ export function throttledOutput(reader: ByteReader, clock: Clock, isRunning: () 
     },
     cancel: () => reader.cancel(),
   };
-}
-
-/** Formats a time as RFC 3339 with nanoseconds. The lab's clock has only milliseconds, so the last six digits are zeros. */
-function formatLogTime(wallMs: number): string {
-  return new Date(wallMs).toISOString().replace('Z', '000000Z');
 }
 
 /** Takes the bytes of one stream and writes its lines. */
@@ -82,7 +78,7 @@ export function openContainerLog({ files, clock, fileSpace }: Pick<Process, 'fil
       return {
         write(chunk) {
           decoder ??= new TextDecoder();
-          time = formatLogTime(clock.wallMs());
+          time = isoNanoseconds(clock.wallMs());
           rest += decoder.decode(chunk, { stream: true });
           const lines = rest.split(/\r?\n/);
           rest = lines.pop()!;
@@ -95,7 +91,7 @@ export function openContainerLog({ files, clock, fileSpace }: Pick<Process, 'fil
         },
         end() {
           // An unterminated line is marked as partial, so readers don't add a newline.
-          time = formatLogTime(clock.wallMs());
+          time = isoNanoseconds(clock.wallMs());
           if (rest) append(entry('P', rest));
           rest = '';
         },

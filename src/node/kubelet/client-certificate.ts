@@ -5,7 +5,7 @@
 import type { CertificateSigningRequest } from '#api';
 import { createInformer, readKubeconfig, parseKubeconfig, resources, restClient, type RestClient } from '#client';
 import type { Identity, PrivateKey, Process } from '#host';
-import { decodeBase64Text, encodeBase64 } from '#stdlib';
+import { dateAndTime, decodeBase64Text, encodeBase64, fileNameTime } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import type { KubeletSettings } from './configuration.ts';
 
@@ -90,7 +90,7 @@ export async function requestCertificate(
 export function saveCertificate({ files, crypto, clock }: Process, certificate: string, key: PrivateKey, kind = 'client'): void {
   const current = `${DIRECTORY}/kubelet-${kind}-current.pem`;
   files.makeDirectory(DIRECTORY, { recursive: true });
-  const file = `${DIRECTORY}/kubelet-${kind}-${new Date(clock.wallMs()).toISOString().slice(0, 19).replace(/[T:]/g, '-')}.pem`;
+  const file = `${DIRECTORY}/kubelet-${kind}-${fileNameTime(clock.wallMs())}.pem`;
   files.write(file, certificate + crypto.keyToPem(key), { mode: 0o600 });
   if (files.stat(current, { follow: false })) files.remove(current);
   files.symlink(file, current);
@@ -120,7 +120,7 @@ export function expiryOf(process: Process, { kubeconfigPath, bootstrapKubeconfig
   const { files, clock } = process;
   if (!kubeconfigPath || !bootstrapKubeconfigPath || !files.stat(kubeconfigPath)) return undefined;
   const expired = readKubeconfig(process, kubeconfigPath).identity?.chain.find(({ notAfterMs }) => notAfterMs < clock.wallMs());
-  return expired && `${new Date(expired.notAfterMs).toISOString().slice(0, 19).replace('T', ' ')} +0000 UTC`;
+  return expired && `${dateAndTime(expired.notAfterMs)} +0000 UTC`;
 }
 
 /** Requests the first certificate, retrying indefinitely, and writes the kubeconfig. Throws if the bootstrap kubeconfig is invalid. */

@@ -6,7 +6,7 @@ import type { Pod } from '#api';
 import { formatJson, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { podKnownTo, resources } from '#client';
 import type { Crypto, Files, Stop } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, isoNanoseconds } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { removalWarning } from '#releases';
 import type { KubeletContext } from './context.ts';
@@ -70,7 +70,7 @@ export function podOfManifest(
     annotations: {
       ...pod.metadata.annotations,
       [ANNOTATION_CONFIG_HASH]: hash,
-      [ANNOTATION_CONFIG_SEEN]: new Date(seenMs).toISOString().replace('Z', '000000Z'),
+      [ANNOTATION_CONFIG_SEEN]: isoNanoseconds(seenMs),
       [ANNOTATION_CONFIG_SOURCE]: source,
     },
   };

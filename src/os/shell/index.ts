@@ -7,7 +7,7 @@ export { aptProgram, confirmChanges } from './programs/system/apt-options.ts';
 export { dpkgWith } from './programs/system/dpkg.ts';
 export { withStdinFile } from './stdin-file.ts';
 export { prepareLaunch, runProgram, spawnChild } from './launch.ts';
-export { SMALL_MIRROR } from './programs/system/packages.ts';
+export { SMALL_MIRROR } from './programs/system/apt.ts';
 export { createConfirm } from './confirm.ts';
 export { OptionError, readOptions, UsageError, type GivenOptions, type OptionSpec } from './options.ts';
 export { busyboxPrograms, oldNslookup } from './programs/busybox.ts';

@@ -1,5 +1,6 @@
 /** The prompt: PS1 with the escapes of bash that people use. */
 import { FileError, type Process } from '#host';
+import { timeOfDay } from '#stdlib';
 import type { Dialect } from './dialect.ts';
 import { nameOfId } from './programs/files/attributes.ts';
 import { variableText, type ShellState } from './state.ts';
@@ -36,7 +37,7 @@ export function promptText(state: ShellState, process: Process, isQuoted = false
   const source = variableText(state, 'PS1') ?? (process.peers || state.dialect !== 'bash' ? PLAIN_PS1[state.dialect] : DEFAULT_PS1);
   const user = variableText(state, 'USER') ?? accountName(process) ?? 'I have no name!';
   const path = directory(state);
-  const time = new Date(process.clock.wallMs()).toISOString().slice(11, 19);
+  const time = timeOfDay(process.clock.wallMs());
   const meanings: Readonly<Record<string, string>> = {
     u: user,
     h: process.hostname.split('.')[0]!,

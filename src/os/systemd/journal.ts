@@ -1,6 +1,7 @@
 /** A machine's journal: the log lines of systemd and its units, read from the recorder in chronological order. */
 import { klogLine } from '#client';
 import { createRateLimit, type ByteWriter, type Clock, type Machine, type RecordedLog as Log, type Recorder } from '#host';
+import { isoNanoseconds } from '#stdlib';
 import { fullName } from './unit-files.ts';
 
 /**
@@ -42,7 +43,7 @@ const withAttributes = ({ message, attributes = {} }: Log): string =>
 const logrusText = (value: unknown): string => (/^[\w./@^+-]+$/.test(String(value)) ? String(value) : JSON.stringify(String(value)));
 
 function logrusLine({ level, message, attributes = {} }: Log, wallMs: number): string {
-  const fields = { time: new Date(wallMs).toISOString().replace('Z', '000000Z'), level, msg: message, ...attributes };
+  const fields = { time: isoNanoseconds(wallMs), level, msg: message, ...attributes };
   return Object.entries(fields)
     .map(([name, value]) => `${name}=${logrusText(value)}`)
     .join(' ');

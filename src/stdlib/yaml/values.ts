@@ -2,6 +2,7 @@
 import { isAlias, isMap, isScalar, Scalar, type LineCounter, type ParsedNode, type YAMLMap } from 'yaml';
 import { Base64Error, decodeBase64Text } from '../base64.ts';
 import { int64Of, type Int64 } from '../int64.ts';
+import { isObject } from '../objects.ts';
 import { Anchors } from './anchors.ts';
 import { YamlError } from './error.ts';
 import type { ParsedYaml } from './parse.ts';
@@ -110,9 +111,7 @@ function convert(node: ParsedNode | null, context: Context): unknown {
 }
 
 const requireMap = (value: unknown): object =>
-  value && typeof value === 'object' && !Array.isArray(value)
-    ? value
-    : fail('yaml: map merge requires map or sequence of maps as the value');
+  isObject(value) ? value : fail('yaml: map merge requires map or sequence of maps as the value');
 
 /** Returns the entries that the value of a `<<` key contributes. Of equal keys, the last entry wins. */
 const inheritedEntries = (value: unknown): [string, unknown][] => [value].flat().reverse().map(requireMap).flatMap(Object.entries);

@@ -1,6 +1,6 @@
 /** The types and helpers that crictl's commands share. */
 import type { Process } from '#host';
-import type { FlagNames, Flags } from '#stdlib';
+import { isoSeconds, type FlagNames, type Flags } from '#stdlib';
 import { CrictlError, type Runtime } from './runtime-client.ts';
 
 export type CrictlAction = (process: Process, runtime: Runtime, flags: Flags) => Promise<void>;
@@ -16,7 +16,7 @@ export interface CrictlCommand {
 
 /** Writes a log line as crictl does when it is not on a terminal. */
 export const log = ({ stderr, clock }: Process, level: 'debug' | 'info' | 'warning' | 'fatal', message: string): Promise<void> =>
-  stderr.write(`time="${new Date(clock.wallMs()).toISOString().slice(0, 19)}Z" level=${level} msg=${JSON.stringify(message)}\n`);
+  stderr.write(`time="${isoSeconds(clock.wallMs())}" level=${level} msg=${JSON.stringify(message)}\n`);
 
 /** Returns the arguments. Throws CrictlError if there are none, or if one is empty. */
 export function idsOf({ args }: Flags, what = 'ID'): readonly string[] {

@@ -1,14 +1,14 @@
 /** crictl inspect, inspectp, inspecti and info. */
 import type { cri } from '#contracts';
 import type { Process } from '#host';
-import type { Flags } from '#stdlib';
+import { isoNanoseconds, type Flags } from '#stdlib';
 import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { chooseContainers, chooseSandboxes } from './filters.ts';
 import { humanSize } from './format.ts';
 import { details, formatOf, printValue } from './output.ts';
 import { CrictlError, findImage, type Runtime } from './runtime-client.ts';
 
-const time = (ms: number): string => (ms === 0 ? '0001-01-01T00:00:00Z' : new Date(ms).toISOString().replace('Z', '000000Z'));
+const time = (ms: number): string => (ms === 0 ? '0001-01-01T00:00:00Z' : isoNanoseconds(ms));
 
 /** The status of the container whose ID begins with `prefix`. */
 export async function statusOf(runtime: Runtime, prefix: string): Promise<cri.ContainerStatus> {

@@ -2,7 +2,7 @@
 import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import { errorMessage, type Flags } from '#stdlib';
+import { errorMessage, isObject, type Flags } from '#stdlib';
 import { idsOf, type CrictlAction, type CrictlCommand } from './command.ts';
 import { CrictlError, type Runtime } from './runtime-client.ts';
 
@@ -23,7 +23,6 @@ interface ConfigFile {
 }
 
 const isText = (value: unknown): boolean => typeof value === 'string';
-const isObject = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
 const isTexts = (value: unknown): boolean => isObject(value) && Object.values(value).every(isText);
 const isTextList = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 

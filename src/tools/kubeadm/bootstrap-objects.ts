@@ -3,7 +3,7 @@
  * These functions only build the data. Callers send it to the API server.
  */
 import type { Crypto } from '#host';
-import { encodeBase64, formatDuration } from '#stdlib';
+import { encodeBase64, formatDuration, isoSeconds } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { clusterRoleBinding, configMap, group, type ApiObject } from './api-objects.ts';
 import { coreDnsObjects } from './addons/coredns.ts';
@@ -139,7 +139,7 @@ export function bootstrapTokenSecret(token: string, nowMs: number, options: Toke
   const data: Record<string, string> = {
     ...(groups.length > 0 && { 'auth-extra-groups': groups.join(',') }),
     ...(description && { description }),
-    ...(ttlMs > 0 && { expiration: new Date(nowMs + ttlMs).toISOString().replace(/\.\d+Z$/, 'Z') }),
+    ...(ttlMs > 0 && { expiration: isoSeconds(nowMs + ttlMs) }),
     ...(options.expires && { expiration: options.expires }),
     'token-id': id,
     'token-secret': secret,

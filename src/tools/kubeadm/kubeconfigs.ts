@@ -1,7 +1,7 @@
 /** kubeadm's kubeconfig phase generates a machine's kubeconfig files and their client certificates. */
 import type { KubeconfigCluster, KubeconfigUser } from '#client';
 import type { Crypto, Identity } from '#host';
-import { encodeBase64 } from '#stdlib';
+import { encodeBase64, fileNameTime } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { clusterServer, localEndpoint, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
 import { issue, lazyFile, oneKeyCrypto, type ClusterPki, type KnownCa } from './pki.ts';
@@ -81,7 +81,7 @@ export function kubeletCredentials(
   server: string,
   identity: Identity,
 ): GeneratedFile[] {
-  const dated = `${KUBELET_PKI}/kubelet-client-${new Date(nowMs).toISOString().slice(0, 19).replace(/[T:]/g, '-')}.pem`;
+  const dated = `${KUBELET_PKI}/kubelet-client-${fileNameTime(nowMs)}.pem`;
   const user = `system:node:${node.name}`;
   return [
     { path: dated, content: crypto.certificatesToPem(identity.chain) + crypto.keyToPem(identity.key), mode: 0o600 },

@@ -3,7 +3,7 @@ import { fieldSchemaOf, kindOf } from '#api';
 import { applyJsonPatch, applyMergePatch, applyStrategicMergePatch, decodeJsonPatch, type JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import { errorMessage, quoteGo, type Flags } from '#stdlib';
+import { errorMessage, isObject, quoteGo, type Flags } from '#stdlib';
 import { readYaml, readYamlDocuments, writeYaml } from '#stdlib/yaml';
 import { CommandError } from './command-error.ts';
 import type { GeneratedFile } from './configuration.ts';
@@ -81,7 +81,7 @@ function applyPatch(object: unknown, patch: Patch): unknown {
   const { target, type, body } = patch;
   try {
     if (type === 'json') return applyJsonPatch(object, decodeJsonPatch(body));
-    if (typeof body !== 'object' || body === null || Array.isArray(body)) throw new Error('invalid JSON document');
+    if (!isObject(body)) throw new Error('invalid JSON document');
     // Use a plain merge patch for a KubeletConfiguration. It has no lists that merge by key, so a strategic merge would give the same
     // result.
     if (type === 'merge' || target === 'kubeletconfiguration') return applyMergePatch(object, body);

@@ -1,5 +1,5 @@
 /** Parses multi-document YAML and JSON, with the error messages of Go's parsers. */
-import { parseJson, type JsonObject } from '#apimachinery';
+import { parseJson } from '#apimachinery';
 import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
 import { jsonComplaint } from './json-syntax.ts';
@@ -59,6 +59,3 @@ function jsonDocuments(text: string, source: string): unknown[] {
   }
   return values;
 }
-
-/** Returns true for a JSON object, and false for an array or null. */
-export const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);

@@ -2,7 +2,7 @@
 import { parseSelector, type KubeObject, type Selector } from '#apimachinery';
 import { INPUT_LENGTH_MAX } from '#host';
 import { joinPath, readBytes, resolvePath } from '#shell';
-import { errorMessage } from '#stdlib';
+import { errorMessage, isObject } from '#stdlib';
 import { CommandError } from './errors.ts';
 import { readUrl } from './documentation/read-url.ts';
 import { loadKustomize } from './lazy-parts.ts';
@@ -32,12 +32,12 @@ function filesOf(session: Session, given: string, recursive: boolean): string[] 
 }
 
 function flatten(value: unknown, source: string): Manifest[] {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+  if (!isObject(value)) {
     throw new CommandError(
       `error validating "${source}": error validating data: invalid object to validate; if you choose to ignore these errors, turn validation off with --validate=false`,
     );
   }
-  const object = value as KubeObject & { items?: unknown[] };
+  const object = value as object as KubeObject & { items?: unknown[] };
   if (typeof object.kind === 'string' && object.kind.endsWith('List') && Array.isArray(object.items))
     return object.items.flatMap((item) => flatten(item, source));
   const unset = (['apiVersion', 'kind'] as const).filter((field) => typeof object[field] !== 'string' || object[field] === '');

@@ -1,8 +1,7 @@
 /** Adds the empty fields, such as `status: {}`, that a manifest gains when the real kubectl decodes it into Go structs. */
 import { deepCopy, type JsonObject, type KubeObject } from '#apimachinery';
 import type { Release } from '#releases';
-
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
+import { isObject } from '#stdlib';
 
 /** The zero-value status of each kind that always prints one. */
 const STATUS: Readonly<Record<string, JsonObject>> = {

@@ -5,6 +5,7 @@
 import type { Kind, OwnSchema, SchemaNode } from '#api';
 import { schemaNamed } from '#api';
 import type { Release } from '#releases';
+import { isObject } from '#stdlib';
 
 /** Descriptions by short type name, then by field. The type's own description is under ''. */
 export type Descriptions = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -54,7 +55,7 @@ const onlyVersion3: ReadonlySet<string> = new Set(['oneOf', 'anyOf', 'not', 'all
 
 /** Converts a CRD schema to v2. A field that is nullable or preserves unknown fields loses its structure. */
 function withoutVersion3(schema: unknown): unknown {
-  if (typeof schema !== 'object' || schema === null || Array.isArray(schema)) return schema;
+  if (!isObject(schema)) return schema;
   const fields = schema as Fields;
   if (fields['x-kubernetes-preserve-unknown-fields'] === true || fields['nullable'] === true) {
     const { description } = fields;

@@ -26,7 +26,7 @@ import {
   type KubeObject,
 } from '#apimachinery';
 import { header } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, isObject } from '#stdlib';
 import type { Release } from '#releases';
 import { parseJsonBody } from '../chain/3-decoding.ts';
 import { faultsOf, strictText, type ParsedBody } from '../chain/strict-faults.ts';
@@ -102,7 +102,7 @@ export function parsePatch(kind: Pick<Kind, 'schema'> & Kind, type: PatchType, t
     return { type, value, faults, apply: (document) => applyJsonPatch(document, operations) as JsonObject };
   }
   const faults = body.duplicates.map(duplicateFieldText);
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
+  if (!isObject(value)) {
     const go = Array.isArray(value) ? 'array' : typeof value;
     throw badRequest(`${decodingPrefix(type)}json: cannot unmarshal ${go} into Go value of type map[string]interface {}`);
   }
@@ -207,7 +207,7 @@ export function checkApplyRequest(exchange: Exchange, kind: Kind, value: unknown
     throw invalidObject({ group: 'meta.k8s.io', kind: 'PatchOptions' }, '', [required('fieldManager', 'is required for apply patch')]);
   }
   const applied = value as KubeObject;
-  if (typeof applied !== 'object' || applied === null || Array.isArray(applied)) {
+  if (!isObject(applied)) {
     const found = Array.isArray(applied) ? 'array' : typeof applied === 'boolean' ? 'bool' : typeof applied;
     const why = `json: cannot unmarshal ${found} into Go value of type map[string]interface {}`;
     throw badRequest(`error decoding YAML: error unmarshaling JSON: while decoding JSON: ${why}`);

@@ -1,7 +1,7 @@
 /** docker.io/hashicorp/http-echo: answers every request with the text of `-text` (or $ECHO_TEXT) on `-listen`. */
 import { header, withFlags, type Program } from '#host';
+import { goLogTime } from '#stdlib';
 import type { CatalogImage } from '../catalog-image.ts';
-import { goLogTime } from '../../base/go-log.ts';
 import { serveUntilTerminated, text } from '../../base/http-server.ts';
 import { imageConfig, requireFacts } from '../../facts/image-config.ts';
 

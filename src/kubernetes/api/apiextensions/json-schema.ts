@@ -52,8 +52,6 @@ export interface ValidationRule {
 /** Any JSON object. */
 export type JsonValue = Record<string, unknown>;
 
-export const isJsonObject = (value: unknown): value is JsonValue => typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Returns a property's schema, falling back to `additionalProperties`. */
 export function propertyOf(schema: JsonSchema, name: string): JsonSchema | undefined {
   const own = schema.properties?.[name];

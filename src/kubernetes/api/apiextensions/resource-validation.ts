@@ -1,7 +1,8 @@
 // Validation of a custom resource: its schema, its rules and the fields that its scale subresource reads (registry/customresource).
 import { fieldsOf, goMapText, invalid, required, type FieldError, type KubeObject } from '#apimachinery';
+import { isObject } from '#stdlib';
 import type { ValidationContext, OwnSchema, Validation } from '../kind.ts';
-import { isJsonObject, type JsonSchema, valueAt } from './json-schema.ts';
+import { type JsonSchema, valueAt } from './json-schema.ts';
 import { validateByRules } from './value-rules.ts';
 import { validateBySchema, validateListTypes } from './value-validation.ts';
 
@@ -27,7 +28,7 @@ function wrongType(path: string, value: unknown, zero: unknown, wanted: string):
 
 function validateReplicas(object: KubeObject, path: string): FieldError[] {
   const parent = valueAt(object, path.slice(0, path.lastIndexOf('.')));
-  if (parent !== undefined && parent !== null && !isJsonObject(parent)) return [wrongType(path, parent, 0, 'map[string]interface{}')];
+  if (parent !== undefined && parent !== null && !isObject(parent)) return [wrongType(path, parent, 0, 'map[string]interface{}')];
   const value = valueAt(object, path);
   if (value === undefined) return [];
   if (typeof value !== 'bigint' && !Number.isInteger(value)) return [wrongType(path, value, 0, 'int64')];

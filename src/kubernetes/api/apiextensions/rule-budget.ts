@@ -1,6 +1,7 @@
 // Checks a CRD's CEL rules against their cost budget. If the schema doesn't limit a value's size, it's assumed to fill a whole request.
 import { forbiddenField, type FieldError, type FieldPath } from '#apimachinery';
-import { isJsonObject, type JsonSchema } from './json-schema.ts';
+import { isObject } from '#stdlib';
+import type { JsonSchema } from './json-schema.ts';
 
 const REQUEST_BYTES = 3 * 1024 * 1024;
 /** The largest possible content of a value: a whole request, minus two bytes for its quotes or brackets. */
@@ -28,8 +29,8 @@ function minBytes({ type, format, properties = {}, required = [] }: JsonSchema):
 /** Returns the maximum size of a string, list or map, in bytes, items or entries. Returns undefined for other types. */
 export function maxSizeOf(schema: JsonSchema): number | undefined {
   const { type, items, additionalProperties, maxLength } = schema;
-  if (isJsonObject(items)) return schema.maxItems ?? Math.floor(CONTENT_BYTES / (minBytes(items) + 1));
-  if (isJsonObject(additionalProperties)) return schema.maxProperties ?? Math.floor(CONTENT_BYTES / (minBytes(additionalProperties) + 6));
+  if (isObject(items)) return schema.maxItems ?? Math.floor(CONTENT_BYTES / (minBytes(items) + 1));
+  if (isObject(additionalProperties)) return schema.maxProperties ?? Math.floor(CONTENT_BYTES / (minBytes(additionalProperties) + 6));
   if (type !== 'string' || FORMAT_BYTES.has(schema.format)) return undefined;
   if (typeof maxLength === 'number') return maxLength * BYTES_PER_CHARACTER;
   return schema.enum?.length ? schema.enum.reduce<number>((most, each) => Math.max(most, String(each).length), 0) : CONTENT_BYTES;

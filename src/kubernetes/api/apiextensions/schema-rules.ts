@@ -1,8 +1,8 @@
 // Checks that a CRD's schema is structural: every value has a type, and allOf, anyOf, oneOf and not contain only validations. It also
 // checks that each default matches its own schema.
 import { deepEqual, forbiddenField, invalid, notSupported, required, type FieldError, type FieldPath } from '#apimachinery';
-import { PatternError, type Regexps } from '#stdlib';
-import { isJsonObject, type JsonSchema } from './json-schema.ts';
+import { isObject, PatternError, type Regexps } from '#stdlib';
+import type { JsonSchema } from './json-schema.ts';
 import { pruneBySchema } from './structural-values.ts';
 import { ruleErrors, type SchemaAt } from './value-rules.ts';
 import { validateBySchema } from './value-validation.ts';
@@ -204,8 +204,8 @@ function* schemasIn(
   const below = (place: Where): Where => (where === 'inside' ? where : place);
   for (const [name, property] of Object.entries(schema.properties ?? {}))
     yield* schemasIn(property, at.child('properties').key(name), below('property'), collections);
-  if (isJsonObject(schema.items)) yield* schemasIn(schema.items, at.child('items'), below('items'), nested);
-  if (isJsonObject(schema.additionalProperties))
+  if (isObject(schema.items)) yield* schemasIn(schema.items, at.child('items'), below('items'), nested);
+  if (isObject(schema.additionalProperties))
     yield* schemasIn(schema.additionalProperties, at.child('additionalProperties'), below('property'), nested);
   for (const name of ['allOf', 'anyOf', 'oneOf'] as const) {
     if (name === 'anyOf' && (where !== 'inside' || mayListTypes) && deepEqual(schema.anyOf, intOrString)) continue;
@@ -218,7 +218,7 @@ function* schemasIn(
 function itemsRules({ items }: JsonSchema, at: FieldPath): FieldError[] {
   if (Array.isArray(items)) return [forbiddenField(at.child('items'), 'items must be a schema object and not an array')];
   // Go reads any other value as an empty schema.
-  return items === undefined || isJsonObject(items) ? [] : [required(at.child('items'), 'must be specified')];
+  return items === undefined || isObject(items) ? [] : [required(at.child('items'), 'must be specified')];
 }
 
 /** Validates a CRD's schema. `at` is its path in the CRD. */

@@ -1,7 +1,8 @@
 // Prunes unknown fields from a custom resource and fills in its defaults (apiextensions-apiserver's schema/pruning and schema/defaulting).
 // Pruning leaves apiVersion, kind and metadata alone.
 import { deepCopy, unknownFieldText } from '#apimachinery';
-import { isJsonObject, keepsUnknownFields, propertyOf, type JsonSchema } from './json-schema.ts';
+import { isObject } from '#stdlib';
+import { keepsUnknownFields, propertyOf, type JsonSchema } from './json-schema.ts';
 
 const resourceFields: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
 
@@ -15,7 +16,7 @@ function pruneAt(value: unknown, schema: JsonSchema, isResource: boolean, path: 
     const { items } = schema;
     return items ? value.map((item, index) => pruneAt(item, items, isEmbedded(items), `${path}[${index}]`, pruning)) : value;
   }
-  if (!isJsonObject(value)) return value;
+  if (!isObject(value)) return value;
   const kept: Record<string, unknown> = {};
   for (const [name, item] of Object.entries(value)) {
     const at = path ? `${path}.${name}` : name;
@@ -52,7 +53,7 @@ export function fillSchemaDefaults(value: unknown, schema: JsonSchema): void {
     }
     return;
   }
-  if (!isJsonObject(value)) return;
+  if (!isObject(value)) return;
   for (const [name, property] of Object.entries(schema.properties ?? {})) {
     const isRefusedNull = value[name] === null && property.nullable !== true;
     if (property.default !== undefined && (value[name] === undefined || isRefusedNull)) value[name] = deepCopy(property.default);

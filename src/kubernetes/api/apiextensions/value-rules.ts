@@ -16,10 +16,10 @@ import {
   type FieldError,
   type FieldPath,
 } from '#apimachinery';
-import type { Regexps } from '#stdlib';
+import { isObject, type Regexps } from '#stdlib';
 import type { Release } from '#releases';
 import { goSyntax } from '../go/syntax.ts';
-import { isJsonObject, propertyOf, type JsonSchema, type ValidationRule, hasRules } from './json-schema.ts';
+import { propertyOf, type JsonSchema, type ValidationRule, hasRules } from './json-schema.ts';
 import type { ValidationContext } from '../kind.ts';
 import { budgetErrors, maxRunsOf, maxSizeOf } from './rule-budget.ts';
 
@@ -53,7 +53,7 @@ function celValueOf(value: unknown, schema: JsonSchema | undefined): unknown {
   if (!schema) return value;
   if (typeof value === 'string') return celFormatted(value, schema.format);
   if (Array.isArray(value)) return value.map((item) => celValueOf(item, schema.items));
-  if (!isJsonObject(value)) return value;
+  if (!isObject(value)) return value;
   return Object.fromEntries(Object.entries(value).map(([name, item]) => [name, celValueOf(item, propertyOf(schema, name))]));
 }
 
@@ -85,8 +85,8 @@ function evaluateRule(rule: ValidationRule, { value, old, path, regexps, release
 /** Finds a list item's previous version, which is possible only in a list of type map. */
 function oldItem(item: unknown, old: unknown, schema: JsonSchema): unknown {
   const { 'x-kubernetes-list-type': listType, 'x-kubernetes-list-map-keys': keys = [] } = schema;
-  if (listType !== 'map' || !Array.isArray(old) || !isJsonObject(item)) return undefined;
-  return old.find((each) => isJsonObject(each) && keys.every((key) => deepEqual(each[key], item[key])));
+  if (listType !== 'map' || !Array.isArray(old) || !isObject(item)) return undefined;
+  return old.find((each) => isObject(each) && keys.every((key) => deepEqual(each[key], item[key])));
 }
 
 /** Evaluates the rules of a value and its descendants. Values that an update leaves unchanged are skipped. */
@@ -97,10 +97,10 @@ function evaluateRules(subject: Subject, schema: JsonSchema): FieldError[] {
   if (Array.isArray(value) && schema.items)
     for (const [index, item] of value.entries())
       errors.push(...evaluateRules({ ...subject, value: item, old: oldItem(item, old, schema), path: `${path}[${index}]` }, schema.items));
-  if (!isJsonObject(value)) return errors;
+  if (!isObject(value)) return errors;
   for (const [name, item] of Object.entries(value)) {
     const property = propertyOf(schema, name);
-    const before = isJsonObject(old) ? old[name] : undefined;
+    const before = isObject(old) ? old[name] : undefined;
     const at = schema.properties?.[name] ? `${path}${path && '.'}${name}` : `${path}[${name}]`;
     if (property) errors.push(...evaluateRules({ ...subject, value: item, old: before, path: at }, property));
   }
@@ -143,7 +143,7 @@ function celTypeOf(schema: JsonSchema, isResource = schema['x-kubernetes-embedde
   const { type = '', items, properties = {}, format } = schema;
   const name = schema['x-kubernetes-int-or-string'] ? undefined : type === 'string' && !format ? type : CEL_TYPES[type];
   if (type !== 'object' || schema.additionalProperties) {
-    const [item, value] = [items, schema.additionalProperties].map((each) => (isJsonObject(each) ? celTypeOf(each) : undefined));
+    const [item, value] = [items, schema.additionalProperties].map((each) => (isObject(each) ? celTypeOf(each) : undefined));
     return { name, item, value, maxSize: maxSizeOf(schema) };
   }
   return {

@@ -15,8 +15,8 @@ import {
   type FieldError,
   type Int64,
 } from '#apimachinery';
-import { PatternError, type Regexps } from '#stdlib';
-import { isJsonObject, propertyOf, type JsonSchema } from './json-schema.ts';
+import { isObject, PatternError, type Regexps } from '#stdlib';
+import { propertyOf, type JsonSchema } from './json-schema.ts';
 import { hasFormat } from './value-formats.ts';
 
 /** A value and its path. `old` is its value before an update. */
@@ -110,9 +110,9 @@ function numberErrors(value: Int64, { path, checksNumberFormats }: Subject, sche
 
 /** Finds an item's previous version by its keys, in a list of type map. */
 function oldElement(old: unknown, item: unknown, schema: JsonSchema): unknown {
-  if (!Array.isArray(old) || schema['x-kubernetes-list-type'] !== 'map' || !isJsonObject(item)) return undefined;
+  if (!Array.isArray(old) || schema['x-kubernetes-list-type'] !== 'map' || !isObject(item)) return undefined;
   const keys = schema['x-kubernetes-list-map-keys'] ?? [];
-  return old.find((each) => isJsonObject(each) && keys.every((key) => each[key] === item[key]));
+  return old.find((each) => isObject(each) && keys.every((key) => each[key] === item[key]));
 }
 
 function listErrors(value: readonly unknown[], subject: Subject, schema: JsonSchema): FieldError[] {
@@ -136,7 +136,7 @@ function objectErrors(value: Record<string, unknown>, subject: Subject, schema: 
   if (minProperties !== undefined && count < minProperties)
     return [invalid(fieldOf(path), count, `${inBody(path)} should have at least ${minProperties} properties`)];
   if (maxProperties !== undefined && count > maxProperties) return [tooMany(fieldOf(path), count, maxProperties)];
-  const old = isJsonObject(subject.old) ? subject.old : {};
+  const old = isObject(subject.old) ? subject.old : {};
   const below = (name: string): string => (path ? `${path}.${name}` : name);
   const errors: FieldError[] = [];
   for (const name of Object.keys(value).sort()) {
@@ -194,7 +194,7 @@ function check(subject: Subject, schema: JsonSchema): FieldError[] {
   if (typeof value === 'number' || typeof value === 'bigint') errors.push(...numberErrors(value, subject, schema));
   if (Array.isArray(value)) errors.push(...listErrors(value, subject, schema));
   errors.push(...enumErrors(subject, schema));
-  if (isJsonObject(value)) errors.push(...objectErrors(value, subject, schema));
+  if (isObject(value)) errors.push(...objectErrors(value, subject, schema));
   return errors;
 }
 
@@ -212,7 +212,7 @@ export function validateBySchema(
 function duplicatesAt(value: unknown, schema: JsonSchema, path: string): FieldError[] {
   if (Array.isArray(value)) {
     const { items = {}, 'x-kubernetes-list-type': listType, 'x-kubernetes-list-map-keys': keys = [] } = schema;
-    const stray = listType === 'map' ? value.findIndex((item) => item !== null && !isJsonObject(item)) : -1;
+    const stray = listType === 'map' ? value.findIndex((item) => item !== null && !isObject(item)) : -1;
     if (stray >= 0) return [invalid(`${path}[${stray}]`, shown(value[stray]), 'must be an object for an array of list-type map')];
     const seen = new Set<string>();
     const errors: FieldError[] = [];
@@ -220,7 +220,7 @@ function duplicatesAt(value: unknown, schema: JsonSchema, path: string): FieldEr
       const at = `${path}[${index}]`;
       if (listType === 'set' || listType === 'map') {
         const identity =
-          listType === 'set' ? item : Object.fromEntries([...keys].sort().map((key) => [key, isJsonObject(item) ? item[key] : null]));
+          listType === 'set' ? item : Object.fromEntries([...keys].sort().map((key) => [key, isObject(item) ? item[key] : null]));
         const text = JSON.stringify(identity);
         if (seen.has(text)) errors.push(duplicate(at, listType === 'set' ? shown(item) : goMap(identity as Record<string, unknown>)));
         seen.add(text);
@@ -229,7 +229,7 @@ function duplicatesAt(value: unknown, schema: JsonSchema, path: string): FieldEr
     });
     return errors;
   }
-  if (!isJsonObject(value)) return [];
+  if (!isObject(value)) return [];
   return Object.entries(value).flatMap(([name, item]) => {
     const property = propertyOf(schema, name);
     return property ? duplicatesAt(item, property, path ? `${path}.${name}` : name) : [];

@@ -1,11 +1,9 @@
 // Schema-aware equality, like apimachinery's equality.Semantic. Absent and empty collections are equal, as are different spellings of a
 // quantity (1Gi, 1073741824) or a time. Only the schema shows whether "1" and "1.0" are quantities or strings.
 import { compareQuantity, deepEqual, maybeParseQuantity, maybeParseTime, semanticEqual } from '#apimachinery';
+import { isObject } from '#stdlib';
 import { schemaNamed } from './compile.ts';
 import type { SchemaNode } from './schema-node.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
-const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function equalScalars(a: unknown, b: unknown, { scalar }: SchemaNode): boolean {
   if (scalar === 'quantity') {
@@ -22,14 +20,14 @@ function equalByType(a: unknown, b: unknown, node: SchemaNode): boolean {
   // Fast path: equal values are nearly always spelled the same.
   if (deepEqual(a, b)) return true;
   // A struct without a default is a pointer in Go, so an empty one differs from none.
-  if (node.type === 'struct' && node.defaultValue === undefined && isFields(a) !== isFields(b)) return false;
+  if (node.type === 'struct' && node.defaultValue === undefined && isObject(a) !== isObject(b)) return false;
   if (node.type === 'scalar') return semanticEqual(a, b) || equalScalars(a, b, node);
   const { items } = node;
   if (Array.isArray(a) && Array.isArray(b) && items)
     return a.length === b.length && a.every((item, index) => equalByType(item, b[index], items));
   if (node.type === 'list') return semanticEqual(a, b);
-  if (node.type === 'any') return isFields(a) === isFields(b) && semanticEqual(a, b);
-  const [left, right] = [isFields(a) ? a : {}, isFields(b) ? b : {}];
+  if (node.type === 'any') return isObject(a) === isObject(b) && semanticEqual(a, b);
+  const [left, right] = [isObject(a) ? a : {}, isObject(b) ? b : {}];
   return [...new Set([...Object.keys(left), ...Object.keys(right)])].every((name) => {
     const field = node.field(name);
     return field ? equalByType(left[name], right[name], field) : semanticEqual(left[name], right[name]);

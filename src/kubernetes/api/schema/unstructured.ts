@@ -1,13 +1,11 @@
 // The type errors of Go's unstructured converter, which strategic merge patches go through.
 import type { SchemaNode } from './schema-node.ts';
-import { checkBase64, errorMessage } from '#stdlib';
+import { checkBase64, errorMessage, isObject } from '#stdlib';
 import { stringTypeOf } from './string-types.ts';
-
-const isMap = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function goKind(value: unknown): string {
   if (Array.isArray(value)) return 'slice';
-  if (isMap(value)) return 'map';
+  if (isObject(value)) return 'map';
   if (typeof value === 'bigint') return 'int64';
   if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
   return typeof value === 'boolean' ? 'bool' : 'string';
@@ -51,12 +49,12 @@ export function conversionError(value: unknown, node: SchemaNode, stringType = (
       return value.map((item) => (node.items ? conversionError(item, node.items, stringType) : undefined)).find(Boolean);
     }
     case 'map':
-      if (!isMap(value)) return `cannot restore map from ${goKind(value)}`;
+      if (!isObject(value)) return `cannot restore map from ${goKind(value)}`;
       return Object.values(value)
         .map((item) => (node.values ? conversionError(item, node.values) : undefined))
         .find(Boolean);
     case 'struct':
-      if (!isMap(value)) return `cannot restore struct from: ${goKind(value)}`;
+      if (!isObject(value)) return `cannot restore struct from: ${goKind(value)}`;
       return [...node.fields]
         .map(([name, field]) => conversionError(value[name], field, () => stringTypeOf(node.structName, name)))
         .find(Boolean);

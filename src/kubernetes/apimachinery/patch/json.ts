@@ -1,4 +1,5 @@
 // JSON Patch (RFC 6902), application/json-patch+json, with the API server's error responses.
+import { isObject } from '#stdlib';
 import { deepCopy, deepEqual } from '../equality.ts';
 import { checkNesting, formatJson } from '../json.ts';
 import { badRequest, failure } from '../status.ts';
@@ -116,7 +117,7 @@ function maybeValueAt(document: unknown, tokens: readonly string[]): unknown {
   const parent = valueAt(document, tokens.slice(0, -1));
   const last = tokens[tokens.length - 1];
   if (last === undefined) return document;
-  if (typeof parent === 'object' && parent !== null && !Array.isArray(parent)) return (parent as Record<string, unknown>)[last] ?? null;
+  if (isObject(parent)) return parent[last] ?? null;
   return childOf(parent, last);
 }
 

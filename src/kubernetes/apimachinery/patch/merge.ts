@@ -1,8 +1,7 @@
 // Applies and creates JSON Merge Patches (RFC 7396), application/merge-patch+json.
+import { isObject } from '#stdlib';
 import { deepCopy, deepEqual } from '../equality.ts';
 import type { JsonObject } from '../meta.ts';
-
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Applies a merge patch without modifying its arguments. A null in the patch deletes the field. */
 export function applyMergePatch(target: unknown, patch: unknown): unknown {

@@ -1,5 +1,6 @@
 // Creates strategic merge patches by walking the wanted object together with its last applied and live versions. A field is sent if it
 // differs from the live value, and removed only if it was last applied. Fields that other clients added therefore stay.
+import { isObject } from '#stdlib';
 import { deepCopy, deepEqual } from '../equality.ts';
 import { untypedSchema, type FieldSchema } from '../field-schema.ts';
 import type { JsonObject } from '../meta.ts';
@@ -19,7 +20,6 @@ interface Fragment {
   readonly removes: boolean;
 }
 
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 const asObject = (value: unknown): JsonObject => (isObject(value) ? value : {});
 const asList = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
 const hasFields = (object: JsonObject): boolean => Object.keys(object).length > 0;

@@ -1,5 +1,6 @@
 // Applying a strategic merge patch (application/strategic-merge-patch+json): lists merge by key, with $patch,
 // $setElementOrder/…, $deleteFromPrimitiveList/… and $retainKeys. The type is read only through FieldSchema.
+import { isObject } from '#stdlib';
 import { deepCopy, deepEqual } from '../equality.ts';
 import { untypedSchema, type FieldSchema } from '../field-schema.ts';
 import type { JsonObject } from '../meta.ts';
@@ -16,8 +17,6 @@ const directives = Object.freeze({
   setElementOrder: '$setElementOrder/',
   deleteFromPrimitiveList: '$deleteFromPrimitiveList/',
 });
-
-const isObject = (value: unknown): value is JsonObject => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 const jsonTypeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
 

@@ -2,7 +2,7 @@
  * A simplified TLS handshake. Certificate chains are checked once per connection, and traffic isn't encrypted. Programs can't forge
  * packets, so each side sends its public key instead of a signature. Error messages match Go's crypto/tls and crypto/x509.
  */
-import { isDottedQuad, encodeBase64, concatBytes } from '#stdlib';
+import { isDottedQuad, encodeBase64, concatBytes, isoSeconds } from '#stdlib';
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
 import { CertificateError, NetworkError, type DialOptions, type TlsProblem } from './network.ts';
 import type { ClientHello, ServerHello, Shown } from './packets.ts';
@@ -62,8 +62,6 @@ export function whyUntrusted(
   }
   return { message: 'x509: too many intermediates for path building' };
 }
-
-const isoSeconds = (ms: number): string => `${new Date(ms).toISOString().slice(0, 19)}Z`;
 
 const matchesName = (pattern: string, name: string): boolean =>
   pattern === name || (pattern.startsWith('*.') && !isDottedQuad(name) && name.slice(name.indexOf('.')) === pattern.slice(1));

@@ -1,10 +1,11 @@
 /** The table of jq's functions. */
+import { isObject } from '#stdlib';
 import { formatDate } from '../date/format.ts';
 import { COLLECTION_FUNCTIONS, keysOf } from './collections.ts';
 import { operands, pathsOf, results, run, step, type Builtin, type Item, type Scope } from './evaluate.ts';
 import { changeAt, deletePaths, valueAt, type Path } from './paths.ts';
 import type { Filter } from './syntax.ts';
-import { bounded, compare, format, isFields, isTrue, JqError, operate, shown, sortedKeys, textOf, typeOf, type Fields } from './values.ts';
+import { bounded, compare, format, isTrue, JqError, operate, shown, sortedKeys, textOf, typeOf, type Fields } from './values.ts';
 import { regularFunctions } from './regular.ts';
 import { selected, SELECTION_FUNCTIONS } from './selection.ts';
 
@@ -69,13 +70,13 @@ function absolute(item: Item): Item[] {
 const has = (value: unknown, key: unknown): boolean =>
   Array.isArray(value)
     ? typeof key === 'number' && key >= 0 && key < value.length
-    : isFields(value) && Object.hasOwn(value, String(key as string));
+    : isObject(value) && Object.hasOwn(value, String(key as string));
 
 function contains(a: unknown, b: unknown): boolean {
   if (typeof a === 'string' && typeof b === 'string') return a.includes(b);
   if (Array.isArray(a) && Array.isArray(b))
     return b.every((one) => a.some((other) => typeOf(one) === typeOf(other) && contains(other, one)));
-  if (isFields(a) && isFields(b)) return Object.keys(b).every((key) => Object.hasOwn(a, key) && contains(a[key], b[key]));
+  if (isObject(a) && isObject(b)) return Object.keys(b).every((key) => Object.hasOwn(a, key) && contains(a[key], b[key]));
   if (typeOf(a) !== typeOf(b)) throw new JqError(`${shown(a)} and ${shown(b)} cannot have their containment checked`);
   return compare(a, b) === 0;
 }
@@ -198,7 +199,7 @@ const valueFunctions: readonly (readonly [string, (value: unknown) => unknown])[
   ['tonumber', numberFrom],
   ['tojson', (value) => JSON.stringify(bounded(value) ?? null)],
   ['fromjson', fromJson],
-  ['add', (value) => (isFields(value) ? Object.values(value) : listOf(value, 'added')).reduce((sum, one) => operate('+', sum, one), null)],
+  ['add', (value) => (isObject(value) ? Object.values(value) : listOf(value, 'added')).reduce((sum, one) => operate('+', sum, one), null)],
   ['sort', (value) => [...listOf(value, 'sorted')].sort(compare)],
   ['unique', (value) => [...listOf(value, 'sorted')].sort(compare).filter((one, at, all) => at === 0 || compare(one, all[at - 1]) !== 0)],
   ['reverse', (value) => (typeof value === 'string' ? [...value].reverse().join('') : [...((value ?? []) as unknown[])].reverse())],

@@ -1,12 +1,13 @@
 /** jq's functions that take arrays and objects apart and build new ones. */
+import { isObject } from '#stdlib';
 import { operands, pathsOf, results, run, step, type Builtin, type Item, type Scope } from './evaluate.ts';
 import { changeAt, deletePaths, valueAt } from './paths.ts';
 import type { Filter } from './syntax.ts';
-import { isCollection, isFields, isTrue, JqError, shown, textOf, type Fields } from './values.ts';
+import { isCollection, isTrue, JqError, shown, textOf, type Fields } from './values.ts';
 
 export function keysOf(value: unknown): unknown[] {
   if (Array.isArray(value)) return value.map((_, at) => at);
-  if (isFields(value)) return Object.keys(value);
+  if (isObject(value)) return Object.keys(value);
   throw new JqError(`${shown(value)} has no keys`);
 }
 
@@ -51,7 +52,7 @@ function entriesOf(collection: unknown, scope: Scope): Fields[] {
 function pairOf(entry: unknown): [string, unknown] {
   const field = (name: string): unknown => valueAt(entry, name);
   const key = field('key') ?? ['name', 'k', 'K', 'Name'].map(field).find(isTrue) ?? field('Key');
-  const valueName = ['value', 'v'].find((name) => isFields(entry) && Object.hasOwn(entry, name));
+  const valueName = ['value', 'v'].find((name) => isObject(entry) && Object.hasOwn(entry, name));
   return [textOf(key), field(valueName ?? 'Value')];
 }
 
@@ -59,7 +60,7 @@ const objectOf = (entries: readonly unknown[]): Item => ({ value: Object.fromEnt
 
 /** Implements `combinations`: every way to pick one element from each array. */
 const combinations: Builtin = function* ({ value }, _, scope) {
-  if (isFields(value) && keysOf(value).length > 0) throw new JqError('Cannot index object with number');
+  if (isObject(value) && keysOf(value).length > 0) throw new JqError('Cannot index object with number');
   const choices: unknown[][] = [];
   for (const element of valuesOf(value ?? [], scope)) {
     const members = valuesOf(element, scope);

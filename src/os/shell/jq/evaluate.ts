@@ -1,10 +1,10 @@
 /** Evaluates a jq filter, which yields any number of results for one input. In a path expression, each result also has its path. */
-import type { Regexps } from '#stdlib';
+import { isObject, type Regexps } from '#stdlib';
 import { demandLength } from '../input.ts';
 import { unitsOf } from '../pace.ts';
 import { changeAt, valueAt, type Path } from './paths.ts';
 import { JqSyntaxError, parseFilter, type Filter } from './syntax.ts';
-import { format, isFields, isTrue, JqError, operate, shown, textOf, typeOf } from './values.ts';
+import { format, isTrue, JqError, operate, shown, textOf, typeOf } from './values.ts';
 
 /** A value, with its path if a path expression is being evaluated. */
 export interface Item {
@@ -92,7 +92,7 @@ const below = (item: Item, key: unknown): Item => ({
 function* iterate(item: Item): Generator<Item> {
   const { value } = item;
   if (Array.isArray(value)) for (let at = 0; at < value.length; at++) yield below(item, at);
-  else if (isFields(value)) for (const key of Object.keys(value)) yield below(item, key);
+  else if (isObject(value)) for (const key of Object.keys(value)) yield below(item, key);
   else throw new JqError(`Cannot iterate over ${value === null || value === undefined ? 'null' : shown(value)}`);
 }
 

@@ -1,6 +1,7 @@
 /** Reading, replacing and deleting at a path of keys, numbers and slices. */
+import { isObject } from '#stdlib';
 import { ITEMS_MAX } from '../input.ts';
-import { compare, isFields, JqError, shown, typeOf, type Fields } from './values.ts';
+import { compare, JqError, shown, typeOf, type Fields } from './values.ts';
 
 /** A slice as a path element. */
 export interface SliceKey {
@@ -11,7 +12,7 @@ export interface SliceKey {
 /** A path: keys of objects, numbers of arrays, slices. */
 export type Path = readonly unknown[];
 
-const isSlice = (key: unknown): key is SliceKey => isFields(key) && 'start' in key && 'end' in key;
+const isSlice = (key: unknown): key is SliceKey => isObject(key) && 'start' in key && 'end' in key;
 
 /** Indexes a value as `.[key]` does. A missing key gives null. */
 export function valueAt(value: unknown, key: unknown): unknown {
@@ -22,7 +23,7 @@ export function valueAt(value: unknown, key: unknown): unknown {
   }
   if (value === null || value === undefined) {
     if (typeof key === 'string' || typeof key === 'number' || key === null) return null;
-  } else if (isFields(value) && typeof key === 'string') return Object.hasOwn(value, key) ? value[key] : null;
+  } else if (isObject(value) && typeof key === 'string') return Object.hasOwn(value, key) ? value[key] : null;
   else if (Array.isArray(value) && typeof key === 'number') return (value as unknown[]).at(Math.floor(key)) ?? null;
   else if (Array.isArray(value) && Array.isArray(key))
     return value.flatMap((_, at) => (key.every((one, offset) => compare(value[at + offset], one) === 0) ? [at] : []));

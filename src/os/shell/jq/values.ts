@@ -1,5 +1,5 @@
 /** JSON values as jq sees them: their types, order, arithmetic and texts. */
-import { decodeBase64Url, encodeBase64, encodePercent, NESTING_MAX } from '#stdlib';
+import { decodeBase64Url, encodeBase64, encodePercent, isObject, NESTING_MAX } from '#stdlib';
 import { INPUT_LENGTH_MAX, MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
 import { demandItems, demandLength } from '../input.ts';
 
@@ -12,8 +12,6 @@ export class JqError extends Error {
 
 /** A JSON object. */
 export type Fields = Record<string, unknown>;
-
-export const isFields = (value: unknown): value is Fields => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const isCollection = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
@@ -39,7 +37,7 @@ export function bounded<Value>(top: Value): Value {
     length += 4 + depth + (typeof value === 'string' ? value.length : 0);
     if (length > 2 * INPUT_LENGTH_MAX) throw new MemoryExhausted();
     if (Array.isArray(value)) for (const item of value) measure(item, depth + 1);
-    else if (isFields(value)) for (const key in value) measure(value[key], depth + 1);
+    else if (isObject(value)) for (const key in value) measure(value[key], depth + 1);
   };
   measure(top, 0);
   return top;
@@ -48,7 +46,7 @@ export function bounded<Value>(top: Value): Value {
 /** A value with the keys of its objects in order (-S and comparisons). */
 export function sortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedKeys);
-  if (!isFields(value)) return value;
+  if (!isObject(value)) return value;
   return Object.fromEntries(
     Object.keys(value)
       .sort()
@@ -80,7 +78,7 @@ export function compare(a: unknown, b: unknown): number {
     }
     return a.length - other.length;
   }
-  if (!isFields(a) || !isFields(b)) return 0;
+  if (!isObject(a) || !isObject(b)) return 0;
   const [keys, others] = [Object.keys(a).sort(), Object.keys(b).sort()];
   return (
     compare(keys, others) ||
@@ -103,7 +101,7 @@ function add(a: unknown, b: unknown): unknown {
     demandItems(a.length + b.length);
     return (a as unknown[]).concat(b);
   }
-  if (isFields(a) && isFields(b)) return { ...a, ...b };
+  if (isObject(a) && isObject(b)) return { ...a, ...b };
   throw new JqError(`${shown(a)} and ${shown(b)} cannot be added`);
 }
 
@@ -111,7 +109,7 @@ function mergeDeeply(a: Fields, b: Fields): Fields {
   const result: Fields = { ...a };
   for (const [key, value] of Object.entries(b)) {
     const known = result[key];
-    result[key] = isFields(known) && isFields(value) ? mergeDeeply(known, value) : value;
+    result[key] = isObject(known) && isObject(value) ? mergeDeeply(known, value) : value;
   }
   return result;
 }
@@ -148,7 +146,7 @@ function calculate(operator: string, a: unknown, b: unknown): unknown {
   }
   if (operator === '-' && Array.isArray(a) && Array.isArray(b))
     return a.filter((item) => !(b as unknown[]).some((other) => compare(item, other) === 0));
-  if (operator === '*' && isFields(a) && isFields(b)) return mergeDeeply(a, b);
+  if (operator === '*' && isObject(a) && isObject(b)) return mergeDeeply(a, b);
   if (operator === '*' && typeof a === 'string' && typeof b === 'number') {
     if (!(a.length * b <= TEXT_LENGTH_MAX)) throw new JqError('Repeat string result too long');
     return b > 0 ? a.repeat(Math.ceil(b)) : null;

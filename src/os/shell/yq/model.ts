@@ -1,8 +1,7 @@
 /** Lets jq's engine work on YAML. An item has a plain value for jq's functions, and remembers the nodes that it stands for. */
-import type { Regexps } from '#stdlib';
+import { isObject, type Regexps } from '#stdlib';
 import { step, type DataModel, type Item } from '../jq/evaluate.ts';
 import { valueAt } from '../jq/paths.ts';
-import { isFields } from '../jq/values.ts';
 import { combine } from './arithmetic.ts';
 import { collection, copy, fromValue, originOf, placed, resolved, scalar, toValue, YqError, type Metered, type Node } from './node.ts';
 import { childrenAt, childrenOf, type Traversal } from './traverse.ts';
@@ -58,7 +57,7 @@ export function yamlModel(context: Context): DataModel {
     iterate,
     index(of, key) {
       const range = key instanceof Selection ? undefined : key.value;
-      if (isFields(range)) return flatMap(of, (node) => placed(slice(resolved(node), range), node));
+      if (isObject(range)) return flatMap(of, (node) => placed(slice(resolved(node), range), node));
       const [name] = nodes(key);
       return name ? flatMap(of, (node) => childrenAt(context, node, name)) : iterate(of);
     },

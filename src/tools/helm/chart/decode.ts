@@ -1,8 +1,9 @@
 /** Reads YAML into Go's types as sigs.k8s.io/yaml does: field names ignore case, scalars become strings, and the errors are encoding/json's. */
+import { isObject } from '#stdlib';
 import { textOf } from '#stdlib/template';
 import { readYaml, YamlError } from '#stdlib/yaml';
 import { HelmError } from '../command.ts';
-import { isTable, withFloats } from '../values/tables.ts';
+import { withFloats } from '../values/tables.ts';
 import type { Values } from './chart.ts';
 
 /** A Go type. An anonymous struct has its definition as its name. */
@@ -52,7 +53,7 @@ function decode(value: unknown, type: GoType, place: Place): unknown {
     if (typeof value === 'boolean') return value;
   } else if ('items' in type) {
     if (Array.isArray(value)) return value.map((item) => decode(item, type.items, place));
-  } else if (isTable(value)) {
+  } else if (isObject(value)) {
     if ('fields' in type) return decodeFields(value, type.name, type.fields, place);
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, decode(item, type.entries, place)]));
   }

@@ -1,8 +1,8 @@
 /** Applies the `dependencies` of Chart.yaml. One walk over the tree builds each chart from its finished subcharts. */
-import { quoteGo } from '#stdlib';
+import { isObject, quoteGo } from '#stdlib';
 import { satisfies } from '../engine/semver.ts';
 import { coalesceValues, mergeDefaults, mergeTables } from '../values/coalesce.ts';
-import { formatValue, getKey, isTable, tableAt } from '../values/tables.ts';
+import { formatValue, getKey, tableAt } from '../values/tables.ts';
 import type { Chart, Dependency, Values } from './chart.ts';
 import type { Warn } from './warnings.ts';
 
@@ -29,7 +29,7 @@ function instancesOf({ metadata: { dependencies: entries = [] }, dependencies: s
 /** Returns the booleans that enable or disable a dependency: the value of its first valid condition, or else the values of its tags. */
 function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scope, invalid: Record<'tags' | 'paths', string[]>): boolean[] {
   const read = (keys: readonly string[]): unknown =>
-    keys.reduce<unknown>((at, key) => (isTable(at) ? getKey(at, key) : undefined), scope.values);
+    keys.reduce<unknown>((at, key) => (isObject(at) ? getKey(at, key) : undefined), scope.values);
   const found: boolean[] = [];
   for (const tag of tags) {
     const value = read(['tags', tag]);
@@ -39,7 +39,7 @@ function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scop
   for (const path of condition.trim().split(',').filter(Boolean)) {
     const value = read([...scope.keys, ...path.split('.')]);
     if (typeof value === 'boolean') return [value];
-    if (value !== undefined && !isTable(value)) invalid.paths.push(`64: Warning: Condition path '${path}' for chart ${name}`);
+    if (value !== undefined && !isObject(value)) invalid.paths.push(`64: Warning: Condition path '${path}' for chart ${name}`);
   }
   return found;
 }
@@ -47,7 +47,7 @@ function switchesOf({ name, tags = [], condition = '' }: Dependency, scope: Scop
 /** Expands an `import-values` item to its child and parent paths. The string `x` is short for importing `exports.x` at the top level. */
 function longForm(item: unknown): { child: string; parent: string }[] {
   if (typeof item === 'string') return [{ child: `exports.${item}`, parent: '.' }];
-  return isTable(item) ? [{ child: formatValue(item['child']), parent: formatValue(item['parent']) }] : [];
+  return isObject(item) ? [{ child: formatValue(item['child']), parent: formatValue(item['parent']) }] : [];
 }
 
 /** Returns a chart's defaults, filled in from its imports. Earlier imports win. */
@@ -57,8 +57,8 @@ function defaultsWithImports(chart: Chart, entries: readonly Dependency[], warn:
     items.flatMap((item) =>
       longForm(item).map(({ child, parent }): Values => {
         const table = tableAt(defaults, `${name}.${child}`.split('.'));
-        if (isTable(table)) return parent === '.' ? table : parent.split('.').reduceRight((inner, key) => ({ [key]: inner }), table);
-        const [line, source] = isTable(item) ? [270, ` from chart ${name}`] : [287, ''];
+        if (isObject(table)) return parent === '.' ? table : parent.split('.').reduceRight((inner, key) => ({ [key]: inner }), table);
+        const [line, source] = isObject(item) ? [270, ` from chart ${name}`] : [287, ''];
         warn(`dependencies.go:${line}: Warning: ImportValues missing table${source}: ${quoteGo(table)} is not a table`);
         return {};
       }),

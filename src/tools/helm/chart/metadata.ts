@@ -1,8 +1,7 @@
 /** Reads and validates Chart.yaml and Chart.lock, as Helm's `pkg/chart` does. */
-import { quoteGo } from '#stdlib';
+import { isObject, quoteGo } from '#stdlib';
 import { HelmError } from '../command.ts';
 import { parseVersion } from '../engine/semver.ts';
-import { isTable } from '../values/tables.ts';
 import type { ChartLock, ChartMetadata, Dependency, Values } from './chart.ts';
 import { decodeYaml, STRING_LIST, STRING_MAP, type GoType } from './decode.ts';
 
@@ -72,7 +71,7 @@ const completeDependency = (dependency: Partial<Dependency>): Dependency => ({ n
 export function decodeLock(content: Uint8Array): ChartLock | undefined {
   const lock = decodeYaml(content, LOCK) as Partial<ChartLock> | null;
   if (!lock) return undefined;
-  const dependencies = (lock.dependencies ?? []).filter(isTable).map(completeDependency);
+  const dependencies = (lock.dependencies ?? []).filter(isObject).map(completeDependency);
   return { generated: lock.generated || '0001-01-01T00:00:00Z', digest: lock.digest ?? '', dependencies };
 }
 
@@ -80,7 +79,7 @@ export function decodeLock(content: Uint8Array): ChartLock | undefined {
 function sanitize(value: unknown): unknown {
   if (typeof value === 'string') return value.replace(/\p{White_Space}/gu, ' ').replace(/\p{C}/gu, '');
   if (Array.isArray(value)) return value.map(sanitize);
-  return isTable(value) ? sanitizeFields(value) : value;
+  return isObject(value) ? sanitizeFields(value) : value;
 }
 
 const UNSANITIZED = new Set(['annotations', 'import-values', 'alias', 'type']);

@@ -1,8 +1,8 @@
 /** Turns a manifest into the objects that Helm sends to the cluster, each with its API resource (`Build` in Helm's pkg/kube). */
 import { isNotFound, type KubeObject } from '#apimachinery';
 import { pathOf, type ApiResource, type Session } from '#kubectl';
+import { isObject } from '#stdlib';
 import { readYamlDocuments, YamlError } from '#stdlib/yaml';
-import type { Values } from '../chart/chart.ts';
 import { HelmError } from '../command.ts';
 import { aggregate } from '../errors.ts';
 
@@ -15,8 +15,6 @@ export interface Resource {
 /** The annotation whose value `keep` tells Helm not to delete an object. */
 export const RESOURCE_POLICY = 'helm.sh/resource-policy';
 
-const isMap = (value: unknown): value is Values => typeof value === 'object' && value !== null && !Array.isArray(value);
-
 function jsonType(value: unknown): string {
   if (Array.isArray(value)) return 'array';
   return typeof value === 'boolean' ? 'bool' : typeof value === 'bigint' ? 'number' : typeof value;
@@ -26,12 +24,12 @@ function jsonType(value: unknown): string {
 function metadataComplaint(metadata: unknown): string | undefined {
   const complaint = (value: unknown, field: string, type: string): string =>
     `json: cannot unmarshal ${jsonType(value)} into Go struct field ${field} of type ${type}`;
-  if (!isMap(metadata)) return complaint(metadata, 'PartialObjectMetadata.metadata', 'v1.ObjectMeta');
+  if (!isObject(metadata)) return complaint(metadata, 'PartialObjectMetadata.metadata', 'v1.ObjectMeta');
   for (const field of ['annotations', 'labels', 'name', 'namespace']) {
     const value = metadata[field];
     if (value === undefined || value === null) continue;
     const holdsMap = field === 'annotations' || field === 'labels';
-    if (holdsMap && !isMap(value)) return complaint(value, `ObjectMeta.metadata.${field}`, 'map[string]string');
+    if (holdsMap && !isObject(value)) return complaint(value, `ObjectMeta.metadata.${field}`, 'map[string]string');
     const wrong = (holdsMap ? Object.values(value) : [value]).find((item) => item !== null && typeof item !== 'string');
     if (wrong !== undefined) return complaint(wrong, `ObjectMeta.metadata.${field}`, 'string');
   }
@@ -47,7 +45,7 @@ async function findApi({ discovery }: Session, apiVersion: string, kind: string)
 }
 
 async function buildResource(session: Session, document: unknown): Promise<Resource> {
-  const fields = isMap(document) ? document : {};
+  const fields = isObject(document) ? document : {};
   const invalid = ['apiVersion', 'kind'].flatMap((field) =>
     !fields[field] ? [`${field} not set`] : typeof fields[field] === 'string' ? [] : [`${field} isn't string type`],
   );
@@ -68,7 +66,7 @@ async function buildResource(session: Session, document: unknown): Promise<Resou
 
 function readDocuments(manifest: string): unknown[] {
   try {
-    return readYamlDocuments(manifest).flatMap((one) => (isMap(one) && Array.isArray(one.items) ? (one.items as unknown[]) : [one]));
+    return readYamlDocuments(manifest).flatMap((one) => (isObject(one) && Array.isArray(one.items) ? (one.items as unknown[]) : [one]));
   } catch (error) {
     throw error instanceof YamlError ? new HelmError(`error parsing : error converting YAML to JSON: ${error.message}`) : error;
   }

@@ -1,11 +1,11 @@
 /** A repository's index.yaml, which lists every version of every chart (pkg/repo/index.go). */
 import type { Process } from '#host';
+import { isObject } from '#stdlib';
 import { hexOf } from '#stdlib/template';
 import { readYaml } from '#stdlib/yaml';
 import type { ChartMetadata } from '../chart/chart.ts';
 import { HelmError } from '../command.ts';
 import { compareVersions, constraintProblem, parseVersion, satisfies } from '../engine/semver.ts';
-import { isTable } from '../values/tables.ts';
 
 /** One version of a chart, and where to download it. */
 export interface IndexEntry extends ChartMetadata {
@@ -40,7 +40,7 @@ const textOf = (value: unknown): string => (typeof value === 'string' || typeof 
 const textsOf = (value: unknown): string[] => (Array.isArray(value) ? value.map(textOf) : []);
 
 function readEntry(entry: unknown): IndexEntry[] {
-  if (!isTable(entry) || !textOf(entry.name) || !parseVersion(textOf(entry.version))) return [];
+  if (!isObject(entry) || !textOf(entry.name) || !parseVersion(textOf(entry.version))) return [];
   const texts = ['name', 'version', 'appVersion', 'description'].filter((key) => key in entry).map((key) => [key, textOf(entry[key])]);
   const keywords = entry.keywords ? { keywords: textsOf(entry.keywords) } : {};
   return [{ apiVersion: 'v1', ...entry, ...Object.fromEntries(texts), ...keywords, urls: textsOf(entry.urls) } as IndexEntry];
@@ -50,8 +50,8 @@ function readEntry(entry: unknown): IndexEntry[] {
 export function parseIndex(text: string): IndexEntry[] {
   if (text === '') throw new HelmError('empty index.yaml file');
   const index = readYaml(text);
-  if (!isTable(index) || !index.apiVersion) throw new HelmError('no API version specified');
-  const entries: unknown[] = isTable(index.entries) ? Object.values(index.entries).flat() : [];
+  if (!isObject(index) || !index.apiVersion) throw new HelmError('no API version specified');
+  const entries: unknown[] = isObject(index.entries) ? Object.values(index.entries).flat() : [];
   return newestFirst(entries.flatMap(readEntry));
 }
 

@@ -1,9 +1,8 @@
 /** The repositories that the user has added (repositories.yaml), and the cached copies of their indexes. */
 import type { Process } from '#host';
-import { errorMessage } from '#stdlib';
+import { errorMessage, isObject } from '#stdlib';
 import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { HelmError, type Invocation } from '../command.ts';
-import { isTable } from '../values/tables.ts';
 import { decodeText } from '../chart/decode.ts';
 import { kindOf, readText, writeFile } from './disk.ts';
 import { download, NoInternetError, resolveUrl, type Access } from './download.ts';
@@ -30,8 +29,9 @@ export function readRepositories({ process, settings }: Invocation): Repository[
   const path = settings.HELM_REPOSITORY_CONFIG;
   try {
     const file = kindOf(process, path) ? readYaml(readText(process, path)) : undefined;
-    const entries: unknown[] = isTable(file) && Array.isArray(file.repositories) ? file.repositories : [];
-    if (entries.every((one) => isTable(one) && typeof one.name === 'string' && typeof one.url === 'string')) return entries as Repository[];
+    const entries: unknown[] = isObject(file) && Array.isArray(file.repositories) ? file.repositories : [];
+    if (entries.every((one) => isObject(one) && typeof one.name === 'string' && typeof one.url === 'string'))
+      return entries as Repository[];
     throw new HelmError('every repository needs a name and a url');
   } catch (error) {
     throw inContext(`failed loading file: ${path}`, error);

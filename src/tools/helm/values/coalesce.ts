@@ -5,11 +5,11 @@
  * The result for a key depends only on whether each of its two values is missing, null, a map or anything else, so the rules are lookup
  * tables (see `Grid`).
  */
-import { quoteGo } from '#stdlib';
+import { isObject, quoteGo } from '#stdlib';
 import type { Chart, Values } from '../chart/chart.ts';
 import type { Warn } from '../chart/warnings.ts';
 import { HelmError } from '../command.ts';
-import { copyValues, formatValue, getKey, goTypeName, isTable, setKey } from './tables.ts';
+import { copyValues, formatValue, getKey, goTypeName, setKey } from './tables.ts';
 
 interface Scope {
   readonly warn: Warn;
@@ -39,8 +39,8 @@ const joinPath = (path: string, key: string): string => (path ? `${path}.${key}`
 function combine(grid: Grid, table: Values, offered: Values, { warn, keepsNull, path, subcharts }: Scope): Values {
   for (const [key, value] of Object.entries(offered)) {
     const own = getKey(table, key);
-    const row = grid[isTable(own) ? 'table' : own === undefined ? 'nothing' : 'plain'];
-    const outcome = own === null && !keepsNull ? remove : row[isTable(value) ? 'table' : value === null ? 'null' : 'plain'];
+    const row = grid[isObject(own) ? 'table' : own === undefined ? 'nothing' : 'plain'];
+    const outcome = own === null && !keepsNull ? remove : row[isObject(value) ? 'table' : value === null ? 'null' : 'plain'];
     outcome({ table, key, value, warn, path: joinPath(path, key), keepsNull: keepsNull || !!subcharts?.includes(key) });
   }
   return table;
@@ -93,11 +93,11 @@ function formatAsBool(value: unknown): string {
 
 /** Completes a chart's section of the values from two layers: its parent's globals, and then its own defaults. */
 function complete({ metadata, values, dependencies }: Chart, section: unknown, scope: Scope, parent?: Values): Values {
-  if (!isTable(section)) throw new HelmError(`type mismatch on ${metadata.name}: ${formatAsBool(section)}`);
+  if (!isObject(section)) throw new HelmError(`type mismatch on ${metadata.name}: ${formatAsBool(section)}`);
   if (parent) {
     const [own, inherited] = [section, parent].map(({ global = {} }) => global);
-    const [line, side] = isTable(own) ? [145, 'source'] : [138, 'destination'];
-    if (isTable(own) && isTable(inherited)) section['global'] = combine(PARENT_GLOBALS, own, inherited, { ...scope, keepsNull: true });
+    const [line, side] = isObject(own) ? [145, 'source'] : [138, 'destination'];
+    if (isObject(own) && isObject(inherited)) section['global'] = combine(PARENT_GLOBALS, own, inherited, { ...scope, keepsNull: true });
     else scope.warn(`coalesce.go:${line}: warning: skipping globals because ${side} global is not a table.`);
   }
   const inner = { ...scope, path: joinPath(scope.path, metadata.name) };

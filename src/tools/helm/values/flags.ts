@@ -2,7 +2,7 @@
 import type { Process } from '#host';
 import { readBytes } from '#shell';
 import { textOf } from '#stdlib/template';
-import type { Flags } from '#stdlib';
+import { isObject, type Flags } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
 import { decodeValues } from '../chart/decode.ts';
 import { wrapError, wrapErrors } from '../errors.ts';
@@ -10,7 +10,7 @@ import { readLocalFile } from '../chart/file-errors.ts';
 import { defineFlag, HelmError, type FlagSpec } from '../command.ts';
 import { download, NoInternetError } from '../repo/download.ts';
 import { applyAssignments, typedValue, type ValueSyntax } from './set-syntax.ts';
-import { getKey, isTable, setKey } from './tables.ts';
+import { getKey, setKey } from './tables.ts';
 
 export const VALUE_FLAGS: readonly FlagSpec[] = [
   defineFlag('values', 'list', 'a YAML file or URL with values (can be repeated, and the last one wins)', { short: 'f' }),
@@ -33,7 +33,7 @@ async function readSource(process: Process, path: string): Promise<Uint8Array> {
 function mergeInto(base: Values, overrides: Values): void {
   for (const [key, value] of Object.entries(overrides)) {
     const existing = getKey(base, key);
-    if (isTable(existing) && isTable(value)) mergeInto(existing, value);
+    if (isObject(existing) && isObject(value)) mergeInto(existing, value);
     else setKey(base, key, value);
   }
 }

@@ -3,10 +3,10 @@
  * Each assignment is split into a flat path and a value. The path is looked up in the values, and the value is stored at its end.
  */
 import { parseJson } from '#apimachinery';
-import { quoteGo } from '#stdlib';
+import { isObject, quoteGo } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
 import { HelmError } from '../command.ts';
-import { getKey, goTypeName, isTable, setKey, withFloats } from './tables.ts';
+import { getKey, goTypeName, setKey, withFloats } from './tables.ts';
 
 /** Helm's limits for a list index and for the dots in a key. */
 const INDEX_MAX = 65_536;
@@ -89,7 +89,7 @@ function containerAt<T extends Values | unknown[]>(place: Place, empty: T): T {
   const found = 'table' in place ? getKey(place.table, place.name) : (place.list[place.index] ?? undefined);
   const [actual, wanted] = [found === null ? 'nil' : goTypeName(found), goTypeName(empty)];
   if (actual === wanted) return found as T;
-  if (found === undefined || ('list' in place && isTable(empty))) return empty;
+  if (found === undefined || ('list' in place && isObject(empty))) return empty;
   return refuse(`unable to parse key: interface conversion: interface {} is ${actual}, not ${wanted}`);
 }
 
@@ -133,7 +133,7 @@ function store(place: Place, value: unknown): void {
 function attach(places: readonly Place[], endsInDot: boolean): void {
   for (let at = places.length - 1; at > 0; at--) {
     const [parent, container] = [places[at - 1]!, containerOf(places[at]!)];
-    if ('list' in parent || !isTable(container) || Object.keys(container).length > 0) store(parent, container);
+    if ('list' in parent || !isObject(container) || Object.keys(container).length > 0) store(parent, container);
     else if (!endsInDot || at < places.length - 1) refuse(`key map ${quoteGo(parent.name)} has no value`);
   }
 }

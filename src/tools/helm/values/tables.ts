@@ -1,8 +1,6 @@
 /** Helpers for the maps in a tree of values, which Helm calls tables. Keys come from users, so `__proto__` is an ordinary key. */
+import { isObject } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
-
-/** Whether a value is a map. */
-export const isTable = (value: unknown): value is Values => typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** Returns the value of a key, or undefined if the table doesn't have it. */
 export const getKey = (table: Values, key: string): unknown => (Object.hasOwn(table, key) ? table[key] : undefined);
@@ -14,7 +12,7 @@ export function setKey(table: Values, key: string, value: unknown): void {
 
 function mapLeaves(value: unknown, change: (leaf: unknown) => unknown): unknown {
   if (Array.isArray(value)) return value.map((item) => mapLeaves(item, change));
-  if (!isTable(value)) return change(value);
+  if (!isObject(value)) return change(value);
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, mapLeaves(item, change)]));
 }
 
@@ -29,7 +27,7 @@ export function tableAt(values: Values, keys: readonly string[]): Values | strin
   let table = values;
   for (const key of keys) {
     const next = getKey(table, key);
-    if (!isTable(next)) return key;
+    if (!isObject(next)) return key;
     table = next;
   }
   return table;
@@ -39,7 +37,7 @@ export function tableAt(values: Values, keys: readonly string[]): Values | strin
 export function formatValue(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(formatValue).join(' ')}]`;
-  if (!isTable(value)) return String(value as string);
+  if (!isObject(value)) return String(value as string);
   const keys = Object.keys(value).sort();
   return `map[${keys.map((key) => `${key}:${formatValue(value[key])}`).join(' ')}]`;
 }

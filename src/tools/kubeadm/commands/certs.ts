@@ -1,7 +1,7 @@
 /** `kubeadm certs` checks when this machine's certificates expire, renews them, and generates a key for --certificate-key. */
 import type { RestClient } from '#client';
 import type { Certificate, Identity, Process } from '#host';
-import { decodeBase64Text, encodeBase64, errorMessage, shortHumanDuration } from '#stdlib';
+import { decodeBase64Text, encodeBase64, errorMessage, isoSeconds, shortHumanDuration } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { clientOf, kubeconfigPath, uploadHint } from '../api-access.ts';
 import { newCertificateKey } from '../certificates-secret.ts';
@@ -118,7 +118,7 @@ function expirationOf(process: Process, name: string, certificate: Certificate |
   if (!certificate) return { name, expirationDate: null, residualTime: 0, externallyManaged: false, missing: true };
   return {
     name,
-    expirationDate: new Date(certificate.notAfterMs).toISOString().replace(/\.\d+Z$/, 'Z'),
+    expirationDate: isoSeconds(certificate.notAfterMs),
     residualTime: Math.trunc((certificate.notAfterMs - process.clock.wallMs()) / 1000),
     externallyManaged: isExternalCa(process.files, authority),
     ...(name !== authorityName(authority) && { caName: authorityName(authority) }),

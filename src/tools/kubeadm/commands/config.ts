@@ -1,6 +1,7 @@
 /** `kubeadm config` prints default configurations, lists and pulls images, and validates and migrates configuration files. */
 import { releaseOf, type Release } from '#releases';
 import { resolvePath } from '#shell';
+import { isObject } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
@@ -126,7 +127,7 @@ type ArgumentMap = Readonly<Record<string, string>>;
 
 /** Converts extra arguments from maps to v1beta4's lists of names and values. */
 function migrated(value: unknown, key = ''): unknown {
-  if (/ExtraArgs$|^extraArgs$/.test(key) && value !== null && typeof value === 'object' && !Array.isArray(value))
+  if (/ExtraArgs$|^extraArgs$/.test(key) && isObject(value))
     return Object.entries(value as ArgumentMap).map(([name, argument]) => ({ name, value: String(argument) }));
   if (Array.isArray(value)) return value.map((item) => migrated(item));
   if (value === null || typeof value !== 'object') return value;

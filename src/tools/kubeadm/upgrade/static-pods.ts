@@ -2,7 +2,7 @@
 import type { Pod } from '#api';
 import { resources, type RestClient } from '#client';
 import type { Files, Process } from '#host';
-import { formatDuration, unifiedDiff, ignoreFailure } from '#stdlib';
+import { fileNameTime, formatDuration, unifiedDiff, ignoreFailure } from '#stdlib';
 import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { writeFiles } from '../apply.ts';
 import { CommandError } from '../command-error.ts';
@@ -70,7 +70,7 @@ async function awaitComponent(replacement: Replacement, name: string, image: str
 
 /** Names a new directory for copies of the files that an upgrade replaces. */
 export const backupDirectory = ({ clock }: Process, kind: string): string =>
-  `/etc/kubernetes/tmp/kubeadm-${kind}-${new Date(clock.wallMs()).toISOString().slice(0, 19).replace(/[T:]/g, '-')}`;
+  `/etc/kubernetes/tmp/kubeadm-${kind}-${fileNameTime(clock.wallMs())}`;
 
 export interface Replacement {
   readonly process: Process;

@@ -8,6 +8,7 @@ import {
   type KubeObject,
 } from '#apimachinery';
 import { patchSchemaOf } from '#api';
+import { isObject } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, dryRunFlag, filenameFlags, outputFlags, selectorFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
@@ -15,7 +16,6 @@ import { cascadeFlag, readDeleteOptions, type DeleteOptions } from '../deletion.
 import { dryRunSuffix, fieldValidationOf, dryRunOf, type DryRun } from '../dry-run.ts';
 import { goResource, isNotFound, pathOf, printedName } from '../discovery.ts';
 import { CommandError, ErrorList, WrappedError } from '../errors.ts';
-import { isObject } from '../documents.ts';
 import { LAST_APPLIED, withLastApplied } from '../last-applied.ts';
 import { lazyPart } from '../lazy-parts.ts';
 import { hasFiles, readManifests, withoutResourceVersion, type Manifest } from '../manifests.ts';

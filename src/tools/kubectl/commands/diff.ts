@@ -5,7 +5,7 @@ import { StatusError, type KubeObject } from '#apimachinery';
 import { klogLine } from '#client';
 import { quoteForShell } from '#shell';
 import { writeYaml } from '#stdlib/yaml';
-import { unifiedDiff } from '#stdlib';
+import { gnuFullTime, unifiedDiff } from '#stdlib';
 import { defineFlag, fieldManagerFlag, filenameFlags, selectorFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound, pathOf } from '../discovery.ts';
@@ -141,7 +141,7 @@ async function run(invocation: Invocation): Promise<number> {
   if (flags.on('force-conflicts') && !flags.on('server-side')) throw new CommandError('--force-conflicts only works with --server-side');
   if (!hasFiles(flags)) throw new CommandError('must specify one of -f and -k');
   const [from, to] = [temporaryFile(session, 'LIVE-', ''), temporaryFile(session, 'MERGED-', '')];
-  const time = `${new Date(session.nowMs()).toISOString().replace('T', ' ').replace('Z', '')}000000 +0000`;
+  const time = gnuFullTime(session.nowMs());
   const pairs: Pair[] = [];
   const compare = (target: Target, live: KubeObject | undefined, merged: KubeObject | undefined): void => {
     const { group, version, kind } = target.resource;

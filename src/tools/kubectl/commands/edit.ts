@@ -1,6 +1,7 @@
 /** `kubectl edit` opens objects in an editor, and sends the changes as a patch. */
 import { createThreeWayMergePatch, createTwoWayMergePatch, StatusError, type JsonObject, type KubeObject } from '#apimachinery';
 import { patchSchemaOf } from '#api';
+import { isObject } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { defineFlag, fieldManagerFlag, filenameFlags, outputFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
@@ -14,9 +15,6 @@ import { PATCH_TYPES, report } from '../patches.ts';
 import { toJson } from '../printers/json.ts';
 import { fetchInfos, readTargets, throwCollected, type Info } from '../targets.ts';
 import { recordFlag, withChangeCause } from '../record.ts';
-
-const isObject = (value: unknown): value is KubeObject & Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 function shown(info: Info, showManaged: boolean): KubeObject {
   const { managedFields: _, ...metadata } = info.object.metadata;
@@ -32,9 +30,7 @@ function parsed(text: string, infos: readonly Info[]): KubeObject[] | undefined 
     if (error instanceof CommandError) return undefined;
     throw error;
   }
-  const objects = values.flatMap((value) =>
-    isObject(value) && Array.isArray((value as { items?: unknown }).items) ? (value as unknown as { items: unknown[] }).items : [value],
-  );
+  const objects = values.flatMap((value) => (isObject(value) && Array.isArray(value.items) ? (value.items as unknown[]) : [value]));
   const isComplete = objects.every((value) => isObject(value) && typeof value.apiVersion === 'string' && typeof value.kind === 'string');
   return isComplete && objects.length === infos.length ? (objects as KubeObject[]) : undefined;
 }

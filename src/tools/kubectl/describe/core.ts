@@ -2,7 +2,7 @@
 import { cellsOf, rowsOf } from '../policy-rules.ts';
 import { StatusError } from '#apimachinery';
 import type { ClusterRole, ConfigMap, EndpointSlice, RoleBinding, Secret, Service, ServiceAccount } from '#api';
-import { decodeBase64, decodeBase64Text } from '#stdlib';
+import { decodeBase64, decodeBase64Text, isObject } from '#stdlib';
 import type { Release } from '#releases';
 import type { Description } from './description.ts';
 import { clusterHead, commaList, inlinePairs, namespacedHead, sortedEntries } from './fields.ts';
@@ -153,7 +153,7 @@ function valueText(value: unknown): string {
 
 /** Converts arbitrary JSON to an outline. A list's items are printed without a separator, and a nested list goes on one line. */
 function jsonOutline(value: unknown, release: Release): Outline {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return valueText(value);
+  if (!isObject(value)) return valueText(value);
   return sortedEntries(value as Record<string, unknown>).map(([key, inner]) => {
     const body = [inner].flat().map((item) => jsonOutline(item, release));
     return typeof inner === 'object' && inner ? section(heading(release, key), body) : field(heading(release, key), valueText(inner));

@@ -2,7 +2,8 @@
 import type { JsonObject, KubeObject } from '#apimachinery';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
-import { InvalidYamlError, isObject, parseDocuments } from '../documents.ts';
+import { isObject } from '#stdlib';
+import { InvalidYamlError, parseDocuments } from '../documents.ts';
 import { readUrl } from '../documentation/read-url.ts';
 import { CommandError } from '../errors.ts';
 import { missingText, rootDirectory, rootFile } from './files.ts';

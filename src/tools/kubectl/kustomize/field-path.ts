@@ -1,6 +1,6 @@
 /** Changes fields by path, such as `spec/template/spec/containers/image`. A path that crosses a list applies to every element. */
 import type { JsonObject } from '#apimachinery';
-import { isObject } from '../documents.ts';
+import { isObject } from '#stdlib';
 
 /** A field path, and the types of object that it applies to. */
 export interface FieldSpec {

@@ -4,8 +4,7 @@
 import type { JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { baseName } from '#shell';
-import { encodeBase64 } from '#stdlib';
-import { isObject } from '../documents.ts';
+import { encodeBase64, isObject } from '#stdlib';
 import { CommandError } from '../errors.ts';
 import { readRootFile, type Root } from './files.ts';
 import type { GeneratorArgs, GeneratorOptions, Kustomization } from './kustomization.ts';

@@ -2,7 +2,8 @@
 import type { JsonObject } from '#apimachinery';
 import type { Process } from '#host';
 import { joinPath } from '#shell';
-import { InvalidYamlError, isObject, parseDocuments } from '../documents.ts';
+import { isObject } from '#stdlib';
+import { InvalidYamlError, parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import type { FieldSpec } from './field-path.ts';
 

@@ -2,9 +2,9 @@
 import { applyJsonPatch, decodeJsonPatch, StatusError, untypedSchema, type JsonObject, type JsonPatchOperation } from '#apimachinery';
 import { fieldSchemaOf, kindOf } from '#api';
 import type { Process } from '#host';
-import { loadRegexps } from '#stdlib';
+import { isObject, loadRegexps } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
-import { isObject, parseDocuments } from '../documents.ts';
+import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { readRootText, type Root } from './files.ts';
 import type { Kustomization, Patch } from './kustomization.ts';

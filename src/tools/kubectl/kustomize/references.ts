@@ -1,5 +1,5 @@
 /** Updates references to resources that the build has renamed, such as a pod's reference to a ConfigMap. */
-import { isObject } from '../documents.ts';
+import { isObject } from '#stdlib';
 import { CommandError } from '../errors.ts';
 import { changeField, isSpecFor, partsOf, type FieldSpec } from './field-path.ts';
 import { podSpecPaths } from './pod-templates.ts';

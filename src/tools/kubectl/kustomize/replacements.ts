@@ -1,8 +1,8 @@
 /** A kustomization's `replacements` copy a value from one resource into fields of others. */
 import { deepCopy } from '#apimachinery';
 import type { Process } from '#host';
-import { loadRegexps, type Regexps } from '#stdlib';
-import { isObject, parseDocuments } from '../documents.ts';
+import { isObject, loadRegexps, type Regexps } from '#stdlib';
+import { parseDocuments } from '../documents.ts';
 import { CommandError } from '../errors.ts';
 import { readRootText, type Root } from './files.ts';
 import type { Kustomization, Replacement, ReplacementOptions, ReplacementTarget, Selector } from './kustomization.ts';

@@ -1,7 +1,7 @@
 /** An object in a kustomize build, with its earlier names and generator options (kustomize's resource.Resource). */
 import { deepCopy, type JsonObject } from '#apimachinery';
 import { kindOf } from '#api';
-import { isObject } from '../documents.ts';
+import { isObject } from '#stdlib';
 
 /** A resource's type, name and namespace at one stage of the build. */
 export interface Identity {

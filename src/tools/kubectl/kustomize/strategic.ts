@@ -3,7 +3,7 @@
  * patch's order, and elements are matched by all of the list's map keys.
  */
 import { deepCopy, deepEqual, untypedSchema, type FieldSchema, type JsonObject } from '#apimachinery';
-import { isObject } from '../documents.ts';
+import { isObject } from '#stdlib';
 
 const DIRECTIVE = '$patch';
 

@@ -1,6 +1,6 @@
 /** kustomize's built-in transformers, which set namespaces, name prefixes and suffixes, labels, annotations, images and replicas. */
 import type { JsonObject } from '#apimachinery';
-import { isObject } from '../documents.ts';
+import { isObject } from '#stdlib';
 import { CommandError } from '../errors.ts';
 import { changeField, isSpecFor, partsOf, type FieldSpec } from './field-path.ts';
 import type { ImageChange, Kustomization } from './kustomization.ts';

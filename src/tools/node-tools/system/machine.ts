@@ -1,6 +1,7 @@
 /** hostnamectl, timedatectl, lscpu, arch and whereis. */
 import { KERNEL_PARAMETERS, type Process, type Program } from '#host';
 import { applet, UsageError } from '#shell';
+import { dateAndTime } from '#stdlib';
 import { HOSTNAME_FILE, isHostname, staticHostname } from './static-hostname.ts';
 
 const PROGRAM_DIRECTORIES: readonly string[] = ['/usr/bin', '/usr/sbin', '/usr/local/bin', '/usr/local/sbin'];
@@ -67,7 +68,7 @@ export const timedatectl: Program = async ({ argv, clock, stdout, stderr }) => {
     return 1;
   }
   const now = new Date(clock.wallMs());
-  const text = `${DAYS[now.getUTCDay()]!} ${now.toISOString().slice(0, 19).replace('T', ' ')}`;
+  const text = `${DAYS[now.getUTCDay()]!} ${dateAndTime(now.getTime())}`;
   await stdout.write(
     `               Local time: ${text} UTC\n           Universal time: ${text} UTC\n                 RTC time: ${text}\n                Time zone: Etc/UTC (UTC, +0000)\nSystem clock synchronized: yes\n              NTP service: active\n          RTC in local TZ: no\n`,
   );

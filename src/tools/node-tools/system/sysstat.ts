@@ -1,6 +1,7 @@
 /** The disk reports of sysstat: `iostat` for the device, and `pidstat -d` for the processes. Reads cost nothing in the lab, so they show 0. */
 import type { Process, Program } from '#host';
 import { applet, UsageError } from '#shell';
+import { timeOfDay } from '#stdlib';
 
 type Totals = ReturnType<Process['diskDevice']['totals']>;
 
@@ -73,7 +74,7 @@ export const pidstat: Program = applet({ flags: 'dl' }, async (process, options)
     const before = new Map(intervalMs > 0 ? kernel.processes().map(({ pid, writtenBytes }) => [pid, writtenBytes]) : []);
     if (intervalMs > 0) await clock.sleep(intervalMs);
     const seconds = Math.max(1, intervalMs || clock.monotonicMs() - process.diskDevice.totals().sinceMs) / 1_000;
-    const time = new Date(clock.wallMs()).toISOString().slice(11, 19);
+    const time = timeOfDay(clock.wallMs());
     const row = (cells: readonly (string | number)[], command: string): string =>
       `${time}${cells.map((cell) => ` ${String(cell).padStart(9)}`).join('')}  ${command}\n`;
     const rows = kernel.processes().flatMap(({ uid, pid, name, argv, writtenBytes = 0 }) => {

@@ -85,5 +85,3 @@ export function ownerOf(process: Process, { uid, gid }: FileStat): Owner {
     group: nameOfId(process.files, '/etc/group', gid) ?? (gid === 0 ? 'root' : String(gid)),
   };
 }
-
-export const fullTimeText = (ms: number): string => `${new Date(ms).toISOString().replace('T', ' ').replace('Z', '')}000000 +0000`;

@@ -1,10 +1,11 @@
 /** Programs that report on files: stat, readlink, realpath and du. */
 import { FileError, type Files, type FileStat } from '#host';
+import { gnuFullTime } from '#stdlib';
 import { applet, type GivenOptions, type Tool } from '../../applet.ts';
 import { fileErrorText } from '../../messages.ts';
 import { createPace, type Pace } from '../../pace.ts';
 import { canonicalPath, joinPath, resolvePath } from '../../paths.ts';
-import { fullTimeText, humanSize, inodeOf, modeText, ownerOf } from './attributes.ts';
+import { humanSize, inodeOf, modeText, ownerOf } from './attributes.ts';
 import { forEachOperand, needOperands } from './operands.ts';
 import { fileSystemOf, mountsOf } from '../system/mounts.ts';
 import { countsOf } from '../text/arguments.ts';
@@ -36,11 +37,11 @@ function fieldOf(process: Tool, letter: string, path: string, name: string, stat
     s: () => String(stat.sizeBytes),
     u: () => String(owner.uid),
     U: () => owner.user,
-    x: () => fullTimeText(stat.modifiedMs),
+    x: () => gnuFullTime(stat.modifiedMs),
     X: () => seconds,
-    y: () => fullTimeText(stat.modifiedMs),
+    y: () => gnuFullTime(stat.modifiedMs),
     Y: () => seconds,
-    z: () => fullTimeText(stat.modifiedMs),
+    z: () => gnuFullTime(stat.modifiedMs),
     Z: () => seconds,
   };
   return fields[letter]?.();

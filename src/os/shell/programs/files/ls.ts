@@ -1,13 +1,13 @@
 /** ls: -l -n -g -o -a -A -1 -R -d -h -t -S -r -F -p -i -s -L -X, in columns at a terminal. */
 import type { FileStat } from '#host';
-import { compileGlob } from '#stdlib';
+import { compileGlob, gnuFullTime } from '#stdlib';
 import { applet, type GivenOptions, type Tool } from '../../applet.ts';
 import { wantsColors } from '../../colors.ts';
 import { failureText } from '../../messages.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { countsOf } from '../text/arguments.ts';
 import { compareRanks, versionRank } from '../text/orderings.ts';
-import { fullTimeText, humanSize, inodeOf, modeText, ownerOf } from './attributes.ts';
+import { humanSize, inodeOf, modeText, ownerOf } from './attributes.ts';
 
 interface Entry {
   readonly name: string;
@@ -61,7 +61,7 @@ function longLines(process: Tool, entries: readonly Entry[], options: GivenOptio
     const isRight = (text: string): boolean => options.has('n') && !process.isBusybox && /^\d+$/.test(text);
     const owners = [user && pad(user, widths.user), group && pad(group, widths.group)].filter((cell) => cell !== '').join(' ');
     const time = process.argv.includes('--full-time')
-      ? fullTimeText(entry.stat.modifiedMs)
+      ? gnuFullTime(entry.stat.modifiedMs)
       : timeText(entry.stat.modifiedMs, process.clock.wallMs());
     return `${modeText(entry.stat)} ${links.padStart(widths.links)} ${owners} ${bytes.padStart(widths.size)} ${time} ${entry.name}${target}`;
   });

@@ -2,7 +2,7 @@
 import { discardWriter } from '#host';
 import { applet, UsageError, type Tool } from '../../applet.ts';
 import { directoryName } from '../../paths.ts';
-import { hasPrograms, install, programsOf, releaseValue, uninstall } from './packages.ts';
+import { hasPrograms, install, programsOf, releaseValue, uninstall } from './mirror.ts';
 
 const DATABASE = '/lib/apk/db/installed';
 const BASE_PACKAGES = 16;

@@ -3,7 +3,7 @@ import type { Program } from '#host';
 import type { Programs } from '../../program.ts';
 import { apk } from './apk.ts';
 import { df, mount, mountpoint, umount } from './mounts.ts';
-import { apt, dpkg } from './packages.ts';
+import { apt, dpkg } from './apt.ts';
 import { pidof, ps, top } from './processes.ts';
 import { kill, killall, pgrep, pkill } from './signals.ts';
 import { sysctl } from './sysctl.ts';

@@ -39,9 +39,6 @@ export function upText(ms: number): string {
   return `up ${days > 0 ? `${days} day${days === 1 ? '' : 's'}, ` : ''}${clock}`;
 }
 
-/** Formats a time as `10:50:10`. */
-export const clockText = (wallMs: number): string => new Date(wallMs).toISOString().slice(11, 19);
-
 /** The size of the swap areas. Nothing is ever paged out, so all of it is free. */
 export const swapKibibytesOf = ({ files }: Pick<Process, 'files'>): number =>
   Number(/^SwapTotal: +(\d+)/m.exec(files.stat('/proc/meminfo') ? files.readText('/proc/meminfo') : '')?.[1] ?? 0);

@@ -1,9 +1,10 @@
 /** ps, top, pidof: they list the processes of the container, the node or the workstation's user. */
 import type { Process, ProcessInfo, Terminal } from '#host';
+import { timeOfDay } from '#stdlib';
 import { applet, MisuseError, UsageError, type Tool } from '../../applet.ts';
 import type { GivenOptions } from '../../options.ts';
 import { nameOfId } from '../files/attributes.ts';
-import { clockText, loadAveragesOf, memoryOf, processorsOf, upText, swapKibibytesOf } from './machine.ts';
+import { loadAveragesOf, memoryOf, processorsOf, upText, swapKibibytesOf } from './machine.ts';
 
 /** Returns the processes that the caller can see, sorted by PID. */
 export function processesOf(process: Process): readonly ProcessInfo[] {
@@ -57,7 +58,7 @@ function columnsOf(process: Tool): Readonly<Record<string, Column>> {
   const startMs = process.clock.wallMs() - process.clock.monotonicMs();
   const column = (title: string, width: number, show: Column['show'], isLeft = false): Column => ({ title, width, show, isLeft });
   const pid = column('PID', 7, (info) => String(info.pid));
-  const start = (info: ProcessInfo): string => clockText(startMs + info.startedMs).slice(0, 5);
+  const start = (info: ProcessInfo): string => timeOfDay(startMs + info.startedMs).slice(0, 5);
   const totalKib = memoryOf(process)?.total ?? Infinity;
   // Unlike top, ps averages over the life of the process.
   const cpuShare = (info: ProcessInfo): number => cpuMsOf(info) / Math.max(1_000, process.clock.monotonicMs() - info.startedMs);
@@ -75,9 +76,9 @@ function columnsOf(process: Tool): Readonly<Record<string, Column>> {
     stat: column('STAT', 4, (info) => `${stateOf(info, process.pid)}${info.pid === 1 ? 's' : ''}`, true),
     state: column('S', 1, (info) => stateOf(info, process.pid), true),
     tty: column('TTY', 8, () => (process.terminal ? 'pts/0' : '?'), true),
-    time: column('TIME', 8, (info) => clockText(cpuMsOf(info))),
+    time: column('TIME', 8, (info) => timeOfDay(cpuMsOf(info))),
     bsdtime: column('TIME', 6, (info) => minutesText(cpuMsOf(info))),
-    etime: column('ELAPSED', 11, (info) => clockText(process.clock.monotonicMs() - info.startedMs).replace(/^00:/, '')),
+    etime: column('ELAPSED', 11, (info) => timeOfDay(process.clock.monotonicMs() - info.startedMs).replace(/^00:/, '')),
     start: column('START', 5, start),
     stime: column('STIME', 5, start),
     '%cpu': cpu,
@@ -218,7 +219,7 @@ function topText(process: Tool, options: GivenOptions): string {
   const stopped = rows.filter(({ state }) => state === 'stopped').length;
   const mib = (kib: number): string => wide((kib / 1024).toFixed(1), 8);
   return [
-    `top - ${clockText(process.clock.wallMs())} ${upText(process.clock.monotonicMs())},  1 user,  load average: ${loadAveragesOf(process).join(', ')}`,
+    `top - ${timeOfDay(process.clock.wallMs())} ${upText(process.clock.monotonicMs())},  1 user,  load average: ${loadAveragesOf(process).join(', ')}`,
     `Tasks: ${wide(rows.length, 3)} total, ${wide(running, 3)} running, ${wide(rows.length - stopped - running, 3)} sleeping, ${wide(stopped, 3)} stopped,   0 zombie`,
     `%Cpu(s):${wide(percent(busyShare), 5)} us,  0.0 sy,  0.0 ni,${wide(percent(1 - busyShare), 5)} id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st`,
     `MiB Mem : ${mib(memory.total)} total, ${mib(memory.free)} free, ${mib(memory.used)} used, ${mib(memory.cached)} buff/cache`,

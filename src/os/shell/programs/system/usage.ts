@@ -1,7 +1,8 @@
 /** free, uptime and nproc report a machine's memory, load and CPU count. */
+import { dateAndTime, timeOfDay } from '#stdlib';
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { countsOf } from '../text/arguments.ts';
-import { clockText, loadAveragesOf, memoryOf, processorsOf, swapKibibytesOf, upText } from './machine.ts';
+import { loadAveragesOf, memoryOf, processorsOf, swapKibibytesOf, upText } from './machine.ts';
 
 const INTERVAL_MIN_MS = 100;
 const UNITS: Readonly<Record<string, number>> = { b: 1 / 1024, k: 1, m: 1024, g: 1024 ** 2 };
@@ -54,13 +55,13 @@ export const free = applet(
 export const uptime = applet({ flags: 'ps', long: { pretty: 'p', since: 's' } }, async (process, options) => {
   const { clock } = process;
   const upMs = clock.monotonicMs();
-  let text = ` ${clockText(clock.wallMs())} ${upText(upMs)},  ${process.isBusybox ? '0 users' : '1 user'},  load average: ${loadAveragesOf(process).join(', ')}`;
+  let text = ` ${timeOfDay(clock.wallMs())} ${upText(upMs)},  ${process.isBusybox ? '0 users' : '1 user'},  load average: ${loadAveragesOf(process).join(', ')}`;
   if (options.has('p')) {
     const parts = [Math.floor(upMs / 3_600_000), Math.floor(upMs / 60_000) % 60].map(
       (value, at) => `${value} ${['hour', 'minute'][at]!}${value === 1 ? '' : 's'}`,
     );
     text = `up ${upMs < 3_600_000 ? parts[1]! : parts.join(', ')}`;
-  } else if (options.has('s')) text = new Date(clock.wallMs() - upMs).toISOString().slice(0, 19).replace('T', ' ');
+  } else if (options.has('s')) text = dateAndTime(clock.wallMs() - upMs);
   await process.stdout.write(`${text}\n`);
   return 0;
 });

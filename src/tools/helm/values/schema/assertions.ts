@@ -1,6 +1,6 @@
 /** The keywords of JSON Schema that test one value without another schema. Each function returns messages. */
+import { isObject } from '#stdlib';
 import type { Values } from '../../chart/chart.ts';
-import { isTable } from '../tables.ts';
 import type { SchemaDocument } from './document.ts';
 import { FORMATS } from './formats.ts';
 import { display, quote, quoteAll } from './problems.ts';
@@ -13,7 +13,7 @@ const isScalar = (value: unknown): boolean => value === null || typeof value !==
 /** Returns a text that is the same for equal values. */
 const fingerprint = (value: unknown): string =>
   JSON.stringify(value, (_, item: unknown) =>
-    isTable(item) ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))) : item,
+    isObject(item) ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))) : item,
   );
 
 /** Checks `type`, `const`, `enum` and `format`. If one of them fails, no other keyword is checked. */
@@ -77,7 +77,7 @@ function tableProblems(schema: Values, table: Values, draft: number): string[] {
   const problems = sizeProblems(schema, 'Properties', Object.keys(table).length);
   const missing = missingOf(schema['required']);
   if (missing.length > 0) problems.push(`missing ${missing.length === 1 ? 'property' : 'properties'} ${quoteAll(missing)}`);
-  for (const rules of [schema['dependencies'], draft >= 2019 && schema['dependentRequired']].filter(isTable)) {
+  for (const rules of [schema['dependencies'], draft >= 2019 && schema['dependentRequired']].filter(isObject)) {
     for (const [name, needed] of Object.entries(rules)) {
       const absent = Object.hasOwn(table, name) ? missingOf(needed) : [];
       if (absent.length > 0) problems.push(`properties ${quoteAll(absent)} required, if ${quote(name)} exists`);
@@ -90,7 +90,7 @@ function tableProblems(schema: Values, table: Values, draft: number): string[] {
 export function assertionProblems(document: SchemaDocument, schema: Values, value: unknown): string[] {
   if (typeof value === 'number') return numberProblems(schema, value);
   if (Array.isArray(value)) return listProblems(schema, value);
-  if (isTable(value)) return tableProblems(schema, value, document.draft);
+  if (isObject(value)) return tableProblems(schema, value, document.draft);
   if (typeof value !== 'string') return [];
   const { pattern } = schema;
   const problems = sizeProblems(schema, 'Length', [...value].length);

@@ -1,9 +1,9 @@
 /** A JSON Schema with its references resolved and its patterns compiled. */
 import { NO_INTERNET } from '#shell';
-import { PatternError, quoteGo, type Pattern, type Regexps } from '#stdlib';
+import { isObject, PatternError, quoteGo, type Pattern, type Regexps } from '#stdlib';
 import type { Values } from '../../chart/chart.ts';
 import { HelmError } from '../../command.ts';
-import { getKey, isTable } from '../tables.ts';
+import { getKey } from '../tables.ts';
 
 /** The URL that Helm gives to values.schema.json. */
 export const SCHEMA_URL = 'file:///values.schema.json';
@@ -15,8 +15,8 @@ const REFERENCE_KEYWORDS = ['$ref', '$recursiveRef', '$dynamicRef'];
 
 /** Returns the schemas directly inside a schema. */
 function subschemas(schema: Values, mapKeywords: readonly string[]): Values[] {
-  const inMaps = mapKeywords.flatMap((keyword) => (isTable(schema[keyword]) ? Object.values(schema[keyword]) : []));
-  return [...SCHEMA_KEYWORDS.flatMap((keyword) => schema[keyword]), ...inMaps].filter(isTable);
+  const inMaps = mapKeywords.flatMap((keyword) => (isObject(schema[keyword]) ? Object.values(schema[keyword]) : []));
+  return [...SCHEMA_KEYWORDS.flatMap((keyword) => schema[keyword]), ...inMaps].filter(isObject);
 }
 
 function loadFailure(url: string): HelmError {
@@ -34,7 +34,7 @@ function draftAt(url: string): number | undefined {
 
 /** Returns the draft of a schema. The default is the latest one. Throws HelmError. */
 export function draftOf(root: unknown): number {
-  const url = isTable(root) ? root['$schema'] : undefined;
+  const url = isObject(root) ? root['$schema'] : undefined;
   if (typeof url !== 'string') return 2020;
   const draft = draftAt(url);
   if (draft === undefined) throw loadFailure(url.replace(/#.*/, ''));
@@ -66,7 +66,7 @@ export class SchemaDocument {
     private readonly regexps: Regexps,
   ) {
     this.#named.set(SCHEMA_URL, root);
-    if (!isTable(root)) return;
+    if (!isObject(root)) return;
     this.#index(root, SCHEMA_URL);
     // Resolve references only in the schemas that are reachable from the root, because an unused definition is allowed to be broken.
     const reachable = new Set([root]);
@@ -102,11 +102,11 @@ export class SchemaDocument {
     const references = REFERENCE_KEYWORDS.map((keyword) => schema[keyword]).filter((reference) => typeof reference === 'string');
     const targets = references.map((reference) => this.#resolve(this.#bases.get(schema)!, reference));
     this.#targets.set(schema, targets);
-    if (this.isOnlyReference(schema)) return targets.filter(isTable);
+    if (this.isOnlyReference(schema)) return targets.filter(isObject);
     const { pattern, patternProperties } = schema;
     if (typeof pattern === 'string') this.#compile(pattern);
-    if (isTable(patternProperties)) for (const source of Object.keys(patternProperties)) this.#compile(source);
-    return [...targets.filter(isTable), ...subschemas(schema, SCHEMA_MAP_KEYWORDS)];
+    if (isObject(patternProperties)) for (const source of Object.keys(patternProperties)) this.#compile(source);
+    return [...targets.filter(isObject), ...subschemas(schema, SCHEMA_MAP_KEYWORDS)];
   }
 
   #resolve(base: string, reference: string): unknown {
@@ -125,7 +125,7 @@ export class SchemaDocument {
       target = typeof target === 'object' && target !== null ? getKey(target as Values, key) : undefined;
     }
     if (target === undefined) throw new HelmError(`json-pointer in ${full} not found`);
-    if (isTable(target) && !this.#bases.has(target)) this.#index(target, url);
+    if (isObject(target) && !this.#bases.has(target)) this.#index(target, url);
     return target;
   }
 

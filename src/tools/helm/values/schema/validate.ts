@@ -1,7 +1,8 @@
 /** Validates a value against a JSON Schema of draft 4 to 2020-12. A dynamic reference is treated as an ordinary one. */
+import { isObject } from '#stdlib';
 import type { Values } from '../../chart/chart.ts';
 import { HelmError } from '../../command.ts';
-import { getKey, isTable } from '../tables.ts';
+import { getKey } from '../tables.ts';
 import { assertionProblems, basicProblem } from './assertions.ts';
 import type { SchemaDocument } from './document.ts';
 import { grouped, pointerTo, quote, quoteAll, ungrouped, type Problem } from './problems.ts';
@@ -23,7 +24,7 @@ interface Visit {
 }
 
 const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
-const tableOf = (value: unknown): Values => (isTable(value) ? value : {});
+const tableOf = (value: unknown): Values => (isObject(value) ? value : {});
 
 class Validator {
   #steps = 0;
@@ -32,7 +33,7 @@ class Validator {
   constructor(private readonly document: SchemaDocument) {}
 
   check(schema: unknown, value: unknown, at: string, outer?: Visit): readonly Problem[] {
-    if (!isTable(schema)) return schema === false ? [{ at, message: 'false schema' }] : [];
+    if (!isObject(schema)) return schema === false ? [{ at, message: 'false schema' }] : [];
     for (let each = outer; each; each = each.outer) if (each.schema === schema) return [{ at, message: 'reference cycle' }];
     if (++this.#steps > STEPS_MAX || ++this.#depth > DEPTH_MAX) throw new HelmError('the schema is too complex for the lab to check');
     const visit: Visit = { schema, value, at, problems: [], evaluated: new Set(), outer };
@@ -52,7 +53,7 @@ class Validator {
       for (const problem of grouped(at, ungrouped(this.#same(visit, target)))) problems.push({ ...problem, isGroup: false });
     if (isOnlyReference) return;
     for (const message of assertionProblems(document, schema, value)) problems.push({ at, message });
-    if (isTable(value)) this.#properties(visit, value);
+    if (isObject(value)) this.#properties(visit, value);
     if (Array.isArray(value)) this.#items(visit, value);
     this.#combinations(visit);
     const rest = schema[Array.isArray(value) ? 'unevaluatedItems' : 'unevaluatedProperties'];

@@ -2,8 +2,9 @@
 import { applyStrategicMergePatch, type JsonObject } from '#apimachinery';
 import { patchSchemaOf } from '#api';
 import { resolvePath } from '#shell';
+import { isObject } from '#stdlib';
 import type { Invocation } from '../../command.ts';
-import { isObject, parseDocuments } from '../../documents.ts';
+import { parseDocuments } from '../../documents.ts';
 import { CommandError } from '../../errors.ts';
 
 const FIXED_FIELDS = ['name', 'command', 'image', 'lifecycle', 'volumeDevices'];

@@ -2,9 +2,9 @@
  * Reads a results file or a progress file in whatever form people saved it: UTF-8 or UTF-16, with or without a byte order mark, or
  * truncated.
  */
+import { isObject } from '#stdlib';
 import { teachTexts } from '../../../i18n/en/teach.ts';
 import { decodeFile } from '../../workbench/workspace/text-file.ts';
-import { isObject } from './shapes.ts';
 
 /** The size limit for these files. A learner who has done everything has a file of about 300 KB. */
 export const SAVED_BYTES_MAX = 5_000_000;

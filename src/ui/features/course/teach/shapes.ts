@@ -1,4 +1,5 @@
 /** Type guards for data that was read from a file. They allow unknown fields, because later versions add some. */
+import { isObject } from '#stdlib';
 
 /** A type guard. */
 export type Shape<T> = (value: unknown) => value is T;
@@ -9,8 +10,6 @@ export const isText = (value: unknown): value is string => typeof value === 'str
 export const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';
 /** A finite number that isn't negative. */
 export const isAmount = (value: unknown): value is number => Number.isFinite(value) && (value as number) >= 0;
-export const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const optional =
   <T>(shape: Shape<T>): Shape<T | undefined | null> =>

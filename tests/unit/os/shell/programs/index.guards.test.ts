@@ -1,7 +1,7 @@
 /** Programs that download do only what they were asked to do. Lines that need no server are in `recorded/*-guards.txt`. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { curlWith, wgetWith } from '#shell';
-import { apt } from '../../../../../src/os/shell/programs/system/packages.ts';
+import { apt } from '../../../../../src/os/shell/programs/system/apt.ts';
 import { createWorkbench, type Workbench } from '../workbench.ts';
 
 let bench: Workbench;

@@ -1,4 +1,5 @@
 /** Workload actions, such as scaling, restarting, pausing and rolling back. */
+import { isoSeconds } from '#stdlib';
 import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
 import type { AnyObject, ShownObject } from '../context.ts';
 import { objectPath } from '../resources.ts';
@@ -25,7 +26,7 @@ export const restart: Action = {
   isPossible: ({ object }) => object.spec?.paused !== true,
   line: (shown) => `kubectl rollout restart ${nameOf(shown)}${flagOf(shown)}`,
   act: (shown, { nowMs }) => {
-    const annotations = { 'kubectl.kubernetes.io/restartedAt': new Date(nowMs).toISOString().replace(/\.\d+Z$/, 'Z') };
+    const annotations = { 'kubectl.kubernetes.io/restartedAt': isoSeconds(nowMs) };
     return { method: 'PATCH', path: pathOf(shown), body: { spec: { template: { metadata: { annotations } } } } };
   },
   needs: () => patches,

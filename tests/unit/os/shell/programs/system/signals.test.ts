@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { curlWith, wgetWith } from '#shell';
-import { apt } from '../../../../../../src/os/shell/programs/system/packages.ts';
+import { apt } from '../../../../../../src/os/shell/programs/system/apt.ts';
 import { createWorkbench, type Workbench } from '../../workbench.ts';
 
 let bench: Workbench;

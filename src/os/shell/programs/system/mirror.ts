@@ -1,0 +1,80 @@
+/** The lab's package mirror, which apt and apk share. It has only packages of programs that the lab implements. */
+import type { Tool } from '../../applet.ts';
+import { executableText } from '../../program.ts';
+
+/** Packages and the programs in them; several names of one package are joined by commas. */
+const PACKAGES = `
+curl: curl
+wget: wget
+procps: free kill pgrep pidof pkill ps sysctl top uptime w watch
+iputils-ping,iputils,inetutils-ping: ping
+net-tools: arp ifconfig netstat route
+iproute2: ip ss
+dnsutils,bind9-dnsutils,bind-tools,bind9-host: dig host nslookup
+netcat,netcat-openbsd,netcat-traditional,ncat,nmap-ncat: nc netcat
+telnet,inetutils-telnet,busybox-extras: telnet
+traceroute: traceroute
+tcpdump: tcpdump
+lsof: lsof
+vim,vim-tiny: vi vim
+nano: nano
+less: less
+jq: jq
+bc: bc
+gettext,gettext-base,gettext-envsubst: envsubst
+openssl: openssl
+bash: bash
+coreutils: cksum comm join od seq split
+xxd: xxd
+bsdmainutils,bsdextrautils: column hexdump hd
+binutils: strings
+findutils: find xargs
+grep: grep egrep
+sed: sed
+gawk,mawk: awk
+tar: tar
+diffutils: cmp diff
+util-linux: mount umount
+ca-certificates:
+tzdata:
+bash-completion:
+apt-transport-https:
+gnupg,gpg:
+`;
+
+export const programsOf = (name: string): string[] | undefined => {
+  const line = PACKAGES.trim()
+    .split('\n')
+    .find((text) => text.split(':')[0]!.split(',').includes(name));
+  return line
+    ?.slice(line.indexOf(':') + 1)
+    .trim()
+    .split(' ')
+    .filter((program) => program !== '');
+};
+
+/** Creates a package's executables in /usr/bin. */
+export function install(process: Tool, programs: readonly string[]): void {
+  process.files.makeDirectory('/usr/bin', { recursive: true });
+  for (const program of programs) {
+    const path = `/usr/bin/${program}`;
+    if (!process.files.stat(path)) process.files.write(path, executableText(program), { mode: 0o755 });
+  }
+}
+
+export function uninstall({ files }: Tool, programs: readonly string[]): void {
+  for (const program of programs) if (files.stat(`/usr/bin/${program}`)) files.remove(`/usr/bin/${program}`);
+}
+
+/**
+ * Whether all of a package's programs exist. That's how packages that came with the image are detected, since they aren't recorded as
+ * installed.
+ */
+export const hasPrograms = ({ files }: Tool, programs: readonly string[]): boolean =>
+  programs.length > 0 && programs.every((program) => files.stat(`/usr/bin/${program}`));
+
+/** A value of /etc/os-release. */
+export const releaseValue = ({ files }: Tool, name: string): string | undefined =>
+  files.stat('/etc/os-release')
+    ? [...files.readText('/etc/os-release').matchAll(/^(\w+)="?([^"\n]*)/gm)].find(([, key]) => key === name)?.[2]
+    : undefined;
