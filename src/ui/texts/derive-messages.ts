@@ -7,8 +7,8 @@ type TextFunction = (...args: unknown[]) => unknown;
 type Entry = readonly [key: string, message: string | undefined];
 
 /**
- * When used as a number, a dummy argument is this many seconds, plus or minus its index, in milliseconds. No real text has such a number,
- * so it can be found in the result.
+ * The base for a dummy argument's numeric value, in seconds. Each argument adds or subtracts its position, and the result is converted to
+ * milliseconds. No real text has such a number, so it can be found in the function's output.
  */
 const SECONDS = 7_350;
 

@@ -15,8 +15,8 @@ const PACKED = 'tabernetes2:';
 const MINUTE_MS = 60_000;
 
 /**
- * A packed lesson. `minutes` is relative to the previous row. `marks` has a digit per step: 1 if it was skipped, plus 2 if outside changes
- * disturbed it.
+ * The packed rows for lessons and tasks. In both, `minutes` is relative to the previous row. `marks` has a digit per step: 1 if it was
+ * skipped, plus 2 if outside changes disturbed it.
  */
 type LessonRow = readonly [id: string, minutes: number, seed: number, seconds: number, isDone: number, marks: string, ...turn: number[]];
 type TaskRow = readonly [id: string, minutes: number, seed: number, attempts: number, hints: number, ...points: number[]];

@@ -46,7 +46,7 @@ export const english = {
     counts: (wanted: number, available: number, surplus: number) =>
       `${wanted} desired, ${available} available${surplus > 0 ? `, ${surplus} extra during the rollout` : ''}`,
     none: (wanted: number) => (wanted === 0 ? 'None.' : `No pods yet (${wanted} desired).`),
-    /** Follows a version's image: whether it's the new or the old version, and its ReplicaSet. */
+    /** The text after an image's name: whether it's the new or the old version, and which ReplicaSet it comes from. */
     version: (isNew: boolean, owner: string) => `${isNew ? 'new' : 'old'}${owner === '' ? '' : `, from ${owner}`}`,
     more: (count: number) => `${count} more in the pod list`,
     actions: (name: string) => `Logs, shell, delete: ${name}`,

@@ -11,8 +11,8 @@ type Check = Pick<Step['checks'][number], 'when' | 'probe'>;
 const RUNNING: readonly Kind[] = ['Deployment', 'StatefulSet', 'DaemonSet', 'Job', 'Pod'];
 
 /**
- * Maps words in a check to the kinds that it depends on. For example, a check that uses `curl` depends on the Ingresses and Services that
- * it names.
+ * Maps words in a check to the kinds of objects that it depends on. For example, a check that uses `curl` depends on the Ingresses and
+ * Services that it names.
  */
 const DEPENDENCIES: readonly (readonly [words: readonly string[], kinds: readonly Kind[]])[] = [
   [

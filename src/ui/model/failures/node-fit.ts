@@ -30,7 +30,10 @@ function unmet({ key, operator, values = [] }: NodeRequirement, value: string | 
   return isMet ? [] : [text];
 }
 
-/** Lists the node's unmet labels: those from the pod's node selector, and those from the closest term of its required node affinity. */
+/**
+ * Lists the label requirements that a node doesn't meet: those of the pod's node selector, and those of the closest term of its required
+ * node affinity.
+ */
 export function unmetLabels({ spec }: PodObject, { metadata: { name, labels = {} } }: NodeObject): string[] {
   const selected = Object.entries(spec.nodeSelector ?? {}).flatMap(([key, value]) => (labels[key] === value ? [] : `${key}=${value}`));
   const terms = (spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []).map(

@@ -100,7 +100,10 @@ function clauseOf(obstacle: Obstacle, rejection: Rejection): string | undefined 
   return detail === 'pods' ? clauses.full(names) : clauses.short(request, left, names);
 }
 
-/** Explains what rules the nodes out. Returns undefined if they have changed since the scheduler's message, so that the pod may fit now. */
+/**
+ * Explains why no node fits the pod. Returns undefined if the nodes have changed since the scheduler's message, so that the pod may fit
+ * now.
+ */
 function explainObstacles(obstacles: readonly Obstacle[], rejection: Rejection): string | undefined {
   const texts = failureTexts().scheduling;
   const { pod, nodes, reasons } = rejection;

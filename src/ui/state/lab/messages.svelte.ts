@@ -60,8 +60,8 @@ export class Messages {
   readonly #metered = new KeyedBuffer<number>();
   #meter: number | undefined;
   /**
-   * The next value of `dense`. It's published with other updates, because a link spans the map, so a separate update would repaint every
-   * machine.
+   * The next value of `dense`. It waits for the page's next update, because a link spans the map, so updating it separately would repaint
+   * every machine once more.
    */
   #rates = this.dense;
   /** The frames not yet shown, per link and direction. */

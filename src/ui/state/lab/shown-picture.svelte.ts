@@ -10,7 +10,9 @@ import { stateStyle } from '../../model/state-styles.ts';
 import { clusterVersions, type ClusterVersions } from '../../model/versions.ts';
 import type { BootStatus } from './boot-status.svelte.ts';
 
-/** How many ticks to wait, with all machines up, before showing the live cluster anyway. A broken one never catches up with its picture. */
+/**
+ * How many ticks to wait, with all machines up, before showing the live cluster anyway. A broken cluster never catches up with its picture.
+ */
 const TICKS_MAX = { booting: 16, ready: 3 };
 /** The previous cluster stays on the map for at most this many ticks while the next one's picture is loading. */
 const LOADING_TICKS_MAX = 3;

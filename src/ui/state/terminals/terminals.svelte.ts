@@ -79,7 +79,7 @@ export class Terminals {
   /** Counts the requests to show the terminal. The dock closes its panel at each one. */
   showings = $state(0);
   /**
-   * The tabs of the clusters that aren't shown, each with its lesson's or task's session. That is undefined for the learner's own cluster.
+   * The tabs of the clusters that aren't shown. `session` is the lesson's or task's session, or undefined for the learner's own cluster.
    */
   #waiting = $state.raw<readonly { readonly session: object | undefined; readonly tabs: readonly TerminalTab[]; readonly shown: number }[]>(
     [],

@@ -8,7 +8,7 @@
   const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
   const { router, messages } = getViews();
   /**
-   * Whether a link is alive and has no fault. Other links are marked only on their own branch, because a shared trunk is drawn as one line.
+   * Whether a link is alive and has no fault. A dead or faulty link is marked only on its own branch, because links share their trunk line.
    */
   const isHealthy = ({ isDead, fault }: LinkPath): boolean => !isDead && fault === '';
   const wires = $derived(

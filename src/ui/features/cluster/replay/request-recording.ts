@@ -105,7 +105,7 @@ class RequestSteps {
   #addStorage(server: Place): Phase | undefined {
     const texts = this.#texts;
     const [read, leader, forward, commit] = [this.#find('read'), this.#find('leader'), this.#find('forward'), this.#find('commit')];
-    // A read's span comes from the API server, so it doesn't say which etcd member responded.
+    // The read's span comes from the API server and doesn't say which etcd member responded, so take the machine from the hop.
     if (read)
       this.#add('etcd', read.span, read.span.wallMs, { ...texts.read, caption: read.did }, server, placeOf('etcd', read.at.split('/')[0]!));
     if (!leader) return read && 'etcd';

@@ -21,7 +21,7 @@ export interface Placement {
 
 const BOX = { width: 16, height: 6 };
 const TITLE = { width: 14, height: 3 };
-/** The gap between boxes, in which the arrows run. */
+/** The gap between boxes, and the margin around the chart. The arrows run in both. */
 const GAP = 4;
 const MARGIN = 3;
 /** A frame leaves this much room around its boxes. */

@@ -8,8 +8,8 @@ import { isView } from '../../../state/named-panels.ts';
 import { stepScene } from './step-scene.ts';
 
 /**
- * A step gets the time bar if it has a wait with a condition and a longer limit than this, or a plain wait of half as long. A condition
- * usually ends a wait long before its limit.
+ * A step gets the time bar if it waits for a condition with a longer timeout than this, or waits a fixed time of at least half of this. The
+ * first threshold is higher because a condition usually becomes true long before its timeout.
  */
 const LONG_WAIT_MS = 60_000;
 
@@ -23,8 +23,8 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
     scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
   );
   untrack(() => {
-    // If the URL was restored with the step's own scene, still apply the step's object names, because the URL's names belong to the
-    // previous cluster.
+    // After a reload, leave a scene that the learner chose as it is. The step's own scene is applied again, because the object names in the
+    // restored URL belong to the previous cluster.
     if (keepsView && router.scene.show !== show) return;
     if (show !== 'dashboard' && show !== 'etcd')
       router.adjust({ scene: { show, ...Object.fromEntries(named.filter(([, value]) => value)) } });

@@ -29,7 +29,10 @@
   const standingOf = (index: number): keyof typeof MARKS => (view.isPassed ? 'passed' : (standings[index] ?? 'open'));
   const again = (): Promise<void> => view.attempt(() => view.session.again());
   const diagnoses = followDiagnoses(getViews());
-  /** The first check that hasn't passed. Only it gets a diagnosis, unless its Found and Expected values already name the wrong field. */
+  /**
+   * The first check that hasn't passed. It's the only one that can get a diagnosis, and gets none if its Found and Expected values already
+   * name the wrong field.
+   */
   const firstOpen = $derived(step.checks[standings.indexOf('open')]);
   const why = $derived.by(() => {
     const check = firstOpen;
@@ -43,8 +46,8 @@
     return diagnosis ? { diagnosis, replacesFound: stuck !== undefined } : undefined;
   });
   /**
-   * The diagnosis of the object that the learner last changed. If that is a Node, it's the latest pod problem, because a change to a node
-   * shows in its pods.
+   * The diagnosis of the object that the learner last changed. For a Node, the latest pod problem is used instead, because a change to a
+   * node shows in the pods that are waiting to be scheduled.
    */
   const whyChanged = $derived.by(() => {
     const changed = view.now.phase !== 'preparing' && !coached ? view.session.coach.changed : undefined;

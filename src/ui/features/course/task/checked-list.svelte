@@ -20,8 +20,8 @@
   /** The cause of the first failed check. Only the open task has one, because a finished exam's clusters are gone. */
   const diagnosis = $derived(learning.task?.grade === grade ? diagnoses.from((facts) => diagnoseGrade(task, grade, facts)) : undefined);
   /**
-   * The grade that has had a diagnosis. If the learner repairs the cause and the diagnosis disappears, the author's `missed` text stays
-   * hidden.
+   * The last grade for which a diagnosis was shown. This keeps the author's `missed` text from appearing when the learner repairs the cause
+   * and the diagnosis disappears.
    */
   let diagnosed = $state.raw<Grade>();
   $effect.pre(() => {

@@ -35,7 +35,8 @@
     void grade;
     const body = heading.closest<HTMLElement>('.lesson-body')!;
     scrollTo(heading);
-    // The focus is on the body if the Grade button has just been removed, which happens with full points.
+    // Take the focus only from this column or from the body. The body has it once the Grade button is removed, which happens with full
+    // points.
     const isFree = document.activeElement === document.body || body.parentElement!.contains(document.activeElement);
     if (document.hasFocus() && isFree) heading.focus({ preventScroll: true });
   }

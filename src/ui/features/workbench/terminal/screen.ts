@@ -107,8 +107,8 @@ function writePieces(terminal: Terminal, size: ScreenSize, data: string, onWritt
         }
       });
     splitAtBoundaries(data).forEach((piece, at, pieces) => {
-      // Measuring takes an extra write, so skip it for output without a newline. It would delay a key's echo, because xterm renders only
-      // the first write after a key press immediately.
+      // Skip the extra write that measures tables if the output has no newline, as in a key's echo. That write would delay the echo,
+      // because xterm renders only the first write after a key press immediately.
       const hasLines = piece.includes('\n');
       if (hasLines) write('', () => size.measure(piece));
       write(piece, () => {

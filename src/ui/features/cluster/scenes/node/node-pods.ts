@@ -57,7 +57,7 @@ interface PodSources {
   readonly key: string;
   readonly reading: NodeReading;
   readonly isKubeletWorking: boolean;
-  /** Whether the pod is being deleted or has succeeded. A container that was killed then doesn't count as failed. */
+  /** Whether the pod is being deleted or has succeeded. In such a pod, a container that was killed doesn't count as failed. */
   readonly isOver: boolean;
   readonly attempts: readonly nodeInside.Container[];
   /** The kubelet's own statuses. Those in the API may be out of date. */
