@@ -87,6 +87,7 @@ describe('one pod in a real browser, in a page from a sub-path', () => {
       expect(row).toMatch(/^site +2\/2 +Running +0 +\d+s +10\.244\.1\.\d+ +worker-1 +<none> +<none>$/);
       // Events are written beside the status, and may come after it.
       await expect.poll(() => tab.sh('kubectl describe pod site')).toContain('spec.containers{writer}: Container started');
+      expect(await tab.sh('kubectl get events')).toMatch(/Normal +Started +pod\/site +Container started/);
       const described = await tab.sh('kubectl describe pod site');
       for (const line of [
         /^Name: +site$/m,

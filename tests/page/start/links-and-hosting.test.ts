@@ -108,6 +108,8 @@ describe('links and hosting', () => {
 
   test('one stored cluster survives links, missing files and full storage', STORY, async () => {
     await step('a link runs unasked on the cluster that it creates, even after a reload during the boot, and only once', async () => {
+      // A page that waits for its start also requests the control plane's script.
+      await page.goto('about:blank');
       // The control plane's script never arrives, so the first boot can't finish.
       const booting = new Promise((resolve) => void page.route('**/control-plane-host-*.js', resolve, { times: 1 }));
       await page.goto(linkTo('echo first >> count'));

@@ -23,6 +23,13 @@ describe('the page', () => {
     if (!page.url().startsWith(served.url)) await page.goto(served.url);
     await page.evaluate(() => localStorage.clear());
   }
+
+  /** An English reader who has used the map before, so the welcome takes none of its room. */
+  async function visitAgain(): Promise<void> {
+    await visitIn('en-US');
+    await page.evaluate(() => localStorage.setItem('tabernetes-welcome', 'dismissed'));
+  }
+
   beforeAll(async () => {
     served = await serveFakeLab();
     profile = await createProfile();
@@ -89,7 +96,7 @@ describe('the page', () => {
   });
 
   test('says that a language cannot be loaded, and stays as it is', async () => {
-    await visitIn('en-US');
+    await visitAgain();
     await open();
     await page.route('**/*.js', (route) => route.abort());
     onTestFinished(() => page.unroute('**/*.js'));
@@ -102,8 +109,7 @@ describe('the page', () => {
   });
 
   test('offers its languages on a phone, too', async () => {
-    await visitIn('en-US');
-
+    await visitAgain();
     await page.setViewportSize({ width: 360, height: 740 });
     await page.goto(served.url);
     await page.getByRole('button', { name: 'Appearance and language' }).click();
@@ -120,7 +126,7 @@ describe('the page', () => {
     ['projector, light', '?looks=projector&theme=light'],
     ['projector, dark', '?looks=projector&theme=dark'],
   ])('keeps nobody out, and shows the whole cluster: %s', async (_name, query) => {
-    await visitIn('en-US');
+    await visitAgain();
     const errors = collectErrors(page);
     for (const [width, height] of [
       [1920, 1080],
@@ -143,7 +149,7 @@ describe('the page', () => {
   });
 
   test('draws everything larger for a projector, and links still end at their machines', async () => {
-    await visitIn('en-US');
+    await visitAgain();
     await open();
     const letters = () =>
       page

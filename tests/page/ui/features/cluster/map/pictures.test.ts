@@ -1,6 +1,5 @@
 /** The map draws a picture while a cluster resumes. The test holds its workers back to see what comes without them. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-
 import { openLab, SMALL, storedValues, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 

@@ -91,7 +91,7 @@ describe('the editor in Chromium', () => {
     profile = await createProfile();
     ({ context, page } = await profile.launch());
     await page.goto(server.url + START);
-    await page.getByRole('button', { name: 'Create…' }).waitFor();
+    await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => lab.ready);
   });
 
