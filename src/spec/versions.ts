@@ -1,9 +1,9 @@
 /**
- * Every rule that chooses a cluster's Kubernetes version. A version that somebody names always applies as it is. Without one:
+ * Every rule that chooses a cluster's Kubernetes version. A version that a URL, spec or file names always applies. If none is named:
  *
- * - Where the lab chose the cluster (the plain page, a course, a built-in lesson), it runs `CURRENT` with `keepsRemoved`, so that
- *   commands written for `UNVERSIONED` keep working.
- * - Any other URL, script or stored record may be older than `CURRENT`, so it gets `UNVERSIONED`.
+ * - A page without cluster parameters, a course and a built-in lesson run `CURRENT`. They also get `keepsRemoved`, so that commands
+ *   written for the older `UNVERSIONED` release keep working.
+ * - Other URLs, scripts and stored records run `UNVERSIONED`, because they may date from when the lab had only that release.
  */
 import { CURRENT, UNVERSIONED } from '#releases';
 import { FIRST_CLUSTER, type ClusterSpec } from './cluster-spec.ts';

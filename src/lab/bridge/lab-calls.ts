@@ -109,10 +109,12 @@ export const labMethods: Readonly<Record<string, Method<Lab>>> = {
   'snapshots.remove': changes('string', (lab, id: string) => lab.snapshots.remove(id)),
 };
 
-/** Looks up a method by name. For an unknown name, it throws an error that lists the valid ones. */
+export class UnknownMethodError extends Error {}
+
+/** Looks up a method by name. For an unknown name, it throws an UnknownMethodError that lists the valid ones. */
 export function methodNamed<Found>(methods: Readonly<Record<string, Found>>, name: string): Found {
   if (Object.hasOwn(methods, name)) return methods[name]!;
-  throw new Error(
+  throw new UnknownMethodError(
     `the lab has no method "${name.slice(0, 80)}" that can be called from outside; there are ${Object.keys(methods).join(', ')}`,
   );
 }

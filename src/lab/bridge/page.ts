@@ -4,7 +4,7 @@
  */
 import type { Lab } from '#lab';
 import { concatBytes, decodeBase64, errorMessage } from '#stdlib';
-import { callLab } from './lab-calls.ts';
+import { callLab, UnknownMethodError } from './lab-calls.ts';
 import {
   createSendWindow,
   DISPLACED,
@@ -111,7 +111,14 @@ export class Attachment {
           ? this.#connect(message, exchange)
           : callLab(this.#lab, message.method, message.args).then((value) => this.#send({ type: 'result', id, value: value ?? null }));
     work
-      .catch((error: unknown) => this.#send({ type: 'error', id, message: errorMessage(error) }))
+      .catch((error: unknown) =>
+        this.#send({
+          type: 'error',
+          id,
+          message: errorMessage(error),
+          ...(error instanceof UnknownMethodError && { isUnknownMethod: true }),
+        }),
+      )
       .finally(() => this.#exchanges.delete(id));
   }
 

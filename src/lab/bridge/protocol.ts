@@ -41,7 +41,7 @@ export type FromTab =
   | { readonly type: 'credit'; readonly id: number; readonly bytes: number }
   | { readonly type: 'end'; readonly id: number }
   /** The request failed, or its response was interrupted. */
-  | { readonly type: 'error'; readonly id: number; readonly message: string }
+  | { readonly type: 'error'; readonly id: number; readonly message: string; readonly isUnknownMethod?: true }
   /** The return value of a lab method. */
   | { readonly type: 'result'; readonly id: number; readonly value: unknown };
 

@@ -174,7 +174,7 @@ export class Bridge implements BridgeServer {
           response.writeHead(200, { 'content-type': 'application/json' });
           response.end(`${JSON.stringify(value)}\n`);
         },
-        onError: (message) => refuse(response, message.includes('has no method') ? 404 : 500, message),
+        onError: (message, isUnknownMethod) => refuse(response, isUnknownMethod ? 404 : 500, message),
       },
     );
     response.once('close', () => exchange.cancel());

@@ -9,7 +9,7 @@ interface ExchangeListener {
   onChunk?(payload: Uint8Array): Promise<void>;
   onResult?(value: unknown): void;
   onEnd?(): void;
-  onError(message: string): void;
+  onError(message: string, isUnknownMethod?: boolean): void;
 }
 
 /** A handle on one request to the tab, for streaming more data or canceling it. */
@@ -56,7 +56,7 @@ export function createTabLink(socket: Omit<WebSocketConnection, 'pause' | 'resum
     if (message.type === 'head') exchange?.listener.onHead?.(message.status, message.headers);
     else if (message.type === 'credit') exchange?.window.grant(message.bytes);
     else if (message.type === 'end') finish(message.id)?.listener.onEnd?.();
-    else if (message.type === 'error') finish(message.id)?.listener.onError(message.message);
+    else if (message.type === 'error') finish(message.id)?.listener.onError(message.message, message.isUnknownMethod);
     else finish(message.id)?.listener.onResult?.(message.value);
   };
   const takeChunk = async (id: number, payload: Uint8Array): Promise<void> => {

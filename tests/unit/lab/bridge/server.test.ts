@@ -1,9 +1,10 @@
-/** The bridge's half in Node, with a tab of pretence: who may come in, whose rights they have, and whose tab answers. */
+/** The bridge's half in Node, with a fake tab: who may come in, whose rights they have, and whose tab answers. */
 import { createServer, request as httpRequest, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text as readText } from 'node:stream/consumers';
 import { deflateSync } from 'node:zlib';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { Attachment } from '../../../../src/lab/bridge/page.ts';
 import { packChunk, type FromTab, type HeaderPair, type ToTab } from '../../../../src/lab/bridge/protocol.ts';
 import { createBridgeServer, type BridgeServer } from '../../../../src/lab/bridge/server.ts';
 import { spdyDictionary } from '../../../../src/lab/bridge/spdy-dictionary.ts';
@@ -156,6 +157,18 @@ describe('the bridge', () => {
     const headers = { origin: FOREIGN, authorization: 'Bearer somebody' };
     const answer = await fetch(`${url}/lab/machines.powerOff`, { method: 'POST', headers, body: '["worker-1"]' });
     expect(answer.status).toBe(403);
+  });
+
+  it.each([
+    ['none', 404],
+    ['time.step', 500],
+  ])('answers a failed call of %s with %i', async (method, status) => {
+    const tab = await attach();
+    const lab = { time: { step: () => Promise.reject(new Error('this has no method in it')) } };
+    const page = new Attachment(lab as never, (message) => tab.send(message as string));
+    const answer = fetch(`${url}/lab/${method}`, { method: 'POST', body: '[1]' });
+    page.receive((await tab.next()).toString());
+    expect((await answer).status).toBe(status);
   });
 
   it('acts for the user of each kubeconfig', async () => {
