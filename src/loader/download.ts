@@ -5,8 +5,8 @@ const SILENCE_LIMITS_MS = [5_000, 10_000, 20_000] as const;
 const RETRY_AFTER_MS = 300;
 
 /**
- * The functions that restart each download's idle timeout. Data for any download restarts all, because they may be queued for one
- * connection.
+ * The functions that restart each download's idle timeout. Data for any download restarts them all, because a request may be waiting for a
+ * connection that another one is using.
  */
 const restarts = new Set<() => void>();
 

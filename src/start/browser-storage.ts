@@ -7,7 +7,10 @@ const host = () => import('#host/browser').then(({ claimCluster, peekVersion, va
 
 export const claim = async (name: string): Promise<Ownership> => (await host()).claimCluster(name);
 
-/** Wraps a store so that each call opens its own connection. Writes are serialized, so that a retried write can't overwrite a later one. */
+/**
+ * Wraps a store so that each call opens its own connection. Writes are serialized, so that one that is retried after a lost connection
+ * can't overwrite a later one.
+ */
 function lazyStore(open: () => Promise<ValueStore>): ValueStore {
   let lastWrite = Promise.resolve();
   const afterWrites = (): Promise<ValueStore> => lastWrite.then(open, open);

@@ -45,7 +45,10 @@ function isPublished(reference: ImageReference): boolean {
     : isRegistry(registry) && !NONEXISTENT_NAME.test(path) && !isNearMiss(repositoryOf(reference));
 }
 
-/** Returns a placeholder executable for each of an image's programs that the lab doesn't simulate. Each one runs the generic server. */
+/**
+ * Returns a placeholder executable for each of an image's programs that the lab doesn't simulate. Each one runs the generic server, even
+ * after it's copied into a container of another generic image.
+ */
 function binaryFiles(facts: ImageFacts, simulated: readonly string[]): Record<string, ImageFile> {
   const paths = binariesOf(facts)
     .filter((command) => !['sh', 'bash', ...simulated.map(baseName)].includes(baseName(command)))

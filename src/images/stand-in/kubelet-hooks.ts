@@ -30,7 +30,8 @@ export const standInHooks = Object.freeze({
 });
 
 /**
- * The hooks for a lab with a course. Its commands were tried on the real images, so generic servers also accept connections on other ports.
+ * The hooks for a lab with a course. The course's commands were tried on the real images, so a generic server whose ports are unknown
+ * accepts connections on any port that they use.
  */
 export const courseStandInHooks = Object.freeze({
   ...standInHooks,

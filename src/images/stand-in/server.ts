@@ -58,7 +58,7 @@ function loadPauseMs({ env, argv }: Process): number {
   return Math.round(USERS.thinkMs / Math.min(USERS.max, Number(given?.[1] ?? USERS.usual)));
 }
 
-/** Sends one request of a simulated load generator, and records its result. */
+/** Sends one request of a simulated load generator, and records its result. The generator doesn't wait for it before sending the next. */
 async function sendRequest({ clock }: Process, dependencies: Dependencies, traffic: Traffic): Promise<void> {
   const startMs = clock.monotonicMs();
   const calls = await dependencies.round({ traceparent: undefined, via: [], budget: CALLS_PER_REQUEST_MAX });
@@ -136,8 +136,8 @@ export async function serve(process: Process, original: Original, hints: Hints):
     : portsOf(process, hints, software && !facts ? [] : [...usual, ...demo.ports]);
   if (software) await listen(ports.filter((port) => isFree(port) && !software.ports.includes(port)));
   else if (isKnown || ports.length) await listen(ports);
-  // With no known port, guess the common ones. Next to other containers, wait and take only free ones, so as not to hide their closed
-  // ports.
+  // With no known port, guess the common ones. If the pod has other containers, wait for them to start and take only the free ports.
+  // Accepting every port would hide that one of theirs is closed.
   else if (hints.isAlone) await listen(DEFAULT_PORTS, hints.isInCourse);
   else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {

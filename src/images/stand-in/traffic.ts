@@ -27,7 +27,10 @@ function latencyText(latenciesMs: number[]): string {
   return `; latency p50 ${percentile(0.5)} ms, p99 ${percentile(0.99)} ms`;
 }
 
-/** Creates the request tracker. Like a garbage-collected heap, its memory use stays below `memoryLimitBytes`, where 0 means no limit. */
+/**
+ * Creates the request tracker, which runs no timer while there are no requests. Like a garbage-collected heap, its memory use stays below
+ * `memoryLimitBytes`, where 0 means no limit.
+ */
 export function createTraffic(process: Process, memoryLimitBytes: number, log: (line: string) => Promise<void>): Traffic {
   const { clock } = process;
   const roomBytes = Math.min(HELD_BYTES_MAX, Math.max(0, Math.floor(((memoryLimitBytes || Infinity) - IDLE_USAGE.memoryBytes) / 2)));

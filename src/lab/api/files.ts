@@ -44,7 +44,10 @@ export const UPLOAD_LIMITS: workstation.UploadLimits = { bytes: 32 * 1024 ** 2, 
 
 const errorOf = (refusal: workstation.FileRefusal): FilesError => Object.assign(new Error(refusal.message), refusal);
 
-/** Copies `data` into new bytes, because a simulated workstation shares the caller's memory. Rejects if it's larger than `roomBytes`. */
+/**
+ * Copies `data` into new bytes, because a simulated workstation shares the caller's memory. If it's larger than `roomBytes`, this rejects
+ * without reading it.
+ */
 async function bytesOf(path: string, data: FileData, roomBytes: number): Promise<Uint8Array> {
   const source = typeof data === 'string' ? new TextEncoder().encode(data) : data;
   const isBlob = typeof source === 'object' && source !== null && 'arrayBuffer' in source;

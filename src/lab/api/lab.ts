@@ -209,7 +209,10 @@ export interface Lab {
     remove(name: string): Promise<void>;
     /** Sets a machine's wall clock ahead by `ms`, or behind if negative, until its next power-on. 0 removes the skew. */
     skew(name: string, ms: number): Promise<void>;
-    /** Expires the cluster's certificates on every machine, until they are renewed by hand or with `renewCertificates`. */
+    /**
+     * Expires the cluster's certificates on every machine. Each machine keeps the fault until its certificates are renewed, by hand or with
+     * `renewCertificates`.
+     */
     expireCertificates(): Promise<void>;
     /** Renews the cluster's expired certificates on every machine, and restarts the components that use them. */
     renewCertificates(): Promise<void>;

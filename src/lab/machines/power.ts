@@ -141,8 +141,9 @@ export class Power {
   }
 
   /**
-   * Sends the machines' power states, without waiting, to the two that need them: the workstation, which routes through a running machine,
-   * and the load balancer if it hosts the cloud provider. If either is off or broken, it gets them at its next boot.
+   * Sends the machines' power states, without waiting, to the two machines that need them. The workstation routes through a running
+   * machine, and the load balancer may host the cloud provider, which lists the running machines. If either is off or broken, it gets the
+   * states at its next boot.
    */
   #announcePower(): void {
     const names = this.state.plan[0]?.isInCloud ? ['load-balancer', 'workstation'] : ['workstation'];

@@ -5,7 +5,8 @@ import { LabError } from '../facts/facts.ts';
 export interface StuckCalls {
   /**
    * Wraps a machine's management API so that calls don't hang while the machine is stuck. Queries and signals reject. Calls that set a
-   * fault or plan resolve early, and take effect when the machine recovers or reboots. Shell commands keep waiting.
+   * fault or plan resolve early, and take effect when the machine recovers or reboots. Shell commands keep waiting, because the machine may
+   * recover.
    */
   guard<Machine extends management.MachineManagement>(name: string, machine: Machine): Machine;
   /** Resolves with `work`, or as soon as any machine is stuck. */

@@ -16,7 +16,8 @@ type Fetch = Workstation['fetch'];
 const FLOOR_HEADER = 'x-revision-floor';
 
 /**
- * How far the floor jumps. A watch sees later revisions than its response header reports, so this exceeds what a lab writes in one watch.
+ * How far the floor jumps. A watch sees later revisions than its response header reports, so the jump must exceed the number of revisions
+ * that a lab can write during one watch.
  */
 const GAP = 10_000_000;
 

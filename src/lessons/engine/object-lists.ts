@@ -122,7 +122,10 @@ export class ObjectLists {
     }
   }
 
-  /** Waits until a custom resource's CRD exists, and returns its list path. Until then, checks see an empty list. */
+  /**
+   * Waits until a custom resource's CRD exists, and returns its list path. Checks see an empty list until then, and again after the CRD is
+   * deleted.
+   */
   async #customPath(plural: string): Promise<string> {
     while (!this.#aborter.signal.aborted) {
       const path = customPathOf(this.of(DEFINITIONS), plural);
@@ -151,8 +154,8 @@ export class ObjectLists {
   }
 
   /**
-   * Stops these watches and starts new ones for the same kinds, as is needed after the cluster is replaced. The lists start from `mark`, or
-   * empty.
+   * Stops these watches and starts new ones for the same kinds. Call it after the cluster is replaced, because resource versions belong to
+   * one cluster. The lists start from `mark`, or empty.
    */
   recreate(mark?: ListsMark): ObjectLists {
     this.close();

@@ -10,7 +10,10 @@ export const LISTED_WITHIN_MS = 10 * 1_000;
 /** The lab time that a resumed cluster's components get to return to their state in the snapshot. */
 export const RESUMED_WITHIN_MS = 3_000;
 
-/** The longest that a passed step waits, in real seconds, for the values that its answers and text display. */
+/**
+ * The longest that a passed step waits, in real seconds, for the values that its answers and text display. The limit keeps a missing value
+ * from blocking the step.
+ */
 export const VALUES_WITHIN_S = 5;
 
 export class Waits {

@@ -62,7 +62,7 @@ function firstJsonOf(file: Lesson | Task): string {
 
 /**
  * Whether a stored fingerprint still fits the file. The first fingerprint format hashed all of a teacher's parsed file. If the file now
- * parses differently, that hash can't be checked, so it's accepted and the learner keeps their work.
+ * parses differently, that hash can't be checked, so it's accepted and the learner keeps their work. The next save replaces it.
  */
 export const matchesFingerprint = (file: Lesson | Task, stored: number): boolean =>
   [fingerprintOf(file), ...(EARLIER_FINGERPRINTS[file.id] ?? [])].includes(stored) ||

@@ -32,7 +32,8 @@ export class EarlyLines {
   }
 
   /**
-   * Records the line if it ran too early. A repeat of a call in `ran` doesn't count, because its condition may have stopped holding since.
+   * Records the line if it ran too early. `ran` has the IDs of the step's commands that had already run. Repeating one of those isn't too
+   * early, because its `ready` condition may have stopped holding since.
    */
   noteEnd(line: TypedLine, ran: ReadonlySet<string>): void {
     const call = line.matched.findLast(({ isPiped }) => !isPiped);

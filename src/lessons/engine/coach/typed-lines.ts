@@ -15,7 +15,10 @@ import { filesWrittenBy, hasRun, isInterrupted, namesOf, verdictOf } from './ver
 /** How many typed lines are remembered, and how many API requests per line. */
 const LINES_MAX = 30;
 const REQUESTS_MAX = 100;
-/** How often an eviction must be refused before the coach mentions it. One refusal is normal while a replacement pod starts. */
+/**
+ * How many times an eviction must be refused before the coach mentions it. A drain retries every five seconds, and one refusal is normal
+ * while a replacement pod starts.
+ */
 const REFUSALS_MIN = 2;
 
 const isSameObject = (a: Effect, b: Effect): boolean => a.resource === b.resource && a.name === b.name && a.namespace === b.namespace;

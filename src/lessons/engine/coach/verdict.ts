@@ -249,6 +249,7 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
   // Ignore the exit code of a shutdown, which drops the ssh connection, and of a logout, which returns the previous command's code.
   const isLeaving =
     calls.some(({ program, verb }) => /^(?:poweroff|shutdown|reboot|halt|exit|logout|ssh)$/.test(verb || program)) && !error;
+  // `kubectl auth can-i` and `systemctl status` give their answer as an exit code, so a nonzero one isn't a failure.
   const isAnswer = calls.some((call) =>
     call.verb === 'auth can-i'
       ? /^no\b/m.test(command.output)

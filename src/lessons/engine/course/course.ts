@@ -40,7 +40,7 @@ export interface OpenLesson {
   readonly lesson: Lesson;
   readonly session: LessonSession;
   readonly seed: number;
-  /** How often the lesson was restarted or reopened on the same cluster. */
+  /** How many times the lesson was restarted or reopened on the same cluster. */
   readonly reopenings: number;
 }
 
@@ -63,7 +63,8 @@ export class Course implements Lessons {
   #requests = 0;
   #opening: Promise<unknown> = Promise.resolve();
   /**
-   * Resolves when the learner leaves the open lesson. Calls to its cluster race against this, because they never settle once that closes.
+   * Resolves when the learner leaves the open lesson. Calls to its cluster race against this, because they never settle once the cluster
+   * closes.
    */
   #left: Promise<void> = Promise.resolve();
   #onLeft: (() => void) | undefined;
@@ -185,8 +186,8 @@ export class Course implements Lessons {
   }
 
   open(id: string, step?: number): Promise<void> {
-    // Reopening the open lesson restarts its step, unless its attempt was resumed. That has no snapshot of the step, and would lose its
-    // cluster.
+    // Reopening the open lesson restarts its step, unless its attempt was resumed. A resumed attempt has no snapshot of the step, so a
+    // restart would discard its cluster.
     const isReplayed = step !== undefined || (id === this.#present?.lesson.id && !this.attempts.current?.subject.isResumed);
     return this.#begin(
       () => (isReplayed ? this.#openings.replay(id, step) : this.#openings.resume(id, 'after-steps')),

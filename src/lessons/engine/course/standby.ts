@@ -12,7 +12,10 @@ import type { LessonSession } from '../session.ts';
  * workers.
  */
 const BEGIN_AFTER_MS = 1_000;
-/** How long an unused prepared cluster is kept. That frees memory, and its one-hour tokens are still valid when its clock catches up. */
+/**
+ * How long an unused prepared cluster is kept. The limit frees memory, and ensures that the cluster's one-hour tokens are still valid when
+ * its clock catches up.
+ */
 const KEPT_FOR_MS = 30 * 60_000;
 /** Prepare a cluster only within half of the tab's machine limit, which leaves room for machines that the learner adds or compares. */
 const MACHINES_MAX = MAX_MACHINES / 2;

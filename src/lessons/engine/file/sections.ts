@@ -102,7 +102,7 @@ function readSection(title: string | undefined, start: Place, nodes: readonly Tr
       [open, openDepth] = [hint === undefined ? why : [], depth];
       if (hint !== undefined) hints.push({ title: readLine(hint, place), text: open });
     } else {
-      // A heading ends a hint, but not the Why section, because the text after that could give the answer away.
+      // A heading ends a hint. It doesn't end the Why section, because any text after Why could give the answer away.
       if (depth > 0 && depth <= openDepth && open !== why) open = text;
       if (depth > 0 && place.reading?.dialect === 'lesson' && /^(?:hints?\b|why\W+$)/i.test(sourceOf(node)))
         warn(place, 'students see this text at once; to hide it, write "### Hint: …" or "### Why"');

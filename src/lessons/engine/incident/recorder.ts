@@ -22,7 +22,7 @@ export interface Sample {
 
 export class IncidentRecorder {
   readonly events: IncidentEvent[];
-  /** True while the task is being graded, during which the recorder takes no samples. */
+  /** True while the task is being graded. The recorder takes no samples then, because the grader takes its own. */
   isGrading = false;
   #machines = new Map<string, MachineInfo>();
   readonly #stops: (() => void)[] = [];

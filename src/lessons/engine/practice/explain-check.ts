@@ -7,7 +7,7 @@ import type { Values } from '../values.ts';
 
 /**
  * Whether a finding can be shown without revealing the fault. That's true for the status of an object that the task's text names, and for a
- * check that only penalizes damage.
+ * check that only penalizes damage, because such a check passed at the start.
  */
 function isSymptom({ miss }: Finding, check: TaskCheck, task: Task): boolean {
   const name = objectOf(miss.item)?.metadata.name;

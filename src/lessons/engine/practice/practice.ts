@@ -78,7 +78,10 @@ export class Practice implements Tasks {
   #requests = 0;
   /** Serializes opening, grading and solving. */
   #turn: Promise<unknown> = Promise.resolve();
-  /** Rejects when the learner leaves the open task. Calls to its cluster race against this, because they never settle once that closes. */
+  /**
+   * Rejects when the learner leaves the open task. Calls to its cluster race against this, because they never settle once the cluster
+   * closes.
+   */
   #left: Promise<never> = new Promise(() => undefined);
   #onLeft: (() => void) | undefined;
 

@@ -38,7 +38,10 @@ const RECOVER_MS = 90_000;
 /** The lab time between samples of a check that must stay true for a while. */
 const HOLD_STEP_MS = 5_000;
 const REPORTED_WITHIN_MS = 2_000;
-/** How often an incident's grader retries a failed list request, because an overloaded API server rejects some. */
+/**
+ * How many times an incident's grader retries a failed list request, and the delay in between. An overloaded API server rejects some
+ * requests.
+ */
 const LIST_RETRIES = { count: 5, afterMs: 1_000 };
 /** The extra kinds that are read to explain a failed check, besides those in its expression. */
 const EXPLAINING: readonly string[] = ['pods', ...TEMPLATE_OWNERS];

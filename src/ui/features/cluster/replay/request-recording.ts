@@ -105,7 +105,7 @@ class RequestSteps {
   #addStorage(server: Place): Phase | undefined {
     const texts = this.#texts;
     const [read, leader, forward, commit] = [this.#find('read'), this.#find('leader'), this.#find('forward'), this.#find('commit')];
-    // The read's span comes from the API server and doesn't say which etcd member responded, so take the machine from the hop.
+    // Draw a read at the etcd on the API server's own machine, because the span doesn't say which member responded.
     if (read)
       this.#add('etcd', read.span, read.span.wallMs, { ...texts.read, caption: read.did }, server, placeOf('etcd', read.at.split('/')[0]!));
     if (!leader) return read && 'etcd';
