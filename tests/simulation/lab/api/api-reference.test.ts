@@ -28,16 +28,13 @@ const EVENTS: Record<keyof LabEvents, 0> = {
   notice: 0,
   error: 0,
 };
-/** This method of the class isn't part of the type `Lab`. */
-const INTERNAL = ['constructor'];
 const GROUPS = ['files', 'machines', 'network', 'disk', 'faults', 'time', 'lessons', 'practice', 'snapshots'] as const;
 
 const firstCells = (text: string): string[] => [...text.matchAll(/^\| `([\w.-]+)/gm)].map(([, name]) => name!).sort();
 const tableAfter = (start: string): string => /^(\|.*\n)+/m.exec(page.slice(page.indexOf(start)))![0];
 
 test('the reference lists exactly the members of a lab', () => {
-  const names = [...Object.keys(lab), ...Object.getOwnPropertyNames(Object.getPrototypeOf(lab))].filter((name) => !INTERNAL.includes(name));
-  const members = names.flatMap((name) => {
+  const members = Object.keys(lab).flatMap((name) => {
     const group = GROUPS.find((each) => each === name);
     return group ? Object.keys(lab[group]).map((member) => `lab.${group}.${member}`) : [`lab.${name}`];
   });
