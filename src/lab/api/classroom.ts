@@ -67,17 +67,12 @@ export const tasksFrom = (load: () => Promise<Tasks>): Tasks => ({
 
 /** Returns a proxy that looks up each member on `current()` at every use, so even a stored `lab.run` follows a cluster switch. */
 function forwardingTo<T extends object>(current: () => T): T {
-  const first = current();
-  const inherited = Object.getPrototypeOf(first) as object;
-  const names = [...Object.keys(first), ...(inherited === Object.prototype ? [] : Object.getOwnPropertyNames(inherited))];
   const memberOf = (name: string): PropertyDescriptor => {
     const now = (): unknown => Reflect.get(current(), name);
     if (typeof now() !== 'function') return { get: now };
     return { writable: true, value: (...args: unknown[]): unknown => Reflect.apply(now() as () => unknown, current(), args) };
   };
-  const members = names
-    .filter((name) => name !== 'constructor')
-    .map((name) => [name, { ...memberOf(name), enumerable: true, configurable: true }] as const);
+  const members = Object.keys(current()).map((name) => [name, { ...memberOf(name), enumerable: true, configurable: true }] as const);
   return Object.defineProperties({}, Object.fromEntries(members)) as T;
 }
 
