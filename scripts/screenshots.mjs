@@ -60,6 +60,8 @@ async function main() {
       await go(page);
       if (!values.only || values.only === name)
         await (recorded ? record(page, join(out, `${name}.gif`), () => recorded(page)) : take(page, name));
+      // The later pictures show the cluster as the recorded steps leave it.
+      else await recorded?.(page);
       if (values.only === name) break;
       await after?.(page);
       console.log(name);
