@@ -50,7 +50,6 @@ export interface ValidationRule {
 }
 
 /** Any JSON object. */
-export type JsonValue = Record<string, unknown>;
 
 /** Returns a property's schema, falling back to `additionalProperties`. */
 export function propertyOf(schema: JsonSchema, name: string): JsonSchema | undefined {
