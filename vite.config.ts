@@ -138,7 +138,7 @@ export default defineConfig({
     sequence: { sequencer: LongFirst },
     projects: [
       project('node', { ...IN_NODE, include: [...filesOf('node'), 'tests/tidy.test.ts'] }, compiled),
-      project('vectors', { ...IN_NODE, isolate: true }),
+      project('vectors', IN_NODE, compiled),
       project('simulation', { ...IN_NODE, ...LONG_TIMEOUTS }, compiled),
       {
         ...project('browser', {
