@@ -54,7 +54,7 @@ export interface ApiServerConfig {
   readonly allowPrivileged: boolean;
   /** --request-timeout, 60 s. */
   readonly requestTimeoutMs: number;
-  /** --min-request-timeout, 1800 s: the least a watch without timeoutSeconds lasts. */
+  /** --min-request-timeout (default 1800 s): the minimum duration of a watch that doesn't set timeoutSeconds. */
   readonly minRequestTimeoutSeconds: number;
   /** --max-requests-inflight and --max-mutating-requests-inflight. */
   readonly maxInFlight: number;

@@ -136,7 +136,7 @@ export interface Core extends ApiServerOptions {
   readonly loopbackUser: User;
 }
 
-/** One request on its way through the chain. */
+/** The state of one request, which passes through all stages of the request chain. */
 export interface Exchange {
   readonly info: RequestInfo;
   readonly auditId: string;

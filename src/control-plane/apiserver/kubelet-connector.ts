@@ -1,4 +1,6 @@
-/** Connections to kubelets: https with --kubelet-client-certificate, one kept per node. */
+/**
+ * The API server's HTTPS client for kubelets. It authenticates with --kubelet-client-certificate, and keeps one connection open per node.
+ */
 import { createHttpClient, type Certificate, type HttpClient, type Identity, type Process } from '#host';
 import type { KubeletConnector } from './core.ts';
 

@@ -10,7 +10,7 @@ const PODS_MAX = 6_000;
 
 export const POD_LIMIT_TEXT = `exceeded the lab's limit of ${PODS_MAX} pods per cluster: scale down or delete pods to make room`;
 
-/** A callback that settles the slot reserved for a pod. Call it with the write's revision, or without one if the pod wasn't stored. */
+/** A callback to call when the write of an admitted pod ends: with the write's revision, or without one if the pod wasn't stored. */
 export type PodPlace = (revision?: number) => void;
 
 export interface PodLimit {

@@ -139,7 +139,8 @@ function listenOptions(process: Process, settings: ServerSettings, { core }: Api
 const logFailure = (log: Log, reason: string): void => log('error', `"command failed" err=${JSON.stringify(reason)}`, 'run.go:72');
 
 /**
- * Exits with 1 for bad flags or files, with 255 if it can't bootstrap in etcd or etcd's revision goes backward, and with 0 after SIGTERM.
+ * The kube-apiserver program. It exits with 0 after SIGTERM, with 1 for bad flags or files, and with 255 if it can't bootstrap in etcd or
+ * etcd's revision goes backward.
  */
 export const kubeApiserver: Program = async (started) => {
   const process = { ...withRelativePaths(started), network: resolvingNetwork(started) };

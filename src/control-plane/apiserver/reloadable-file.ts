@@ -20,8 +20,8 @@ export function reloadableFile<Value>(
     path,
     ...first,
     reload(): boolean {
-      // Parse the bytes first, and call `readText` only if they're valid: a server resumed from a snapshot starts with what `readText` last
-      // returned.
+      // Parse the raw bytes first, and call `readText` only if they're valid. A server that resumes from a snapshot starts with the last
+      // text that `readText` returned, so that text must be usable.
       const text = new TextDecoder().decode(files.readBytes(path));
       if (text === file.text) return false;
       file.value = parse(text);

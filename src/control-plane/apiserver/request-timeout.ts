@@ -1,4 +1,4 @@
-/** A client can shorten the server's --request-timeout with `?timeout=`. */
+/** Works out a request's timeout. A client can shorten the server's --request-timeout with `?timeout=`. */
 import { badRequest } from '#apimachinery';
 import { errorMessage, parseDuration } from '#stdlib';
 import type { ApiServerConfig } from './config.ts';

@@ -34,9 +34,10 @@ export function withRevision({ caches }: Core, sent: HeaderPairs, info: RequestI
 }
 
 /**
- * Makes etcd's revision skip ahead to `floor` if the sender is an administrator, and returns the floor to apply. For anyone else, that's 0
- * unless etcd has already reached `floor`. A failure doesn't fail the request, which a cache may still serve, and the next request tries
- * again.
+ * Makes etcd's revision skip ahead to `floor`, and returns the floor to apply to the request. Only an administrator can cause the skip: for
+ * other senders it returns 0, unless etcd has already reached `floor`.
+ *
+ * An etcd error is only logged, because a cache may still serve the request. The next request tries again.
  */
 export async function reachFloor(core: Core, floor: number, sender: User): Promise<number> {
   const { etcd, store, clock, log } = core;

@@ -53,7 +53,7 @@ import { createWatchCaches } from './watch-cache/caches.ts';
 import type { OpenApiDocuments } from './openapi/documents.ts';
 import { loadEndpoints } from './subresources/index.ts';
 
-/** Events of both API groups are stored here, and expire after --event-ttl. */
+/** The etcd key prefix for the Events of both API groups, which expire after --event-ttl. */
 const EVENTS_PREFIX = '/registry/events';
 
 export interface ApiServer {

@@ -6,7 +6,7 @@ import type { ApiServerConfig } from './config.ts';
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
 
-/** The files of `--tls-cert-file` and `--tls-private-key-file`. */
+/** The paths in `--tls-cert-file` and `--tls-private-key-file`. */
 export interface ServingFiles {
   readonly certificate: string;
   readonly key: string;
@@ -21,7 +21,7 @@ export function keyPairOf(crypto: Crypto, certificatePem: string, keyPem: string
   return { chain, key };
 }
 
-/** Returns a function that gives the newest usable pair. If the files are missing or don't match, the previous pair stays in use. */
+/** Returns a getter for the newest usable certificate and key. If the files are missing or don't match, the previous pair stays in use. */
 export function followServingCertificate(
   { files, crypto }: Process,
   paths: ServingFiles,

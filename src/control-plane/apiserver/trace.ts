@@ -3,13 +3,13 @@ import type { KubeObject } from '#apimachinery';
 import type { Attributes, Span } from '#host';
 import type { decisions } from '#contracts';
 
-/** Call it to start a stage's span. */
+/** The trace of one request. Calling it starts the span of a stage, and `decision` collects what the stages decided. */
 export interface Trace {
   (stage: string, attributes?: Attributes): Span;
   readonly decision: decisions.Access;
 }
 
-/** Without `begin`, it records the decision but no spans. */
+/** Creates a request's trace. `begin` starts a span. Without it, the trace records the decision but no spans. */
 export function createTrace(isDryRun: boolean, begin?: (stage: string, attributes: Attributes) => Span): Trace {
   const decision: decisions.Access = { stages: [], changes: {}, isDryRun };
   function trace(stage: string, attributes: Attributes = {}): Span {

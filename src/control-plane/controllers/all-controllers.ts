@@ -1,4 +1,4 @@
-/** The list of all controllers, in the order in which a teacher would explain them. */
+/** The list of all controllers, in teaching order. */
 import { bootstrapSigner } from './bootstrap-signer.ts';
 import { certificateApproving } from './certificatesigningrequest-approving.ts';
 import { certificateCleaner } from './certificatesigningrequest-cleaner.ts';

@@ -68,7 +68,7 @@ export const certificateApproving: ManagerController = defineController({
           if (isConflict(error)) return { requeueAfterMs: 20 };
           throw error;
         }
-        // Throwing retries the CSR, since the permission may be granted later.
+        // Throw so that the CSR is retried, because the permission may be granted later.
         if (tried.length > 0)
           throw new Error(`recognized csr "${name}" as [${tried.join(' ')}] but subject access review was not approved`);
         return undefined;

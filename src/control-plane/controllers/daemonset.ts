@@ -35,7 +35,7 @@ function watchNodes(nodes: Informer<Node>, daemonsets: Informer<DaemonSet>): Wat
 
 const templateOf = (daemonset: DaemonSet): PodTemplateSpec => daemonset.spec!.template as PodTemplateSpec;
 
-/** The value of controller-revision-hash of a DaemonSet's present template. */
+/** Returns the controller-revision-hash label value for a DaemonSet's current template. */
 const revisionHashOf = (daemonset: DaemonSet): string => podTemplateHash(templateOf(daemonset), daemonset.status?.collisionCount);
 
 /** Maintains a DaemonSet's ControllerRevisions, the history of its pod templates. */

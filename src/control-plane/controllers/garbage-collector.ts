@@ -49,7 +49,8 @@ function monitors(context: ManagerContext) {
     byKind.set(`${resource.group}/${resource.kind}`, { resource, informer });
     informer.addIndex(OWNER_INDEX, (object) => (object.metadata.ownerReferences ?? []).map(({ uid }) => uid));
     const addIfConcerned = (object: KubeObject): void => {
-      // If all owners are cached, there's no need to queue the object, because an owner's deletion will do that.
+      // Only an owner that's uncached or in foreground deletion is a reason to queue the object. The deletion of any other owner queues it
+      // later.
       const isInDoubt = object.metadata.ownerReferences?.some((reference) => {
         const owner = ownerOf(reference, object.metadata.namespace)?.object;
         return !owner || isDeletingDependents(owner);

@@ -6,7 +6,7 @@ import type { Program } from '#host';
 import { controllers } from './all-controllers.ts';
 import { controllerManager } from './manager/manager.ts';
 
-/** Exits with 0 after SIGTERM, and with 1 if it loses its Lease or can't start. */
+/** The kube-controller-manager program. It exits with 0 after SIGTERM, and with 1 if it loses its Lease or can't start. */
 export const kubeControllerManager: Program = controllerManager(controllers);
 
 export { controllerManagerFlags } from './manager/flag-help.ts';

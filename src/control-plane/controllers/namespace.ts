@@ -10,7 +10,10 @@ import { namespaceConditions, type Remaining } from './namespace/conditions.ts';
 import type { ManagerController } from './manager/settings.ts';
 
 const FINALIZER = 'kubernetes';
-/** This delay lets all API servers see the deletion and start rejecting new objects (namespaceDeletionGracePeriod). */
+/**
+ * The delay before a namespace is emptied, so that all API servers see the deletion and start rejecting new objects
+ * (namespaceDeletionGracePeriod).
+ */
 const DELETION_GRACE_MS = 5_000;
 /** The estimated time for finalizers to finish (finalizerEstimateSeconds). The requeue delay is half the longest estimate plus a second. */
 const FINALIZER_SECONDS = 15;

@@ -131,7 +131,7 @@ class NodeMonitor {
     for (const [zone, state] of now) this.zoneStates.set(zone, state);
   }
 
-  /** Whether the zone's rate lets one more node be tainted NoExecute now. */
+  /** Whether the zone's rate limit allows another node to get a NoExecute taint now. */
   private mayEvict(node: Node): boolean {
     const zones = this.zones();
     // Evict nothing if every zone looks down, because it's more likely that the control plane is partitioned.

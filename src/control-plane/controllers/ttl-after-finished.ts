@@ -4,7 +4,7 @@ import { isNotFound, maybeParseTime } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
 import type { ManagerController } from './manager/settings.ts';
 
-/** When a Job is due to be deleted, in wall milliseconds; undefined for one that is not over or has no ttl. */
+/** Returns the wall time at which a Job should be deleted, or undefined if it hasn't finished or has no TTL. */
 function dueMs(job: Job): number | undefined {
   const ttl = job.spec?.ttlSecondsAfterFinished;
   if (ttl === undefined || ttl === null || job.metadata.deletionTimestamp) return undefined;

@@ -1,4 +1,4 @@
-/** etcd's own auto-compaction (`--auto-compaction-*`), off unless asked for: Kubernetes' API servers compact by themselves. */
+/** etcd's auto-compaction (`--auto-compaction-*`). It's off by default, because Kubernetes' API servers compact etcd themselves. */
 import { isEtcdError } from '#etcd/errors';
 import { errorMessage } from '#stdlib';
 import type { EtcdConfig } from './config.ts';

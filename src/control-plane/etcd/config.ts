@@ -53,7 +53,7 @@ export interface EtcdConfig {
    */
   readonly autoCompaction: { readonly mode: 'periodic' | 'revision'; readonly retention: number };
   readonly warnings: readonly string[];
-  /** Flags that were given and have no effect here. */
+  /** The flags that were given but have no effect in the lab. */
   readonly ignoredFlags: readonly string[];
 }
 
@@ -117,7 +117,7 @@ function urls(flags: Flags, name: string, fallback: string): readonly string[] {
 function autoCompaction(flags: Flags): EtcdConfig['autoCompaction'] {
   const mode = flags.get('auto-compaction-mode') ?? 'periodic';
   const retention = flags.get('auto-compaction-retention') ?? '0';
-  // In revision mode, a duration such as `1s` counts as its nanoseconds in revisions, as in etcd.
+  // In revision mode, etcd reads a duration as its number of nanoseconds, so `1s` keeps a billion revisions.
   if (mode === 'revision')
     return { mode, retention: /^\d+$/.test(retention) ? Number(retention) : Math.round(parseDuration(retention) * 1e6) };
   if (mode !== 'periodic') throw new Error(`unknown auto-compaction-mode "${mode}"`);

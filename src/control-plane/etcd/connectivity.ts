@@ -18,7 +18,7 @@ const STABLE_MS = 5_000;
 
 const isMajority = (count: number, total: number): boolean => 2 * count > total;
 
-/** When the present connection to a peer began, or Infinity without one. A member has always been connected to itself. */
+/** Returns when the current connection to a peer was opened, or Infinity if there is none. For the member itself, it returns -Infinity. */
 function connectedAtMs({ settings, transport }: Connected, peer: RaftId): number {
   return peer === raftIdOf(settings.memberId) ? -Infinity : (transport.activeSinceMs(peer) ?? Infinity);
 }
@@ -38,8 +38,8 @@ export function timeoutCause(
   const electedAfterMs = leaderElectedMs - sinceMs;
   if (electedAfterMs > 0 && electedAfterMs < 2 * member.settings.electionMs) return 'timeoutLeaderFail';
   const { leader } = member.raft;
-  // Blame the connection if this member can't reach a majority of the proposal's recipients: the voters for a leader, and the leader for a
-  // follower.
+  // Blame the connection if this member can't reach a majority of the proposal's recipients. A leader sends proposals to the voters, and a
+  // follower sends them to the leader.
   const recipients = leader === raftIdOf(member.settings.memberId) ? raftIdsOf(member.state.membership.voters()) : [leader];
   return leader === NONE || isMajority(countConnected(member, recipients, sinceMs), recipients.length)
     ? 'timeout'

@@ -25,7 +25,7 @@ export function hashForPeer({ settings, state: { store }, hasStarted }: EtcdMemb
   return { hash: store.hashAt(revision), compactRevision: store.compactRevision };
 }
 
-/** Stops the member if a peer has other data at the same revision and compaction. Call it once the member has replayed its log. */
+/** Stops the member if a peer's hash differs at the same revision and compact revision. Call it once the member has replayed its log. */
 export async function checkCorruption({ network, clock }: Process, member: EtcdMember, dialOptions: DialOptions): Promise<void> {
   const { telemetry } = member;
   const { memberId, clusterId, requestTimeoutMs: timeoutMs } = member.settings;

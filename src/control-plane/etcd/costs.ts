@@ -24,7 +24,7 @@ export class MemberCosts {
   constructor(capacity: Capacity, member: EtcdMember) {
     this.#capacity = capacity;
     this.#background = new BackgroundUsage(capacity);
-    // etcd maps its whole database file into memory.
+    // Charge the database's full size as memory, because etcd maps the whole file into memory.
     const holdDatabase = (): void => this.#background.setMemory(member.state.store.size);
     holdDatabase();
     member.listen({

@@ -161,7 +161,7 @@ export async function reopenDataDirectory(
 export async function openDataDirectory(process: Process, paths: DataPaths, durability: Durability = 'strict'): Promise<DataDirectory> {
   const { files, telemetry } = process;
   const read = (path: string) => ({ path, text: files.stat(path) ? files.readText(path) : '' });
-  // Append nothing to each file as a permission check, so that only a user who may write the files can open their store.
+  // Append an empty string to each file as a permission check, so that only a user who may write the files can open their store.
   for (const path of [paths.database, paths.wal]) if (files.stat(path)) files.append(path, '');
   const old = await lock(process, paths);
   const [wal, database, pointer] = [files.stat(paths.wal), files.stat(paths.database), pointerAt(files, paths.wal)];

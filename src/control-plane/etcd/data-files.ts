@@ -49,7 +49,7 @@ interface DataFile {
   readonly text: string;
 }
 
-/** Like `stateInFile`, for a member that is starting. */
+/** Like `stateInFile`, but fails with the error that etcd logs at startup. */
 export function openDatabase({ path, text }: DataFile): StateMachine {
   try {
     return stateInFile(text);

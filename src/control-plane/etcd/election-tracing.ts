@@ -14,7 +14,7 @@ type TracedMessage = Message & { readonly trace?: string };
 interface OpenRequest {
   readonly from: RaftId;
   readonly replyType: string;
-  /** An acknowledgement below this index belongs to an earlier append. */
+  /** The last log index in the request. An acknowledgment below this index answers an earlier append. */
   readonly lastIndex: number;
   readonly trace: string;
 }
@@ -49,7 +49,7 @@ export class ElectionTracing {
   #lastHeartbeat: Message | undefined;
   #lastHeartbeatMs = 0;
   #led: LedTerm = { term: 0, awaitingHeartbeat: new Set() };
-  /** The latest terms in which this member has forwarded a write and applied one. */
+  /** The latest term in which this member forwarded a write, and the latest term in which it applied a write. */
   readonly #terms = { forwarded: 0, applied: 0 };
   #firstWrite: { readonly id: string; readonly index: number } | undefined;
 
@@ -95,8 +95,8 @@ export class ElectionTracing {
   }
 
   /**
-   * Call this before applying a request, to note the first write of each term. The applier is still at the previous entry, which for that
-   * write is the empty entry that began the term.
+   * Call this before applying a request, so that the first write of each term is noted. At that point the applier is still at the previous
+   * entry, which for a term's first write is the empty entry that began the term.
    */
   applying(id: string): void {
     const { appliedTerm, appliedIndex } = this.#member.applier;

@@ -47,7 +47,7 @@ export class EntryApplier {
     return { index, term, conf: state.membership.configuration(), data: await encodeStateAtLeisure(state, rest) };
   }
 
-  /** Takes over the state of a snapshot; throws SnapshotCorruptError. */
+  /** Replaces the state with a snapshot's. Throws SnapshotCorruptError. */
   restore(snapshot: Snapshot): void {
     this.state = decodeState(snapshot.data);
     this.appliedIndex = snapshot.index;
@@ -84,7 +84,8 @@ export class EntryApplier {
       if (error instanceof Error && error.name === 'RpcError') return error;
       throw error;
     }
-    // Raft IDs use only 52 bits of the member ID. A collision is unlikely, but must be rejected.
+    // Reject a new member whose Raft ID collides with another member's. That's unlikely but possible, because a Raft ID is only 52 bits of
+    // the member ID.
     const holder = context.kind === 'add' ? this.state.membership.idOf(raftIdOf(context.member.id)) : undefined;
     return holder === undefined || holder === context.member.id ? undefined : etcdError('memberExists');
   }

@@ -49,7 +49,7 @@ function named<Result>(message: string, act: () => Result): Result {
   }
 }
 
-/** A line of zap's console encoder, as etcdutl logs. */
+/** Logs a line in the format of zap's console encoder, which the real etcdutl uses. */
 const log = (process: Process, caller: string, message: string, fields: Readonly<Record<string, unknown>>): Promise<void> => {
   const inner = Object.entries(fields)
     .map(([name, value]) => `${JSON.stringify(name)}: ${JSON.stringify(value)}`)

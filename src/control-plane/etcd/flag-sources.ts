@@ -1,4 +1,4 @@
-/** Besides its command line, etcd reads flags from `ETCD_` variables. A configuration file replaces both. */
+/** Reads etcd's flags from the command line and from `ETCD_` environment variables. A configuration file replaces both. */
 import type { Process } from '#host';
 import type { Release } from '#releases';
 import { errorMessage, FlagError, isObject, quoteGo, type Flags } from '#stdlib';

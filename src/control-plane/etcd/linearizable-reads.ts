@@ -34,7 +34,7 @@ export class LinearizableReads {
   readonly #timeoutMs: number;
   readonly #requestReadIndex: (ctx: string) => void;
 
-  /** `prefix` makes request IDs unique across members and restarts. */
+  /** Creates the read queue. `prefix` makes request IDs unique across members and restarts. */
   constructor(
     prefix: string,
     timeoutMs: number,

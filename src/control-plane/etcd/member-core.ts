@@ -1,4 +1,4 @@
-/** The state that a member's parts share: its settings, the Raft core, the replicated state and the peer transport. */
+/** The state that an etcd member's components share: its settings, the Raft core, the replicated state and the peer transport. */
 import type { Clock, Peer, Random, Telemetry } from '#host';
 import type { Message, Raft } from '#raft';
 import type { Release } from '#releases';
@@ -26,7 +26,8 @@ export interface MemberSettings {
 }
 
 /**
- * The member as its parts see it. `raft`, `loop` and `transport` are only set by `attach`, so a part must not read them in its constructor.
+ * The view of a member that its components get. `raft`, `loop` and `transport` are only set by `attach`, so a component must not read them
+ * in its constructor.
  */
 export interface MemberCore {
   readonly settings: MemberSettings;

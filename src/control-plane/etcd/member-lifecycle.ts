@@ -12,8 +12,8 @@ interface MemberFacts extends ComponentFacts {
 const END_STATES: readonly string[] = ['removed', 'corrupt', 'stopped'];
 
 /**
- * Rewrites a role change for `lab.machines.lifecycles`: the event is named after the new role, such as `LEADER`, with the term in which the
- * member has that role.
+ * Converts a role change for `lab.machines.lifecycles`: it names the event after the new role, such as `LEADER`, and reports the term in
+ * which the member has that role.
  */
 function namedAfterRole(transition: management.LifecycleTransition): management.LifecycleTransition {
   const { to, event, detail } = transition;
@@ -63,8 +63,8 @@ export class MemberLifecycle implements RoleMachine {
   }
 
   decide(type: RoleEvent, term: number): Role | undefined {
-    // While a starting member replays its log, only note the role that it finds there, which may be newer than the snapshot's. The member
-    // joins in that role later.
+    // While a starting member replays its log, don't change its role yet. Only remember the role from the log, which may be newer than the
+    // snapshot's, so that the member joins in that role later.
     if (this.#actor.state === 'joining' && (type === 'ADDED_AS_LEARNER' || type === 'PROMOTED')) {
       this.#joinsAs = type === 'PROMOTED' ? 'follower' : 'learner';
       return this.#joinsAs;

@@ -27,7 +27,7 @@ import { versionMonitor } from './version-monitor.ts';
 const REMOVAL_GRACE_MS = 1_000;
 /**
  * How many heartbeat intervals a follower's tick may be delayed (see `#tickSlackMs`). That's well below the election timeout, which is at
- * least five.
+ * least five heartbeat intervals.
  */
 const FOLLOWER_SLACK_TICKS = 1.5;
 
@@ -62,7 +62,7 @@ export class EtcdMember implements MemberCore {
   readonly #listeners = new Set<MemberListener>();
   readonly #checkVersion: () => void;
   readonly #warnOfHeartbeat: (gapMs: number) => void;
-  /** When Raft last ticked, while a stalled disk is making it miss ticks. Otherwise undefined. */
+  /** The time of the last Raft tick before the disk stalled. Undefined unless a stalled disk is making the member miss ticks. */
   #stalledAfterMs: number | undefined;
   #end!: (code: number) => void;
   #onCaughtUp: (() => void) | undefined;

@@ -15,7 +15,7 @@ export function raftIdOf(memberId: string): RaftId {
 /** The most learners that a cluster may have at once (`--experimental-max-learners`). */
 const LEARNERS_MAX = 1;
 
-/** The members, and those that were removed and may never come back under their old id. */
+/** The current members, and the IDs of removed members, which can never be used again. */
 export class Membership {
   readonly #members = new Map<string, Member>();
   readonly #removed = new Set<string>();

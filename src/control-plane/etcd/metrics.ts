@@ -34,7 +34,7 @@ export interface MemberMetrics {
   readonly clusterVersion: Gauge;
 }
 
-/** etcd's buckets for the log's fsync: 1 ms doubling 14 times, in seconds. */
+/** etcd's histogram buckets for WAL fsync durations, in seconds: 14 buckets that start at 1 ms and double. */
 const FSYNC_BUCKETS = Array.from({ length: 14 }, (_, at) => 0.001 * 2 ** at);
 
 export function createMemberMetrics(metrics: Metrics): MemberMetrics {

@@ -21,7 +21,7 @@ const REDIAL_MS_MIN = 100;
 const REDIAL_MS_MAX = 1_000;
 
 export interface TransportEvents {
-  /** The peer says that this member was removed from the cluster. */
+  /** Called when a peer reports that this member was removed from the cluster. */
   removed(): void;
   /** Reports a connection problem for the log, such as a cluster ID mismatch. */
   warning(message: string, peerId: string, error: string): void;
@@ -160,7 +160,6 @@ class Peer {
   }
 }
 
-/** The streams to all peers. */
 export class PeerTransport {
   readonly #peers = new Map<RaftId, Peer>();
   readonly #settings: TransportSettings;

@@ -20,7 +20,7 @@ export class PendingRequests {
   readonly #member: MemberCore;
   readonly #proposals: Proposals;
   readonly #reads: LinearizableReads;
-  /** The nonce keeps this process's request IDs apart from those of the member's earlier processes. */
+  /** A prefix that keeps this process's request IDs distinct from those used before the member restarted. */
   readonly #nonce: string;
   #count = 0;
   #leaderElectedMs = -Infinity;

@@ -52,8 +52,7 @@ function bindAddress({ files, telemetry }: Process, url: string): string {
   const [address, error] = [localAddressOf(files, host), `expected IP in URL for binding (${url})`];
   if (!address) throw new Error(error);
   telemetry.log('warning', 'the lab listens on a host name, but a real etcd refuses to', { error });
-  // Listen on all addresses instead of 127.0.1.1, the loopback address that Debian gives a machine's own name. No peer could reach that
-  // one.
+  // Listen on all addresses instead of 127.0.1.1, which no peer could reach. Debian resolves a machine's own name to that loopback address.
   return address === '127.0.1.1' ? '0.0.0.0' : address;
 }
 
@@ -220,8 +219,8 @@ const USAGE = `Usage:
 `;
 
 /**
- * Exits with 0 after SIGTERM or removal from the cluster, with 1 for a configuration, corruption or disk error, and with 2 for a panic or
- * an invalid command line.
+ * The etcd program. It exits with 0 after SIGTERM or removal from the cluster, with 1 for a configuration, corruption or disk error, and
+ * with 2 for a panic or an invalid command line.
  */
 export const etcd: Program = async (started) => {
   let process: Process = started;

@@ -77,7 +77,7 @@ export class Proposals {
   /** Rejects the requests that have timed out. */
   expire(nowMs: number, cause: TimeoutCause): void {
     for (const [id, waiter] of this.#waiters) {
-      // All requests have the same timeout, so the remaining ones expire later.
+      // Stop at the first request that hasn't expired. All have the same timeout, so the remaining ones expire later.
       if (waiter.deadlineMs > nowMs) return;
       this.settle(id, undefined, etcdError(cause(waiter.sinceMs)));
     }

@@ -47,7 +47,7 @@ export class RaftLoop {
   #snapshotIndex: number;
   #savingSnapshot: Promise<void> | undefined;
 
-  /** `snapshotIndex` is the index of the snapshot on disk, or 0 if there is none. */
+  /** Creates the loop. `snapshotIndex` is the index of the snapshot on disk, or 0 if there is none. */
   constructor(parts: RaftLoopParts, snapshotIndex: number) {
     this.#parts = parts;
     this.#commitAtStart = parts.raft.commit;
@@ -96,7 +96,7 @@ export class RaftLoop {
   #run(): void {
     const { raft, disk } = this.#parts;
     if (this.#isStopped || disk.isStalled) return;
-    // The peers and the disk get their work first, so that they don't wait while this member applies entries.
+    // Send and write before applying, so that the peers and the disk don't wait while this member applies entries.
     this.#sendAndWrite();
     if (!disk.committing) raft.applyCommitted(this.#apply);
     this.#sendAndWrite();

@@ -74,7 +74,10 @@ export function decodeRequest(data: string): LogRequest {
   return request;
 }
 
-/** Returns the data of a membership entry. Only `context` is read here, but earlier releases open the same log and need the rest. */
+/**
+ * Encodes a membership change for the log. This version of the lab only reads `context`, but earlier versions need the other fields to open
+ * the same log.
+ */
 export function encodeChange(context: ChangeContext): string {
   const { kind, member } = context;
   const type = kind === 'remove' || kind === 'update' ? kind : member.isLearner ? 'learner' : 'voter';

@@ -6,7 +6,7 @@ import { hashText, type Records } from '#host';
 import type { Configuration, Snapshot } from '#raft';
 import { SnapshotCorruptError } from './state-image.ts';
 
-/** Characters per record: large enough to be quick, small enough for any database. */
+/** The size of each record of a snapshot. It's a compromise: larger records are faster, but must fit in any database. */
 const CHUNK_CHARACTERS = 256 * 1024;
 
 interface Description {

@@ -17,8 +17,8 @@ export const firstStalledIndex = (records: ReadonlyMap<string, string>): number 
 export class StalledEntries {
   #recorded: number;
   /**
-   * The first entry that may be waiting for a commit. After a restart, it's the index recorded on disk. An old entry that wasn't recorded
-   * as waiting doesn't count, because its write may have been acknowledged.
+   * The index of the first entry that may be waiting for a commit. After a restart, it's the index recorded on disk: older entries weren't
+   * recorded as waiting, so their writes may have been acknowledged.
    */
   #first: number;
   #last = 0;

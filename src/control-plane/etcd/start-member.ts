@@ -21,7 +21,7 @@ import { SnapshotCorruptError } from './state-image.ts';
 import { traceAppend, traceApply } from './tracing.ts';
 import { Wal, WalCorruptError } from './wal.ts';
 
-/** Bytes of entries in one append, and appends under way to one peer (etcd's maxSizePerMsg, maxInflightMsgs). */
+/** The most bytes of entries in one append, and the most unacknowledged appends per peer (etcd's maxSizePerMsg and maxInflightMsgs). */
 const MESSAGE_BYTES_MAX = 512 * 1024;
 const INFLIGHT_MAX = 512;
 /** The polling interval while `adjustTicks` waits for peers. */
@@ -162,7 +162,10 @@ async function publish(process: MemberEnvironment, member: EtcdMember): Promise<
   }
 }
 
-/** Starts a member. Rejects where etcd refuses to start: corruption, a configuration that does not fit, no peer to join. */
+/**
+ * Starts a member. Rejects if real etcd would refuse to start: the data is corrupt, the configuration is inconsistent, or there is no peer
+ * to join.
+ */
 export async function startMember(process: Process, config: EtcdConfig, dialOptions: DialOptions): Promise<StartedMember> {
   const lifecycle = new MemberLifecycle(process.clock, process.telemetry, config.preVote);
   const { telemetry } = process;
@@ -194,8 +197,10 @@ export interface MemberOrigin {
 }
 
 /**
- * Saves the commit index in the lab's checkpoint, and restores it on a resume if the log on disk has the same entry there. The WAL only
- * stores the commit index with the next entries, so without a quorum a resumed member would never apply its last ones again.
+ * Saves the commit index in the lab's checkpoint, and restores it on a resume if the log on disk has the same entry at that index.
+ *
+ * The WAL only records a commit index together with later entries. Without this, a resumed member that has no quorum would never apply its
+ * last committed entries.
  */
 function withKeptCommit({ checkpoint }: MemberEnvironment, start: Bootstrap, view: () => Raft | undefined): Bootstrap {
   const saved = checkpoint?.keep('commit', (): { index: number; term: number } | undefined => {

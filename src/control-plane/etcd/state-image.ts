@@ -77,7 +77,7 @@ export async function encodeStateAtLeisure(state: StateMachine, rest: () => Prom
   return pieces.join('');
 }
 
-/** Whether a text ends like a whole snapshot. */
+/** Whether a text ends with a snapshot's hash line, which means that it's complete. */
 export const hasHash = (text: string): boolean => /\n\{"hash":-?\d+\}$/.test(text.slice(-32));
 
 function parseLine(line: string): unknown {

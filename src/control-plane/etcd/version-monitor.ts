@@ -1,4 +1,4 @@
-/** A member follows the cluster version: it reports each change in its log and metrics, and it stops if it's too old for the cluster. */
+/** Logs each change of the cluster version and updates its metric. It stops a member whose own version is too old for the cluster. */
 import { etcdVersionOf } from '#releases';
 import type { MemberCore } from './member-core.ts';
 

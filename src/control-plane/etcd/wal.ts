@@ -93,16 +93,16 @@ export function walOf(batches: readonly LogBatch[]): WalContent {
   return { identity, hardState, base: snapshotBase, entries };
 }
 
-/** The log opened for writing. */
+/** Appends to and compacts a WAL. */
 export class Wal {
   readonly #log: Log;
   readonly #identity: WalIdentity;
-  /** First index of the newest batch, which must stay: it holds the newest hard state. */
+  /** The first index of the newest batch. Compaction must keep that batch, because it has the newest hard state. */
   #newestFirstIndex = 0;
 
   #base: number;
 
-  /** `base`: index of the newest received snapshot, 0 for none. */
+  /** Opens the log for writing. `base` is the index of the newest snapshot received from a leader, or 0 if there is none. */
   constructor(log: Log, identity: WalIdentity, base: number) {
     this.#log = log;
     this.#identity = identity;
@@ -132,7 +132,7 @@ export class Wal {
   }
 }
 
-/** Writes what a log holds into an empty one. */
+/** Copies a WAL's batches into an empty log. */
 export async function copyWal(batches: readonly LogBatch[], log: Log): Promise<void> {
   const { identity, base, entries, hardState } = walOf(batches);
   const wal = new Wal(log, identity!, base);

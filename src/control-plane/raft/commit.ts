@@ -22,7 +22,10 @@ export function advanceCommit(member: Member): void {
   if (index >= member.leadership.termStartIndex) member.commit = Math.max(member.commit, index);
 }
 
-/** Applies the committed entries in order. It stops where the disk ends, so that a crash can't leave the application ahead of the log. */
+/**
+ * Applies the committed entries in order. It stops at the last entry that's on disk, so that a crash can't leave the application ahead of
+ * the log.
+ */
 export function applyCommitted(member: Member, apply: (entry: Entry) => Configuration | undefined, maxIndex: number): void {
   if (member.receivedSnapshot) return;
   while (member.applied < Math.min(maxIndex, member.commit, member.durable.index)) {

@@ -12,8 +12,8 @@ export function isTermAndVoteDurable({ durable, term, vote }: Member): boolean {
 }
 
 /**
- * Starts a write if the disk is idle and behind. A new commit index isn't worth a write, because the member can learn it again.
- * But it's always stored with new entries, which membership.ts relies on.
+ * Starts a write if none is in progress and the disk is behind. A changed commit index alone doesn't cause a write, because the member can
+ * learn it again. It's always stored along with new entries, though, and membership.ts relies on that.
  */
 export function startWrite(member: Member): Write | undefined {
   const { log, durable, term, vote, commit, receivedSnapshot: snapshot } = member;

@@ -12,7 +12,7 @@ import { NONE } from './types.ts';
 
 type VoteRequest = MessageOf<'vote' | 'preVote'>;
 
-/** Counts a tick on a member that isn't leading. */
+/** Advances the election timer of a member that isn't the leader by one tick. */
 export function waitForLeader(member: Member): void {
   member.ticksSinceLeader++;
   if (++member.ticksWaited >= member.timeoutTicks) expireTimeout(member);
@@ -86,7 +86,7 @@ export function sendGrantedVote(member: Member): void {
   send(member, member.vote, { type: 'voteReply', granted: true });
 }
 
-/** Counts an answer, unless it belongs to another kind of campaign or grants another term. */
+/** Counts a vote reply. It ignores a reply of the wrong type (vote or pre-vote), and a vote that was granted for another term. */
 export function receiveVoteReply(member: Member, reply: MessageOf<'voteReply' | 'preVoteReply'>): void {
   const { campaign } = member;
   if (!campaign || reply.type !== `${campaign.type}Reply`) return;

@@ -24,8 +24,8 @@ export function followLeader(member: Member, message: MessageOf<'append' | 'hear
 
 function receiveAppend(member: Member, { from, index, logTerm, entries, commit }: MessageOf<'append'>): void {
   const { log } = member;
-  // Refuse the append if this log lacks the entry before it. Below the commit index that needs no check, even if it's compacted, because
-  // the leader has every committed entry.
+  // Refuse the append if this log lacks the entry before it. An entry below the commit index needs no such check, even if it's compacted,
+  // because the leader has every committed entry.
   if (index >= member.commit && log.termAt(index) !== logTerm) {
     const hintIndex = log.lastPossibleMatch(index, logTerm);
     return send(member, from, { type: 'appendReply', success: false, index, hintIndex, hintTerm: log.termAt(hintIndex) ?? 0 });

@@ -8,7 +8,8 @@ import type { MessageOf } from './messages.ts';
 import { reportEvent } from './roles.ts';
 
 /**
- * Counts a tick on a leader. One that's cut off from the majority steps down, so that its clients try another member (dissertation §6.2).
+ * Advances a leader's timers by one tick. A leader that's cut off from the majority steps down, so that its clients try another member
+ * (dissertation §6.2).
  */
 export function tickLeader(member: Member, leadership: Leadership): void {
   leadership.ticksSinceHeartbeat++;

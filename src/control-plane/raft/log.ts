@@ -1,10 +1,10 @@
 /** A member's log in memory (§5.3). Indexes start at 1, and terms never decrease from one entry to the next. */
 import type { Entry } from './types.ts';
 
-/** An index and a term identify an entry, because a term has one leader, and a leader never changes its entries. */
+/** The index and term that identify an entry. They're unique because a term has one leader, and a leader never changes its entries. */
 type EntryId = Pick<Entry, 'index' | 'term'>;
 
-/** The entries that follow a base, which is the last entry that a snapshot has replaced (§7). */
+/** The entries after the log's base. The base is the last entry that a snapshot has replaced (§7). */
 export class Log {
   #base: EntryId;
   readonly #entries: Entry[];
@@ -54,8 +54,8 @@ export class Log {
   }
 
   /**
-   * Returns the last index, up to `index`, at which this log could match another one that has `term` there. The other log has no
-   * newer term before that index, so entries with a newer term are ruled out. Compacted entries can't be ruled out.
+   * Returns the highest index, up to `index`, at which this log could match another log whose entry at `index` has `term`. Terms never
+   * decrease along a log, so entries with a newer term can't match. Compacted entries count as possible matches.
    */
   lastPossibleMatch(index: number, term: number): number {
     let low = 0;
@@ -68,7 +68,7 @@ export class Log {
     return low;
   }
 
-  /** Makes the entry the last one. Any entries at or after its index are dropped. */
+  /** Adds an entry at its index, and drops any existing entries at or after that index. */
   put(entry: Entry): void {
     this.#entries.length = entry.index - this.firstIndex;
     this.#entries.push(entry);

@@ -1,7 +1,7 @@
 /**
- * Everything that one member knows, like the "State" box in Figure 2 of the paper. The other files are rules that change this state.
- * Most messages aren't queued, but derived from the state when the host asks for them. What belongs to one term or role is an
- * object that's dropped when the term or role ends, so that no unfinished work outlives it.
+ * One member's state, like the "State" box in Figure 2 of the paper. The other files are rules that change this state. Most messages aren't
+ * queued, but derived from the state when the host asks for them. State that belongs to one term or role is in its own object, which is
+ * dropped when the term or role ends, so that no unfinished work outlives it.
  */
 import { Log } from './log.ts';
 import type { Message, MessageBody } from './messages.ts';
@@ -82,7 +82,7 @@ export interface Follower {
   nextIndex: number;
   /** The last index at which the follower's disk is known to match the leader's log. */
   matchIndex: number;
-  /** The unanswered appends, as a map from the index that each starts after to the index that it ends at. */
+  /** The unanswered appends. Each key is the index before an append's first entry, and its value is the index of the last entry. */
   readonly outstanding: Map<number, number>;
   /** Whether the follower has confirmed `nextIndex`, so that an append doesn't have to wait for the reply to the one before it. */
   canPipeline: boolean;
@@ -101,8 +101,8 @@ export interface Follower {
 export function createMember(settings: RaftSettings, stored: StoredState): Member {
   const { snapshot } = stored;
   const log = new Log(snapshot, stored.entries);
-  // Take the higher term, because a snapshot is stored before the rest of its write. A crash can leave it ahead of the stored term and
-  // commit index.
+  // Use the snapshot's term if it's higher than the stored one. A snapshot is stored before the rest of its write, so a crash can leave it
+  // ahead of the stored term and commit index.
   const term = Math.max(stored.term, snapshot.term);
   return {
     id: settings.id,

@@ -10,11 +10,11 @@ export type MessageBody =
   | { type: 'voteReply'; granted: boolean }
   // In AppendEntries, `index` and `logTerm` identify the entry before the first one sent.
   | { type: 'append'; index: number; logTerm: number; commit: number; entries: readonly Entry[] }
-  // A success names the last entry acknowledged. A refusal repeats the append's index, and hints where the logs may match.
+  // On success, `index` is the last acknowledged entry. A refusal repeats the append's index, and hints where the logs may match.
   | { type: 'appendReply'; success: boolean; index: number; hintIndex?: number; hintTerm?: number }
-  // InstallSnapshot is answered like an append.
+  // The paper's InstallSnapshot. It's answered with an appendReply.
   | { type: 'snapshot'; snapshot: Snapshot }
-  // The reply repeats the round, which is 0 unless reads are waiting.
+  // `round` numbers the heartbeats that confirm reads, and is 0 unless reads are waiting. The reply repeats it.
   | { type: 'heartbeat'; commit: number; round: number }
   | { type: 'heartbeatReply'; round: number }
   | { type: 'timeoutNow' }

@@ -24,7 +24,7 @@ export function propose(member: Member, from: RaftId, entries: readonly Proposal
 function appendProposal({ log, term, applied }: Member, leadership: Leadership, { kind, data }: Proposal): void {
   const index = log.lastIndex + 1;
   if (kind === 'conf') {
-    // Members change one at a time (see membership.ts). A change that comes too early becomes an empty entry.
+    // Replace a membership change with an empty entry if the previous change isn't applied yet. See membership.ts for why.
     if (applied < leadership.changeIndex) return log.put({ index, term, kind: 'normal', data: '' });
     leadership.changeIndex = index;
   }

@@ -48,7 +48,7 @@ export class Raft {
     return propose(this.#member, this.id, [{ kind, data }]);
   }
 
-  /** Starts a linearizable read. Unless it's lost, `takeReads` returns it later. Different reads need different IDs. */
+  /** Starts a linearizable read with the unique ID `ctx`. `takeReads` returns it once it's confirmed, unless a message is lost. */
   read(ctx: string): void {
     requestRead(this.#member, this.id, ctx);
   }
@@ -62,7 +62,7 @@ export class Raft {
     applyCommitted(this.#member, apply, maxIndex);
   }
 
-  /** Returns every message that may leave now. */
+  /** Returns the messages that are ready to be sent. */
   takeMessages(): readonly Message[] {
     const member = this.#member;
     const { leadership } = member;
@@ -163,7 +163,7 @@ export class Raft {
     return this.#member.configuration;
   }
 
-  /** The ticks that have passed of the election timeout or, on a leader, since its last quorum check. */
+  /** The ticks since the election timer was last reset or, on a leader, since its last quorum check. */
   get ticksWaited(): number {
     return this.#member.ticksWaited;
   }

@@ -15,8 +15,8 @@ export function startTransfer({ id, leadership, configuration }: Member, to: Raf
 }
 
 /**
- * Counts a tick of a transfer, and cancels it after one election period. The target may be down, and the cluster accepts no writes in the
- * meantime.
+ * Advances a leadership transfer by one tick, and cancels it after one election period, because the target may be down and the cluster
+ * accepts no writes in the meantime.
  */
 export function tickTransfer(member: Member, leadership: Leadership): void {
   if (leadership.transfer && ++leadership.transfer.ticks >= member.settings.electionTicks) leadership.transfer = undefined;

@@ -131,7 +131,7 @@ function profilesOf(value: unknown, ignored: string[]): ProfileConfiguration[] {
   });
 }
 
-/** Reads the file's value. Throws an Error that names the wrong field. */
+/** Converts the parsed configuration file to a Configuration. Throws an Error that names the invalid field. */
 export function readConfiguration(file: unknown): Configuration {
   const ignored: string[] = [];
   const fields = fieldsAt(file, '', ['apiVersion', 'kind', 'clientConnection', 'leaderElection', 'profiles'], ignored);

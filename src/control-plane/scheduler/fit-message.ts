@@ -1,7 +1,9 @@
 /** Formats the FailedScheduling message, with a node count for each reason (framework.FitError). */
 import type { PluginStatus } from './framework.ts';
 
-/** `0/3 nodes are available: 1 node(s) …, 2 Insufficient cpu.`, then the message of preemption where there is one. */
+/**
+ * Builds a message such as `0/3 nodes are available: 1 node(s) …, 2 Insufficient cpu.`, followed by preemption's message if there is one.
+ */
 export function fitMessage(
   nodes: number,
   rejected: ReadonlyMap<string, PluginStatus>,

@@ -108,7 +108,6 @@ export interface PluginRegistration extends Availability {
   readonly build: (handle: Handle) => Plugin;
 }
 
-/** The highest score of a node. */
 export const MAX_NODE_SCORE = 100;
 
 /** A rejection that preemption might resolve. */

@@ -1,6 +1,6 @@
 /**
- * The scheduling queue: active (to be scheduled now, sorted), backoff (tried lately), unschedulable (waiting for an event that
- * may help). Events move pods only if a plugin that rejected them says that they may help (queueing hints).
+ * The scheduling queue has three parts: active (ready to schedule, sorted), backoff (recently failed) and unschedulable (waiting for a
+ * cluster event). An event only requeues a pod if a plugin that rejected the pod says that the event may help (queueing hints).
  */
 import type { Pod } from '#api';
 import { objectKey } from '#apimachinery';

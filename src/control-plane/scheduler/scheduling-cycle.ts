@@ -63,7 +63,7 @@ function decide(profile: Profile, state: CycleState, pod: Pod, nodes: ReturnType
   const outcome = profile.filter(state, pod, nodes);
   if (!outcome.feasible.length)
     return { nodeName: undefined, rejected: outcome.rejected, preFilterMessage: outcome.preFilterMessage, rejectedBy: outcome.rejectedBy };
-  // With one node left there is nothing to compare.
+  // Skip scoring if only one node is feasible.
   const scores =
     outcome.feasible.length === 1
       ? [{ name: outcome.feasible[0]!.name, total: 0, byPlugin: {} }]
@@ -87,7 +87,7 @@ function recordOf(decision: Decision, { filters }: Profile, pod: Pod, nodes: rea
   return { ...outcome, ...seenNodes(pod, nodes), rejected: Object.fromEntries(rejected) };
 }
 
-/** Writes the PodScheduled condition and the nominated node; what is already there is not written again. */
+/** Patches the pod's PodScheduled condition and nominated node, unless they're unchanged. */
 async function patchCondition(
   scheduler: SchedulerState,
   pod: Pod,

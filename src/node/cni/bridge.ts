@@ -56,7 +56,7 @@ function setUpBridge({ podLinks }: Kernel, { type, ipMasq: masquerades = false }
 
 const ownerOf = ({ containerId }: Attachment): string => `portmap/${containerId}`;
 
-/** The node's network plug-ins as containerd executes them (see `Cni` of the runtime). */
+/** The node's CNI plugins, which containerd calls through the runtime's `Cni` interface. */
 export const bridgeNetwork = Object.freeze({
   configurationProblem({ files, configurationDirectory }: Environment): string | undefined {
     const list = loadConfigurationList(files, configurationDirectory);
@@ -68,8 +68,8 @@ export const bridgeNetwork = Object.freeze({
     if (!configuration) throw pluginFailure('bridge', 'no IP ranges specified');
     const subnet = podSubnetOf(files, configuration, binaryDirectories);
     setUpBridge(kernel, configuration.plugins[0]!, subnet);
-    // A plugin with `isGateway` turns IP forwarding on. The lab's own network is exempt, or starting any pod would solve an exercise about
-    // ip_forward.
+    // Turn on IP forwarding if a plugin has `isGateway`. The lab's own network is exempt, because otherwise starting any pod would solve
+    // the exercise about ip_forward.
     const isGateway = configuration.name !== LAB_NETWORK && configuration.plugins.some((each) => each.isGateway || each.isDefaultGateway);
     if (isGateway && !kernel.podLinks.forwarding().isOn) kernel.root.write(KERNEL_PARAMETERS.ipForward, '1\n');
     const directory = `${DATA_DIRECTORY}/${configuration.name}`;

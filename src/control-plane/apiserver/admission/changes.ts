@@ -4,7 +4,7 @@ import { deepEqual, formatJson } from '#apimachinery';
 const VALUE_LENGTH_MAX = 120;
 const isNested = (value: unknown): value is Record<string, unknown> => typeof value === 'object' && value !== null;
 
-/** Each change is `field: value`, and a removed field has the value `null`. */
+/** Lists the differences between two values, each as `field: value`. A removed field has the value `null`. */
 export function changesBetween(before: unknown, after: unknown, path = ''): string[] {
   if (deepEqual(before, after)) return [];
   const old = before ?? (Array.isArray(after) ? [] : undefined);

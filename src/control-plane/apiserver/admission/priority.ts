@@ -22,7 +22,7 @@ async function classNamed(core: Core, name: string): Promise<PriorityClass | und
   return (core.caches.of(kind).get(key)?.object ?? (await core.store.get(kind, key))?.object) as PriorityClass | undefined;
 }
 
-/** If there are several global defaults, the lowest wins. */
+/** Returns the PriorityClass that's marked `globalDefault`. If there are several, the one with the lowest value wins. */
 function globalDefault(core: Core): PriorityClass | undefined {
   const defaults = classes(core).filter((each) => each.globalDefault === true);
   return defaults.reduce<PriorityClass | undefined>((lowest, each) => (!lowest || each.value < lowest.value ? each : lowest), undefined);

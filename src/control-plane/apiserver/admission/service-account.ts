@@ -11,7 +11,7 @@ const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
  */
 const tokenExpirationSeconds = 3607;
 
-/** How often to look for the `default` service account, which a controller creates shortly after the namespace. */
+/** How many times to look for the `default` service account, which a controller creates shortly after the namespace. */
 const DEFAULT_TRIES = 10;
 const RETRY_MS = 100;
 

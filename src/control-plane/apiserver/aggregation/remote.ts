@@ -10,7 +10,7 @@ import type { Core, Exchange, RemoteResource } from '../core.ts';
 import { authoritiesOf, placeOf } from '../proxy/service-place.ts';
 
 const apiServices = kindByGroupKind('apiregistration.k8s.io', 'APIService')!;
-/** Hop-by-hop headers and the caller's credentials aren't forwarded. */
+/** Matches the request headers that aren't forwarded: hop-by-hop headers and the caller's credentials. */
 const notSentOn =
   /^(connection|host|proxy-.*|keep-alive|te|trailer|transfer-encoding|content-length|upgrade|traceparent|authorization|impersonate-.*|x-remote-.*|x-bridge-identity|x-revision-floor)$/;
 const notSentBack = /^(connection|keep-alive|trailer|transfer-encoding|content-length|audit-id)$/;

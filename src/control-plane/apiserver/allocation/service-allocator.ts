@@ -12,7 +12,7 @@ import type { NodePortPool, NodePorts } from './node-ports.ts';
 export interface Reservation {
   /** Marks the write as successful. */
   keep(): void;
-  /** Releases the IP and ports that the stored Service doesn't use. */
+  /** Called after the write, whatever its result. Releases the IP and ports that the stored Service doesn't use. */
   settle(): Promise<void>;
 }
 

@@ -4,7 +4,7 @@ import { readYaml } from '#stdlib/yaml';
 import type { User } from '../authentication/user.ts';
 import type { RequestInfo } from '../request-info.ts';
 
-/** Each level includes everything that the previous levels log. */
+/** The audit levels, from least to most detailed. Each level also logs everything that the previous ones log. */
 export const auditLevels = ['None', 'Metadata', 'Request', 'RequestResponse'] as const;
 export type AuditLevel = (typeof auditLevels)[number];
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete';
@@ -40,7 +40,7 @@ export interface Audited {
   readonly omitManagedFields: boolean;
 }
 
-/** Throws kube-apiserver's error message if the policy is invalid. */
+/** Parses the policy file. Throws kube-apiserver's error message if the policy is invalid. */
 export function parseAuditPolicy(text: string): AuditPolicy {
   const policy = readYaml(text) as (AuditPolicy & { apiVersion?: string; kind?: string }) | null;
   if (typeof policy !== 'object' || policy === null || policy.kind !== 'Policy')

@@ -35,7 +35,10 @@ function identitiesOf(
   return identities;
 }
 
-/** Returns the effective user. Throws 403 if the caller isn't allowed to impersonate that user. */
+/**
+ * Returns the impersonated user, or the caller if there is no impersonation. Throws 403 if the caller isn't allowed to impersonate that
+ * user.
+ */
 export function impersonatedUser(headers: HeaderPairs, caller: User, authorizer: Authorizer): User {
   const all = (name: string): string[] => headers.filter(([key]) => key === name).map(([, value]) => value);
   const name = all('impersonate-user')[0] ?? '';

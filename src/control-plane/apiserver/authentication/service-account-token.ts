@@ -43,7 +43,7 @@ function verifyToken(crypto: Crypto, keys: readonly Uint8Array[], token: string)
   return decoded && (JSON.parse(new TextDecoder().decode(decoded)) as ServiceAccountClaims);
 }
 
-/** Verified tokens are cached to avoid a signature check on every request. */
+/** The most verified tokens to cache. The cache avoids a signature check on every request. */
 const VERIFIED_TOKENS_MAX = 1024;
 
 /** Returns the claims if the signature is valid. */

@@ -18,7 +18,7 @@ type Role = KubeObject & { rules?: PolicyRule[] };
 /** A rule that applies to a user, and the binding it comes from. */
 export interface BoundRule {
   readonly rule: PolicyRule;
-  /** 'ClusterRoleBinding "x" of ClusterRole "y" to Group "z"'. */
+  /** The binding, described as in `ClusterRoleBinding "x" of ClusterRole "y" to Group "z"`. */
   readonly origin: string;
   readonly binding: Binding;
   readonly role: Role;

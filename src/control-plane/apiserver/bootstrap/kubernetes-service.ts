@@ -120,7 +120,7 @@ export function createKubernetesService(core: Core): KubernetesService {
     try {
       await publish();
     } catch (error) {
-      // Another server wrote the same thing first; the next round looks again.
+      // Ignore a conflict: another server wrote the object first, and the next reconciliation checks it again.
       if (!isConflict(error)) throw error;
     }
   };

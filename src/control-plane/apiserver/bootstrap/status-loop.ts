@@ -7,9 +7,9 @@ import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
 
-/** Polling picks up changes to dependencies that aren't watched. */
+/** The polling interval. Polling picks up changes to dependencies that aren't watched. */
 const CHECK_INTERVAL_MS = 5_000;
-/** A burst of changes causes one check. */
+/** The delay between a change and the check, so that a burst of changes causes only one check. */
 const SETTLE_MS = 100;
 
 /** Sets a condition of a cluster-scoped object through its status subresource, unless the object has it already. */

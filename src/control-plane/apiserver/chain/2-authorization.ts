@@ -9,7 +9,10 @@ import type { RequestInfo } from '../request-info.ts';
 import { recordOf } from '../authorization/record.ts';
 import { stagedSync, type Trace } from '../trace.ts';
 
-/** Returns the user that the request acts as. Flow control needs it before this stage, but a trace shows its 403 here. */
+/**
+ * Returns the user that the request acts as, after impersonation. It's called before this stage, because flow control needs the user, but a
+ * 403 is still traced as an authorization failure.
+ */
 export function actingUser(core: Core, headers: HeaderPairs, caller: User, trace?: Trace): User {
   try {
     return impersonatedUser(headers, caller, core.authorizer);

@@ -67,7 +67,7 @@ export class RequestWork {
     this.paidMs += this.owedMs;
     this.owedMs = 0;
     if (this.running) return this.running.then(this.capacity.holdMemory(this.memoryBytes));
-    // Hold the memory and release it at once, so that one large request can exceed a memory limit even if it takes no time.
+    // Allocate the memory and release it immediately, so that one large request can exceed a memory limit even if it takes no time.
     if (this.memoryBytes >= MIB) this.capacity.holdMemory(this.memoryBytes)();
     return undefined;
   }

@@ -10,13 +10,13 @@ export class ServerCosts {
     this.background = new BackgroundUsage(capacity);
   }
 
-  /** An object has entered (1) or left (-1) a cache. */
+  /** Charges for an object that enters a watch cache (`count` is 1), or frees its memory when it leaves (-1). */
   cached(count: 1 | -1, bytes: number): void {
     if (count > 0) this.background.spend(API_COSTS.decodeMs + (bytes / MIB) * API_COSTS.decodeMsPerMiB);
     this.addMemory(count * (API_COSTS.storedObjectBytes + bytes * API_COSTS.storedBytesPerByte));
   }
 
-  /** A watch has begun (1) or ended (-1). */
+  /** Charges the memory of a watch that starts (`count` is 1), or frees it when the watch ends (-1). */
   watching(count: 1 | -1): void {
     this.addMemory(count * API_COSTS.watchBytes);
   }

@@ -6,7 +6,7 @@ const PREFIX = 'apiserver_admission_webhook_';
 /** The highest status code in a metric label. Higher codes are reported as this one. */
 const CODE_MAX = 600;
 
-/** `ignored` is a failed call of a webhook with `failurePolicy: Ignore`. */
+/** The result of a webhook call. `ignored` is a failed call of a webhook with `failurePolicy: Ignore`. */
 export type WebhookOutcome = 'allowed' | 'denied' | 'failed' | 'ignored';
 
 interface WebhookCall {

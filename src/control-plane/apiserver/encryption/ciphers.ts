@@ -38,7 +38,7 @@ export function cbcCipher(key: Uint8Array, random: Random): ValueCipher {
   };
 }
 
-/** NaCl's secretbox is XSalsa20 with Poly1305. */
+/** NaCl's secretbox cipher: XSalsa20 with Poly1305. */
 export function secretboxCipher(key: Uint8Array, random: Random): ValueCipher {
   return {
     encrypt(plaintext) {

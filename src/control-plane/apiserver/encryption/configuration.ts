@@ -6,7 +6,7 @@ import { decodeBase64Url } from '#stdlib';
 import { readYamlStrict } from '#stdlib/yaml';
 import { cbcCipher, gcmCipher, secretboxCipher, type ValueCipher } from './ciphers.ts';
 
-/** One key of one provider; without a cipher it leaves values as they are (identity). */
+/** One key of an encryption provider. The `identity` provider has no cipher, and stores values unencrypted. */
 export interface Provider {
   /** The prefix of stored values, such as `k8s:enc:aescbc:v1:key1:`. */
   readonly prefix: string;

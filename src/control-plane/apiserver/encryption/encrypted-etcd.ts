@@ -12,7 +12,7 @@ function encryptValue(providers: readonly Provider[], key: string, value: string
   return first?.cipher ? first.prefix + encodeBase64(first.cipher.encrypt(new TextEncoder().encode(value), key)) : value;
 }
 
-/** Throws if no provider can decrypt the value. */
+/** Decrypts a stored value with the provider whose prefix it has. Throws if no provider can decrypt it. */
 function decryptValue(providers: readonly Provider[], key: string, value: string): string {
   const isSealed = value.startsWith(MARK);
   const provider = providers.find(({ prefix }) => (isSealed ? prefix !== '' && value.startsWith(prefix) : prefix === ''));

@@ -13,7 +13,7 @@ export interface Shares {
   readonly borrowingLimitPercent?: number;
 }
 
-/** `lower` is the seat count after maximum lending, and `upper` after maximum borrowing. */
+/** A priority level's seat counts: its own share (`nominal`), after maximum lending (`lower`), and after maximum borrowing (`upper`). */
 export interface SeatBounds {
   readonly nominal: number;
   readonly lower: number;
@@ -68,7 +68,7 @@ function solve(grow: (value: number) => number, goal: number, high: number): num
 /** Returns each level's limit for the next period. All limited levels get the same multiple of their demand, within their bounds. */
 export function currentLimits(claims: readonly Claim[]): number[] {
   const total = sum(claims.map(({ bounds }) => bounds.nominal));
-  // Whether the seats that the levels are entitled to use up the total. Only then do exempt levels take seats away from limited ones.
+  // Whether the levels together are entitled to all seats. Only then do exempt levels take seats away from limited levels.
   const isScarce = sum(claims.map(owedSeats)) >= total;
   const seatsAt = (factor: number, claim: Claim): number => {
     const { isExempt, bounds, demand } = claim;

@@ -1,4 +1,4 @@
-/** Keeps the condition Dangling of FlowSchemas, which says whether their priority level is missing (apiserver util/flowcontrol). */
+/** Maintains each FlowSchema's Dangling condition, which is true if its priority level is missing (apiserver util/flowcontrol). */
 import { kindByGroupKind, storageKey, type FlowSchema } from '#api';
 import type { Condition } from '#apimachinery';
 import { writeCondition } from '../bootstrap/status-loop.ts';

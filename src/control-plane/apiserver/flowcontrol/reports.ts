@@ -7,7 +7,7 @@ import { ADVANCE_MS } from './fair-queues.ts';
 import type { Level, Ticket } from './level.ts';
 import { METRIC_PREFIX } from './metrics.ts';
 
-/** A level may have ten million queues. Beyond this many, the dump lists only those in use. */
+/** The dump lists a level's first queues up to this number, and beyond it only those in use. A level may have ten million queues. */
 const IDLE_QUEUES_MAX = 1_024;
 
 type Row = readonly (string | number | boolean)[];

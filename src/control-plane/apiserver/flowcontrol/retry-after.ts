@@ -10,7 +10,8 @@ export class RetryAfter {
   private count = 0;
 
   /**
-   * Counts a rejection and returns its Retry-After in seconds. The delay is only adjusted once it has passed, when the first clients retry.
+   * Counts a rejection and returns its Retry-After delay in seconds. The delay changes only after it has elapsed once, which is when the
+   * first rejected clients retry.
    */
   next(nowMs: number): number {
     const elapsedSeconds = (nowMs - this.sinceMs) / 1000;

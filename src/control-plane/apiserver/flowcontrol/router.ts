@@ -34,7 +34,10 @@ export interface Router {
   readonly levels: readonly Level[];
 }
 
-/** With --enable-priority-and-fairness=false, reads and writes each have one limit for all clients, and 0 means none. */
+/**
+ * Creates the router for --enable-priority-and-fairness=false: all clients share one limit for reads and one for writes. A limit of 0 means
+ * unlimited.
+ */
 export function createInFlightRouter({ config, clock }: ApiServerOptions): Router {
   const routeOf = (limit: number): Route => ({ level: new Level('', clock, limit || Infinity), headers: [] });
   const routes = [routeOf(config.maxInFlight), routeOf(config.maxMutatingInFlight), routeOf(0)];

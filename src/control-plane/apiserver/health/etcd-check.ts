@@ -30,7 +30,7 @@ export function etcdCheck(clock: Clock, probe: () => Promise<unknown>): Check {
     await probes.at(-1);
   }
 
-  // Without rounding, a caller that comes every second could be a fraction of a millisecond early.
+  // Round the elapsed time, so that a caller that comes once a second isn't a fraction of a millisecond too early for a new probe.
   return () => (Math.round(clock.monotonicMs() - probedAtMs) >= PROBE_INTERVAL_MS ? runProbe() : repeatResult());
 }
 

@@ -127,7 +127,6 @@ export class PathWriter {
     this.place(`${path}/${subresource.name}`, kind, subresource.verbs, about, reference, capital(subresource.name));
   }
 
-  /** Adds all paths of a kind. */
   add(kind: Kind): void {
     const reference = this.components.addKind(kind);
     const { group, version } = kind;

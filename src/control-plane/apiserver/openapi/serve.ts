@@ -5,9 +5,9 @@ import type { Core, Exchange } from '../core.ts';
 import { acceptClauses } from '../media-types.ts';
 import type { EncodedDocument, OpenApiDocuments } from './documents.ts';
 
-/** The response's media type has a dot where the requested type has an @. */
+/** The Content-Type of a protobuf response. It has a dot where the media type in the Accept header has an @. */
 const OPENAPI_V2_PROTOBUF_ANSWER = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
-/** The media type, as kubectl asks for it. */
+/** The protobuf media type in kubectl's Accept header. */
 const OPENAPI_V2_PROTOBUF = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
 
 /** The v2 document's Vary header. */

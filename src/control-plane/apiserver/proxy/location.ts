@@ -114,7 +114,7 @@ async function nodeLocation(core: Core, id: string): Promise<Location> {
   return { scheme: target.scheme, address, port: portNumber(target), isKubelet: false };
 }
 
-/** Where a request on the proxy of a pod, Service or node goes. Throws StatusError. */
+/** Resolves the target of a proxy request for a pod, Service or node. Throws StatusError. */
 export function locationOf(core: Core, { info }: Exchange, kind: Kind): Promise<Location> {
   if (kind.plural === 'nodes') return nodeLocation(core, info.name);
   return kind.plural === 'pods' ? podLocation(core, info.namespace, info.name) : serviceLocation(core, info.namespace, info.name);

@@ -11,12 +11,15 @@ import { pump } from '../subresources/kubelet-streams.ts';
 import { rewriteLinks, throughProxy } from './html-links.ts';
 import { locationOf, type Location } from './location.ts';
 
-/** Hop-by-hop headers and the caller's credentials aren't forwarded. */
+/** Matches the request headers that aren't forwarded: hop-by-hop headers and the caller's credentials. */
 const notSentOn =
   /^(connection|proxy-.*|keep-alive|te|trailer|transfer-encoding|content-length|authorization|impersonate-.*|x-remote-.*|x-bridge-identity|x-revision-floor)$/;
 /** A Go TLS server's response to plain HTTP. */
 const plainToTls: HttpAnswer = { status: 400, headers: [], body: 'Client sent an HTTP request to an HTTPS server.\n' };
-/** Hop-by-hop headers are dropped. So are CORS headers, which would let other origins read responses through the API server. */
+/**
+ * Matches the response headers that are dropped: hop-by-hop headers, and CORS headers, which would let other origins read responses through
+ * the API server.
+ */
 const notSentBack = /^(connection|keep-alive|trailer|transfer-encoding|access-control-allow-(credentials|headers|methods|origin))$/;
 
 const proxyPath = /^(\/+api\/+v1\/+(?:namespaces\/+[^/]+\/+)?(?:pods|services|nodes)\/+[^/]+\/+proxy)(.*)$/;

@@ -1,4 +1,4 @@
-/** Continue tokens: where the next page of a list starts and at which revision; base64url of Kubernetes' own JSON form. */
+/** Continue tokens, which hold the start key and revision of a list's next page. They use Kubernetes' own format: JSON in base64url. */
 import { badRequest, parseJsonStrict } from '#apimachinery';
 import { decodeBase64Url, encodeBase64Url, errorMessage } from '#stdlib';
 

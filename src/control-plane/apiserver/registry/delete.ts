@@ -11,7 +11,7 @@ import type { Stored, UpdateDecision } from '../store/object-store.ts';
 import type { DeleteOptions } from './delete-options.ts';
 import type { WriteContext } from './write-context.ts';
 
-/** For these resources, an immediate deletion returns the object instead of a Status. */
+/** The resources whose immediate deletion returns the object instead of a Status. */
 const answersObject: ReadonlySet<string> = new Set([
   'pods',
   'services',
@@ -80,7 +80,7 @@ function markDeleted(object: KubeObject, nowMs: number, graceSeconds: number): v
   if (metadata.generation) metadata.generation++;
 }
 
-/** A namespace being deleted turns Terminating and waits until its content is gone. */
+/** Decides how to delete a namespace: it becomes Terminating, and is only removed once its content is gone. */
 function decideNamespace(kind: Kind, namespace: Namespace, nowMs: number): UpdateDecision {
   if (namespace.metadata.deletionTimestamp) {
     const isEmpty = !namespace.spec?.finalizers?.length && !namespace.metadata.finalizers?.length;

@@ -1,6 +1,6 @@
 /**
- * LIST: from the watch cache wherever Kubernetes' semantics of resourceVersion allow it, else from etcd at a revision, in
- * pages with continue tokens.
+ * Serves LIST requests. It reads from the watch cache if the request's resourceVersion allows that. Otherwise it reads from etcd, in pages
+ * with continue tokens.
  */
 import { apiVersionOf, storagePrefixOf, type Kind } from '#api';
 import {

@@ -37,7 +37,6 @@ import { updateObject, type UpdateResult } from './update.ts';
 import { fieldWriteOf, schemaOf, type WriteContext } from './write-context.ts';
 import { readWriteOptions, type WriteOptions } from './write-options.ts';
 
-/** Content types of PATCH. */
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply';
 
 const patchTypes: Readonly<Record<string, PatchType>> = {

@@ -41,7 +41,7 @@ function readFieldSelector(kind: Kind, text: string | null): FieldSelector | und
   return selector;
 }
 
-/** Throws 400 for an invalid selector. */
+/** Builds the filter from a request's namespace, name and selectors. Throws 400 for an invalid selector. */
 export function selectionOf(kind: Kind, info: RequestInfo): Selection {
   const labels = readSelector(info.query.get('labelSelector'));
   const fields = readFieldSelector(kind, info.query.get('fieldSelector'));

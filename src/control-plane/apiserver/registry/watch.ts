@@ -1,6 +1,6 @@
 /**
- * WATCH: a stream of JSON lines from the watch cache. The strings are the cache's own, the same for every watcher; a watcher
- * whose selector an object enters or leaves sees it as ADDED or DELETED.
+ * Serves WATCH requests as a stream of JSON lines from the watch cache. All watchers share the cache's JSON strings. An object that starts
+ * or stops matching a watcher's selector is reported as ADDED or DELETED.
  */
 import { apiVersionOf, type Kind } from '#api';
 import { expired, formatJson, type KubeObject, statusOf, type WatchEventType } from '#apimachinery';
@@ -160,7 +160,7 @@ function errorLine(error: unknown): string {
   return `{"type":"ERROR","object":${formatJson(statusOf(error))}}\n`;
 }
 
-/** The state a watch without a resource version begins with: an ADDED for each object. */
+/** Returns the initial events of a watch that has no resource version: an ADDED for each existing object. */
 function initialChanges(core: Core, kind: Kind, selection: Selection): Change[] {
   const versions = core.caches.of(kind).list(selection.scope);
   return versions.map((version) => ({ revision: version.revision, before: undefined, after: version }));

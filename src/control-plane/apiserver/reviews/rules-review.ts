@@ -12,7 +12,7 @@ interface RulesReview {
   status?: unknown;
 }
 
-/** Fills in the status. Throws 400 without a namespace. */
+/** Returns the review with the user's rules in its status. Throws 400 if the review names no namespace. */
 export function rulesReview(core: Core, exchange: Exchange, review: RulesReview): RulesReview {
   const namespace = ((review.spec ?? {}) as { namespace?: string }).namespace ?? '';
   if (!namespace) throw badRequest('no namespace on request');

@@ -39,7 +39,10 @@ function follow(client: EtcdClient, request: etcd.WatchCreateRequest, listener: 
   };
 }
 
-/** Matches clientv3's messages: etcd's errors are unchanged, and connection errors get gRPC's prefix. */
+/**
+ * Rethrows an error with the message that Go's etcd client would give: connection errors get gRPC's prefix, and etcd's own errors are
+ * unchanged.
+ */
 function rethrowAsGoError(error: unknown): never {
   if (!(error instanceof RpcError) || error.code !== 'Unavailable' || isFromEtcdServer(error)) throw error;
   throw new RpcError(error.code, `rpc error: code = ${error.code} desc = ${error.message}`);

@@ -10,7 +10,7 @@ export interface EtcdWatch {
 /** Receives the responses of an etcd watch. No callback runs after `onEnd`. */
 export interface EtcdWatchListener {
   onResponse(response: etcd.WatchResponse): void;
-  /** The watch is over: broken, or cancelled by the server (`compactRevision` is then set in the last response). */
+  /** Called when the watch breaks or etcd cancels it. If etcd cancels it, the last response has `compactRevision` set. */
   onEnd(error: Error): void;
 }
 

@@ -47,7 +47,6 @@ export interface LinkedWrite extends Stored {
 export type PrepareLinked = () => Promise<readonly LinkedWrite[]>;
 export type UpdateDecision =
   { readonly put: KubeObject; readonly linked?: PrepareLinked | undefined } | { readonly keep: true } | { readonly remove: true };
-/** One page of a list. */
 export interface StoredPage {
   readonly items: readonly Version[];
   /** Revision of the store at the read. */
@@ -71,9 +70,9 @@ export interface ObjectStore {
     decide: (current: Stored | undefined) => Promise<UpdateDecision>,
     options?: { cached?: Stored },
   ): Promise<KubeObject>;
-  /** Returns JSON without encoding again, if `object` is the one most recently read or written. */
+  /** Returns the JSON of `object` if it's the object most recently read or written, which saves encoding it again. */
   jsonOf(object: KubeObject): string | undefined;
-  /** The newest revision of the store, read through the quorum. */
+  /** Returns etcd's current revision, using a linearizable read. */
   currentRevision(): Promise<number>;
   /** Returns a store for one request. It stops writing once `work` is aborted, and records each etcd call in `trace`. */
   during(work: RequestWork, trace?: Trace): ObjectStore;
@@ -101,8 +100,8 @@ class EtcdObjectStore implements ObjectStore {
     private readonly decode: Decode,
     private readonly leaseFor: LeaseFor = createSharedLeases(etcd, clock),
     /**
-     * The last write with linked writes in each namespace. Such writes run one at a time, because concurrent ones would conflict on the
-     * same quota.
+     * The tail of each namespace's queue of writes that also update a quota. They run one at a time, because concurrent writes would
+     * conflict on the same quota.
      */
     private readonly linkedQueues = new Map<string, Promise<unknown>>(),
     private readonly work?: RequestWork,

@@ -94,7 +94,7 @@ export function adaptProtocol(protocol: string, client: Duplex, isForward: boole
 
 const BASE64_READER = 'base64.binary.k8s.io';
 
-/** As `chooseProtocol`, for clients that only read a stream without channels. */
+/** Like `chooseProtocol`, but for a read-only stream without channels, such as a log. */
 export function chooseReaderProtocol(offered: readonly string[]): string | undefined {
   return offered.length === 0 ? '' : offered.find((name) => name === 'binary.k8s.io' || name === BASE64_READER);
 }

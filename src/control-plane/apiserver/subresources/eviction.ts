@@ -145,7 +145,8 @@ async function evict(core: Core, exchange: Exchange, kind: Kind, eviction: Evict
   const isFree = isOver(pod) || pod.status?.phase === 'Pending';
   const { isGuarded, name: budget } = isFree ? { isGuarded: !isOver(pod), name: '' } : await checkBudget(core, exchange, pod, dryRun);
   const wanted = eviction.deleteOptions?.preconditions;
-  // If the eviction is only allowed because the pod isn't ready, the pod mustn't become ready before it's deleted.
+  // Add a resourceVersion precondition if the eviction is only allowed because the pod isn't ready, so that a pod that becomes ready isn't
+  // deleted.
   const guard = isGuarded && !wanted?.resourceVersion ? { resourceVersion: pod.metadata.resourceVersion! } : {};
   const preconditions = { ...wanted, ...guard };
   const context = { user: exchange.user, nowMs: exchange.nowMs, warnings: exchange.warnings, manager, dryRun };

@@ -18,7 +18,7 @@ async function podOf(core: Core, exchange: Exchange, kind: Kind): Promise<Pod> {
   return stored.object as Pod;
 }
 
-/** Where a node's kubelet listens, by --kubelet-preferred-address-types. Throws StatusError. */
+/** Returns the address and port of a node's kubelet, choosing the address by --kubelet-preferred-address-types. Throws StatusError. */
 export async function kubeletOf(core: Core, nodeName: string): Promise<{ address: string; port: number }> {
   const kind = kindByGroupKind('', 'Node');
   const key = kind && storageKey(kind, nodeName);
@@ -130,7 +130,6 @@ function logOverMessages({ headers }: Exchange, log: HttpResponse): HttpAnswer {
   };
 }
 
-/** Serves pods/log. */
 export async function serveLog(core: Core, exchange: Exchange, kind: Kind): Promise<HttpAnswer> {
   const { query } = exchange.info;
   const pod = await podOf(core, exchange, kind);

@@ -23,22 +23,24 @@ const RESUME_WAIT_MS = 500;
 
 export interface WatchCache {
   readonly kind: Kind;
-  /** Begins to fill the cache; settles when it is filled the first time. */
+  /** Starts filling the cache, and resolves once it has been filled for the first time. */
   start(): Promise<void>;
   readonly isSynced: boolean;
   /** The cache has seen all changes up to this revision. */
   readonly revision: number;
   /** Increments with every change, so derived indexes can detect that they're stale. */
   readonly generation: number;
-  /** How many objects it holds. */
   readonly size: number;
   /** The stored size of all its objects. */
   readonly bytes: number;
   get(key: string): StoredVersion | undefined;
   list(scope?: WatchScope): Version[];
-  /** Resolves when everything up to `revision` is in the cache; rejects after three seconds: 504, or 429 before the cache was filled. */
+  /**
+   * Resolves once the cache has all changes up to `revision`. After three seconds it rejects with 504, or with 429 if the cache was never
+   * filled.
+   */
   waitFor(revision: number): Promise<void>;
-  /** Changes after a revision; undefined when it is too old. */
+  /** Returns the changes after `revision`, or undefined if the cache no longer has all of them. */
   since(revision: number): Change[] | undefined;
   /** The oldest revision that a watch may start after. */
   readonly floor: number;

@@ -17,7 +17,7 @@ export interface WatchCaches {
   of(kind: Kind): WatchCache;
   /** Decodes an etcd value, reusing the cached version if it's identical. It doesn't start a cache. */
   decode(kind: Kind, kv: etcd.KeyValue): Version;
-  /** Ends the cache of a kind that is served no longer, and its watches. */
+  /** Stops the cache and ends the watches of a kind that's no longer served. */
   drop(kind: Kind): void;
   /** Starts every cache that is not filled on demand; settles when all of them are filled. */
   startAll(): Promise<void>;

@@ -7,9 +7,9 @@ const RING_CAPACITY = 2048;
 /** Remembers changes in order of revision. */
 export interface Ring {
   add(change: Change): void;
-  /** The changes after `revision`; undefined when some of them have fallen out. */
+  /** Returns the changes after `revision`, or undefined if some of them have been dropped from the history. */
   since(revision: number): Change[] | undefined;
-  /** Starts over: nothing before `revision` is known. */
+  /** Clears the history, which then starts after `revision`. */
   reset(revision: number): void;
   /** Oldest revision a watch may start after. */
   readonly floor: number;

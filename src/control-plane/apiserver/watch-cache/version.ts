@@ -18,7 +18,6 @@ export interface Version {
   json(): string;
 }
 
-/** Makes a version of a decoded object. */
 export function versionOf(key: string, object: KubeObject, revision: number): Version {
   const json = formatJson(object);
   return { key, object, revision, bytes: json.length, json: () => json };
@@ -78,7 +77,7 @@ export class StoredVersion implements Version {
     return (this.encoded ??= (this.isServable ? servedText(this.kind, this.text, this.revision) : undefined) ?? formatJson(this.object));
   }
 
-  /** Checkpoints store only the raw etcd value. */
+  /** Serializes only the raw etcd value, which is all that a checkpoint stores. */
   toJSON(): StoredValue {
     return { key: this.key, value: this.text, modRevision: this.revision };
   }

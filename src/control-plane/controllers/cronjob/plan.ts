@@ -17,8 +17,8 @@ export const hasFailed = ({ status }: Job): boolean =>
   (status?.conditions ?? []).some((condition) => condition.type === 'Failed' && condition.status === 'True');
 
 /**
- * Returns the latest scheduled time that is due, whether too many were missed to count, and the next one. Times are wall-clock
- * milliseconds.
+ * Returns the latest scheduled time that is due, whether too many runs were missed to count, and the next scheduled time. Times are
+ * wall-clock milliseconds.
  */
 export function dueTime(
   cronJob: CronJob,

@@ -6,7 +6,7 @@ import { errorMessage, timeZoneNamed, type TimeZone } from '#stdlib';
 import { dueTime, hasFailed, isOver, jobOf, referenceOf, reviewJobs } from './plan.ts';
 import type { ManagerContext } from '../manager/settings.ts';
 
-/** Requeue slightly late, so that the scheduled time has definitely passed. */
+/** The extra delay of a requeue, so that the scheduled time has definitely passed by then. */
 const AFTER_MS = 100;
 
 async function deleteJob(client: RestClient, events: EventRecorder, cronJob: CronJob, name: string): Promise<void> {

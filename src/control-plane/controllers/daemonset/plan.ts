@@ -1,4 +1,4 @@
-/** The decisions of the DaemonSet controller: which nodes should run its pod, and which pods to make and to delete. Pure. */
+/** Pure functions that decide which nodes should run a DaemonSet's pod, and which pods to create and delete. */
 import type { DaemonSet, Node, Pod, PodTemplateSpec, Toleration } from '#api';
 import { isPercent, scaledValue, type IntOrString } from '#apimachinery';
 import { findUntoleratedTaint, matchesNodeAffinity } from '#client';
@@ -33,7 +33,9 @@ export function daemonTolerations(template: PodTemplateSpec): Toleration[] {
   ];
 }
 
-/** The pod of a DaemonSet for a node: bound to it by node affinity, so that the scheduler still checks that it fits. */
+/**
+ * Builds a DaemonSet's pod for a node. It uses node affinity instead of `nodeName`, so that the scheduler still checks that the pod fits.
+ */
 export function daemonPod(daemonset: DaemonSet, nodeName: string, hash: string): Pod {
   const template = daemonset.spec!.template as PodTemplateSpec;
   const pod = podFromTemplate(template, daemonset);
@@ -53,7 +55,7 @@ export function daemonPod(daemonset: DaemonSet, nodeName: string, hash: string):
   return pod;
 }
 
-/** Whether a node should get a pod, and whether one that is there may stay. */
+/** Returns whether the node should get a new pod (`run`), and whether an existing pod may stay on it (`stay`). */
 export function nodeShouldRun(daemonset: DaemonSet, node: Node): { run: boolean; stay: boolean } {
   const template = daemonset.spec!.template as PodTemplateSpec;
   const pod = { ...podFromTemplate(template, daemonset) };
@@ -65,7 +67,7 @@ export function nodeShouldRun(daemonset: DaemonSet, node: Node): { run: boolean;
   return { run: !findUntoleratedTaint(taints, tolerations, ['NoSchedule']), stay: true };
 }
 
-/** The node a pod is on or meant for. */
+/** Returns the name of the node that a pod is bound to, or else the node that its node affinity selects. */
 function targetNodeOf(pod: Pod): string {
   if (pod.spec?.nodeName) return pod.spec.nodeName;
   for (const term of pod.spec?.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution?.nodeSelectorTerms ?? []) {
@@ -128,7 +130,7 @@ export function planDaemons(daemonset: DaemonSet, nodes: readonly Node[], pods: 
 const countOf = (value: IntOrString | undefined, total: number): number =>
   value === undefined ? 1 : typeof value === 'number' || isPercent(value) ? scaledValue(value, total, true) : 1;
 
-/** Old pods a rolling update may delete now: all that are not available, and available ones as far as maxUnavailable allows. */
+/** Returns the old pods that a rolling update may delete now: all unavailable pods, and as many available pods as maxUnavailable allows. */
 export function planRollingUpdate(daemonset: DaemonSet, nodes: readonly Node[], pods: readonly Pod[], hash: string, nowMs: number): Pod[] {
   if (daemonset.spec?.updateStrategy?.type === 'OnDelete') return [];
   const wanted = nodes.filter((node) => nodeShouldRun(daemonset, node).run);

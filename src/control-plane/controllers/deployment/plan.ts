@@ -1,4 +1,4 @@
-/** The arithmetic of deployments: how far the new ReplicaSet may grow and the old ones must shrink. Pure. */
+/** Pure functions that compute how far a Deployment's new ReplicaSet may grow, and how far the old ReplicaSets must shrink. */
 import type { Deployment, ReplicaSet } from '#api';
 import { scaledValue, type IntOrString } from '#apimachinery';
 
@@ -37,12 +37,14 @@ const oldestFirst = (a: ReplicaSet, b: ReplicaSet): number => {
   return left === right ? (a.metadata.name < b.metadata.name ? -1 : 1) : left < right ? -1 : 1;
 };
 
-/** Oldest first. */
+/** Sorts ReplicaSets by age, oldest first. */
 export function byAge(replicasets: readonly ReplicaSet[]): ReplicaSet[] {
   return [...replicasets].sort(oldestFirst);
 }
 
-/** Hands out a limited supply in order, and returns what each claim gets. For example, 5 for the claims [3, 4, 1] gives [3, 2, 0]. */
+/**
+ * Divides a limited supply among `claims`, first come, first served. For example, a supply of 5 and the claims [3, 4, 1] give [3, 2, 0].
+ */
 function ration(supply: number, claims: readonly number[]): number[] {
   return claims.map((claim) => {
     const granted = Math.min(claim, supply);
@@ -73,7 +75,7 @@ const MAX_REPLICAS_ANNOTATION = 'deployment.kubernetes.io/max-replicas';
 export function planProportional(deployment: Deployment, active: readonly ReplicaSet[]): Scaling[] {
   const [from, to] = [totalSize(active), desiredOf(deployment) && rolloutRange(deployment).ceiling];
   const direction = Math.sign(to - from);
-  // Scale by the ratio of the new maximum pod count to the one that the ReplicaSet was last sized for, which its annotation records.
+  // Scale each ReplicaSet by the new maximum pod count divided by the previous maximum, which its max-replicas annotation records.
   const idealSize = (replicaset: ReplicaSet): number =>
     Math.round((sizeOf(replicaset) * to) / (Number(replicaset.metadata.annotations?.[MAX_REPLICAS_ANNOTATION]) || from || 1));
   const sets = (direction > 0 ? byAge(active).reverse() : byAge(active)).sort((a, b) => sizeOf(b) - sizeOf(a));

@@ -11,7 +11,7 @@ import { DESIRED, revisionOf } from './revisions.ts';
  */
 export type Stage = 'deleting' | 'held' | 'draining' | 'advancing';
 
-/** A Deployment's ReplicaSets. `current` has its template, and `old` is the rest. */
+/** A Deployment's stage and ReplicaSets. `current` is the ReplicaSet with the Deployment's current template, and `old` are all others. */
 export interface Rollout {
   readonly stage: Stage;
   readonly current: ReplicaSet | undefined;
@@ -39,7 +39,7 @@ export function stageOf(deployment: Deployment, owned: readonly ReplicaSet[], is
 const emptied = (replicasets: readonly ReplicaSet[]): Scaling[] =>
   replicasets.filter(hasReplicas).map((replicaset) => ({ replicaset, replicas: 0 }));
 
-/** The sizes to write in this pass, in order. */
+/** Returns the ReplicaSet sizes to write in this pass, in the order in which to write them. */
 export function nextSizes(deployment: Deployment, rollout: Rollout): Scaling[] {
   const { stage, current, old } = rollout;
   const all = replicaSetsOf(rollout);
@@ -50,7 +50,7 @@ export function nextSizes(deployment: Deployment, rollout: Rollout): Scaling[] {
     case 'draining':
       return emptied(old);
     case 'advancing': {
-      // In this stage the caller has found or created the current ReplicaSet.
+      // `current` is defined, because in this stage the caller has already found or created it.
       const replicaset = current!;
       const replicas = newReplicas(deployment, all, sizeOf(replicaset));
       const needsRoom = isRolling(deployment) && replicas === sizeOf(replicaset);

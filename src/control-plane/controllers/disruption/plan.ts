@@ -1,4 +1,4 @@
-/** The arithmetic of disruption budgets: how many pods should be healthy, how many are, and how many may go now. Pure. */
+/** Pure functions for a disruption budget: how many pods should be healthy, how many are, and how many may be evicted now. */
 import { withDisruptionAllowed, type DisruptionStatus, type Pod, type PodDisruptionBudget } from '#api';
 import { maybeParseTime, parseTime, scaledValue, type IntOrString, type LabelSelector } from '#apimachinery';
 import { isPodReady } from '../services/service-endpoints.ts';

@@ -47,7 +47,7 @@ function boundOf(rules: Rules | undefined, sign: 1 | -1, replicas: number, { cha
   return sign > 0 ? Math.max(replicas, bound) : Math.min(replicas, bound);
 }
 
-/** Scaling up uses the lowest recommendation in its window, and scaling down uses the highest. */
+/** Applies the stabilization windows: scaling up uses the lowest recommendation in its window, and scaling down uses the highest. */
 function stabilized(behavior: Behavior | undefined, replicas: number, wanted: number, { recommendations }: Memory, nowMs: number): number {
   const within = (seconds: number): number[] =>
     recommendations.filter(({ atMs }) => atMs > nowMs - seconds * 1000).map((each) => each.replicas);

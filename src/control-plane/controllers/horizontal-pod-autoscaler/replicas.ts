@@ -34,7 +34,9 @@ export interface Proposal {
 const TOLERANCE = 0.1;
 /** How long after its start a pod's CPU usage may be ignored as misleading (--horizontal-pod-autoscaler-cpu-initialization-period). */
 const INITIALIZATION_MS = 300_000;
-/** A pod that has been unready since this soon after its start is still starting (--horizontal-pod-autoscaler-initial-readiness-delay). */
+/**
+ * A pod that became unready within this time of its start counts as still starting (--horizontal-pod-autoscaler-initial-readiness-delay).
+ */
 const READINESS_DELAY_MS = 30_000;
 const NANOS_PER_MILLI = 1_000_000n;
 

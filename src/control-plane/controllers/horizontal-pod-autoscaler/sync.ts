@@ -35,7 +35,7 @@ type SetCondition = (type: string, status: 'True' | 'False', reason: string, mes
 /** The selector of each autoscaler's target as it was last seen, by the autoscaler's uid. */
 export type Selectors = Map<string, ReturnType<typeof parseSelector>>;
 
-/** One pass over one autoscaler. */
+/** One reconcile pass over an autoscaler. */
 class Pass {
   constructor(
     private readonly context: ManagerContext,

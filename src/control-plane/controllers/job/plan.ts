@@ -1,4 +1,4 @@
-/** The decisions of the job controller: when a job has succeeded or failed, and how many pods should run, of which indexes. Pure. */
+/** Pure functions that decide whether a Job has succeeded or failed, how many pods should run, and with which completion indexes. */
 import type { Job, Pod } from '#api';
 import { asDouble, parseTime } from '#apimachinery';
 import { BURST_REPLICAS, isPodActive } from '../workloads/pod-control.ts';

@@ -9,7 +9,7 @@ import { COMPLETION_INDEX } from './indexes.ts';
 import { failureDecision } from './policies.ts';
 
 const VARIABLE = 'JOB_COMPLETION_INDEX';
-/** The API server's limit for generateName before it adds its five letters. */
+/** The longest generateName that the API server keeps before it appends five random characters. */
 const GENERATE_NAME_MAX = 58;
 
 function addVariable(container: Container): void {

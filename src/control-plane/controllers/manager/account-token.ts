@@ -15,7 +15,7 @@ export async function existingAccounts({ client, signal }: LeadingContext): Prom
   return accounts?.items.map(({ metadata }) => metadata.name) ?? [];
 }
 
-/** The token of one account. */
+/** Requests and renews the token of one controller's service account. */
 export class AccountToken {
   #token: string;
   #renewWallMs: number;
@@ -29,7 +29,8 @@ export class AccountToken {
     private readonly account: string,
   ) {
     const { checkpoint } = process;
-    // Save the token under FOR_OUTAGES, which prebuilt clusters omit, because it would expire an hour after the build.
+    // Checkpoint the token in the FOR_OUTAGES section. Prebuilt clusters omit that section, because the token would expire an hour after
+    // the build.
     const save = (): readonly [token: string, renewWallMs: number] => [this.#token, this.#renewWallMs];
     [this.#token, this.#renewWallMs] = checkpoint.within(FOR_OUTAGES).keep(`token/${account}`, save) ?? ['', 0];
     this.#hasAccount = checkpoint.keep(`account/${account}`, () => this.#hasAccount || this.#token !== '') ?? false;
@@ -40,8 +41,8 @@ export class AccountToken {
   }
 
   /**
-   * Resolves when the account exists. If it already did, this resolves to true and requests no token, because most controllers never
-   * need one.
+   * Makes sure that the service account exists. If it already did, this resolves to true without requesting a token, because most
+   * controllers never need a token.
    */
   async ensureAccount(existing: () => Promise<string[]>): Promise<boolean> {
     this.#hasAccount ||= (await existing()).includes(this.account);

@@ -63,7 +63,7 @@ export function silentConditions(node: Node, now: string): readonly NodeConditio
   return changed ? next : current;
 }
 
-/** A node without a Ready condition counts as Unknown. */
+/** Returns the status of a node's Ready condition, or Unknown if it has none. */
 export function readyStatusOf(node: Node): string {
   return node.status?.conditions?.find(({ type }) => type === 'Ready')?.status ?? 'Unknown';
 }

@@ -23,8 +23,8 @@ function worthOf(pod: Pod, podsOnNode: ReadonlyMap<string, number>): (number | s
 }
 
 /**
- * Sorts pods so that the best to delete come first. `related` has the pods of all ReplicaSets with the same owner, and pods on nodes that
- * run many of those are deleted earlier.
+ * Sorts pods so that those to delete first come first. `related` has the pods of all ReplicaSets with the same owner. A pod is deleted
+ * earlier if its node runs many related pods.
  */
 export function inDeletionOrder(pods: readonly Pod[], related: readonly Pod[]): Pod[] {
   const podsOnNode = new Map<string, number>();

@@ -1,4 +1,4 @@
-/** The arithmetic of ReplicaSets and ReplicationControllers: which pods to make, which to delete, and the status. Pure. */
+/** Pure functions for ReplicaSets and ReplicationControllers: they plan which pods to create and delete, and compute the status. */
 import type { Pod, ReplicaSet, ReplicationController } from '#api';
 import { formatTime, setCondition, type Condition } from '#apimachinery';
 import { BURST_REPLICAS, untilAvailableMs } from '../workloads/pod-control.ts';

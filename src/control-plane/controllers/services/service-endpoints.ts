@@ -46,7 +46,7 @@ export function resolvePorts(service: Service, pod: Pod): ResolvedPort[] {
   });
 }
 
-/** Whether the Service's pods are found by selector at all. */
+/** Whether the Service selects pods: it has a selector, and isn't an ExternalName Service. */
 export function hasSelector(service: Service): boolean {
   return Object.keys(service.spec?.selector ?? {}).length > 0 && service.spec?.type !== 'ExternalName';
 }

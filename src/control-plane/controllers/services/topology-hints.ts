@@ -7,17 +7,17 @@ import { milliValue } from '#apimachinery';
 import type { Release } from '#releases';
 
 const ZONE = 'topology.kubernetes.io/zone';
-/** An endpoint can get at most 20% more than its share of the traffic. */
+/** The highest load allowed for an endpoint: 20% more than its fair share of the traffic. */
 const OVERLOAD = 1.2;
 
-/** `zones` maps endpoint addresses to hinted zones. `whyNone` explains why Auto mode set no hints. */
+/** A Service's topology hints. `zones` maps endpoint addresses to hinted zones, and `whyNone` explains why Auto mode set no hints. */
 export interface Hints {
   readonly zones: ReadonlyMap<string, string>;
   readonly prefersSameNode?: boolean;
   readonly whyNone?: string;
 }
 
-/** The deprecated topology-aware-hints annotation takes precedence over topology-mode. */
+/** Whether a Service's topology mode is Auto. The deprecated topology-aware-hints annotation takes precedence over topology-mode. */
 export function isTopologyAware({ metadata: { annotations } }: Service): boolean {
   const mode = annotations?.['service.kubernetes.io/topology-aware-hints'] ?? annotations?.['service.kubernetes.io/topology-mode'];
   return mode === 'Auto' || mode === 'auto';

@@ -3,13 +3,13 @@ import type { PersistentVolumeClaim, Pod, PodTemplateSpec, StatefulSet } from '#
 import { newControllerRef } from '#apimachinery';
 import { podFromTemplate, untilAvailableMs } from '../workloads/pod-control.ts';
 
-/** Labels every pod of a StatefulSet has. */
+/** The label that holds a StatefulSet pod's own name. */
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
 const POD_INDEX = 'apps.kubernetes.io/pod-index';
 /** The label that names a pod's ControllerRevision. */
 export const REVISION = 'controller-revision-hash';
 
-/** The number at the end of a pod's name; undefined for a pod of another name. */
+/** Returns the number at the end of a pod's name, or undefined if the name isn't `<StatefulSet name>-<number>`. */
 export function ordinalOf(set: StatefulSet, { metadata: { name } }: Pod): number | undefined {
   const prefix = `${set.metadata.name}-`;
   const text = name.startsWith(prefix) ? name.slice(prefix.length) : '';

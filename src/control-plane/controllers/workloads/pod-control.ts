@@ -8,7 +8,7 @@ import type { Expectations } from './expectations.ts';
 /** The most pods that a controller creates in one pass, whatever the spec asks for. */
 export const BURST_REPLICAS = 500;
 
-/** A pod of a template, owned by `owner`. */
+/** Builds a pod from a template, with `owner` as its controller. */
 export function podFromTemplate(template: PodTemplateSpec, owner: KubeObject): Pod {
   const { labels, annotations, finalizers } = template.metadata ?? {};
   const prefix = `${owner.metadata.name}-`;

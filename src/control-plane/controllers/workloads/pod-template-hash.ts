@@ -1,4 +1,7 @@
-/** The hash that tells revisions of a template apart: FNV-1a over the template in a fixed order, in characters safe for names. */
+/**
+ * The hash that identifies a revision of a pod template: FNV-1a of the template's canonical JSON, encoded in characters that are safe in
+ * names.
+ */
 import { deepEqual, formatJson } from '#apimachinery';
 import { normalizedTemplate, type PodTemplateSpec } from '#api';
 import { NAME_ALPHABET } from '#host';

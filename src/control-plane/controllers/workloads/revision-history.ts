@@ -30,7 +30,7 @@ export function planHistory(
   inUse: ReadonlySet<string>,
 ): HistoryPlan {
   const highest = maxInt64(0, ...revisions.map(({ revision }) => revision));
-  // The public type declares `number`, although the field is an int64.
+  // Cast to `number`, which the public type declares, although the field is an int64.
   const next = addInt64(highest, 1) as number;
   const current = revisions.find(({ metadata }) => metadata.labels?.[hashLabel] === hash);
   const old = revisions

@@ -2,9 +2,9 @@
 import type { Clock } from '#host';
 import type { AuthChange } from './auth-requests.ts';
 
-/** A token lives on for five minutes after its last use (simpleTokenTTLDefault). */
+/** How long a token stays valid after its last use (simpleTokenTTLDefault). */
 const TOKEN_TTL_MS = 300_000;
-/** Tokens a member remembers; the oldest go first. */
+/** The most tokens that a member remembers. Beyond that, the oldest are dropped. */
 const TOKENS_MAX = 10_000;
 
 export class SimpleTokens {

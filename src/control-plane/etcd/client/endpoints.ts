@@ -14,7 +14,7 @@ import {
   type RpcClient,
 } from '#host';
 
-/** A call that certainly did not reach a server: the connection could not be made. */
+/** The error of a call that definitely never reached a server, because the connection couldn't be opened. */
 export class NotSentError extends RpcError {
   constructor(cause: NetworkError) {
     super('Unavailable', `connection error: desc = "transport: Error while dialing: ${cause.message}"`);
@@ -165,7 +165,7 @@ export class Endpoints {
   readonly #clock: Clock;
   #next: number;
 
-  /** `first` is the index of the endpoint to try first, which spreads clients over the servers. */
+  /** Creates the endpoints. `first` is the index of the endpoint to try first, which spreads clients over the servers. */
   constructor(settings: EndpointSettings, first: number) {
     this.#endpoints = settings.endpoints.map((url) => new Endpoint(url, settings));
     if (this.#endpoints.length === 0) throw new Error('etcdclient: no available endpoints');

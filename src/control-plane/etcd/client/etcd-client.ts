@@ -24,7 +24,7 @@ export interface EtcdCallOptions {
 type Header = { readonly header: etcd.ResponseHeader };
 type Call<Request, Response> = (request: Request, options?: EtcdCallOptions) => Promise<Response>;
 
-/** Typed calls; every one rejects with RpcError, whose message is etcd's own text. */
+/** An etcd client. Every call rejects with an RpcError that has etcd's own message. */
 export interface EtcdClient {
   readonly range: Call<etcd.RangeRequest, etcd.RangeResponse>;
   readonly put: Call<etcd.PutRequest, etcd.PutResponse>;

@@ -16,7 +16,7 @@ export interface Login {
   forget(): void;
 }
 
-/** For clients without a user. */
+/** The login of a client without a user. It sends no token. */
 export const noLogin: Login = Object.freeze({ metadata: () => Promise.resolve(undefined), forget: () => undefined });
 
 /** Whether a call failed because of its token alone. */

@@ -1,4 +1,4 @@
-/** One watch of a client, on a stream of its own. */
+/** The client side of an etcd watch. Each watch has its own stream. */
 import type { etcd } from '#contracts';
 import { etcdError } from '#etcd/errors';
 import { RpcError, type Clock, type RpcStream } from '#host';
@@ -24,7 +24,6 @@ export interface EtcdWatch {
    * watch, and `Unavailable` if the server is gone.
    */
   receive(): Promise<etcd.WatchResponse | undefined>;
-  /** Asks for a progress response. */
   requestProgress(): Promise<void>;
   cancel(): void;
   /** Set when the watch ended because its start was compacted. */

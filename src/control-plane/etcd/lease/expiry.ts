@@ -37,7 +37,7 @@ export class LeaseExpiry {
   /** Resets a lease's TTL. Returns false if it's expired or unknown. */
   renew(lease: Lease, nowMs: number): boolean {
     const deadline = this.#deadlines?.get(lease.id);
-    // A lease that has run out is being revoked; it cannot come back.
+    // An expired lease can't be renewed, because it's already being revoked.
     if (deadline === undefined || deadline <= nowMs) return false;
     this.#deadlines!.set(lease.id, nowMs + lease.ttlSeconds * 1000);
     return true;
@@ -49,7 +49,7 @@ export class LeaseExpiry {
     return deadline === undefined ? undefined : Math.max(0, Math.floor((deadline - nowMs) / 1000));
   }
 
-  /** Leases that have run out, at most EXPIRED_LEASES_MAX. */
+  /** Returns the IDs of expired leases, at most EXPIRED_LEASES_MAX. */
   expired(nowMs: number): string[] {
     const ids: string[] = [];
     if (!this.#deadlines) return ids;

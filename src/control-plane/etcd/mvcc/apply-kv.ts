@@ -43,7 +43,7 @@ export function applyPut(space: KeySpace, request: etcd.PutRequest, headerAt: He
   return put(space, request, headerAt);
 }
 
-/** Applies a deletion. Call it between `beginWrite` and `endWrite`. */
+/** Applies a DeleteRange. Call it between `beginWrite` and `endWrite`. */
 export const applyDeleteRange = deleteRange;
 
 /** The header of an answer inside a transaction, where etcd fills in the revision only. */

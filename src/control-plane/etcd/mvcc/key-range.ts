@@ -1,4 +1,4 @@
-/** Key ranges as requests write them: a single key, [key, rangeEnd), or from the key on (rangeEnd '\0'). */
+/** Key ranges in etcd requests: a single key, [key, rangeEnd), or all keys from `key` on if rangeEnd is '\0'. */
 
 /** A half-open range of keys; `end` undefined: no upper bound. */
 export interface KeyRange {

@@ -42,7 +42,7 @@ function sortKey(target: RangeRequest['sortTarget']): (kv: KeyValue) => string |
 function sortKvs(kvs: KeyValue[], request: RangeRequest): void {
   const target = request.sortTarget ?? 'KEY';
   const order = request.sortOrder ?? 'NONE';
-  // The store answers in ascending key order already.
+  // No sorting is needed, because the store already returns keys in ascending order.
   if (target === 'KEY' && order !== 'DESCEND') return;
   const of = sortKey(target);
   const sign = order === 'DESCEND' ? -1 : 1;

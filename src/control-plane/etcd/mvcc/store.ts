@@ -24,7 +24,10 @@ export interface StoreImage {
   readonly compactRevision: number;
 }
 
-/** One key of a snapshot with its versions: value, create revision, mod revision, version, lease, sub; tombstones have version 0. */
+/**
+ * One key in a snapshot, followed by its versions. A version is [value, create revision, mod revision, version, lease, position within its
+ * revision]. A tombstone has version 0.
+ */
 export type KeyImage = readonly [key: string, ...versions: (readonly [string, number, number, number, string, number])[]];
 
 const PAGE_BYTES = 4096;
@@ -41,7 +44,7 @@ export class Store {
   /** Keys whose newest version is no tombstone. */
   readonly #liveKeys = new SortedKeys();
   readonly #log = new RevisionLog();
-  /** Events of the write under way; undefined between writes. */
+  /** The events of the write in progress, or undefined between writes. */
   #pending: StoreEvent[] | undefined;
   /** Bytes of all versions. */
   #sizeInUse = 0;
@@ -83,19 +86,19 @@ export class Store {
     this.#sizeInUse -= version.sizeBytes;
   }
 
-  /** The newest version of a live key, changes of the write under way included. */
+  /** Returns the newest version of a live key, including the changes of the write in progress. */
   current(key: string): KeyValue | undefined {
     const newest = this.#versions.get(key)?.at(-1);
     return newest && !newest.isTombstone ? newest.kv : undefined;
   }
 
-  /** Throws `compacted` or `futureRevision` where a read at `revision` cannot be answered; 0 is the newest. */
+  /** Throws `compacted` or `futureRevision` if the store can't be read at `revision`. Revision 0 means the newest. */
   checkRevision(revision: number): void {
     if (revision > this.#revision) throw etcdError('futureRevision');
     if (revision > 0 && revision < this.#compactRevision) throw etcdError('compacted');
   }
 
-  /** Keys of a range with their values at `revision` (0: newest), in key order, at most `limit` (0: all) of them. */
+  /** Returns the keys and values in a range, in key order. A `revision` of 0 means the newest, and a `limit` of 0 means no limit. */
   range(range: KeyRange, revision = 0, limit = 0, countOnly = false): RangeResult {
     this.checkRevision(revision);
     const isNewest = revision <= 0 || revision === this.#revision;
@@ -142,7 +145,7 @@ export class Store {
     this.#pending = [];
   }
 
-  /** Ends the write; the events of its revision, or none if nothing changed (then there is no new revision). */
+  /** Ends the write, and returns its events. If nothing changed, there are no events and no new revision. */
   endWrite(): readonly StoreEvent[] {
     const events = this.#pending ?? [];
     this.#pending = undefined;
@@ -158,7 +161,7 @@ export class Store {
     return this.#pending;
   }
 
-  /** Stores a value; returns the version before. Only inside a write. */
+  /** Stores a value, and returns the key's previous version. Call it between `beginWrite` and `endWrite`. */
   put(key: string, value: string, lease: string): KeyValue | undefined {
     const events = this.#pendingEvents();
     const modRevision = this.#revision + 1;
@@ -183,7 +186,7 @@ export class Store {
     return prevKv;
   }
 
-  /** Deletes the live keys of a range; returns what they held, in key order. Only inside a write. */
+  /** Deletes the live keys in a range, and returns their last values in key order. Call it between `beginWrite` and `endWrite`. */
   deleteRange(range: KeyRange): KeyValue[] {
     const events = this.#pendingEvents();
     const { kvs } = this.range(range);

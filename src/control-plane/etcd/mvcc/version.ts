@@ -1,4 +1,4 @@
-/** One stored version of a key: what etcd's backend keeps under a (main, sub) revision. Versions are never changed once made. */
+/** One immutable version of a key. Real etcd stores it under a main revision and a sub revision, the change's position within its write. */
 import { hashText } from '#host';
 import type { etcd } from '#contracts';
 import { utf8Length } from './key-range.ts';
@@ -25,7 +25,7 @@ export interface StoreEvent {
   readonly prevKv: KeyValue | undefined;
 }
 
-/** Revision key, field tags and page overhead of one version in bbolt, roughly. */
+/** The approximate extra bytes that one version takes in etcd's database (bbolt), for its revision key, field tags and page overhead. */
 const VERSION_OVERHEAD_BYTES = 40;
 
 export function makeVersion(kv: KeyValue, sub: number, isTombstone: boolean): Version {

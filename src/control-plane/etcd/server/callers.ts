@@ -16,7 +16,10 @@ export class Callers {
   readonly #member: EtcdMember;
   readonly #takesCertificates: boolean;
 
-  /** `takesCertificates` is whether a client certificate can identify a user, which requires `--client-cert-auth`. */
+  /**
+   * Creates the caller lookup. `takesCertificates` is whether a client certificate can identify a user, which requires
+   * `--client-cert-auth`.
+   */
   constructor(member: EtcdMember, takesCertificates: boolean) {
     this.#member = member;
     this.#takesCertificates = takesCertificates;

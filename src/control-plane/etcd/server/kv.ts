@@ -10,7 +10,7 @@ import { slowApplyWarning } from '../slow-work.ts';
 import type { GuardedCall } from './callers.ts';
 import { proposeWithinQuota } from './quota.ts';
 
-/** The request with its caller, where one is known. */
+/** Adds the authenticated caller to a request, if there is one. */
 const from = <Request extends object>(request: Request, { caller }: GuardedCall): Request => (caller ? { ...request, caller } : request);
 
 /** Whether every operation of a transaction is a serializable read, which is served locally without confirming with the leader. */

@@ -9,7 +9,7 @@ import { raftIdOf } from '../membership.ts';
 import { utf8Length } from '../mvcc/key-range.ts';
 import { chunksOf } from '../snapshot.ts';
 
-/** Characters per piece of a streamed snapshot, as etcd's 32 KiB. */
+/** The size of each chunk of a streamed snapshot, matching etcd's 32 KiB. */
 const SNAPSHOT_CHUNK_CHARACTERS = 32 * 1024;
 
 interface AlarmRequest {

@@ -5,7 +5,7 @@ import type { EtcdMember } from '../member.ts';
 import { requestCost } from '../mvcc/request-cost.ts';
 import type { NewRequest } from '../requests.ts';
 
-/** Raises the alarm of this member, once. */
+/** Raises this member's NOSPACE alarm, unless it's already active. */
 async function raiseNoSpace(member: EtcdMember): Promise<void> {
   const { memberId } = member.settings;
   if (member.state.alarms().some((standing) => standing.memberId === memberId && standing.alarm === 'NOSPACE')) return;
@@ -18,7 +18,7 @@ async function raiseNoSpace(member: EtcdMember): Promise<void> {
   }
 }
 
-/** Proposes a write that may let the database grow; one that does not fit raises the alarm and throws `noSpace`. */
+/** Proposes a write that can grow the database. If the write would exceed the quota, it raises the NOSPACE alarm and throws `noSpace`. */
 export async function proposeWithinQuota<Response>(member: EtcdMember, request: NewRequest, call?: Partial<RpcCall>): Promise<Response> {
   const cost = requestCost(request);
   if (cost > 0 && member.state.store.size + cost >= member.settings.quotaBytes) {

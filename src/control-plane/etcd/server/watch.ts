@@ -18,7 +18,7 @@ type ServerStream = RpcStream<etcd.WatchRequest, WatchResponse>;
  */
 type CreateRequest = etcd.WatchCreateRequest & { readonly requireLeader?: boolean };
 
-/** Throws where the stream's caller may not read a key or range. */
+/** Throws if the stream's caller may not read a key or range. */
 export type CheckPermitted = (key: string, rangeEnd: string | undefined) => void;
 
 /** The watch ID of responses that apply to the whole stream. */

@@ -1,4 +1,4 @@
-/** ImageLocality: prefers nodes that already hold the pod's images, weighed by size and by how many nodes hold them. */
+/** ImageLocality: prefers nodes that already have the pod's images, weighted by each image's size and by how many nodes have it. */
 import { MAX_NODE_SCORE, type Plugin } from '../framework.ts';
 import type { NodeInfo } from '../node-info.ts';
 

@@ -39,13 +39,13 @@ const requiredAffinity = (pod: Pod): readonly Term[] =>
 const requiredAntiAffinity = (pod: Pod): readonly Term[] =>
   pod.spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
 
-/** `key=value` of the domain a node belongs to. */
+/** Returns a node's topology domain as `key=value`, or undefined if the node lacks that label. */
 const domainOf = (node: NodeInfo, key: string): string | undefined => {
   const value = node.node.metadata.labels?.[key];
   return value === undefined ? undefined : `${key}=${value}`;
 };
 
-/** Returns the pods on a node that can affect `pod`. If `pod` has no affinity terms, those are only the pods that have some. */
+/** Returns the pods on a node that can affect `pod`. If `pod` has no affinity terms of its own, only pods with affinity terms can. */
 const podsThatMatter = (pod: Pod, node: NodeInfo): readonly Pod[] => (hasPodAffinity(pod) ? node.pods : node.podsWithAffinity);
 
 interface Counts {
@@ -53,7 +53,7 @@ interface Counts {
   readonly forbidden: ReadonlySet<string>;
   /** Domains with pods that this pod wants to be away from. */
   readonly avoided: ReadonlySet<string>;
-  /** For each required affinity term the domains with a pod that matches all terms. */
+  /** For each required affinity term, the domains that have a pod matching all of the terms. */
   readonly wanted: readonly ReadonlySet<string>[];
 }
 

@@ -1,4 +1,4 @@
-/** NodeName: a pod that names its node fits no other. */
+/** NodeName: if a pod sets spec.nodeName, rejects all other nodes. */
 import { unresolvable, type Plugin } from '../framework.ts';
 
 export function nodeName(): Plugin {

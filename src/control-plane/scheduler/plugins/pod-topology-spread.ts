@@ -58,7 +58,7 @@ function constraintsOf(pod: Pod, whenUnsatisfiable: 'DoNotSchedule' | 'ScheduleA
     }));
 }
 
-/** The cluster's default constraints, where the pod belongs to a Service or a ReplicaSet. */
+/** Returns the cluster's default constraints, which only apply to a pod that belongs to a Service or a ReplicaSet. */
 function defaultConstraints(pod: Pod, handle: Handle): Constraint[] {
   const namespace = pod.metadata.namespace ?? '';
   const labels: Record<string, string> = {};

@@ -43,7 +43,7 @@ function matchesOn(node: NodeInfo, claims: readonly PersistentVolumeClaim[], vol
   return matches;
 }
 
-/** Why a pod cannot use a claim on any node. */
+/** Returns the reason that a pod can't use a claim on any node, if there is one. */
 function claimProblem(pod: Pod, name: string, claim: PersistentVolumeClaim | undefined): string | undefined {
   const isNamed = pod.spec?.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === name);
   const subject = `persistentvolumeclaim "${name}"`;

@@ -12,7 +12,7 @@ export interface Candidate {
 }
 
 export const priorityOf = (pod: Pod): number => pod.spec?.priority ?? 0;
-/** More important first: higher priority, then longer running. */
+/** Sorts the more important pod first: the one with the higher priority, or else the one that started earlier. */
 const byImportance = (a: Pod, b: Pod): number =>
   priorityOf(b) - priorityOf(a) || ((a.status?.startTime ?? '') < (b.status?.startTime ?? '') ? -1 : 1);
 
