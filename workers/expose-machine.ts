@@ -24,7 +24,7 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
     if (!host || !control) throw new Error('this machine has not booted');
     return { host, control };
   };
-  /** A management call can start work outside the run queue, so enqueue a no-op to trigger a new idle report. */
+  /** Enqueues a no-op to trigger a new idle report to the time keeper, because a management call can start work outside the run queue. */
   const nudge = <T>(answer: Promise<T>): Promise<T> => {
     host?.machine.queue.enqueue(() => undefined);
     return answer;

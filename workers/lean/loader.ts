@@ -6,8 +6,8 @@ import { missingFile, moduleLoader, type Manifest } from '#loader';
 import { errorMessage } from '#stdlib';
 
 /**
- * scripts/worker-entries.mjs defines `FILES` and `importFile` at build time. A boot needs the first `early` files. `importFile` hides
- * `import()` from the bundler.
+ * The build's file list, of which a boot needs the first `early` files. scripts/worker-entries.mjs defines `FILES` at build time, along
+ * with `importFile`, which hides `import()` from the bundler.
  */
 declare const FILES: { readonly manifest: Manifest; readonly early: number };
 declare const importFile: (url: string) => Promise<unknown>;

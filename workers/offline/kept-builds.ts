@@ -45,7 +45,7 @@ export const keptFile = (path: string): Promise<Response | undefined> =>
 
 async function downloadFile(path: string): Promise<Response> {
   const response = await download(scope + path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' });
-  // Browsers reject a redirected response for a navigation, so copy it to clear the flag.
+  // Copy a redirected response to clear its `redirected` flag, because browsers reject such a response for a navigation.
   return response.redirected ? new Response(response.body, response) : response;
 }
 

@@ -9,9 +9,12 @@ import { isOnSite, keepImages, keepOwnFile, keptOwnFile, remember, withoutQuery 
 
 declare const self: ServiceWorkerGlobalScope;
 
-/** The most older builds to keep cached. It matters if some lab is always open, because their caches are otherwise never deleted. */
+/**
+ * The most older builds to keep cached. They're only all deleted when a single lab is open and runs this build, so they could otherwise
+ * pile up.
+ */
 const OLDER_BUILDS_MAX = 8;
-/** A bad connection can hang without failing, so fall back to the cache after this time. */
+/** How long to wait for the server before falling back to the cache, because a bad connection can hang without failing. */
 const ANSWERS_WITHIN_MS = 2_000;
 
 /** Matches the files that a teacher can change without rebuilding. API paths are excluded, because an object's name may end in `.md`. */

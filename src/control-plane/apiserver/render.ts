@@ -51,7 +51,6 @@ const textAnswer = (status: number, media: OutputMedia, value: unknown, json?: s
 
 const asPartial = (object: Readonly<KubeObject>): KubeObject => partialObjectMetadata(object as KubeObject);
 
-/** Renders one object. */
 export function renderObject(reply: ObjectReply, media: OutputMedia, { info, nowMs, release }: Exchange): HttpAnswer {
   const { status, object, kind, json } = reply;
   const isWhole = (object as { metadata?: unknown }).metadata !== undefined && (object as KubeObject).kind !== 'Status';

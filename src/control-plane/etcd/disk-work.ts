@@ -9,8 +9,8 @@ import type { MemberCore } from './member-core.ts';
 import { slowWorkWarning } from './slow-work.ts';
 
 /**
- * The WAL sync duration above which a warning is logged. Real etcd allows a second. The lab warns earlier, so that the default slow-disk
- * fault shows up in the log.
+ * The WAL sync duration above which a warning is logged. Real etcd allows a second. The lab warns earlier, so that its default slow-disk
+ * fault shows up in the log even with a single member.
  */
 const SYNC_EXPECTED_MS = 200;
 

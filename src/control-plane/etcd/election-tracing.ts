@@ -42,7 +42,6 @@ function fieldsOf(message: Message): Attributes {
   };
 }
 
-/** The election spans of one member. */
 export class ElectionTracing {
   readonly #member: MemberCore;
   #openRequests: OpenRequest[] = [];

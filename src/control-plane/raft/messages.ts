@@ -25,5 +25,4 @@ export type MessageBody =
 
 export type Message = Readonly<{ from: RaftId; to: RaftId; term: number } & MessageBody>;
 
-/** The messages of the given types. */
 export type MessageOf<Type extends Message['type']> = Extract<Message, { type: Type }>;

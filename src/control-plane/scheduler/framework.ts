@@ -69,7 +69,6 @@ export interface Plugin {
   postBind?(state: CycleState, pod: Pod, nodeName: string): void;
 }
 
-/** A pod in the scheduling queue. */
 export interface QueuedPod {
   readonly pod: Pod;
   /** When the pod was first queued, in monotonic milliseconds. */

@@ -1,4 +1,4 @@
-/** Network configuration lists in /etc/cni/net.d (CNI 1.0), as a bridge plug-in with host-local addresses needs them. */
+/** Reads and builds the network configuration lists in /etc/cni/net.d (CNI 1.0), for the bridge plugin with host-local IPAM. */
 import type { Files } from '#host';
 import { errorMessage } from '#stdlib';
 
@@ -27,7 +27,7 @@ export interface NetworkConfiguration {
   readonly plugins: readonly PluginConfiguration[];
 }
 
-/** The configuration list of a node whose pods have addresses of `podCidr`. */
+/** Builds the CNI configuration list for a node whose pods get their addresses from `podCidr`. */
 export function configurationListOf(podCidr: string): string {
   const list = {
     cniVersion: '1.0.0',

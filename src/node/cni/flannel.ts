@@ -1,4 +1,7 @@
-/** flanneld: checks the node and its pod range, writes subnet.env for the flannel plugin, and keeps the routes. Every backend works as host-gw does. */
+/**
+ * flanneld, flannel's daemon. It checks the node and its pod CIDR, writes subnet.env for the flannel CNI plugin, and maintains the routes
+ * to other nodes. In the lab, every backend behaves like host-gw.
+ */
 import { inClusterConfig, klogTelemetry, restClient } from '#client';
 import { KERNEL_PARAMETERS, listenHttp, type Files, type FilterCondition, type FilterRule, type Process, type Program } from '#host';
 import { cidrContains, declareFlags, errorMessage, ipv4Range, isIpv4Cidr, parseFlags, type Flags } from '#stdlib';
@@ -63,7 +66,7 @@ export function leaseProblem(network: string, nodeName: string, podCidr: string 
   return `subnet "${network}" specified in the flannel net config doesn't contain "${podCidr}" PodCIDR of the "${nodeName}" node`;
 }
 
-/** Accepts the pod network's traffic whatever the FORWARD chain's policy is. */
+/** Maintains firewall rules that accept the pod network's traffic, regardless of the FORWARD chain's policy. */
 function keepForwardRules({ kernel, clock }: Process, network: string): void {
   const comment: FilterCondition = ['comment', 'flanneld forward'];
   const rules: FilterRule[] = [
@@ -91,7 +94,7 @@ function useLease(process: Process, flags: Flags, { Network, Backend }: NetConfi
   return path;
 }
 
-/** Exits with 1 if the node isn't prepared or flanneld can't acquire the node's pod CIDR. */
+/** The flanneld program. It exits with 1 if the node isn't prepared or it can't acquire the node's pod CIDR. */
 export const flanneld: Program = async (process) => {
   const { files, network, clock } = process;
   const telemetry = klogTelemetry(process);

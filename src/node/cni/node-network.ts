@@ -1,6 +1,6 @@
 /**
- * The node's part of the pod network: writes the CNI configuration once the node has its pod range, and keeps a route to every
- * other node's range by that node's address. It models a host-gateway network (flannel's host-gw, kindnet), as one program.
+ * The node's part of the pod network. It writes the CNI configuration once the node has a pod CIDR, and routes every other node's pod CIDR
+ * through that node's IP address. It models a host-gateway network, such as flannel's host-gw or kindnet.
  */
 import type { Node } from '#api';
 import { createInformer, resources, type RestClient } from '#client';
@@ -61,7 +61,10 @@ export function followNodes(process: Process, client: RestClient, nodeName: () =
   nodes.run(new AbortController().signal);
 }
 
-/** The program that systemd starts on each node, with `--kubeconfig` and `--node-name` (default: the host name). It ends with TERM. */
+/**
+ * The pod network program, which systemd starts on each node. It takes `--kubeconfig` and `--node-name` (default: the host name), and runs
+ * until SIGTERM.
+ */
 export const nodeNetwork: Program = async (process) => {
   const { kernel, files } = process;
   if (!kernel) throw new Error('the node network needs a privileged process');

@@ -51,7 +51,8 @@ function allowedBy({ peers, ports }: Rule, direction: TrafficDirection, pod: Pod
     return { ...(block && { block }), ...(ranges && { ports: ranges }) };
   };
   const withPod = (other: Pod): AllowedTraffic => traffic({ cidr: `${other.status!.podIP}/32`, except: [] }, other);
-  // A named port can have a different number in each destination pod, even if the rule has no pod selector.
+  // For egress to a named port, add an entry for each pod, even if the rule has no pod selector. The name can have a different number in
+  // each destination pod.
   const naming = direction === 'egress' && ports?.some(({ port }) => typeof port === 'string') ? world.pods : [];
   if (!peers?.length) return [traffic(undefined), ...naming.map(withPod)];
   return peers.flatMap((peer) => {

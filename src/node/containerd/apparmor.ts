@@ -4,8 +4,8 @@ import { canonicalPath } from '#shell';
 import { compileGlob } from '#stdlib';
 
 /**
- * The AppArmor permission letters for each kind of access. An allow rule needs any of them, and a deny rule needs the first. `x` allows
- * reading because the lab has to read a program to run it.
+ * The AppArmor permission letters for each kind of access. An allow rule applies if it has any of the letters, and a deny rule if it has
+ * the first. `x` allows reading because the lab has to read a program to run it.
  */
 const GRANTED_BY = { read: 'rx', write: 'w', append: 'wa' } as const;
 

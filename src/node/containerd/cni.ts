@@ -1,4 +1,6 @@
-/** The container network interface as the runtime uses it (CNI 1.0): plug-ins attach and detach sandboxes. src/node/cni implements it. */
+/**
+ * The Container Network Interface (CNI 1.0), through which containerd connects sandboxes to the pod network. src/node/cni implements it.
+ */
 import type { cri } from '#contracts';
 import type { Files, Kernel } from '#host';
 
@@ -13,7 +15,7 @@ export interface CniEnvironment {
   readonly configurationDirectory: string;
 }
 
-/** CNI_ARGS of a sandbox. */
+/** The sandbox details that are passed to a CNI plugin (CNI_ARGS). */
 export interface CniAttachment {
   /** Sandbox id. */
   readonly containerId: string;
@@ -21,12 +23,12 @@ export interface CniAttachment {
   readonly namespace: string;
   readonly podNamespace: string;
   readonly podName: string;
-  /** The capability `portMappings`. */
+  /** The pod's host ports, which a real plugin gets through the CNI capability `portMappings`. */
   readonly portMappings?: readonly PortMapping[];
 }
 
 export interface Cni {
-  /** Why there is no usable configuration, if there is none (STATUS). */
+  /** STATUS: returns why there is no usable network configuration, or undefined if there is one. */
   configurationProblem(environment: CniEnvironment): string | undefined;
   /** ADD: creates the network namespace and returns its IP address. Throws the plugin's error. */
   add(environment: CniEnvironment, attachment: CniAttachment): { readonly address: string };

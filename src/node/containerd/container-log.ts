@@ -7,7 +7,7 @@ const LINE_BYTES_MAX = 16 * 1024;
 const FILE_BYTES_MAX = 10 * 1024 * 1024;
 /** The smaller rotation size that applies once half of the node's file space is used, so that logs don't fill the rest. */
 const CROWDED_FILE_BYTES_MAX = 256 * 1024;
-/** How many lines a container may write to one stream before its writes wait. A long line counts as several. */
+/** The rate limit for a container's output, per stream. Above it, the container's writes block. A long line counts as several. */
 const LINES = { burst: 20_000, perSecond: 5_000, bytes: 256 } as const;
 const PIECE_BYTES = 4_096;
 const NEWLINE = 10;
@@ -40,7 +40,6 @@ export interface LogStream {
   end(): void;
 }
 
-/** The log file of one container. */
 export interface ContainerLog {
   stream(name: 'stdout' | 'stderr'): LogStream;
 }

@@ -60,7 +60,7 @@ export function userOf(root: Files, imageUid: number, security: ContainerSecurit
           .filter(([, , , members = '']) => members.split(',').includes(name))
           .map(([, , id]) => Number(id));
   const groups = [...new Set([gid, ...(security.supplementalGroups ?? []), ...ofImage])];
-  // Only root's credentials need a reduced capability list, because a non-root process starts without capabilities anyway.
+  // Whether the container drops capabilities. That only matters for root, because a non-root process starts without capabilities anyway.
   const isChanged = !isPrivileged && (security.dropCapabilities ?? []).length > 0;
   const capabilities = isPrivileged ? ALL_CAPABILITIES : capabilitiesOf(security);
   const credentials = { uid, gid, groups, ...(uid === 0 && isChanged && { capabilities }) };

@@ -211,7 +211,6 @@ const VERSION: VersionResponse = Object.freeze({
   runtimeApiVersion: 'v1',
 });
 
-/** Merges several services into one. */
 function joined(services: readonly RpcService[]): RpcService {
   return {
     unary: Object.assign({}, ...services.map(({ unary }) => unary)) as RpcService['unary'],

@@ -9,8 +9,8 @@ import type { CreateTaskRequest, PodGroup } from './task.ts';
 /** The memory that runc's init process needs. It joins the cgroup before the container's program starts, so it counts toward the limit. */
 const RUNC_INIT_BYTES = 4 * 1024 ** 2;
 /**
- * The memory limit above which a container gets CAP_NOTICE if one of the lab's own size caps kills it. With that much memory, its program
- * might have survived on a real node.
+ * The memory limit above which a container gets an explanation (CAP_NOTICE) when one of the lab's own size limits kills it. With that much
+ * memory, its program might have survived on a real node.
  */
 const ROOMY_LIMIT_BYTES = 2 * TEXT_LENGTH_MAX;
 const CAP_NOTICE = "A program reached the lab's own cap on memory, which counts as exceeding any memory limit.";
@@ -85,7 +85,8 @@ export function groupFiles(
     'cpu.stat': `usage_usec ${micros}\nuser_usec ${micros}\nsystem_usec 0\nnr_periods ${periods}\nnr_throttled ${throttledPeriods}\nthrottled_usec ${Math.round(throttledSeconds * 1e6)}`,
     'cpu.weight': usage.cpuWeight,
     'memory.current': usage.memoryBytes,
-    // Always zero: the lab can't reclaim memory, so the first event kills the whole cgroup, and no process is left to read another value.
+    // The counters are always zero. The lab can't reclaim memory, so the first memory event kills the whole cgroup, and no process is left
+    // to read a higher value.
     'memory.events': 'low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0',
     'memory.max': memoryLimitBytes - (memoryLimitBytes % PAGE_BYTES) || 'max',
     'memory.oom.group': 1,

@@ -3,7 +3,7 @@ import type { RpcService, Telemetry } from '#host';
 import type { CreateContainerRequest, RunPodSandboxRequest } from './cri-types.ts';
 import type { ContainerRecord, SandboxRecord } from './records.ts';
 
-/** Looks up records by ID. */
+/** Looks up sandbox and container records by ID. */
 interface Known {
   sandbox(id: string): SandboxRecord | undefined;
   container(id: string): ContainerRecord | undefined;

@@ -54,7 +54,7 @@ export interface ImageServiceOptions {
   readonly load: Process['load'];
 }
 
-/** The reference by which the catalog finds an image again. */
+/** Returns the reference to use when looking up a local image in the catalog. */
 export const nameOf = (record: ImageRecord): string => record.repoTags[0] ?? record.pulledAs ?? record.repoDigests[0]!;
 
 const asDefined = ({ image, release }: ResolvedImage, definition: ImageDefinition | undefined): ResolvedImage => ({

@@ -4,7 +4,7 @@ import type { Files } from '#host';
 /** A set of records by id, in memory and in a directory. */
 export interface RecordStore<T extends { readonly id: string }> {
   get(id: string): T | undefined;
-  /** All records, or those of one group. */
+  /** Returns all records, or only those in one group, such as one pod's. */
   list(group?: string): T[];
   put(record: T): void;
   remove(id: string): void;

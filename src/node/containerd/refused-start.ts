@@ -3,13 +3,14 @@ import { cleanPath, isWithin, type Files } from '#host';
 import type { CreateTaskRequest } from './task.ts';
 
 /**
- * Matches the volumes that the kubelet fills from API objects. Only for these is mounting a directory over a file an error. In other
- * volumes, the directory may be there only because the lab doesn't create the real file.
+ * Matches the paths of volumes that the kubelet fills from API objects. Mounting a directory over a file is only an error for these
+ * volumes. Any other volume's source may be a directory only because the lab doesn't create the file that a real node has.
  */
 const OBJECT_VOLUME = /kubernetes\.io~(configmap|secret|projected|downward-api)\//;
 
 /**
- * Returns runc's error if it would refuse to start the container. `machine` has the sources of the mounts, and `image` has their targets.
+ * Returns runc's error if it would refuse to start the container. The mounts' sources are looked up in `machine`, and their targets in
+ * `image`.
  */
 export function startRefusal(machine: Files, image: Files, { mounts, env }: CreateTaskRequest): string | undefined {
   const name = Object.keys(env).find((key) => env[key]!.includes('\0'));

@@ -8,8 +8,8 @@ import type { TaskState } from './task.ts';
 const AT_ONCE_MS = 500;
 
 /**
- * Wraps the program of a resumed container. If it now fails immediately, although it had been running for longer, it's run once more on a
- * clean root file system. Letting the kubelet restart it would lose the written files too, but would also count as a crash.
+ * Wraps the program of a resumed container. If the program fails immediately, although it had run for longer before the snapshot, it's run
+ * once more on a clean root file system. A restart by the kubelet would lose the written files too, but would also count as a crash.
  */
 export const resuming =
   (program: Program, root: Overlay, { startedAt }: TaskState): Program =>

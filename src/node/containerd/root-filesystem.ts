@@ -126,7 +126,7 @@ export class MissingCommandError extends ExecError {}
 
 const INTERPRETER_DEPTH_MAX = 4;
 
-/** A path as the kernel walks it: from `cwd`, without `.`, `..` and doubled slashes. */
+/** Resolves a path against `cwd`, and removes `.`, `..` and doubled slashes. */
 function absolutePath(cwd: string, path: string): string {
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {

@@ -1,4 +1,4 @@
-/** containerd looks for its shim and for runc whenever it starts a sandbox, so installing them needs no restart. */
+/** Checks that the shim and runc are installed. containerd checks whenever it starts a sandbox, so installing them needs no restart. */
 import type { Process } from '#host';
 import { DEFAULT_PATH } from '#shell';
 import { RUNC, type ContainerdSettings } from './configuration.ts';

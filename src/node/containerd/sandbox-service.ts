@@ -43,7 +43,6 @@ export interface SandboxServiceOptions {
   ) => void;
 }
 
-/** The sandbox methods of the CRI. */
 export interface SandboxService {
   readonly unary: Readonly<Record<string, (request: never) => Promise<unknown>>>;
   require(id: string): SandboxRecord;
@@ -62,7 +61,7 @@ const toSandbox = (record: SandboxRecord): PodSandbox => ({
   annotations: record.config.annotations,
 });
 
-/** The resolver configuration of a sandbox. */
+/** Builds a sandbox's /etc/resolv.conf. */
 export function resolvConfOf(config: PodSandboxConfig): string {
   const lines: string[] = [];
   if (config.dnsSearches.length) lines.push(`search ${config.dnsSearches.join(' ')}`);

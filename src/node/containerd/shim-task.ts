@@ -295,7 +295,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       for (const [, { writer }] of main.outputs) writer.close();
       await Promise.all(pumps);
       state = { ...state, state: 'stopped', exitCode: state.isOutOfMemory ? KILLED_EXIT_CODE : status.code, exitedAt: clock.wallMs() };
-      // Make a stored cluster save this exit before it's reported, so that a finished command doesn't run again after a resume.
+      // In a stored cluster, force a save before the exit is reported, so that a finished command doesn't run again after a resume.
       if (!wasKilled) process.checkpoint.noteWrite();
       onChange(state);
       for (const end of ends.splice(0)) end();

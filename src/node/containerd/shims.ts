@@ -5,10 +5,9 @@ import type { SandboxRecord, ShimAddress } from './records.ts';
 import { shim } from './shim.ts';
 import type { TaskState } from './task.ts';
 
-/** Connections to shims. */
 export interface Shims {
   start(sandboxId: string, namespace: string): Promise<ShimAddress>;
-  /** The client of a sandbox's shim; undefined when it is gone (killed, or of an earlier boot). */
+  /** Returns the client for a sandbox's shim, or undefined if the shim was killed or belongs to an earlier boot. */
   client(sandbox: SandboxRecord): RpcClient | undefined;
   /** Follows the tasks of a sandbox; `onLost` is called once when the shim has ended. */
   follow(sandbox: SandboxRecord, onTask: (state: TaskState) => void, onLost: () => void): void;

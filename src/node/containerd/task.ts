@@ -27,7 +27,7 @@ export interface CreateTaskRequest extends PodGroup {
   readonly resolvConf: string;
   readonly privileged: boolean;
   readonly security?: ContainerSecurity;
-  /** The sandbox it belongs to, whose processes it may share. */
+  /** The container's sandbox, whose PID namespace it may share. */
   readonly sandboxId: string;
   /** The memory limit, or 0 for none. */
   readonly memoryLimitBytes: number;

@@ -54,7 +54,7 @@ function restConfigOf(process: Process, { kubeconfig }: ProxyConfiguration, serv
   return server ? { server, namespace: 'default' } : inClusterConfig(process.files, process.env, process.crypto);
 }
 
-/** Healthy while no change has been waiting for its rules for more than two sync periods. */
+/** Builds the health check response. kube-proxy is healthy unless a change has waited more than two sync periods for its rules. */
 function healthAnswer(process: Process, health: Health, syncPeriodMs: number, withEligibility: boolean): HttpAnswer {
   const { lastUpdatedMs, lastQueuedMs, nodeEligible } = health;
   const isCurrent = lastUpdatedMs !== undefined && (lastQueuedMs === undefined || process.clock.wallMs() - lastQueuedMs < 2 * syncPeriodMs);

@@ -57,7 +57,7 @@ function endpointsOf(slices: readonly EndpointSlice[], port: ServicePort, nodeNa
   return [...byAddress.values()].sort((a, b) => (a.address < b.address ? -1 : 1));
 }
 
-/** Ready endpoints, or if there are none those that still serve while they terminate. */
+/** Returns the ready endpoints or, if there are none, the terminating endpoints that are still serving. */
 function usable(endpoints: readonly PortEndpoint[]): PortEndpoint[] {
   const ready = endpoints.filter((endpoint) => endpoint.ready);
   return ready.length ? ready : endpoints.filter((endpoint) => endpoint.serving && endpoint.terminating);

@@ -1,4 +1,7 @@
-/** healthCheckNodePort: where a load balancer asks whether this node has a ready pod of a Service with `externalTrafficPolicy: Local`. */
+/**
+ * Serves healthCheckNodePort, where a load balancer asks whether this node has a ready pod for a Service with `externalTrafficPolicy:
+ * Local`.
+ */
 import type { EndpointSlice, Service } from '#api';
 import { listenHttp, type HttpAnswer, type Listener, type Network, type Telemetry } from '#host';
 

@@ -7,7 +7,6 @@ import type { Clock, Stop } from '#host';
  */
 const BURST = 2;
 
-/** The minimum and maximum interval between runs. */
 export interface SyncBounds {
   readonly minMs: number;
   readonly maxMs: number;

@@ -27,7 +27,7 @@ export function apiReader(process: Process, client: RestClient): ApiReader {
     configMap: (namespace, name) => configMaps.get(namespace, name),
     secret: (namespace, name) => secrets.get(namespace, name),
     async services() {
-      // Wait briefly for the first list after startup. Otherwise, every container would start with a back-off.
+      // Wait briefly for the first list of Services after startup. Without it, every container's first start would fail and back off.
       if (!services.hasSynced) await Promise.race([services.synced(), process.clock.sleep(SYNC_TIMEOUT_MS)]);
       return services.hasSynced ? services.lister.list() : undefined;
     },

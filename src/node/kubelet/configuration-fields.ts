@@ -105,7 +105,7 @@ const FILE_ONLY_FIELDS =
   'apiVersion kind featureGates mergeDefaultEvictionSettings nodeLeaseDurationSeconds nodeStatusReportFrequency'.split(' ');
 const STRING_MAPS = 'evictionHard evictionSoft evictionSoftGracePeriod kubeReserved systemReserved'.split(' ');
 
-/** Whether a value only asks for the default, as the zeros that kubeadm writes do. */
+/** Whether a value means "use the default", like the zero values that kubeadm writes. */
 const isUnset = (value: unknown): boolean =>
   typeof value === 'object' ? Object.values(value ?? {}).every(isUnset) : [0, '', '0', '0s'].includes(value as string);
 

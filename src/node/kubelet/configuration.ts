@@ -192,7 +192,7 @@ function checkValues(file: ConfigurationFile, release: Release): void {
  */
 const PERIOD_MIN_MS = 100;
 
-/** A duration field; zero means the default, as for the real kubelet. */
+/** Reads a duration field. As in the real kubelet, zero means the default. */
 function durationMs(value: unknown, fallbackMs: number): number {
   const ms = typeof value === 'string' ? parseDuration(value) : typeof value === 'number' ? value / 1e6 : 0;
   return ms > 0 ? Math.max(ms, PERIOD_MIN_MS) : fallbackMs;

@@ -45,7 +45,7 @@ export class ContainerLifecycle {
   readonly #name: string;
   readonly #telemetry: LifecycleTelemetry;
 
-  /** `latest` is the container's latest attempt in the runtime, which a previous kubelet may have started. */
+  /** Starts the state machine. `latest` is the container's latest attempt in the runtime, which a previous kubelet may have started. */
   constructor({ name, clock, telemetry, saved, ...input }: ContainerLifecycleOptions, latest: cri.ContainerStatus | undefined) {
     const publish = (state: string): void => {
       const { containerId, restartDelayMs, failedPull } = this.context;
@@ -119,9 +119,9 @@ export class ContainerLifecycle {
   }
 
   /**
-   * Asks the state machine to restart the container, which it either allows or delays with a back-off. The back-off counts from
-   * `knownExitMs`, the last exit that was known when the sync began. So after a failed probe, the time that the container ran counts toward
-   * it.
+   * Asks the state machine to restart the container, which it either allows or delays with a back-off. The back-off is measured from
+   * `knownExitMs`, the last exit that was known when the sync began. After a failed probe, the time that the container ran therefore counts
+   * toward the back-off.
    */
   requestRestart(latest: cri.ContainerStatus, knownExitMs: number): void {
     if (this.state !== 'exited' && this.state !== 'created') return;

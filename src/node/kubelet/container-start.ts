@@ -20,7 +20,7 @@ import type { WaitingReason } from './pod-status.ts';
 import { simulationNotice } from './simulated-containers.ts';
 import type { Volumes } from './volumes/index.ts';
 
-/** The start of one container in one sync. */
+/** The input for starting one container during a pod sync. */
 export interface StartRequest {
   readonly pod: Pod;
   readonly container: Container;

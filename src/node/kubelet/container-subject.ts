@@ -1,4 +1,4 @@
-/** The subject of events about a container: its pod with the field path of the container. */
+/** Builds the object reference for Events about a container. */
 import type { Container, Pod } from '#api';
 import { referenceOf, type EventSubject } from '#client';
 

@@ -6,7 +6,7 @@ import type { ApiReader } from './context.ts';
 import { fieldValue, resourceValue, type NodeFacts } from './field-values.ts';
 import type { ReadFileKey } from './env-files.ts';
 
-/** Reported as the waiting reason CreateContainerConfigError. */
+/** An error that's reported as the waiting reason CreateContainerConfigError. */
 export class ContainerConfigError extends Error {}
 
 /** The most characters that $(VAR) expansion may produce, because variables that refer to each other can double in size with every line. */
@@ -147,7 +147,7 @@ export async function makeEnvironment(
         throw new ContainerConfigError(`couldn't find key ${keyRef.key} in ${kind} ${namespace}/${name}`);
       if (value !== undefined) result[variable.name] = value;
     } else {
-      // A source that this kubelet's release doesn't know gives an empty value.
+      // Use an empty value for a `valueFrom` source that this kubelet's release doesn't know.
       const value = valueFrom.fileKeyRef ? readFileKey(valueFrom.fileKeyRef) : '';
       if (value !== undefined) result[variable.name] = value;
     }

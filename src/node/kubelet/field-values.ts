@@ -16,7 +16,7 @@ const formatMap = (map: Readonly<Record<string, string>> | undefined): string =>
     .map((key) => `${key}=${JSON.stringify(map![key])}`)
     .join('\n');
 
-/** The text of a field path. Throws an Error with the kubelet's text for a path it does not know. */
+/** Returns the value of a fieldRef path, such as `metadata.name`. Throws the kubelet's error for an unsupported path. */
 export function fieldValue(pod: Pod, path: string, facts: NodeFacts): string {
   const subscript = /^metadata\.(labels|annotations)\['(.+)'\]$/.exec(path);
   if (subscript) return pod.metadata[subscript[1] as 'labels' | 'annotations']?.[subscript[2]!] ?? '';

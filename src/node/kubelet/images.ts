@@ -28,9 +28,12 @@ export interface ImageRequest {
   readonly failedPulls: Map<string, string>;
 }
 
-/** Makes sure that images are on the node. */
+/** The image manager, which pulls images to the node when needed. */
 export interface Images {
-  /** Returns the reference to create the container with, and leaves its state machine in `pulling`. Rejects with ImageError. */
+  /**
+   * Pulls the image if needed, and returns the reference to create the container with. It leaves the container's state machine in
+   * `pulling`. Rejects with ImageError.
+   */
   ensure(request: ImageRequest): Promise<string>;
   /** Pulls the image volumes that no container mounts. A failure is an Event, and doesn't hold up the pod. */
   pullUnmounted(pod: Pod): Promise<void>;

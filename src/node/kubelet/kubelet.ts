@@ -63,7 +63,7 @@ function createContext(process: Process, settings: KubeletSettings, imageHooks: 
       network: process.network,
       clock: process.clock,
       files: process.files,
-      // A getter, so that each new connection uses the newest certificate.
+      // The credentials come from a getter, so that each new connection uses the newest certificate.
       config: {
         ...config,
         get identity() {

@@ -7,10 +7,13 @@ import { LABEL_CONTAINER_NAME, type RuntimePod } from './cri-client.ts';
 import { logTail } from './server/log-reader.ts';
 import { fieldLimitations } from './limited-fields.ts';
 
-/** Explains the limit of the lab that may have caused a failure. `text` is an error message or a container's last output. */
+/**
+ * Returns an explanation of the lab limitation that may have caused a failure, if any. `text` is an error message or a container's last
+ * output.
+ */
 export type LabLimitOf = (pod: Pod, container: string | undefined, text: string) => string | undefined;
 
-/** Receives the failures of a kubelet's pods. */
+/** Checks a kubelet's pods for lab limitations, and reports them as Events. */
 export interface LabLimits {
   /** Reports the fields of a new container and its pod that don't have their real effect. */
   checkFields(pod: Pod, container: Container): void;
@@ -29,7 +32,6 @@ const LOG_LINES = 8;
 /** The highest exit code that a program chooses itself. A higher one means that it was killed by a signal. */
 const OWN_EXIT_CODE_MAX = 128;
 
-/** Creates the checker of one kubelet. */
 export function createLabLimits({ clock, files }: Process, recorder: EventRecorder, labLimitOf: LabLimitOf | undefined): LabLimits {
   const seenMs = new Map<string, number>();
   const isDue = (key: string): boolean => {

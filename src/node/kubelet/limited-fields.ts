@@ -66,7 +66,7 @@ const LIMITED_FIELDS: readonly LimitedField[] = [
   { paths: ['volumes.emptyDir.medium'], text: noEffect('it has no huge pages'), works: (medium) => medium === 'Memory' },
   { paths: ['volumes.csi.fsType', 'volumes.csi.nodePublishSecretRef'], text: noEffect("the kubelet doesn't pass it to the driver") },
   {
-    // The API server drops these, but a static pod can have them.
+    // The API server drops these fields, but a static pod can have them.
     paths: [
       'workloadRef',
       'schedulingGroup',

@@ -1,4 +1,7 @@
-/** Registers the node, reports its status every 10 s (a heartbeat alone only every 5 min) and renews its Lease every 10 s (KEP-589). */
+/**
+ * Registers the Node, and renews its Lease every 10 s (KEP-589). It checks the node's status every 10 s, and reports it if it has changed,
+ * or otherwise every 5 min.
+ */
 import type { Lease, Node } from '#api';
 import { findCondition, formatMicroTime, isAlreadyExists, isConflict, isNotFound, StatusError } from '#apimachinery';
 import { resources } from '#client';
@@ -21,7 +24,7 @@ export interface NodeReporter {
 }
 
 const LEASE_NAMESPACE = 'kube-node-lease';
-/** How long a resumed kubelet waits before it reports. It has nothing new to say, so it lets the control plane come up first. */
+/** How long a resumed kubelet waits before its first report. Its status hasn't changed, so it lets the control plane start first. */
 const RESUME_DELAY_MS = 500;
 const REGISTER_RETRY_MAX_MS = 7_000;
 /**
@@ -30,7 +33,7 @@ const REGISTER_RETRY_MAX_MS = 7_000;
  */
 const RUNTIME_CHECK_MS = 5_000;
 const FIRST_RUNTIME_CHECK_MS = 500;
-/** How long the runtime may be unresponsive before it counts as down, which lets it restart (maxWaitForContainerRuntime). */
+/** How long the runtime may be unresponsive before it counts as down. That leaves it time to restart (maxWaitForContainerRuntime). */
 const RUNTIME_SILENT_MAX_MS = 30_000;
 const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
   ['MemoryPressure', 'False', 'NodeHasSufficientMemory'],
@@ -42,7 +45,10 @@ const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
   ['Ready', 'False', 'NodeNotReady'],
 ];
 
-/** `onNetworkReady` is called when the pod network becomes ready. `pressures` returns the active pressure conditions. */
+/**
+ * Creates the node reporter. `onNetworkReady` is called when the pod network becomes ready, and `pressures` returns the active pressure
+ * conditions.
+ */
 export function createNodeReporter(context: KubeletContext, onNetworkReady: () => void, pressures: () => readonly string[]): NodeReporter {
   const { process, settings, cri, heartbeatClient: client, recorder } = context;
   const { clock, telemetry } = process;

@@ -13,7 +13,7 @@ export interface ObjectCache<T> {
 
 const SYNC_TIMEOUT_MS = 1_000;
 
-/** A cache of one kind; `kind` is how messages name it (`configmap`). */
+/** Creates the cache for one kind. `kind` is its name in messages, such as `configmap`. */
 export function createObjectCache<T extends KubeObject>(
   { clock, random, telemetry, checkpoint }: Process,
   client: RestClient,

@@ -129,8 +129,8 @@ function stepFor(pod: Pod, slot: Slot, signals: Signals): ContainerStep {
 }
 
 /**
- * Returns the runtime's pod with only the containers of its newest sandbox, if that sandbox is usable: it's the only ready one, and has the
- * network that the pod asks for.
+ * Returns the runtime's pod with only the containers of its newest sandbox, or undefined if that sandbox is unusable. A sandbox is usable
+ * if it's the pod's only ready one, and has the network that the pod asks for.
  */
 function usablePart(pod: Pod, runtime: RuntimePod | undefined): RuntimePod | undefined {
   const sandbox = runtime?.sandboxes[0];

@@ -28,7 +28,7 @@ export class PodLifecycle {
   readonly #requestSync: () => void;
   readonly #maxRestartDelayMs: number | undefined;
   readonly #telemetry: LifecycleTelemetry;
-  /** Each function removes one state machine from the node's telemetry. Undefined after `unlist`. */
+  /** The functions that remove this pod's state machines from the node's telemetry. Undefined after `unlist`. */
   #listed: Stop[] | undefined = [];
 
   /** The containers' saved state machines from a snapshot, by name. Each is resumed when its container is first observed. */

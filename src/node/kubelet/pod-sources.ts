@@ -84,7 +84,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
 
   const staticByName = (name: string): Pod | undefined => [...staticPods.values()].find((pod) => fullName(pod) === name);
 
-  /** Brings mirrors in line with static pods; failures are tried again with the next housekeeping. */
+  /** Syncs the mirror pods with the static pods. The next housekeeping pass retries any failure. */
   const syncMirrors = async (): Promise<void> => {
     if (!informer?.hasSynced || syncingMirrors) return;
     syncingMirrors = true;

@@ -8,10 +8,9 @@ import { attemptsOf, isFinished, isRestartable } from './pod-actions.ts';
 import { givenResources, type ResizeProblem } from './resize.ts';
 import { simulatedConditionOf } from './simulated-containers.ts';
 
-/** A value of `status.phase`. */
 export type PodPhase = NonNullable<PodStatus['phase']>;
 
-/** Why a container waits, if it is not simply about to be created. */
+/** Why a container is waiting, such as ImagePullBackOff. A container that's simply about to be created has none. */
 export interface WaitingReason {
   readonly reason: string;
   readonly message: string;
@@ -102,7 +101,7 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
     imageID: latest?.imageRef ?? '',
     lastState,
     name: container.name,
-    // An ordinary init container is ready when it has done its work, not while it works.
+    // A regular init container is only ready once it has succeeded, not while it's running.
     ready: isInit && !isRestartable(container) ? initSucceeded : isRunning && input.isReady(container, latest),
     ...(latest && { resources: withoutEmpty(given) }),
     restartCount,

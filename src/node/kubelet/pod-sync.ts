@@ -37,7 +37,7 @@ export interface PodSyncOptions {
   /** Returns the runtime's message if the network isn't ready. */
   readonly networkProblem: () => string | undefined;
   readonly facts: (runtime: RuntimePod | undefined) => NodeFacts;
-  /** Publishes the status as it stands, in the middle of a sync. */
+  /** Publishes the pod's current status in the middle of a sync. */
   readonly report: (record: PodRecord, runtime: RuntimePod | undefined) => void;
 }
 
@@ -53,9 +53,9 @@ const MOUNT_RETRY_MS = 500;
 const MOUNT_RETRY_MAX_MS = 122_000;
 const SANDBOX_RETRY_MS = 10_000;
 /**
- * The delay before the rejection of a pod that has an owner is reported. A controller replaces a rejected pod, often on the same node. On a
- * real cluster, its API rate limit slows that loop. The lab's controllers have none by default, and would otherwise create hundreds of pods
- * per second.
+ * How long to wait before reporting the rejection of a pod that has an owner. Its controller replaces a rejected pod, often on the same
+ * node. A real controller's API rate limit slows that loop. The lab's controllers have no rate limit by default, and would otherwise create
+ * hundreds of pods per second.
  */
 const REJECTION_DELAY_MS = 1_000;
 /** How many exited instances of a container are kept, for its `lastState` and `logs --previous`. */
@@ -271,7 +271,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
       if (plan.sandbox === 'replace')
         recorder.event(pod, 'Normal', 'SandboxChanged', 'Pod sandbox changed, it will be killed and re-created.');
       await killPod(context, record, runtime, graceSeconds);
-      // Stop the dead sandboxes too, because they keep their shims and IP addresses until then.
+      // Stop the dead sandboxes too, because a sandbox keeps its shim and IP address until it's stopped.
       for (const sandbox of runtime.sandboxes) await cri.stopPodSandbox(sandbox.id);
     } else {
       const podIp = podIpOf(pod, runtime);

@@ -221,7 +221,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
         },
         (error: unknown) => {
           telemetry.log('error', `Eviction manager: pod failed to evict: ${String(error)}`);
-          // The worker retries until the runtime is back.
+          // Wake the worker, which retries until the runtime is back.
           wake(uid);
         },
       );

@@ -82,10 +82,10 @@ interface WorkerParts {
 }
 
 /**
- * Returns how long a probe ignores failures after a resume from a snapshot, which restarts the container's command.
+ * Returns how long to ignore a probe's failures after a resume from a snapshot, because resuming restarts the container's command.
  *
- * If the probe was passing, that's as long as the first start took. If a startup or liveness probe hadn't passed yet, it's the container's
- * age, so that the command gets back the time that it had already run.
+ * A probe that was passing gets as long as the container's first start took. A startup or liveness probe that hadn't passed yet gets the
+ * container's age, which gives the command back the time that it had already run.
  */
 function excuseMs(kind: ProbeKind, { successes, startupMs }: Progress, ageMs: number): number {
   if (startupMs === undefined) return kind === 'readiness' ? 0 : Math.min(ageMs, EXCUSE_MAX_MS);
@@ -178,7 +178,7 @@ function inheritResults(results: WorkerParts['results'], pod: Pod, runtime: Runt
   }
 }
 
-/** `onChange` is called with a pod's UID when one of its probe results changes. */
+/** Creates the probe manager. `onChange` is called with a pod's UID when one of its probe results changes. */
 export function createProbes(context: KubeletContext, recorder: EventRecorder, onChange: (uid: string) => void): Probes {
   const { random, checkpoint } = context.process;
   const results: WorkerParts['results'] = {

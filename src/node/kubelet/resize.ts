@@ -78,7 +78,7 @@ function needsRestart(container: Container, before: Resources): boolean {
   });
 }
 
-/** The plan for a pod; `others` are the node's other pods that have not ended. */
+/** Plans a pod's resize. `others` returns the node's other active pods. */
 export function planResize(
   pod: Pod,
   runtime: RuntimePod | undefined,

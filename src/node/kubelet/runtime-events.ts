@@ -11,9 +11,9 @@ import { RELIST_MS } from './start-retries.ts';
 const RETRY_MS = 1_000;
 
 /**
- * Whether a pod has an interactive container that restarts when it exits. Its exit is handled after a delay, as on a real kubelet, which
- * only notices it at its next poll. `kubectl run --rm -it` deletes the pod in that time. Otherwise the shell would restart first, ignore
- * SIGTERM and hold the pod's name for the whole grace period.
+ * Whether a pod has an interactive container that restarts when it exits. The lab delays handling such an exit, because a real kubelet only
+ * notices it at its next poll. That gives `kubectl run --rm -it` time to delete the pod. Otherwise the shell would restart first, ignore
+ * SIGTERM and block the pod's name for the whole grace period.
  */
 const restartsAfterSession = ({ spec }: Pod): boolean => spec?.restartPolicy === 'Always' && spec.containers.some(({ stdin }) => stdin);
 

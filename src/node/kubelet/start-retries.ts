@@ -30,9 +30,10 @@ function retryDelayMs({ pod, waiting }: PodRecord, { container, failure, last }:
   const jitter = (Math.abs(hashText(`${pod.metadata.uid}/${container.name}/${last?.metadata.attempt}`)) % 100) / 200;
   const jittered = (delayMs: number): number => Math.round(delayMs * (1 + jitter));
   if (failure.reason !== 'CrashLoopBackOff' || !last || waiting.get(container.name)?.reason === failure.reason) return jittered(RETRY_MS);
-  // After two exits in quick succession, real clusters usually sync once more.
+  // After two exits in quick succession, retry after one poll interval, because a real kubelet usually syncs once more by then.
   if (last.metadata.attempt === 1 && (!last.startedAt || last.finishedAt - last.startedAt < RELIST_MS)) return RELIST_MS;
-  // A probe that finds its container gone causes a sync. On average, that takes half of its period.
+  // Retry sooner if the container has a probe. A real probe that finds its container gone triggers a sync, on average after half of its
+  // period.
   const probes = [container.livenessProbe, container.readinessProbe, container.startupProbe];
   return jittered(Math.min(RETRY_MS, ...probes.flatMap((probe) => (probe ? (probe.periodSeconds ?? 10) * 500 : []))));
 }
@@ -42,8 +43,8 @@ export function recordFailedStart(context: KubeletContext, record: PodRecord, st
   const { container, failure, wasKilled } = start;
   const shown = record.waiting.get(container.name)?.reason;
   const isBackOff = failure.reason.endsWith('BackOff');
-  // Delay showing CrashLoopBackOff after a crash, and a change between the two image pull errors. Any other failure shows at once, because
-  // it follows a change in the runtime or repeats the last one.
+  // Defer two kinds of failure: CrashLoopBackOff after a crash, and a change between ErrImagePull and ImagePullBackOff. Any other failure
+  // is shown at once, because it follows a change in the runtime or repeats the previous failure.
   const isDeferred = failure.reason === 'CrashLoopBackOff' ? !wasKilled : /ImagePull/.test(failure.reason) && /ImagePull/.test(shown ?? '');
   if (!isDeferred) record.waiting.set(container.name, failure);
   if (!isDeferred && !isBackOff) return failure.reason === 'ErrImagePull' ? RELIST_MS : RETRY_MS;

@@ -169,7 +169,7 @@ export function watchManifests(
   };
 }
 
-/** The mirror of a static pod, as it is created. */
+/** Builds the mirror pod to create for a static pod. */
 function mirrorOf(pod: Pod, nodeUid: string): Pod {
   const { status: _status, ...rest } = structuredClone(pod);
   const { uid: _uid, ...metadata } = rest.metadata;

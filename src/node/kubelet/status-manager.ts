@@ -95,8 +95,8 @@ class WritesInFlight {
 }
 
 /**
- * The pod from the last status write, and the resource versions that this kubelet's writes have `replaced`. While the watch still shows one
- * of those, the next write starts from `pod` to avoid a conflict.
+ * The pod that the last status write returned, and the resource versions that this kubelet's writes have replaced. While the watch still
+ * shows a replaced version, the next write is based on `pod`, which avoids a conflict.
  */
 interface Written {
   readonly pod: Pod;

@@ -9,7 +9,7 @@ function recordedId(files: Files, uid: string): number | undefined {
   return Number(/"hostId":(\d+)/.exec(files.readText(recordPath(uid)))?.[1]) || undefined;
 }
 
-/** Returns the node's ID for the pod's root user. The pod's directory has to exist. */
+/** Returns the host UID that the pod's root user maps to. The pod's directory must exist. */
 export function firstHostIdOf(files: Files, uid: string): number {
   const known = recordedId(files, uid);
   if (known) return known;

@@ -240,7 +240,7 @@ export class Invocation {
     const { phase, main, control } = this.state;
     const targets = this.#targets();
     if (targets.length === 0) return this.#enter(phase === 'stop-sigterm' ? 'stop-sigkill' : 'stop-post');
-    // `#onExit` calls this again when either process exits.
+    // Wait while the main or control process is alive. `#onExit` calls this method again when either exits.
     if (livePid(main) !== undefined || livePid(control) !== undefined) return;
     // Send SIGKILL again, because a process that was forked in the meantime hasn't received it.
     const kernel = this.init.kernel!;

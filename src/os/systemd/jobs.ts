@@ -8,7 +8,7 @@ import { BOOT_TARGETS, fullName, isTemplate, linkedUnits, primaryName } from './
 export interface Units {
   readonly files: Files;
   readonly loaded: ReadonlyMap<string, Service>;
-  /** Returns the reason instead if the unit can't be loaded. */
+  /** Loads a unit. If it can't be loaded, returns the reason. */
   load(name: string): Service | string;
 }
 

@@ -34,7 +34,7 @@ export const isFailure = (result: ServiceResult): boolean => result !== 'success
 const isListed = (list: readonly string[], { code, signal }: ExitStatus): boolean =>
   list.some((item) => item.replace(/^SIG/, '') === (signal ?? String(code)));
 
-/** Except for a oneshot service, termination by HUP, INT or TERM counts as clean. */
+/** Whether a process exited successfully. Termination by HUP, INT or TERM counts too, except for a oneshot service. */
 export function isCleanExit(unit: UnitDefinition, status: ExitStatus): boolean {
   return isListed(['0', ...(unit.type === 'oneshot' ? [] : ['HUP', 'INT', 'TERM']), ...unit.list('SuccessExitStatus')], status);
 }

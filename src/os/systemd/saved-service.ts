@@ -34,8 +34,8 @@ export interface EarlierService extends Pick<SavedService, 'lifecycle' | 'sinceW
 }
 
 /**
- * Builds `launch` for a command in the earlier format. It ignores the executable on disk, which may have been removed or upgraded since.
- * The version is in `env`.
+ * Fills in `launch` for a command that an earlier release saved. It ignores the executable on disk, which may have been removed or upgraded
+ * since. The program's version comes from the command's `env`.
  */
 function earlierCommand(command: Command): Command {
   const [path = '', ...argv] = command.argv;

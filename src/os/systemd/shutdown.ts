@@ -3,7 +3,7 @@ import type { Machine, Process } from '#host';
 import type { Shutdown, ShutdownPlan } from './service-manager.ts';
 import type { Systemd } from './systemd.ts';
 
-/** The command that asked for the shutdown gets this long to exit, and its output to leave the machine. */
+/** The delay that lets the command that requested the shutdown exit, and its output leave the machine. */
 const NOTICE_MS = 100;
 /** The time between SIGTERM and SIGKILL. */
 const GRACE_MS = 3_000;
@@ -35,7 +35,9 @@ async function shutDown(
   recorder.requestPower(action);
 }
 
-/** `init` is process 1. A snapshot keeps the plan, so a restored machine finishes a shutdown that had begun. */
+/**
+ * Creates the shutdown control. `init` is process 1. Snapshots include the plan, so a restored machine finishes a shutdown that had begun.
+ */
 export function createShutdown(machine: Machine, init: Process, systemd: Systemd): Shutdown {
   const { clock, checkpoint } = init;
   let planned: ShutdownPlan | undefined;

@@ -99,7 +99,7 @@ export class UnitDefinition {
     return this.list(key).flatMap(readCommands);
   }
 
-  /** Returns false after a fatal error. */
+  /** Parses one unit file or drop-in. Returns false after a fatal error. */
   #read({ path, text }: UnitSource): boolean {
     if (text.length > UNIT_TEXT_MAX) {
       this.warnings.push(`${path}: File too large`);

@@ -1,4 +1,7 @@
-/** Where systemd finds a unit's file, its drop-ins and its links. A service goes by its name without `.service`, and any other unit by its full name. */
+/**
+ * Finds a unit's file, its drop-ins and its links. A service is identified by its name without `.service`, and any other unit by its full
+ * name.
+ */
 import { FileError, parentOf, type Files, type FileStat } from '#host';
 import { baseName, resolvePath } from '#shell';
 
@@ -10,7 +13,7 @@ export const MASK = '/dev/null';
 const LINKS_MAX = 8;
 const SUFFIX = /\.(service|target|socket|timer|path|mount|automount|swap|slice|scope|device)$/;
 
-/** These targets have no files. A running machine has reached them all. */
+/** The built-in boot targets. They have no unit files, and are always active on a running machine. */
 export const BOOT_TARGETS: readonly string[] =
   'local-fs sysinit basic network-pre network network-online nss-lookup remote-fs time-sync multi-user graphical default'
     .split(' ')

@@ -85,7 +85,7 @@ export function readCommands(text: string): CommandLine[] {
   });
 }
 
-/** `$NAME` by itself is split into words, and `${NAME}` stays one word. The path is never expanded. */
+/** Expands the variables in a command. `$NAME` by itself is split into words, and `${NAME}` stays one word. The path is never expanded. */
 export function expandCommand({ prefix, argv }: CommandLine, env: ReadonlyMap<string, string>): string[] {
   return argv.flatMap((word, index) => {
     if (index === 0 || prefix.includes(':')) return word;

@@ -8,7 +8,6 @@ const MINUTE_MS = 60 * SECOND_MS;
 /** The most missed schedule times that are counted one by one. */
 const MOST_MISSED = 100;
 
-/** Whether a Job has ended. */
 export const isOver = ({ status }: Job): boolean =>
   (status?.conditions ?? []).some(
     (condition) => (condition.type === 'Complete' || condition.type === 'Failed') && condition.status === 'True',

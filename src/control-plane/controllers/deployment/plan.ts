@@ -2,7 +2,6 @@
 import type { Deployment, ReplicaSet } from '#api';
 import { scaledValue, type IntOrString } from '#apimachinery';
 
-/** A ReplicaSet and the size it should have. */
 export interface Scaling {
   readonly replicaset: ReplicaSet;
   readonly replicas: number;

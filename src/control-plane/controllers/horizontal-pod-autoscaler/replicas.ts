@@ -24,7 +24,6 @@ export interface ResourceTarget {
   readonly behavior?: Behavior;
 }
 
-/** The proposed replica count and the metric's current value. */
 export interface Proposal {
   readonly replicas: number;
   readonly current: { readonly averageUtilization?: number; readonly averageValue: string };

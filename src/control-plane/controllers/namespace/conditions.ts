@@ -20,7 +20,6 @@ const counted = (counts: ReadonlyMap<string, number>, unit: string): string =>
     .sort()
     .join(', ');
 
-/** The namespace's conditions after a deletion pass. */
 export function namespaceConditions(
   current: readonly NamespaceCondition[] | undefined,
   remaining: Remaining,

@@ -71,7 +71,7 @@ export interface Image {
   readonly groups?: readonly string[];
   /** Files by absolute path. Parent directories are created automatically. */
   readonly files?: Readonly<Record<string, ImageFile>>;
-  /** The image's programs by absolute path, each of which gets a file with mode 0755. A key that is only a name gets no file. */
+  /** The image's programs by absolute path. Each gets a file with mode 0755, unless its key is a bare name instead of a path. */
   readonly programs: Executables | (() => Executables);
   /** Aliases for programs, from the link's path to the target's. */
   readonly links?: Readonly<Record<string, string>>;
@@ -80,8 +80,8 @@ export interface Image {
   /** A variant of this image with the same files, which runs instead if the pod doesn't use the host's network. */
   readonly inPodNetwork?: Image;
   /**
-   * The path of the image's program that configures the node's network, such as flanneld. It only needs the node's network namespace and
-   * NET_ADMIN for that. Other commands, such as those of init containers, don't count as the image's `component`.
+   * The path of the image's program that configures the node's network, such as flanneld. That program only needs the node's network
+   * namespace and NET_ADMIN. Only it counts as the image's `component`, so the image's init containers don't.
    */
   readonly networkDaemon?: string;
   /**

@@ -48,7 +48,7 @@ export const metThresholds = (thresholds: readonly Threshold[], available: Avail
     .filter(({ shortage, bytes }) => availableOf(available, shortage) < bytes)
     .sort((a, b) => Number(b.shortage === 'memory') - Number(a.shortage === 'memory'));
 
-/** Whether a pod is never evicted: static ones and those of the highest priorities. */
+/** Whether a pod is critical and so never evicted: it's a static pod, or has a system-critical priority. */
 const isCritical = (pod: Pod): boolean =>
   pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file' || (pod.spec?.priority ?? 0) >= CRITICAL_PRIORITY;
 
@@ -86,7 +86,7 @@ const SUFFIXES: readonly (readonly [string, number])[] = [
   ['Ki', 1024],
 ];
 
-/** Bytes as a quantity prints them: in the largest binary unit that divides them. */
+/** Formats bytes as a quantity, in the largest binary unit that divides them evenly. */
 function binaryQuantity(bytes: number): string {
   for (const [suffix, unit] of SUFFIXES) if (bytes !== 0 && bytes % unit === 0) return `${bytes / unit}${suffix}`;
   return String(bytes);

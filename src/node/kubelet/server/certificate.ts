@@ -1,4 +1,7 @@
-/** The certificate of the kubelet's API: one from its files, one that it signs itself, or with serverTLSBootstrap one from the cluster's CA. */
+/**
+ * Provides the serving certificate for the kubelet's API. It's read from files, self-signed or, with serverTLSBootstrap, issued by the
+ * cluster's CA.
+ */
 import type { RestClient } from '#client';
 import type { Identity, ListenOptions, Process } from '#host';
 import { errorMessage } from '#stdlib';
@@ -29,7 +32,10 @@ const identityIn = ({ files, crypto }: Process, certificatePath: string, keyPath
     ? { chain: crypto.certificatesFromPem(files.readText(certificatePath)), key: crypto.keyFromPem(files.readText(keyPath)) }
     : undefined;
 
-/** Requests and renews the certificate. No controller approves these requests, so there is none until an administrator does. */
+/**
+ * Requests and renews the serving certificate. No controller approves these CSRs, so the kubelet has no certificate until an administrator
+ * does.
+ */
 function requestedIdentity({ process, settings }: KubeletContext, client: RestClient): () => Identity | undefined {
   const { crypto, clock, telemetry } = process;
   const chance = process.random.fork('serving certificate');

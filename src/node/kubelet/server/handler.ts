@@ -155,7 +155,7 @@ export function kubeletHandler(options: KubeletServerOptions): HttpHandler {
       .filter((part) => part !== '')
       .map(decodeURIComponent);
     const [verb, namespace = '', name = '', ...rest] = parts;
-    // The API server may put the pod's UID between the pod and container names.
+    // Take the last segment, because the API server may put the pod's UID between the pod and container names.
     const container = rest.at(-1) ?? '';
     if (verb === 'flagz' && context.settings.flagz) return text(200, context.settings.flagz);
     switch (verb) {

@@ -6,7 +6,7 @@ export type LogSource = { readonly id: string } | { readonly problem: string };
 
 const idOf = (state: ContainerStatus['state']): string => (state?.terminated?.containerID ?? '').replace('containerd://', '');
 
-/** The source of a container's log. `previous` asks for the instance before the last restart. */
+/** Picks the container instance whose log to read. `previous` asks for the instance before the last restart. */
 export function logSourceOf(pod: string, status: PodStatus | undefined, container: string, previous: boolean): LogSource {
   const named = `container ${JSON.stringify(container)} in pod ${JSON.stringify(pod)}`;
   const all = [

@@ -1,4 +1,7 @@
-/** The kubelet's side of CSI: which drivers have registered on this node, and the calls that mount and grow their volumes. Nothing is attached or staged. */
+/**
+ * The kubelet's side of CSI: it tracks the drivers registered on this node, and calls them to mount and expand volumes. Attaching and
+ * staging aren't simulated.
+ */
 import type { CSIDriver, PersistentVolume, Pod } from '#api';
 import { isNotFound } from '#apimachinery';
 import { PLUGINS_REGISTRY, resources, storageBytes, type NodeExpandRequest, type NodePublishRequest } from '#client';
@@ -15,7 +18,7 @@ const driversIn = (files: Files): string[] =>
     .filter((name) => name.endsWith(SUFFIX))
     .map((name) => name.slice(0, -SUFFIX.length));
 
-/** The plugin watcher: keeps the drivers in this node's CSINode. */
+/** Keeps the driver list in this node's CSINode up to date, like the kubelet's plugin watcher. */
 export function reportDrivers({ process: { files, clock, telemetry }, client, settings: { nodeName } }: KubeletContext): void {
   let isDue = false;
   const report = (): void => {

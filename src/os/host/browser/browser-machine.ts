@@ -43,7 +43,10 @@ export interface BrowserMachine {
   shutDown(): void;
 }
 
-/** A batch of packets between two machine boots. It's a tuple because property names would be copied with every message. */
+/**
+ * A batch of packets from one machine to another. An incarnation identifies one boot of a machine. It's a tuple because property names
+ * would be copied with every message.
+ */
 type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: Packet[]];
 
 /**
@@ -104,7 +107,6 @@ async function openDisk(options: BrowserMachineOptions): Promise<{ disk: Browser
   }
 }
 
-/** Switches the machine on in this worker and loads its files. */
 export async function createBrowserMachine(options: BrowserMachineOptions): Promise<BrowserMachine> {
   const { disk, storage } = await openDisk(options);
   const start = await findStart(disk, options);
@@ -123,7 +125,7 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     driver.onWork();
     callback();
   };
-  // Inside a message handler, the clock was already updated when the message arrived.
+  // Update the clock before the callback runs, except inside a message handler, where that already happened when the message arrived.
   const soonAfter = (callback: () => void) => (turns.isInMessage() ? callback : atTheRightTime(callback));
   const machineOptions = { ...options, ...start };
   const machine: Machine = createMachine(machineOptions, {

@@ -75,7 +75,10 @@ interface Running<Boot extends BootLike, Management> {
   endReason?: string;
 }
 
-/** `Management` is the interface that workers expose in addition to booting and linking. */
+/**
+ * Creates the data center, which runs each machine in a worker. `Management` is the interface that workers expose in addition to booting
+ * and linking.
+ */
 export function createBrowserDataCentre<Boot extends BootLike, Management extends object, Batch>(options: BrowserDataCentreOptions) {
   const running = new Map<string, Running<Boot, Management>>();
   const pool = options.workers instanceof WorkerPool ? options.workers : new WorkerPool(options.workers);
@@ -127,7 +130,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     const { worker, entry } = pooled;
     worker.onerror = (event) => die(machine, worker, workerFailure(event, entry));
     worker.onmessageerror = () => die(machine, worker, 'the worker sent what cannot be read');
-    // The worker's loader reports lazy code that is missing.
+    // Pass on the failures that the worker's module loader reports, such as a lazy module that can't be downloaded.
     worker.onmessage = ({ data: { failure } }: MessageEvent<{ failure?: string }>) => failure && onFailure({ machine, message: failure });
     return pooled;
   };
@@ -195,7 +198,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       }
       machine.hasBooted = true;
       await clock.attach(name, time.port2);
-      // Peers that have packets waiting for this machine asked for a link while it was off.
+      // Link to the running peers now. A peer that has packets waiting for this machine requested its link while this machine was off.
       for (const peer of running.values()) if (peer !== machine && !machine.links.has(peer.boot.address)) connect(machine, peer);
       return machine.management;
     },

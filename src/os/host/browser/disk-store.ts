@@ -7,7 +7,7 @@ import type { MemoryDisks } from './memory-disks.ts';
 import type { ServiceEndpoint } from './worker-pool.ts';
 import type { DiskContents } from '../snapshot/machine-image.ts';
 
-/** The disk worker starts on first use. */
+/** Creates the disk store. It starts the disk worker on first use. */
 export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => ServiceEndpoint) {
   let started: { readonly worker: ServiceEndpoint; readonly disks: Comlink.Remote<MemoryDisks> } | undefined;
   let isClosed = false;
@@ -28,7 +28,7 @@ export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => 
     demandOpen();
     if (!started) {
       const worker = connect();
-      // If the script couldn't be downloaded, the next call tries again.
+      // Forget a worker whose script couldn't be downloaded, so that the next call tries again.
       worker.addEventListener('error', (event) => {
         const { message } = event as ErrorEvent;
         if (!isWorkerMissing({ message })) calls.fail(new Error(message));

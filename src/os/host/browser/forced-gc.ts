@@ -9,7 +9,9 @@ const RESUME_MS = 1_500;
 /** Counts a worker's messages, and forces a collection after every `MESSAGES_PER_COLLECTION`. */
 export class ForcedGc {
   private messages = 0;
-  /** Read back from each buffer, so that the minifier doesn't remove the allocation as unused. */
+  /**
+   * The size of the next buffer. It's read back from each allocated buffer, so that the minifier doesn't remove the allocation as unused.
+   */
   private bytes = BUFFER_BYTES;
 
   add(): void {
@@ -21,7 +23,7 @@ export class ForcedGc {
       this.bytes = new ArrayBuffer(this.bytes).byteLength;
     } catch (error) {
       if (!(error instanceof RangeError)) throw error;
-      // A device that can't allocate the buffer already collects often enough.
+      // Stop allocating. A device that can't allocate the buffer already collects garbage often enough.
       this.bytes = 0;
     }
   }

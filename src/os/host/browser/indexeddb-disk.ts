@@ -32,8 +32,8 @@ interface BatchEnd {
 }
 
 /**
- * Returns the name of a disk's IndexedDB database. A machine's first disk gets the suffix `.1` to protect it from the lab's first release,
- * whose reset deletes the unsuffixed databases, even in memory mode.
+ * Returns the name of a disk's IndexedDB database. A machine's first disk gets the suffix `.1`, because resetting a cluster in the lab's
+ * first release deletes the databases without a suffix, even in memory mode.
  */
 export const databaseName = (cluster: string, disk: string): string =>
   `tabernetes/${cluster}/${disk}${disk === DATA_CENTRE || disk.includes('.') ? '' : '.1'}`;

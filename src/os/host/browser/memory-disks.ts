@@ -55,7 +55,6 @@ function createPlatter() {
 type Platter = ReturnType<typeof createPlatter>;
 type Operation = keyof Platter;
 
-/** A request from a machine to the disk worker. */
 interface Request {
   readonly id: number;
   readonly operation: Operation;

@@ -30,7 +30,7 @@ export interface Ownership {
 
 const nameOf = (cluster: string): string => `tabernetes/${cluster}`;
 
-/** `taken` means that another page holds the lock, and `denied` that the request failed. */
+/** The result of requesting the Web Lock. `taken` means that another page holds it, and `denied` that the request failed. */
 type LockResult = { readonly release: () => Promise<void> } | 'taken' | 'denied';
 
 function holdLock(name: string, options: LockOptions, onStolen: () => void): Promise<LockResult> {
@@ -140,7 +140,7 @@ class Claim implements Ownership {
     const isReleased = this.#post(kind) && (await waitFor(this.#channel, 'released', TAKE_OVER_MS, insists ? undefined : 'owned'));
     if (!isReleased && !insists) return;
     if (!this.hasLocks) this.isOwner = true;
-    // A third page may be competing for the released lock.
+    // Wait for the released lock with a timeout, because a third page may be competing for it.
     else if (isReleased) await this.#lock({ signal: AbortSignal.timeout(TAKE_OVER_MS) });
     if (insists && !this.isOwner) await this.#lock({ steal: true });
   }

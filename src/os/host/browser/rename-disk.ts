@@ -1,4 +1,7 @@
-/** Builds up to 0.3.0 stored a machine's first disk under its plain name. IndexedDB can't rename a database, so it's copied. */
+/**
+ * Migrates a machine's first disk from the unsuffixed database name that builds up to 0.3.0 used. IndexedDB can't rename a database, so the
+ * disk is copied.
+ */
 import { deleteDB, unwrap } from 'idb';
 import { readTransaction } from './connection.ts';
 import { withDatabase } from './indexeddb-disk.ts';

@@ -9,9 +9,9 @@ import { realNowMs } from './time-protocol.ts';
 
 /** The clock's state for one data center. */
 interface Seat {
-  /** The clock fast-forwards while any data center sets this. */
+  /** Whether this data center wants to fast-forward. The clock does so while any data center does. */
   isFastForwarding: boolean;
-  /** The clock pauses while any data center sets this. */
+  /** Whether this data center wants the clock paused. The clock is paused while any data center does. */
   isHeld: boolean;
   onStatus?: (status: TimeStatus) => void;
   onRate?: (rate: number) => void;
@@ -36,7 +36,8 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
   const answerOf = unlessMissing(worker);
   const seats = new Set<Seat>();
   let joined = 0;
-  // Start in `granted` mode so that time isn't extrapolated before the keeper's first status, which may take seconds.
+  // Start in `granted` mode, in which lab time isn't extrapolated from real time. The clock worker's first status may take seconds to
+  // arrive.
   let status: TimeStatus = { labMs: 0, realMs: realNowMs(), rate: 1, mode: 'granted', trueRate: 1, stuck: [] };
   const takeStatus = (fresh: TimeStatus): void => {
     status = fresh;

@@ -8,7 +8,7 @@ import type { ComponentFacts } from '../machine/telemetry.ts';
 /** The longest delay before a notable record is sent, in real milliseconds. */
 const NEWS_MS = 100;
 const ROUTINE_MS = 1_000;
-/** How many entries an etcd member may apply before the page is updated promptly. The map shows no lag for so few. */
+/** How many entries an etcd member may apply before that counts as notable. The cluster map doesn't show a lag of so few entries. */
 const ROUTINE_ENTRIES = 2;
 
 function isRoutineProgress(sent: ComponentFacts['raft'], now: ComponentFacts['raft']): boolean {

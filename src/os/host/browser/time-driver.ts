@@ -1,7 +1,10 @@
 /**
- * The time driver moves one machine's clock inside its worker. In free mode it follows real timers, and in paused mode it runs nothing.
- * A real timer is set for the first deadline, and every wake-up runs all timers that are due, so timers with slack share wake-ups.
- * In granted mode it runs the timers up to each grant and then reports that the machine is idle. time-keeper.ts explains granted time.
+ * The time driver moves one machine's clock inside its worker. In paused mode, it runs nothing.
+ *
+ * In free mode, it follows real time: it sets a real timer for the first deadline, and each wake-up runs all timers that are due.
+ *
+ * In granted mode, the time keeper (time-keeper.ts) says how far the clock may advance. The driver runs the timers up to that time, and
+ * then reports that the machine is idle.
  */
 import type { Machine } from '../machine/machine.ts';
 import type { IdleWatch } from '../machine/run-queue.ts';
@@ -17,23 +20,23 @@ export interface TimeDriver {
   labMs(): number;
   /** Whether lab time is running at normal speed (1×). */
   isRealTime(): boolean;
-  /** Call this when frames arrive. In granted mode, it advances the clock toward the time at which they were sent. */
+  /** Call this when network frames arrive. In granted mode, it advances the clock toward the time at which they were sent. */
   onFrames(sentLabMs: number): void;
-  /** Reports to the keeper when the machine becomes idle. It's active only in granted mode. */
+  /** Reports to the time keeper when the machine becomes idle. It's active only in granted mode. */
   readonly idleWatch: IdleWatch;
   /** Follows the time keeper on `port`. `onMode` is called after each change of speed, which includes a pause. */
   attach(port: MessagePort, onMode?: () => void): void;
   close(): void;
 }
 
-/** A driver for `machine`, which was switched on at `bootedLabMs`. Until it is attached the machine is paused. */
+/** Creates the time driver for a machine that was powered on at `bootedLabMs`. The machine is paused until `attach` is called. */
 export function createTimeDriver(machine: () => Machine, bootedLabMs: number, turns: BrowserTurns): TimeDriver {
   let mode: TimeMode = { kind: 'paused', labMs: bootedLabMs };
   let port: MessagePort | undefined;
   let timeout: ReturnType<typeof setTimeout> | undefined;
   let waitsUntilMs = Infinity;
   let round = 0;
-  /** The last report, kept to avoid duplicates. Every message from the keeper clears it. */
+  /** The last idle report, for skipping duplicates. Every message from the time keeper clears it. */
   let reported: { readonly nextAtMs: number | undefined; readonly balance: number } | undefined;
   let isAdvancing = false;
   let willWait = false;
@@ -86,7 +89,7 @@ export function createTimeDriver(machine: () => Machine, bootedLabMs: number, tu
     if (mode.kind !== 'granted' || isAdvancing || !isIdle) return;
     const nextAtMs = machine().nextTimerAtMs();
     const balance = card.sent - card.received;
-    // The keeper only sums the balances of sent and received frames, so skip the report if the balance and next timer are unchanged.
+    // Skip the report if the next timer and the frame balance (sent minus received) are unchanged. The time keeper only sums the balances.
     if (reported?.balance === balance && reported.nextAtMs === nextAtMs) return;
     reported = { nextAtMs, balance };
     send({

@@ -16,9 +16,12 @@
 import { ForcedGc } from './forced-gc.ts';
 import { realNowMs, SLEEP_GAP_MS, type KeeperMessage, type MachineTimeMessage, type TimeMode } from './time-protocol.ts';
 
-/** The lab time covered by one grant. */
+/** How far each grant lets the machines advance their clocks, in lab milliseconds. */
 const GRANT_AHEAD_MS = 50;
-/** How far an idle machine's clock may lag. `realMs`, scaled by the rate, also applies unless time is stepping or fast-forwarding. */
+/**
+ * How far an idle machine's clock may lag behind lab time: at most `labMs`, and at most `realMs` times the rate. The second limit doesn't
+ * apply while stepping or fast-forwarding.
+ */
 const BEHIND_MAX = { labMs: 500, realMs: 25 } as const;
 /** The real time after which a machine that hasn't answered a grant is reported as stuck. */
 const STUCK_AFTER_MS = 2_000;
@@ -42,7 +45,7 @@ interface MachineClock {
   readonly port: MessagePort;
   report: Extract<MachineTimeMessage, { kind: 'idle' }> | undefined;
   grantedAtRealMs: number;
-  /** The round of the last grant that this machine received. */
+  /** The sequence number of the last time grant that this machine received. */
   round: number;
   untilMs: number;
 }
@@ -65,7 +68,7 @@ export interface TimeKeeper {
   onStatus(listener: (status: TimeStatus) => void): void;
 }
 
-/** The keeper starts at lab time 0, running free at rate 1. */
+/** Creates the time keeper. It starts at lab time 0, following real time at rate 1. */
 export function createTimeKeeper(): TimeKeeper {
   const machines = new Map<string, MachineClock>();
   const expected = new Set<string>();
@@ -83,7 +86,7 @@ export function createTimeKeeper(): TimeKeeper {
   let watching: ReturnType<typeof setTimeout> | undefined;
   /** Real time of the last grant. */
   let grantedMs = 0;
-  /** Frames that were sent and will not be received. */
+  /** The number of network frames that were sent but will never be received. */
   let lostFrames = 0;
   let stepTo: { labMs: number; resolve: () => void } | undefined;
   let lastStatusLabMs = 0;
@@ -146,7 +149,7 @@ export function createTimeKeeper(): TimeKeeper {
     measure();
     if (!hasGranted && machines.size > 0) grantIfReady();
   };
-  /** Returns the number of frames in flight and the earliest timer, or undefined until every machine has reported for its round. */
+  /** Returns the number of frames in flight and the earliest timer, or undefined until every machine has answered its latest grant. */
   const reported = (): { readonly underWay: number; readonly earliest: number } | undefined => {
     let underWay = 0;
     let earliest = Infinity;
@@ -197,7 +200,7 @@ export function createTimeKeeper(): TimeKeeper {
     clearTimeout(pacing);
     if (aheadMs > 1) pacing = setTimeout(grantIfReady, aheadMs);
     else {
-      // Drop a large backlog, or a slow period would be followed by a burst of speed.
+      // If lab time is far behind the target rate, don't catch up, or a slow period would be followed by a burst of speed.
       if (-aheadMs > SLEEP_GAP_MS && !fastForward && !stepTo) anchor = { labMs, realMs: realNowMs() };
       grant(next);
     }

@@ -6,14 +6,14 @@ export type TimeMode =
   | { readonly kind: 'paused'; readonly labMs: number }
   | { readonly kind: 'granted'; readonly labMs: number };
 
-/** Keeper → machine. */
+/** A message from the time keeper to a machine. */
 export type KeeperMessage =
   | TimeMode
   | { readonly kind: 'grant'; readonly labMs: number; readonly round: number }
   /** Asks a machine to repeat its idle report, because time has stalled. */
   | { readonly kind: 'ask' };
 
-/** Machine → keeper. */
+/** A message from a machine to the time keeper. */
 export type MachineTimeMessage =
   /**
    * Sent when the machine has finished its work up to the granted time. It has the machine's next timer, and the frame counts of its
@@ -34,5 +34,5 @@ const ORIGIN_MS = performance.timeOrigin;
 /** Real milliseconds, comparable between all workers of a page. */
 export const realNowMs = (): number => ORIGIN_MS + performance.now();
 
-/** A longer gap in real time means that the device slept, and not that a timer fired late. */
+/** The longest gap in real time that counts as a late timer. A longer one means that the device slept. */
 export const SLEEP_GAP_MS = 2_000;

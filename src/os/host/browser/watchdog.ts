@@ -6,7 +6,10 @@
 
 /** The minimum interval between the watchdog's checks ("rounds"), in real milliseconds. */
 const ROUND_MS = 1_000;
-/** After this many rounds without a message, a worker is pinged, becomes suspect (the CPU benchmark starts), and may be reported. */
+/**
+ * The number of watchdog rounds without a message after which a worker is pinged, becomes suspect (which starts the CPU benchmark), and may
+ * be reported.
+ */
 const ROUNDS = { ping: 2, suspect: 3, report: 6 } as const;
 /**
  * How many runs of the CPU benchmark (reference-work.ts) must finish before a suspect worker is reported. They take about a second on a
@@ -39,7 +42,7 @@ const isSilent = ({ silentRounds, piecesDone }: Watched): boolean => silentRound
 
 const needsWork = ({ silentRounds, piecesDone }: Watched): boolean => silentRounds >= ROUNDS.suspect && piecesDone < REFERENCE_PIECES;
 
-/** The watchdog's timer runs only while it has workers to watch. */
+/** Creates the watchdog. Its timer runs only while it has workers to watch. */
 export function createWatchdog({ after, work, report }: WatchdogOptions): Watchdog {
   const workers = new Map<string, Watched>();
   let isScheduled = false;

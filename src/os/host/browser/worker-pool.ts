@@ -46,7 +46,7 @@ export class WorkerPool {
 
   constructor(
     private readonly startWorker: (entry: WorkerEntry, name: string) => Worker,
-    /** If this is false, the workers that a new cluster doesn't need end at once. */
+    /** Whether to keep the workers that a new cluster doesn't need. If false, they're terminated at once. */
     private readonly keepsSurplus = true,
   ) {}
 
@@ -154,7 +154,7 @@ export class WorkerPool {
 
   #startService(entry: ServiceEntry): Service {
     const service = { worker: this.startWorker(entry, entry), users: 0 };
-    // If the script couldn't be downloaded, the next connection tries again.
+    // End the service if its script couldn't be downloaded, so that the next connection tries again.
     service.worker.addEventListener('error', (event) => isWorkerMissing(event) && this.#endService(entry, service));
     this.#services.set(entry, service);
     return service;

@@ -25,7 +25,7 @@ export function defaultGroup(unit: string | undefined, isSystem: boolean): Group
   return isSystem ? INIT_SCOPE : USER_SLICE;
 }
 
-/** A snapshot holds only counters, because resumed programs declare their usage again. */
+/** The usage that's saved in a snapshot. It has only counters, because resumed programs declare their usage again. */
 export interface SavedUsage {
   /** Always empty. It's written only because earlier releases need the field to read a snapshot. */
   readonly groups: readonly unknown[];
@@ -104,7 +104,7 @@ export class Capacity implements KernelUsage, AccountHost, OomHost {
     const { nowMs } = this.timers;
     const busySeconds = this.#root.timesAt(nowMs).cpuMs / 1000;
     const systemSeconds = (SYSTEM_USAGE.cpuMillis * nowMs) / 1e6;
-    // Never let the idle counter decrease. It otherwise would after a burst, which is charged to time that was already counted as idle.
+    // Never let the idle counter decrease. A CPU burst takes no lab time, so it's charged to time that was already counted as idle.
     this.#idleSeconds = Math.max(this.#idleSeconds, (this.cpus * nowMs) / 1000 - busySeconds);
     return {
       systemSeconds,

@@ -1,22 +1,22 @@
 /**
  * A node in a machine's tree of control groups (cgroup v2). The root is the machine, and each leaf is a process.
  *
- * CPU flows at constant rates between two changes, so nothing ticks. Demand adds up toward the root, capped by each limit on the way,
- * and each group divides what it gets among its children by weight. A group with a limit also saves its spare CPU as credit, which
- * pays for short bursts at once. Reading changes nothing, so looking at a machine can't alter a replay.
+ * CPU is used at constant rates between two changes, so no periodic timer is needed. Demand adds up toward the root, capped by each limit
+ * on the way, and each group divides the CPU that it gets among its children by weight. A group with a limit also saves unused CPU as
+ * credit, which lets a short burst finish instantly. Reading usage changes nothing, so inspecting a machine can't alter a replay.
  */
 import type { CpuTimes, GroupSettings } from './usage.ts';
 
 /** The period of a CPU quota. A group can save up at most one period's quota for bursts. */
 export const CPU_PERIOD_MS = 100;
-/** The kernel's smallest quota is 1 ms per period. */
+/** The smallest CPU limit in millicores, because the kernel's smallest quota is 1 ms per period. */
 export const CPU_LIMIT_MIN_MILLIS = 10;
 const MACHINE_BURST_MS = 1_000;
 const RECENT_MS = 1_000;
 const SHARES = { min: 2, max: 262_144 } as const;
 const WEIGHT_MAX = 10_000;
 
-/** Rates and demands are in thousandths of a CPU. Demands are whole numbers, so their sums don't drift. */
+/** One control group. Rates and demands are in millicores, and demands are whole numbers so that their sums don't drift. */
 export class ControlGroup {
   readonly children = new Set<ControlGroup>();
   readonly times: CpuTimes = { cpuMs: 0, activeMs: 0, limitedMs: 0, throttledMs: 0 };
@@ -128,7 +128,10 @@ export class ControlGroup {
     }
   }
 
-  /** Pays for as much of the work as this group and all above it have credit for, and returns that amount. */
+  /**
+   * Spends saved CPU credit on up to `ms` of work, as far as this group and all its ancestors have credit. Returns the milliseconds
+   * covered.
+   */
   spendCredit(ms: number, nowMs: number): number {
     this.#settle(nowMs);
     const allowedMs = Math.min(ms, this.#creditMs);

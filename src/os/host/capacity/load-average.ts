@@ -3,7 +3,7 @@
 const SPANS_MS: readonly number[] = [60_000, 300_000, 900_000];
 const SAMPLE_MS = 5_000;
 
-/** The averages are updated whenever the load changes, so no timer is needed. */
+/** The three load averages. They're updated whenever the load changes, so no timer is needed. */
 export class LoadAverage {
   #threads = 0;
   #threadMs = 0;

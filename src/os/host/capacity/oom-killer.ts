@@ -4,7 +4,7 @@ import type { ProcessAccount } from './process-account.ts';
 import type { OomVictim } from './usage.ts';
 
 const NAME_LENGTH_MAX = 15;
-/** A page of 4 KiB takes 8 bytes in the page tables. */
+/** The bytes of memory that one byte of the page tables maps: a 4 KiB page takes 8 bytes. */
 const BYTES_PER_TABLE_BYTE = 512;
 
 export interface OomHost {
@@ -35,8 +35,8 @@ function logKill(host: OomHost, full: ControlGroup, asking: ProcessAccount, vict
 }
 
 /**
- * Returns the processes that count against a group's memory limit. An image's baseline memory is only an estimate, so a container that uses
- * nothing beyond it isn't counted against its own limit or its pod's.
+ * Returns the processes that count against a group's memory limit. A container that uses only its image's baseline memory doesn't count
+ * against its own or its pod's limit, because that baseline is only an estimate.
  */
 function chargedTo(host: OomHost, group: ControlGroup): ProcessAccount[] {
   const accounts = host.accountsIn(group).filter(({ leaf }) => leaf.memoryBytes > 0);

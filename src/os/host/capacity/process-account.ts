@@ -1,6 +1,6 @@
 /**
- * Tracks a process's steady CPU demand, memory and pending work. All pending pieces of work advance at the same speed, so one counter
- * tracks their progress, and a piece is done when the counter reaches its mark.
+ * Tracks a process's steady CPU demand, memory and pending CPU work. All pending work items advance at the same speed, so one counter
+ * tracks their progress. An item is done when the counter reaches the item's `markMs`.
  */
 import type { ProcessScope } from '../machine/process-scope.ts';
 import type { ControlGroup } from './control-group.ts';
@@ -44,7 +44,7 @@ export class ProcessAccount {
   isClosed = false;
   #declared = NO_USAGE;
   #heldBytes = 0;
-  /** Sorted so that the next piece to finish is at the end. */
+  /** The pending work items, sorted so that the next to finish is last. */
   #pieces: Piece[] = [];
   #progressMs = 0;
   #waitedMs = 0;

@@ -1,6 +1,6 @@
 /** The types through which programs and the container runtime use the CPU and memory model. */
 
-/** The lab doesn't measure real usage, so a program that needs much CPU or memory declares it. */
+/** The CPU and memory that a program declares it uses. The lab doesn't measure real usage. */
 export interface ResourceUsage {
   readonly cpuMillis: number;
   readonly memoryBytes: number;
@@ -28,7 +28,7 @@ export interface GroupSettings {
   readonly onOutOfMemory?: (neededBytes: number) => void;
 }
 
-/** Cumulative counters. */
+/** A control group's cumulative CPU counters. */
 export interface CpuTimes {
   cpuMs: number;
   /** The time during which the group wanted CPU. */
@@ -61,7 +61,7 @@ export interface MachineUsage {
   readonly idleSeconds: number;
   /** The fraction of the machine's CPU capacity that was recently in use. */
   readonly busyShare: number;
-  /** Over 1, 5 and 15 minutes. */
+  /** The load averages over 1, 5 and 15 minutes. */
   readonly loadAverages: readonly number[];
   readonly memoryBytes: number;
 }

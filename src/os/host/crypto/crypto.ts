@@ -18,7 +18,6 @@ export interface DistinguishedName {
   readonly attributes?: readonly (readonly [type: string, value: string])[];
 }
 
-/** A parsed certificate. */
 export interface Certificate {
   readonly der: Uint8Array;
   readonly serial: string;
@@ -45,7 +44,7 @@ export interface CertificateTemplate {
   readonly ipAddresses?: readonly string[];
   /** These encoded extensions replace the ones that the fields above describe. An empty list makes a version 1 certificate. */
   readonly extensions?: readonly Uint8Array[];
-  /** The default is SHA-256. */
+  /** The signature's hash algorithm. The default is SHA-256. */
   readonly digest?: SignatureDigest;
   /** The default is a random number. */
   readonly serialNumber?: Uint8Array | undefined;
@@ -83,7 +82,7 @@ export interface Crypto {
   issueCertificate(template: CertificateTemplate, publicKey: Uint8Array, issuerKey: PrivateKey, issuer?: Certificate): Certificate;
   /** Whether `issuer`'s key made the signature on `certificate`. */
   isSignedBy(certificate: Certificate, issuer: Certificate): boolean;
-  /** Throws an Error whose message says what is wrong with the DER. */
+  /** Parses a DER certificate. Throws an Error that says what's wrong if it's malformed. */
   parseCertificate(der: Uint8Array): Certificate;
   /** A PEM block `CERTIFICATE REQUEST` for the key, signed by it. */
   certificateRequestToPem(template: CertificateRequestTemplate, key: PrivateKey): string;

@@ -39,7 +39,7 @@ function unblinded() {
   p256.Point.BASE.precompute(WINDOW_BITS, true);
   return p256;
 }
-/** Most resumed machines neither sign nor verify, so the curve is set up on first use. */
+/** The curve, which is set up on first use because most resumed machines neither sign nor verify. */
 const p256 = memoize<void, ReturnType<typeof unblinded>>(unblinded);
 
 const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => String.fromCharCode(...part)).join('|');
@@ -80,7 +80,7 @@ function isValid(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array)
   return verdict;
 }
 
-/** Hashes have 32 bytes, signatures are r‖s in 64 bytes, and public keys are uncompressed points in 65 bytes. */
+/** The ECDSA operations. Hashes have 32 bytes, signatures are r and s in 64 bytes, and public keys are uncompressed points in 65 bytes. */
 export const ecdsa = {
   secretFrom: (seed: Uint8Array): Uint8Array => p256().utils.randomSecretKey(seed),
   publicKeyOf,

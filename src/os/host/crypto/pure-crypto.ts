@@ -16,7 +16,7 @@ import { createNewest } from './newest.ts';
 export const toPem = (label: string, bytes: Uint8Array): string =>
   `-----BEGIN ${label}-----\n${encodeBase64(bytes).replace(/.{64}(?=.)/g, '$&\n')}\n-----END ${label}-----\n`;
 
-/** Throws PemError if a block is damaged. */
+/** Decodes every PEM block with this label. Throws PemError if a block is damaged. */
 export function fromPem(pem: string, label: string): Uint8Array[] {
   const blocks = pem.matchAll(new RegExp(`-----BEGIN ${label}-----([A-Za-z0-9+/=\\s]+)-----END ${label}-----`, 'g'));
   return Array.from(blocks, ([, body]) => decoding(() => decodeBase64(body!.replace(/\s+/g, ''))));
@@ -25,7 +25,7 @@ export function fromPem(pem: string, label: string): Uint8Array[] {
 const SERIAL_BYTES = 8;
 const DIGESTS = { md5, sha1, sha256, sha384, sha512 };
 
-/** If the public key isn't given, it's derived on first use. */
+/** Builds a PrivateKey. If the public key isn't given, it's derived on first use. */
 function keyOf(secret: Uint8Array, publicKey?: Uint8Array): PrivateKey {
   return {
     secret,
@@ -40,7 +40,7 @@ function halvesFromPem(pem: string): readonly [secret?: Uint8Array, publicKey?: 
   const [rsa] = fromPem(pem, 'RSA PRIVATE KEY');
   if (rsa) return [rsa];
   const [wrapped] = fromPem(pem, 'PRIVATE KEY');
-  // PKCS #8 holds either of the other two forms. Only RSA's has an integer as its second field.
+  // PKCS #8 wraps either a PKCS #1 (RSA) or a SEC 1 (EC) key. Only the RSA key has an integer as its second field.
   const inner = wrapped && readDer(readDer(wrapped)[0]!.content)[2]?.content;
   if (inner && readDer(readDer(inner)[0]!.content)[1]?.tag === TAG.integer) return [inner.slice()];
   const ec = inner ?? fromPem(pem, 'EC PRIVATE KEY')[0];

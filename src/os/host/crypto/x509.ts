@@ -153,7 +153,7 @@ export function readExtensions(value: DerValue | undefined): Pick<Certificate, '
   return { isCa, usages, dnsNames, ipAddresses };
 }
 
-/** Throws an error with the message of Go's crypto/x509 if the certificate is malformed. */
+/** Parses a DER certificate. Throws the error of Go's crypto/x509 if it's malformed. */
 export function parseCertificate(bytes: Uint8Array): Certificate {
   const outer = readDer(bytes)[0];
   if (!outer || outer.tag !== TAG.sequence) throw new Error('x509: malformed certificate');

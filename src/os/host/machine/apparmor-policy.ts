@@ -10,7 +10,7 @@ export interface AppArmorRule {
   readonly isForOwner?: boolean;
 }
 
-/** The lab keeps only the file rules of a profile. */
+/** An AppArmor profile. The lab keeps only its file rules. */
 export interface AppArmorProfile {
   readonly name: string;
   readonly mode: 'enforce' | 'complain';

@@ -3,7 +3,7 @@
  * so a long-lived Map retains deleted entries until a full garbage collection.
  */
 
-/** Keys must be array indexes (integers below 2 ** 32 - 1). `values` returns items in key order. */
+/** A map whose keys must be array indexes (integers below 2 ** 32 - 1). `values` returns the items in key order. */
 export class ByNumber<T extends object> {
   size = 0;
   private readonly items: Record<number, T> = {};

@@ -66,7 +66,6 @@ export interface ServiceRule {
   readonly comment: string;
 }
 
-/** The direction from the pod's point of view. */
 export type TrafficDirection = 'ingress' | 'egress';
 
 /** One allow rule of a NetworkPolicy, resolved to addresses and ports. */
@@ -94,7 +93,7 @@ export interface ExtraAddresses {
   list(): readonly ExtraAddress[];
   /** Adds and announces an address. Returns false if the machine already has it. */
   add(extra: ExtraAddress): boolean;
-  /** Returns false if the machine doesn't have it. */
+  /** Removes an address. Returns false if the machine doesn't have it. */
   remove(address: Address): boolean;
   /** Makes the other machines send this address's traffic here, even if another machine also has the address, like a gratuitous ARP. */
   announce(address: Address): void;
@@ -130,9 +129,9 @@ export interface PodLinks {
 
 /** Network namespaces of the machine. The machine's own is `host`. */
 export interface Namespaces {
-  /** Creates a namespace with one address (a pod's); EADDRINUSE if another namespace has it. */
+  /** Creates a pod's network namespace with one address. Throws EADDRINUSE if another namespace has that address. */
   create(name: string, address: Address): void;
-  /** Removes it; connections and listeners in it are reset. */
+  /** Removes a namespace, and resets its connections and listeners. */
   remove(name: string): void;
   list(): readonly { readonly name: string; readonly addresses: readonly Address[] }[];
 }

@@ -6,7 +6,7 @@ import type { Process } from './process.ts';
 import type { IdleWatch, Turn } from './run-queue.ts';
 import type { DiskImage } from '../storage/disk-image.ts';
 
-/** Implemented by `host/browser` and `host/simulated`. */
+/** The platform services that a machine runs on. `host/browser` and `host/simulated` implement them. */
 export interface MachineBody {
   readonly turn: Turn;
   /** Schedules a microtask that first updates the machine's clock. It's needed only where the clock follows real time. */
@@ -19,7 +19,8 @@ export interface MachineBody {
   /** Reads the disk's logs and records, but not its files. The result includes all writes that have already started. */
   readDisk(): Promise<DiskImage>;
   /**
-   * Sends a frame to the machine at `address`. Returns false if there is no link yet, and the network card then queues it and requests one.
+   * Sends a frame to the machine at `address`. Returns false if there is no link yet. The network card then queues the frame and requests a
+   * link.
    */
   transmit(address: Address, frame: LinkFrame): boolean;
   /** Asks the data center for a link. `machine.card.link` is called once it exists. */

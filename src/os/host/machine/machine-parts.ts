@@ -100,7 +100,7 @@ function machineIdOf({ seed, name }: MachineOptions, files: Files): string {
   return stored ?? randomUid(seededRandom(`${seed}/${name}/machine-id`)).replaceAll('-', '');
 }
 
-/** `machineId` stays the same across boots, and `bootId` changes with each. */
+/** Builds the machine's facts. `machineId` stays the same across boots, and `bootId` changes with each boot. */
 const factsOf = (options: MachineOptions, files: Files, bootId: string, hostname: string): MachineFacts => ({
   hostname,
   installation: {},

@@ -30,7 +30,7 @@ export interface MachineCounts {
   readonly pendingPromises: number;
 }
 
-/** A machine that is switched on. */
+/** A running machine. */
 export interface Machine {
   readonly name: string;
   readonly facts: MachineFacts;
@@ -93,7 +93,7 @@ export interface Machine {
   readonly recorder: Recorder;
 }
 
-/** Switches a machine on. */
+/** Creates a machine and powers it on. */
 export function createMachine(options: MachineOptions, body: MachineBody): Machine {
   const { resume, bootReason } = options;
   const memory = new Map(options.resume?.entries);

@@ -23,7 +23,7 @@ const SERIES_BOUND = 2_000;
 
 const escapeLabel = (value: string): string => value.replace(/\\/g, '\\\\').replace(/"/g, '\\"').replace(/\n/g, '\\n');
 
-/** A boolean counts as 1 or 0, and an undefined value omits the sample. */
+/** One sample of a metric. A boolean value counts as 1 or 0, and an undefined value omits the sample. */
 export type MetricSample = readonly [value: number | boolean | undefined, labels?: Readonly<Record<string, string | undefined>>];
 
 /** Formats a metric family that is computed at scrape time. It's a counter if its name ends in `_total`, and otherwise a gauge. */

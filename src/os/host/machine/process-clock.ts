@@ -5,14 +5,14 @@ import type { RunQueue } from './run-queue.ts';
 import type { TimerHeap } from './timers.ts';
 
 /**
- * Work takes no lab time, so a loop that waits almost no time, such as a controller with a period of `0s`, would stop the lab's clock.
- * After a burst, a process gets only so many of these short timers per second.
+ * The rate limit for very short timers. Work takes no lab time, so a loop with almost no delay, such as a controller with a period of `0s`,
+ * would otherwise stop the lab's clock.
  */
 const SHORT_TIMERS = { belowMs: 0.1, burst: 1_000, perSecond: 100 } as const;
 
 /**
- * How long a periodic timer may be delayed by default to share a wake-up. `maxMs` exceeds etcd's heartbeat interval, so on a control plane
- * node a heartbeat always comes first.
+ * How long a periodic timer may be delayed by default, so that it can share a wake-up with another timer. `maxMs` exceeds etcd's heartbeat
+ * interval, so on a control plane node it can always share a heartbeat's wake-up.
  */
 const SLACK = { shareOfPeriod: 0.25, maxMs: 125 } as const;
 

@@ -235,7 +235,7 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
 
 function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: string | undefined): ReturnType<Process['becomeDaemon']> {
   const first = component && parts.kernel.processes().find((info) => info.component === component && info.pid < parts.pid);
-  // Starting the daemon counts as a user's change, but its later activity doesn't.
+  // Count starting the daemon as a change that the user made, but not the daemon's later activity.
   if (parts.spawnOptions.isUser) parts.recorder.noteChange();
   parts.spawnOptions = { ...parts.spawnOptions, isUser: false, uplink: undefined };
   parts.isSystem = true;

@@ -30,9 +30,9 @@ const PROCESS_PATH = /^\/proc\/(self|\d+)(\/.*)?$/;
 const STANDARD_STREAMS = ['/dev/stdin', '/dev/stdout', '/dev/stderr'];
 const STREAM_STAT: FileStat = { kind: 'file', sizeBytes: 0, mode: 0o666, modifiedMs: 0, uid: 0, gid: 0 };
 const NAME_LENGTH_MAX = 15;
-/** A pod's user namespace maps this many IDs. */
+/** The number of IDs that a pod's user namespace maps. */
 export const USER_NAMESPACE_IDS = 65_536;
-/** Linux always gives its first user namespace this inode. */
+/** The inode number that Linux always gives its initial user namespace. */
 const MACHINE_USER_NAMESPACE = 4_026_531_837;
 
 /** Every write to /dev/full fails with ENOSPC. */

@@ -6,7 +6,7 @@ export interface ProcessGroup {
   readonly signal: (signal: Signal) => void;
 }
 
-/** `signalLeader` signals only the process that leads the group. */
+/** Creates a process group. `signalLeader` signals only the group's leader, without its descendants. */
 export function createProcessGroup(signalLeader: (signal: Signal) => void, handles: (signal: CatchableSignal) => boolean): ProcessGroup {
   let children: Set<Child> | undefined;
   /** The fatal signal that the group's leader has received. It's also sent to any child that starts afterward. */

@@ -85,7 +85,10 @@ export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
   };
 }
 
-/** A class, because an object literal with its own getter would keep the whole process alive through minor garbage collections. */
+/**
+ * A parent's handle on a child process. It's a class, because an object literal with its own getter would keep the whole process alive
+ * through minor garbage collections.
+ */
 export class ChildProcess implements Child {
   constructor(
     readonly pid: number,

@@ -10,7 +10,7 @@ const SESSION_PROCESSES_MAX = 1_024;
 /** Once a machine runs this many processes, the lower per-session limit below applies. */
 const CROWDED_PROCESSES = 1_536;
 const CROWDED_SESSION_PROCESSES_MAX = 16;
-/** When a machine runs this many, it starts only system processes and init's children. */
+/** The number of processes at which a machine starts only system processes and init's children. */
 const MACHINE_PROCESSES_MAX = 2_048;
 /**
  * The rate limit for starting processes in one session. Without it, scripts that start each other would keep the lab's clock from
@@ -21,8 +21,8 @@ const STARTS = { burst: 2_048, perSecond: 500 } as const;
 const UNIT_STARTS = { burst: 256, perSecond: 100 } as const;
 
 /**
- * A session with at most this many processes and levels of nesting is an ordinary script. Its shell already paces it, so the rate limit on
- * starts doesn't apply.
+ * The most processes and levels of nesting for a session that counts as an ordinary script. The rate limit on starts doesn't apply to such
+ * a session, because its shell already paces it.
  */
 const ORDINARY = { processes: 16, generations: 16 } as const;
 
@@ -35,7 +35,7 @@ interface Session {
 export interface Admission {
   /** How long the process must wait before its program starts. */
   readonly delayMs: number;
-  /** From now on, each of its children starts a new session. The process itself still counts. */
+  /** Makes each later child of this process start a new session. The process itself still counts toward its own session. */
   detach(): void;
   /** Call this when the process ends. */
   leave(): void;

@@ -7,7 +7,7 @@ import { randomHex, type Random } from './random.ts';
 import type { Recorder } from './recorder.ts';
 import type { Span, Telemetry } from './telemetry.ts';
 
-/** The process's registrations are removed when `exit` settles. */
+/** Creates a process's telemetry. Everything that the process has registered is removed when `exit` settles. */
 export function createTelemetry(
   source: ComponentProcess,
   random: Random,

@@ -74,7 +74,10 @@ interface Confinement {
   readonly firstHostId: number | undefined;
 }
 
-/** Omitted files, network, env and cwd are inherited from the parent. Omitted standard streams act like /dev/null. */
+/**
+ * The options for starting a process. Omitted files, network, env and cwd are inherited from the parent. Omitted standard streams act like
+ * /dev/null.
+ */
 export interface SpawnOptions {
   /** Name as `ps` and the map show it, e.g. `kube-apiserver`. */
   readonly name: string;
@@ -148,9 +151,9 @@ export interface SpawnOptions {
 
 /** The processes that are visible from inside a container. */
 export interface ProcessView {
-  /** PIDs are local to the container, starting at 1. */
+  /** Lists the container's processes. Their PIDs are local to the container, starting at 1. */
   processes(): readonly ProcessInfo[];
-  /** Returns false if there is no such process. PID 1 receives only the signals that it handles. */
+  /** Sends a signal, and returns false if there is no such process. PID 1 receives only the signals that it handles. */
   signal(pid: number, signal: Signal): boolean;
 }
 
@@ -224,7 +227,7 @@ export interface Process {
   machineUsage(): MachineUsage;
   /** Sets a signal's handler. Passing undefined restores the default action. */
   onSignal(signal: CatchableSignal, handler: (() => void) | undefined): void;
-  /** Throws ProcessLimitError at the process limit. */
+  /** Starts a child process. Throws ProcessLimitError at the process limit. */
   spawn(program: Program, options: SpawnOptions): Child;
   /** Becomes another program (`exec`): the same process under another name. Settles as that program does. */
   exec(program: Program, options: { readonly name: string; readonly argv: readonly string[]; readonly title?: string }): Promise<number>;
@@ -278,7 +281,7 @@ export interface Kernel {
   onSystemOom(listener: (victim: OomVictim) => void): Stop;
   processes(): readonly ProcessInfo[];
   process(pid: number): ProcessInfo | undefined;
-  /** Returns false if there is no such process. */
+  /** Sends a signal, and returns false if there is no such process. */
   signal(pid: number, signal: Signal): boolean;
   /** Resolves when the process ends, or to undefined if it doesn't exist. */
   wait(pid: number): Promise<ExitStatus | undefined>;

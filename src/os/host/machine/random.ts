@@ -16,7 +16,8 @@ const UINT32 = 0x1_0000_0000;
 /** FNV-1a over UTF-16 code units, 32 bits; for seeds and cheap checks, never for security. */
 export function hashText(text: string, seed = 0x811c9dc5): number {
   let hash = seed | 0;
-  // V8 has many string representations, so looking up `length` and `charCodeAt` per character would be several times slower.
+  // Read `length` once and call `charCodeAt` directly. V8 has many string representations, so looking both up for each character would be
+  // several times slower.
   const { length } = text;
   for (let at = 0; at < length; at++) hash = Math.imul(hash ^ String.prototype.charCodeAt.call(text, at), 0x01000193);
   return hash >>> 0;
@@ -29,7 +30,9 @@ export function seededRandom(seed: string): Random {
   return randomOfHash(hashText(seed));
 }
 
-/** A fork continues the parent's hash with `/label`, which equals seeding with the concatenated text. */
+/**
+ * Creates a stream from its seed's hash. A fork extends that hash with `/label`, which is the same as seeding with the concatenated text.
+ */
 function randomOfHash(hash: number): Random {
   let splitmix = hash;
   const nextSeed = (): number => {
@@ -67,7 +70,7 @@ function randomOfHash(hash: number): Random {
   };
 }
 
-/** `digits` must be a multiple of four. */
+/** Returns a random hexadecimal string. `digits` must be a multiple of four. */
 export function randomHex(random: Random, digits: number): string {
   const codes: number[] = [];
   while (codes.length < digits)

@@ -16,7 +16,6 @@ export interface RecordedSpan {
   readonly attributes: Readonly<Record<string, string | number | boolean>>;
 }
 
-/** A log line of a component. */
 export interface RecordedLog {
   readonly component: string;
   readonly level: 'info' | 'warning' | 'error';
@@ -90,7 +89,7 @@ export interface Recorder {
   restore(components: readonly ComponentRecord[], journal: readonly (readonly [order: number, log: RecordedLog])[]): void;
 }
 
-/** `onActivity` is called for each log line, change of state and change by a user. */
+/** Creates a machine's recorder. `onActivity` is called for each log line, state change and change by a user. */
 export function createRecorder(nowMs: () => number, onActivity?: () => void): Recorder {
   const components = new Map<string, ComponentRecord>();
   const componentListeners: ComponentListener[] = [];

@@ -22,7 +22,7 @@ export interface RunQueue {
   readonly isIdle: boolean;
   /** Resolves when the queue is next idle. */
   drained(): Promise<void>;
-  /** Tasks accumulate until `resume` is called. */
+  /** Stops running tasks. They accumulate until `resume` is called. */
   pause(): void;
   resume(): void;
   /** Pauses or releases the queue independently of `pause` and `resume`. Tasks run only if it's neither held nor paused. */
@@ -93,7 +93,7 @@ export interface Turns {
 
 const microtask: Turn = (callback) => void Promise.resolve().then(callback);
 
-/** `onFault` receives exceptions thrown by tasks, which are bugs in the machine itself. */
+/** Creates a run queue. `onFault` receives exceptions thrown by tasks, which are bugs in the machine itself. */
 export function createRunQueue(
   { turn, soon = microtask, settled = turn }: Turns,
   onFault: (error: unknown) => void,

@@ -23,7 +23,7 @@ import type { CheckpointGroup } from '../snapshot/checkpoints.ts';
 import { ChildProcess } from './process-guards.ts';
 import { placeOf, processFor, type ProcessParts, type Title } from './process-facets.ts';
 
-/** A program that throws exits with the same code as a Go panic. */
+/** The exit code of a program that throws, which is the same as for a Go panic. */
 const CRASH_EXIT_CODE = 2;
 
 /** The kernel's handle on a process. */
@@ -82,7 +82,7 @@ export function createProcess(parts: ProcessParts): RunningProcess {
       // Ignore expected write errors: stderr may be a pipe without a reader, or a file on a full disk.
       if (!(reason instanceof BrokenPipeError || reason instanceof FileError)) recorder.fault(reason);
     });
-    // Use a barrier task, so that none of the program's microtasks is pending.
+    // End the process in a barrier task, which only runs once none of the program's microtasks is pending.
     queue.enqueue(() => end({ code: error instanceof FileError || error instanceof PemError ? 1 : CRASH_EXIT_CODE }), { barrier: true });
   };
   const onResult = options.isUser ? (): void => void (parts.isSystem || parts.autosave?.noteChange()) : undefined;

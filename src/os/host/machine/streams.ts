@@ -25,7 +25,6 @@ export const TEXT_LENGTH_MAX = 16 * 1024 ** 2;
 /** The longest input that a program reads as one text. */
 export const INPUT_LENGTH_MAX = 64 * 1024 ** 2;
 
-/** The reading end of a stream. */
 export interface ByteReader {
   /** Returns the next chunk, or undefined at the end of the stream. Once `signal` aborts, a pending terminal read consumes no input. */
   read(signal?: AbortSignal): Promise<Uint8Array | undefined>;
@@ -60,7 +59,7 @@ export interface TerminalAbilities {
   readonly requestPage?: page.RequestHandler | undefined;
 }
 
-/** A job gets `TTIN` when it needs the terminal while it's in the background. */
+/** The signals that a terminal sends to a job. A background job gets `TTIN` when it needs the terminal. */
 export type TerminalSignal = 'INT' | 'QUIT' | 'STOP' | 'HUP' | 'TTIN';
 
 /** A program's side of a pseudo-terminal (`../terminal`). It belongs to a job, and only the foreground job gets input. */
@@ -98,7 +97,7 @@ export interface Terminal extends TerminalSize, TerminalAbilities {
   toForeground(): void;
   readonly isForeground: boolean;
   untilForeground(): Promise<void>;
-  /** Does what Ctrl+Z does. */
+  /** Suspends the job, as Ctrl+Z does. */
   stopJob(): void;
   /** Returns this terminal, bound to a process's scope. The kernel calls it for each process that inherits the terminal. */
   forProcess(scope: ProcessScope): Terminal;

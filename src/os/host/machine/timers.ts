@@ -26,7 +26,10 @@ export interface TimerHeap {
   deadlineMs(): number;
   /** Moves time forward to `ms` without running anything; never backwards. */
   moveTo(ms: number): void;
-  /** Takes the timers due at the earliest due time ≤ `untilMs`, in order, moving time to it; undefined if none is due. */
+  /**
+   * Removes and returns the timers with the earliest due time, and advances the clock to that time. Returns undefined if no timer is due by
+   * `untilMs`.
+   */
   takeDue(untilMs: number): readonly (() => void)[] | undefined;
 }
 
@@ -41,7 +44,7 @@ function deadlineBelow(heap: readonly Timer[], index: number, boundMs: number): 
   return deadlineBelow(heap, 2 * index + 2, deadlineBelow(heap, 2 * index + 1, ownMs));
 }
 
-/** Starts at time 0. Calls `onSet` for each new timer that may have the earliest due time or deadline. */
+/** Creates a timer heap at time 0. It calls `onSet` for each new timer that may have the earliest due time or deadline. */
 export function createTimerHeap(onSet: () => void = () => undefined): TimerHeap {
   const heap: Timer[] = [];
   let nextOrder = 0;
@@ -86,9 +89,7 @@ export function createTimerHeap(onSet: () => void = () => undefined): TimerHeap 
       cancelledCount--;
     }
   };
-  /**
-   * Canceled timers stay in the heap until they're due. Sweep them once they fill half of it, to keep its size proportional to live timers.
-   */
+  /** Removes the canceled timers once they fill half of the heap. They would otherwise stay in it until they're due. */
   const maybeSweep = (): void => {
     if (cancelledCount < 256 || cancelledCount * 2 < heap.length) return;
     const live = heap.filter((timer) => !timer.cancelled).sort((a, b) => (before(a, b) ? -1 : 1));

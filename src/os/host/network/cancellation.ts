@@ -3,7 +3,7 @@
  * listeners until the next full garbage collection.
  */
 
-/** Acts as both controller and signal. It implements only the subset in platform.d.ts, so never pass it to a native API. */
+/** Acts as both AbortController and AbortSignal. It implements only the subset in platform.d.ts, so never pass it to a native API. */
 export class Cancellation {
   aborted = false;
   reason: unknown;

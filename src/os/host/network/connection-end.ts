@@ -136,7 +136,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
       if (finSent || isOver) return;
       finSent = true;
       transmit({ t: 'fin', to: remoteId });
-      // As after close(2), anything that the peer still sends is discarded.
+      // End the connection now. As after close(2), anything that the peer still sends is discarded.
       over(undefined);
     },
     reset() {

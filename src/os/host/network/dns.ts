@@ -10,12 +10,12 @@ import type { Address, Datagram, Network } from './network.ts';
 /** The record types that the lab uses. */
 export type DnsType = 'A' | 'AAAA' | 'SRV' | 'PTR' | 'CNAME' | 'NS' | 'SOA' | 'TXT' | 'HINFO';
 
-/** Names are absolute and lowercase, without the trailing dot. */
+/** A DNS query. Its name is absolute and lowercase, without the trailing dot. */
 export interface DnsQuery {
   readonly id: number;
   readonly name: string;
   readonly type: DnsType;
-  /** Makes the message a batch of this many equal queries. A server charges for all of them, and they share one answer. */
+  /** Makes the message stand for this many identical queries. The server spends CPU time on all of them, but sends one answer. */
   readonly count?: number;
 }
 

@@ -2,9 +2,9 @@
 import { cidrContains } from '#stdlib';
 import type { Endpoint } from './packets.ts';
 
-/** The lab's network has only TCP and UDP. Datagrams to this port stand for VRRP, which is IP protocol 112. */
+/** The port that represents VRRP (IP protocol 112), because the lab's network has only TCP and UDP. */
 export const VRRP_PORT = 112;
-/** Connections to this port stand for ICMP's echo requests. */
+/** The port that represents ICMP echo requests (ping). */
 export const ECHO_PORT = 7;
 
 /** A packet as the rules see it. */
@@ -89,7 +89,7 @@ export interface Firewall {
   ensure(rules: readonly FilterRule[], place: 'first' | 'last'): void;
 }
 
-/** `refuse` and `unreachable` are ICMP errors, and `reset` is a TCP reset. */
+/** The filter's decision about a packet. `refuse` and `unreachable` send ICMP errors, and `reset` sends a TCP reset. */
 export type FilterVerdict = 'accept' | 'drop' | 'refuse' | 'unreachable' | 'reset';
 
 export const isSameRule = (a: FilterRule, b: FilterRule): boolean =>

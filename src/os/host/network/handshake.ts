@@ -162,7 +162,7 @@ export function whyServerRefused(
   const chain = answer.chain.map((der) => cache.parse(der));
   const leaf = chain[0];
   if (!leaf) return new NetworkError('EPROTO', 'tls: received empty certificates message');
-  // Go checks the name before the authorities, and curl checks it last.
+  // Match each client's order of checks: Go checks the host name before the CA chain, and curl checks it last.
   const untrusted = verifiesLikeCurl
     ? (whyUntrusted(chain, roots, 'server auth', wallMs, cache) ?? nameMismatch(whyWrongNameForCurl(leaf, sent.serverName)))
     : (whyExpired(leaf, wallMs) ??

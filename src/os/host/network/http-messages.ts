@@ -27,7 +27,6 @@ export interface HttpRequest extends HttpRequestHead {
 export interface IncomingRequest extends HttpRequestHead {
   /** The whole body as text (UTF-8). Rejects with NetworkError if the client goes away, RangeError beyond `maxBytes`. */
   text(maxBytes?: number): Promise<string>;
-  /** Streams the body. */
   chunks(): AsyncIterable<BodyChunk>;
   readonly peer: Peer;
   /** Aborts when the client has gone or cancelled. */

@@ -1,4 +1,4 @@
-/** Reason phrases of HTTP status codes, as servers put them on the status line (the lab's wire does not carry them). */
+/** The reason phrases for HTTP status lines, such as `Not Found`. The lab's own HTTP frames carry only the status code. */
 
 export const HTTP_REASONS: Readonly<Record<number, string>> = {
   200: 'OK',

@@ -134,7 +134,6 @@ export function serveHttp(
   createMultiplexer(connection, httpStreams(connection, handler, onFault), onBytes);
 }
 
-/** Listens for HTTP on a port. */
 export function listenHttp(
   network: Network,
   port: number,
@@ -158,7 +157,7 @@ export interface HttpTarget {
   readonly traceparent?: string | undefined;
 }
 
-/** `timeoutMs` limits the wait for the response headers. The default is 30,000, and Infinity disables it. */
+/** The options for one request. `timeoutMs` limits the wait for the response headers. Its default is 30,000, and Infinity disables it. */
 export interface ExchangeOptions {
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;

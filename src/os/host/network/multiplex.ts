@@ -57,7 +57,7 @@ class Stream implements WireStream {
   private sendEnded = false;
   private receiveSeq = 0;
   private receiveEnded = false;
-  /** Bounded by `STREAM_CREDIT_MESSAGES`. */
+  /** The received messages that haven't been read yet. Flow control limits them to `STREAM_CREDIT_MESSAGES`. */
   private readonly unread: Message[] = [];
   private takenSinceCredit = 0;
   private failure: NetworkError | undefined;
@@ -190,8 +190,8 @@ class Stream implements WireStream {
 }
 
 /**
- * `accept` receives the streams that the peer opens. The dialing side uses odd stream IDs. If the peer sends raw text or bytes instead of
- * frames, `onBytes` takes over the connection, starting with that message.
+ * Multiplexes streams over a connection. `accept` receives the streams that the peer opens, and the dialing side uses odd stream IDs. If
+ * the peer sends raw text or bytes instead of frames, `onBytes` takes over the connection, starting with that message.
  */
 export function createMultiplexer(
   connection: Connection,

@@ -120,7 +120,7 @@ function createHandler(parts: StackParts) {
   return { listeners, diallers, datagrams, handle };
 }
 
-/** The stack starts with only the `host` namespace. */
+/** Creates a machine's network stack, with only the `host` namespace at first. */
 export function createNetworkStack(options: StackOptions): NetworkStack {
   const { address, queue, timers, random, verifyCache, wallMs, card, allowsNonlocalBind } = options;
   /** A local packet is handled in a separate task, and a remote one goes through the network card. */

@@ -129,7 +129,7 @@ export interface DialOptions {
   readonly traceparent?: string | undefined;
 }
 
-/** How a connection through a load balancer ended. With `refused` and `unanswered`, it never reached its backend. */
+/** How a connection through a load balancer ended. `refused` and `unanswered` mean that it never reached its backend. */
 export type SessionEnd = 'closed' | 'refused' | 'unanswered' | 'idle';
 
 /** A load balancer's connect and idle timeouts. The client's kernel enforces them. */
@@ -145,7 +145,7 @@ export interface HandOver {
   readonly session?: SessionLimits & { readonly onEnd: (how: SessionEnd) => void };
 }
 
-/** With `identity`, the port uses TLS and refuses plain connections, as Go's server does. */
+/** The options for a listening port. With `identity`, the port uses TLS and refuses plain connections, as Go's server does. */
 export interface ListenOptions {
   readonly identity?: Identity;
   /**
@@ -182,13 +182,12 @@ export interface Listener {
   resetHandedOver(address: Address): void;
 }
 
-/** A datagram as received. */
 export interface Datagram {
   readonly from: { readonly address: Address; readonly port: number };
   readonly payload: Message;
 }
 
-/** A bound datagram port; datagrams may be lost, never duplicated. One to a multicast address goes to all other machines. */
+/** A bound UDP port. Datagrams may be lost, but are never duplicated. A datagram to a multicast address goes to all other machines. */
 export interface DatagramSocket {
   readonly port: number;
   /** Returns false if a rule on this machine rejects the datagram. Any other loss is silent. */
@@ -224,11 +223,10 @@ export interface Network {
   readonly host?: HostNetwork | undefined;
   /** Rejects with NetworkError: ECONNREFUSED, ETIMEDOUT, EHOSTUNREACH, EPROTO (handshake). */
   dial(address: Address, port: number, options?: DialOptions): Promise<Connection>;
-  /** Rejects with EADDRINUSE or EADDRNOTAVAIL. Port 0 takes a free one. */
+  /** Listens on a port. Port 0 picks a free one. Rejects with EADDRINUSE or EADDRNOTAVAIL. */
   listen(port: number, options: ListenOptions, accept: (connection: Connection) => void): Promise<Listener>;
-  /** Rejects with EADDRINUSE. Port 0 takes a free one. */
+  /** Opens a UDP socket. Port 0 picks a free port. Rejects with EADDRINUSE. */
   datagram(port: number): Promise<DatagramSocket>;
-  /** All sockets of the namespace. */
   sockets(): readonly SocketInfo[];
   /**
    * Records that a user has changed the cluster. Clients call it after a request that may have written something. It's set only for a

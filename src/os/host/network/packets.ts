@@ -49,8 +49,8 @@ export type Packet =
   | { readonly t: 'accepted'; readonly to: EndId; readonly from: EndId; readonly backend: Address; readonly hello?: ServerHello }
   | { readonly t: 'certificate'; readonly to: EndId; readonly shown: Shown }
   /**
-   * Completes the handshake. A full handshake includes a resumption ticket. On resumption, it's the first reply and has the server's end
-   * ID.
+   * Completes the handshake. After a full handshake, it carries a resumption ticket. For a resumed session, it's the server's first reply,
+   * and `resumedFrom` is the server's end ID.
    */
   | { readonly t: 'open'; readonly to: EndId; readonly ticket?: string; readonly resumedFrom?: EndId; readonly backend?: Address }
   | ({ readonly t: 'alert'; readonly to: EndId } & TlsProblem)
@@ -81,8 +81,8 @@ export type Packet =
   | { readonly t: 'ping'; readonly to: EndId; readonly from: EndId }
   | { readonly t: 'pong'; readonly to: EndId }
   /**
-   * Announces all of the sender's extra addresses. As with gratuitous ARP, the sender takes over newly listed addresses and `claimed` from
-   * any other machine.
+   * Announces all of the sender's extra addresses. As with gratuitous ARP, the sender takes over each newly listed address, and the one in
+   * `claimed`, from any other machine that has it.
    */
   | { readonly t: 'addresses'; readonly held: readonly Address[]; readonly claimed?: Address }
   | { readonly t: 'datagram'; readonly source: Endpoint; readonly destination: Endpoint; readonly payload: Message };

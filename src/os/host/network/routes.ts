@@ -15,7 +15,7 @@ export interface Route {
   readonly cidr: string;
   readonly via?: string | undefined;
   readonly type?: 'blackhole' | 'unreachable' | 'prohibit' | undefined;
-  /** The default is eth0. */
+  /** The network interface. The default is eth0. */
   readonly device?: string | undefined;
   readonly metric?: number | undefined;
   readonly protocol?: string | undefined;
@@ -42,7 +42,7 @@ export const initialRoutes = (address: string): Route[] => [
   subnetRoute({ address, prefixLength: 24, device: 'eth0' }),
 ];
 
-/** The longest prefix wins, and then the lowest metric. */
+/** Returns the route for an address: the longest matching prefix wins, and then the lowest metric. */
 export function bestRoute(routes: readonly Route[], address: string): Route | undefined {
   let best: Route | undefined;
   for (const route of routes) {

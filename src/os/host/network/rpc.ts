@@ -53,7 +53,7 @@ export interface RpcCall {
 /** Both directions of a streaming call. */
 export interface RpcStream<In = unknown, Out = unknown> {
   send(message: Out): Promise<void>;
-  /** Undefined at the orderly end; rejects with RpcError. */
+  /** Returns the next message, or undefined once the stream has ended normally. Rejects with RpcError. */
   receive(): Promise<In | undefined>;
   end(): void;
   cancel(): void;
@@ -139,12 +139,12 @@ async function serveCall(wire: WireStream, connection: Connection, service: RpcS
 /** Serves `service` on a connection until it ends. An error of a method goes to its caller. By default, HTTP gets an empty reply. */
 export function serveRpc(connection: Connection, service: RpcService, onHttp: OnHttp = (wire) => wire.end()): void {
   createMultiplexer(connection, (wire) => {
-    // Sending the error can fail if the caller has already disconnected.
+    // Cancel the stream if even the error can't be sent, which happens if the caller has already disconnected.
     serveCall(wire, connection, service, onHttp).catch(() => wire.cancel('the call failed'));
   });
 }
 
-/** The default timeout is 5,000 ms. Watches use Infinity to disable it. */
+/** The options for one call. `timeoutMs` defaults to 5,000, and watches disable it with Infinity. */
 export interface CallOptions {
   readonly timeoutMs?: number;
   readonly signal?: AbortSignal;
@@ -156,7 +156,6 @@ export interface CallOptions {
 export interface RpcClient {
   /** Rejects with RpcError: `Unavailable` when the server cannot be reached, `DeadlineExceeded` at the deadline. */
   call<Response>(method: string, request: unknown, options?: CallOptions): Promise<Response>;
-  /** Opens a streaming call. */
   stream<In, Out>(method: string, options?: CallOptions): Promise<RpcStream<In, Out>>;
   /** Dials unless there is a connection; rejects with RpcError. */
   connect(): Promise<void>;

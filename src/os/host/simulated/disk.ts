@@ -47,7 +47,7 @@ function fill({ logs, records }: Platter, image: DiskImage): void {
   for (const { set, key, value } of image.records) records.set(set, (records.get(set) ?? new Map<string, string>()).set(key, value));
 }
 
-/** `after` schedules each operation's completion in lab time. */
+/** Creates a simulated disk. `after` schedules each operation's completion in lab time. */
 export function createSimulatedDisk(
   name: string,
   random: Random,

@@ -23,7 +23,10 @@ export interface SimulationOptions {
   readonly asset?: (name: string) => Promise<string>;
 }
 
-/** `incarnation` is used if it's higher than the simulation's own count, because the disk may come from another simulation. */
+/**
+ * The options for powering on a machine. `incarnation`, the boot number, is only used if it's higher than the simulation's own count, which
+ * matters for a disk from another simulation.
+ */
 export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation' | 'wallMs'> &
   Partial<Pick<MachineOptions, 'incarnation' | 'wallMs'>> & {
     /** The disk's name. The default is the machine's name. */
@@ -59,9 +62,9 @@ export interface Simulation {
   /** Sets the one listener that is called when `nextWorkAtMs` may have become earlier. */
   onWork(listener: () => void): void;
   disk(name: string): SimulatedDisk;
-  /** The fault of frames from machine `from` to machine `to`. */
+  /** Sets the fault on the link from machine `from` to machine `to`. */
   setLink(from: string, to: string, fault: LinkFaultState): void;
-  /** Groups cannot talk to each other; machines in no group talk to all. */
+  /** Partitions the network, so that the groups can't reach each other. A machine that's in no group still reaches all others. */
   partition(...groups: readonly string[][]): void;
   heal(): void;
   /** Runs until `predicate` holds; rejects after `limitMs` of lab time, with `what` in its message. */
@@ -287,7 +290,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       site.machine.queue.pause();
       site.machine = undefined;
       site.disk.cutPower();
-      // Packets sent to it from now on wait for its next boot, as if TCP kept retransmitting them.
+      // Unlink the machine from its peers. Their packets then wait for its next boot, as if TCP kept retransmitting them.
       for (const other of sites.values()) other.machine?.card.unlink(site.options.address);
     },
     machine: (name) => sites.get(name)?.machine,

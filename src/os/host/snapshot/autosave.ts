@@ -10,10 +10,12 @@ import { fileChanges, type NodeCopies } from './file-entries.ts';
 import { isForOutages } from './machine-image.ts';
 import type { MachineStart, MemoryClock, MemoryJournal, RecordChanges } from './memory-journal.ts';
 
-/** Saves are debounced: one runs after a period without changes, or after `BUSY_PERIODS_MAX` busy periods. */
+/** The debounce period for saves. A save runs after one period without changes, or at the latest after `BUSY_PERIODS_MAX` periods. */
 const PERIOD_MS = 300;
 const BUSY_PERIODS_MAX = 8;
-/** Also save periodically, because countdowns, such as to an eviction, advance without reporting a change. */
+/**
+ * The interval of periodic saves. They're needed because countdowns, such as the one to an eviction, advance without reporting a change.
+ */
 const SAVE_EVERY_MS = 30_000;
 const RETRY_AFTER_MS = 5_000;
 /** After a save, the next one is postponed by 1 ms per this many characters saved, so that a growing file doesn't keep the machine busy. */

@@ -1,9 +1,13 @@
 /**
- * JavaScript can't copy a running function, so a snapshot doesn't hold a process's memory. The machine starts the program again instead,
- * and the program carries over what has to survive, such as its identity or its back-off. A checkpoint is where it keeps those values.
+ * Checkpoints hold the values that a program needs to survive a snapshot, such as its identity or its back-off. JavaScript can't copy a
+ * running function, so a snapshot doesn't include a process's memory. A resumed machine starts the program again, and the program reads
+ * those values back.
  */
 
-/** Stores a process's values across a snapshot. They must be JSON-serializable, and each name belongs to the process that used it last. */
+/**
+ * Stores a process's values across a snapshot. They must be JSON-serializable. If several processes save under one name, the last one to
+ * register it wins.
+ */
 export interface Checkpoint {
   /** Identifies the checkpoint on its machine. A process shares it with its children. */
   readonly key: string;
@@ -29,7 +33,10 @@ export interface Checkpoint {
   within(part: string): Checkpoint;
 }
 
-/** Names the checkpoint part that is needed only if a server is unreachable on resume. Prepared and stored clusters omit it. */
+/**
+ * The name of the checkpoint section for values that are only needed if a server is unreachable after a resume. Prebuilt and stored
+ * clusters omit it.
+ */
 export const FOR_OUTAGES = 'for-outages';
 
 /** A checkpoint that keeps nothing, for processes that a resume doesn't restart. */

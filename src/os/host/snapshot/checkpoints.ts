@@ -119,7 +119,7 @@ export class Checkpoints {
   readonly #open = new Set<CheckpointGroup>();
   readonly #unclaimed = new Map<string, Saved>();
 
-  /** `entries` come from the snapshot that the machine resumes. */
+  /** Creates the checkpoints. `entries` come from the snapshot that the machine resumes from. */
   constructor(entries: ReadonlyMap<string, string>) {
     for (const [entry, text] of entries) {
       if (!entry.startsWith(PREFIX)) continue;

@@ -14,8 +14,9 @@ function lengthOf(write: DiskWrite): number {
 }
 
 /**
- * Records each write when it's issued, not when it completes. A Raft leader's followers may already have entries that it's still writing,
- * and it couldn't be reelected without them. Replaying a write that is also in the disk's image is harmless, because writes are idempotent.
+ * Records each disk write when it's issued, not when it completes. Otherwise a snapshot could lack entries that a Raft leader is still
+ * writing but its followers already have, and that leader couldn't be reelected. Replaying a write that's also in the disk's image is
+ * harmless, because writes are idempotent.
  */
 export class DiskTracker {
   readonly disk: Disk;
@@ -24,7 +25,7 @@ export class DiskTracker {
   #noted: DiskWrite[] | undefined;
   #length = 0;
 
-  /** `isKnown` is whether the last snapshot already has everything that is on the disk. */
+  /** Creates the tracker. `isKnown` is whether the last snapshot already has everything that's on the disk. */
   constructor(
     private readonly inner: WriteBackDisk,
     private readonly readImage: () => Promise<DiskImage>,

@@ -16,7 +16,7 @@ export interface MachineMemory {
   readonly entries: Entries;
 }
 
-/** `files` includes writes that were still in the page cache. */
+/** A machine's disk in a snapshot. `files` includes writes that were still in the page cache. */
 export interface DiskContents {
   readonly disk: DiskImage;
   readonly files: Entries;

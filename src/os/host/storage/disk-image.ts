@@ -1,7 +1,7 @@
 /** A disk's contents as plain data. All disk implementations use this form, and saved clusters store it. */
 import type { LogBatch } from './disk.ts';
 
-/** The batches of each log are in the order they were written. */
+/** A disk's logs and records. The batches of each log are in the order in which they were written. */
 export interface DiskImage {
   readonly batches: readonly (LogBatch & { readonly log: string })[];
   readonly records: readonly { readonly set: string; readonly key: string; readonly value: string }[];

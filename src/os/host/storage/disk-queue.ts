@@ -6,7 +6,7 @@ import type { Stop } from '../machine/clock.ts';
 import type { Disk } from './disk.ts';
 import { WRITE_BACK_MS } from './file-persistence.ts';
 
-/** 25 MiB/s, like a small cloud disk. */
+/** The disk's throughput: 25 MiB/s, like a small cloud disk. */
 const BYTES_PER_MS = (25 * 1024 ** 2) / 1_000;
 /** The burst allowance: an idle disk instantly accepts as many bytes as it could transfer in this time. */
 const BURST_MS = 1_000;

@@ -3,7 +3,7 @@
  * its promise resolves. It's implemented on IndexedDB, in memory, and by the simulated disk.
  */
 
-/** `fenced` means that a later boot of this machine has taken over the disk. */
+/** Why a disk operation failed. `fenced` means that a later boot of this machine has taken over the disk. */
 export type DiskErrorCode = 'full' | 'read-only' | 'failed' | 'corrupt' | 'fenced';
 
 /** Rejection of a disk operation; nothing of the operation has been stored. */
@@ -53,11 +53,10 @@ export interface Records {
 /** Only `strict` guarantees that acknowledged writes survive a power cut. */
 export type Durability = 'strict' | 'relaxed';
 
-/** The disk of one machine. */
 export interface Disk {
   /**
-   * The default is `strict`. With `relaxed`, appends resolve before they're durable, so a power cut may lose the last few seconds. Only the
-   * machine's write-back layer implements that, and the raw disks are always strict.
+   * Opens a log. `durability` defaults to `strict`. With `relaxed`, appends resolve before they're durable, so a power cut may lose the
+   * last few seconds. Only the machine's write-back layer implements that, and the raw disks are always strict.
    */
   log(name: string, durability?: Durability): Log;
   records(name: string): Records;

@@ -64,8 +64,8 @@ export class FileJournal {
     const dropped = isWhole ? this.keys.map((key) => [key, undefined] as const) : [];
     const keys = added.map(([key]) => key);
     const weight = (isWhole ? 0 : this.weight) + weightOf(changes);
-    // Assume failure until the write resolves. A failed write may still have been stored, and only a full rewrite frees space on a full
-    // disk.
+    // Mark the journal for a full rewrite until this write has succeeded. A failed write may still have been stored, and only a full
+    // rewrite frees space on a full disk.
     this.keys = [...new Set([...this.keys, ...keys])];
     this.weight = Infinity;
     await this.records.put(Object.fromEntries<string | undefined>([...dropped, ...added]));

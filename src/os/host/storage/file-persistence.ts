@@ -29,7 +29,7 @@ export const leadsToVolatile = (path: string): boolean =>
 /** A durable tree: `flush` writes what is dirty; `load` must have resolved before anything reads it. */
 export interface DurableFiles {
   readonly files: FileTree;
-  /** `addVolatile` puts back the volatile files of a snapshot. */
+  /** Loads the tree from disk. `addVolatile` restores a snapshot's in-memory files, such as those under /run. */
   load(addVolatile?: () => void): Promise<void>;
   flush(): Promise<void>;
   /** Returns the current tree as disk records, including unsaved changes. */
@@ -57,7 +57,7 @@ export interface FlushCompanion {
   write: Records['put'];
 }
 
-/** The tree of `disk`'s record set `files`. `onDirty` is called when the first unsynced change appears. */
+/** Creates the file tree that's stored in `disk`'s record set `files`. `onDirty` is called when the first unsynced change appears. */
 export function createDurableFiles(
   disk: Disk,
   nowMs: () => number,

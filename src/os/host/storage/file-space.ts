@@ -23,7 +23,7 @@ export interface FileSpace {
 /** Adds up a machine's own tree and the writable layers of its containers. */
 export interface SpaceLedger {
   readonly measure: () => FileSpace;
-  /** Counts one more layer until it is discarded. */
+  /** Adds a container's writable layer to the total, until it's discarded. */
   addLayer(name?: string): { readonly onGrowth: (bytes: number) => void; readonly discard: () => void };
   layerBytes(name: string): number;
 }

@@ -8,7 +8,6 @@ import type { StoreContents } from './store-text.ts';
 
 export class FileStore {
   modifiedMs = 0;
-  /** Whether the store has been read from the disk. */
   isLoaded = false;
   /** Whether the store is new and its files aren't durable yet. */
   isUnsynced = false;
@@ -50,7 +49,7 @@ export class FileStore {
         this.#after(log.append(firstIndex, entries, meta), () => this.#batches.push({ firstIndex, entries, meta })),
       compactTo: (index) =>
         this.#after(log.compactTo(index), () => {
-          // If all batches are older, `findIndex` returns -1, which keeps only the newest, as the disk does.
+          // Drop the batches before `index`. If that's all of them, `findIndex` returns -1, so the newest one is kept, as on the disk.
           this.#batches = this.#batches.slice(this.#batches.findIndex(({ firstIndex, entries }) => firstIndex + entries.length > index));
         }),
     };

@@ -1,6 +1,6 @@
 /**
- * The file tree of a machine in memory, its page cache: changes mark paths dirty, `sync` and a periodic flush write them to the
- * machine's disk. Symbolic links are followed; modes and owners are kept here and enforced in `user-files.ts`.
+ * A machine's file tree in memory, which acts as its page cache. A change marks its path dirty, and `sync` or a periodic flush writes it to
+ * disk. Symbolic links are followed. Modes and owners are stored here, and enforced in `user-files.ts`.
  */
 import { byteLength, bytesOf, hasRawBytes } from '#stdlib';
 import type { Stop } from '../machine/clock.ts';
@@ -82,7 +82,7 @@ const backingOf = (node: Node | undefined): Backing | undefined => (node?.kind =
 export interface TreeOptions {
   readonly stores?: BackingSource | undefined;
   readonly nowMs: () => number;
-  /** A path was created, changed or removed. */
+  /** Called when a path is created, changed or removed. */
   readonly onChange?: (path: string) => void;
   /** Called before `onChange` when a directory is removed or moved away, with all its contents. */
   readonly onDirectoryGone?: (path: string) => void;
@@ -102,7 +102,7 @@ export interface FileTree extends Files {
 }
 
 const ROOT: FileOwner = { uid: 0, gid: 0 };
-/** New entries in a setgid directory inherit its group. */
+/** The setgid bit. New entries in a directory that has it inherit the directory's group. */
 const SETGID = 0o2000;
 
 const newDirectory = (mode: number, modifiedMs: number, owner: FileOwner = ROOT): Directory => ({
@@ -223,7 +223,7 @@ export function createFileTree(options: TreeOptions): FileTree {
     const found = find(path, true);
     if (found.node?.kind === 'directory') throw new FileError('EISDIR', path);
     if (!found.parent) throw new FileError(find(parentOf(found.path), true).node ? 'ENOTDIR' : 'ENOENT', path);
-    // Opening a file for appending doesn't modify it.
+    // Appending nothing, as when a file is only opened for appending, leaves an existing file unchanged.
     if (found.node && appended?.length === 0) return;
     const { uid, gid } = found.node ?? ownerIn(found.parent, owner);
     const oldBacking = backingOf(found.node);

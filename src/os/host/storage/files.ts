@@ -99,7 +99,7 @@ export interface Files {
    * `stat().backing` afterward.
    */
   write(path: string, content: string | Uint8Array, options?: { mode?: number; owner?: FileOwner; backedBy?: Backing }): void;
-  /** `owner` applies only if the call creates the file. */
+  /** Appends to a file. `owner` applies only if the call creates the file. */
   append(path: string, content: string | Uint8Array, options?: { owner?: FileOwner }): void;
   /** Names in a directory, sorted. */
   list(path: string): string[];
@@ -107,10 +107,9 @@ export interface Files {
   remove(path: string, options?: { recursive?: boolean }): void;
   rename(from: string, to: string): void;
   symlink(target: string, path: string, options?: { owner?: FileOwner }): void;
-  /** Target of a symbolic link. */
   readLink(path: string): string;
   changeMode(path: string, mode: number): void;
-  /** If `follow` is false, it changes a symbolic link itself. */
+  /** Changes a file's owner. If `follow` is false, a symbolic link is changed instead of its target. */
   changeOwner(path: string, owner: FileOwner, options?: { follow?: boolean }): void;
   /** Sets the modification time, like `touch -d`. */
   changeTime(path: string, modifiedMs: number): void;

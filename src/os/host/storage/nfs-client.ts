@@ -32,7 +32,7 @@ const SOFT_TIMEOUT_MS = 15_000;
 const LINGER_MS = 120_000;
 const PENDING_MAX = 100_000;
 
-/** `target` is a path in the machine's own file tree. */
+/** An NFS share to mount. `target` is the mount point in the machine's own file tree. */
 export interface NfsMountRequest {
   readonly server: string;
   readonly share: string;
@@ -56,7 +56,7 @@ interface SavedMount {
   readonly first: NfsReply;
   readonly batch?: NfsRequest['batch'];
   readonly pending?: readonly SavedEntry[];
-  /** Versions up to 0.3.0 kept only the changed paths. */
+  /** The changed paths that hadn't been sent. Only snapshots from lab versions up to 0.3.0 have this field. */
   readonly unsent?: readonly string[];
 }
 

@@ -20,7 +20,7 @@ interface Place {
 const join = (base: string, rest: readonly string[]): string =>
   rest.length === 0 ? base : `${base === '/' ? '' : base}/${rest.join('/')}`;
 
-/** Lays `mounts` over `base`, which is only read; with `readOnly` nothing but mounts can be written. */
+/** Creates an overlay with `mounts` on top of `base`, which is never modified. With `readOnly`, only the mounts can be written. */
 export function createOverlay(
   base: Files,
   mounts: readonly Mount[],

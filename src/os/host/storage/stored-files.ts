@@ -15,7 +15,7 @@ export const JOURNAL = 'journal-';
 export const MEMORY = 'memory';
 /** The key of the journal's record with this number. */
 export const journalKey = (number: number): string => JOURNAL + String(number).padStart(10, '0');
-/** Keeps records below 64 KiB, where Chromium starts to compress values or move them to separate files. */
+/** The size limit for a record. It keeps records below 64 KiB, where Chromium starts to compress values or move them to separate files. */
 export const RECORD_CHARACTERS = 48_000;
 
 /**
@@ -96,7 +96,7 @@ export function journalOf(changes: readonly unknown[]): string[] {
 export const changesIn = (key: string, value: string): Change[] =>
   key.startsWith(JOURNAL) ? (JSON.parse(value) as Change[]) : [[key, JSON.parse(value) as StoredNode]];
 
-/** Makes a change in a tree that is being loaded. */
+/** Applies a stored change to a tree that's being loaded. */
 export function replay(tree: FileTree, [path, stored]: Change): void {
   if (path === '/') return;
   if (stored) return tree.load(path, nodeOf(stored, stored.a === undefined ? undefined : nodeIn(tree.root, path)));
@@ -105,7 +105,7 @@ export function replay(tree: FileTree, [path, stored]: Change): void {
   if (parent?.kind === 'directory') parent.entries.delete(path.slice(slash + 1));
 }
 
-/** A tree in format 1. */
+/** Converts a tree to records in format 1, which has one record per path. */
 export const recordsOf = (root: Node, isLeftOut: (path: string) => boolean): DiskImage['records'] =>
   nodesOf(root, isLeftOut).map(([key, node]) => ({ set: FILES, key, value: JSON.stringify(storedOf(node)) }));
 

@@ -2,7 +2,6 @@
 import { cleanPath, pathParts } from './file-tree.ts';
 import { FileError, type FileOwner, type Files, type FileStat } from './files.ts';
 
-/** A process's user, groups and capabilities. */
 export interface Credentials extends FileOwner {
   /** Supplementary groups. */
   readonly groups: readonly number[];
@@ -100,7 +99,7 @@ export function filesOf(files: Files, who: Credentials): Files {
         needParent(part);
         files.makeDirectory(part, { owner, ...options, recursive: false });
       }
-      // If the path is an existing file, the underlying tree throws the error.
+      // Let the underlying tree throw the error if the path is an existing file.
       files.makeDirectory(path, options);
     },
     remove(path, options) {

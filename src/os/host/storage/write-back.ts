@@ -15,7 +15,7 @@ interface Cached {
   failure: DiskError | undefined;
 }
 
-/** `unwritten` returns the batches that were acknowledged but aren't on disk yet. */
+/** A disk with a write-back cache. `unwritten` returns the batches that were acknowledged but aren't on disk yet. */
 export type WriteBackDisk = Disk & { unwritten(): DiskImage['batches']; flush(): Promise<unknown> };
 
 /** Adds `relaxed` logs to a disk. `after` sets a timer on the machine's clock. A failed write-back makes the next append reject. */

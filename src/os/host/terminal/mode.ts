@@ -44,7 +44,7 @@ export const DEFAULT_TERMINAL_MODE: TerminalMode = {
   lnext: '\x16',
 };
 
-/** In this mode, a program gets every key as it's pressed. */
+/** The raw mode settings, with which a program gets every key as it's pressed. */
 export const RAW_INPUT: Partial<TerminalMode> = { icanon: false, echo: false, isig: false, icrnl: false };
 
 /** Returns `^C` for Ctrl+C, and any printable character as it is. */

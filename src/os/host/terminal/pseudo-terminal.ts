@@ -14,7 +14,7 @@ import { DEFAULT_TERMINAL_MODE, type TerminalMode } from './mode.ts';
 
 const DEFAULT_SIZE: TerminalSize = { columns: 80, rows: 24 };
 const SIDE_MAX = 2_000;
-/** This turns off bracketed paste, shows the cursor and leaves the alternate screen. */
+/** The escape sequences that turn off bracketed paste, show the cursor and leave the alternate screen. */
 const LEAVE_FULL_SCREEN = '\x1b[?2004l\x1b[?25h\x1b[?1049l';
 const [LF, CR] = [10, 13];
 

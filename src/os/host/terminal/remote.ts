@@ -17,7 +17,7 @@ export function forwardInput(
 ): Stop {
   const { terminal } = stdin;
   const stopped = new AbortController();
-  // Sending fails once the command has ended, which the caller learns from the other direction of the stream.
+  // Stop quietly if sending fails. That happens once the command has ended, which the caller learns from the stream's other direction.
   const stopSending = (): void => stopped.abort();
   const stops = [stopSending];
   if (wanted.tty && terminal) {

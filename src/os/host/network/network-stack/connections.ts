@@ -15,7 +15,7 @@ import type { TimerHeap } from '../../machine/timers.ts';
 
 /** The idle time after which a connection is pinged, as HTTP/2 clients do. */
 const KEEP_ALIVE_IDLE_MS = 30_000;
-/** How long the answer may take before the connection ends with ETIMEDOUT. */
+/** How long to wait for a keep-alive's reply before the connection ends with ETIMEDOUT. */
 const KEEP_ALIVE_TIMEOUT_MS = 15_000;
 const KEEP_ALIVE_SWEEP_MS = 5_000;
 /** How often connections are checked for timeouts while any of them has a TCP user timeout. */
@@ -45,7 +45,6 @@ export interface NewConnection {
   readonly scope: ProcessScope;
   readonly local: Endpoint;
   readonly peer: Peer;
-  /** Name of the namespace of this end. */
   readonly namespace: string;
   /** See DialOptions. */
   readonly userTimeoutMs?: number | undefined;
@@ -160,8 +159,8 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     for (const held of ends.values()) {
       const { end, machine, remoteId, userTimeoutMs, relay, path } = held;
       if (machine === undefined && !relay && !path.holder) continue;
-      // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, wait until a keep-alive was sent, because this
-      // check can run seconds late.
+      // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, only apply it after a keep-alive was sent,
+      // because this check can run seconds late.
       const silentMs = timers.nowMs - end.lastReceivedMs;
       if (
         relay?.session &&

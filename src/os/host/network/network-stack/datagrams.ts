@@ -9,7 +9,7 @@ import type { StackParts } from './parts.ts';
 const DATAGRAM_QUEUE = 256;
 
 export interface Datagrams {
-  /** Port 0 picks a free port. Rejects with EADDRINUSE if the port is taken. */
+  /** Opens a UDP socket. Port 0 picks a free port. Rejects with EADDRINUSE if the port is taken. */
   open(scope: ProcessScope, space: Namespace, port: number): Promise<DatagramSocket>;
   receive(machine: Address | undefined, packet: Extract<Packet, { t: 'datagram' }>): void;
 }

@@ -46,7 +46,7 @@ interface Destination {
 type Answer<T extends Packet['t']> = Extract<Packet, { t: T }>;
 
 export interface Diallers {
-  /** Rejects with ECONNREFUSED, EHOSTUNREACH, ETIMEDOUT, or EPROTO where the handshake fails. */
+  /** Opens a connection. Rejects with ECONNREFUSED, EHOSTUNREACH or ETIMEDOUT, or with EPROTO if the TLS handshake fails. */
   dial(scope: ProcessScope, space: Namespace, address: Address, port: number, options: DialOptions): Promise<Connection>;
   onAccepted(machine: Address | undefined, packet: Answer<'accepted'>): void;
   onOpen(machine: Address | undefined, packet: Answer<'open'>): void;

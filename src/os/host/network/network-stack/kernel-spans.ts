@@ -4,7 +4,7 @@ import type { Recorder } from '../../machine/recorder.ts';
 import type { Attributes } from '../../machine/telemetry.ts';
 import type { TimerHeap } from '../../machine/timers.ts';
 
-/** Without `traceparent`, the span starts a new trace. */
+/** Records a span. Without `traceparent`, it starts a new trace. */
 export type RecordSpan = (name: string, attributes: Attributes, traceparent: string | undefined) => void;
 
 export function kernelSpans(recorder: Recorder, timers: TimerHeap, random: Random): RecordSpan {

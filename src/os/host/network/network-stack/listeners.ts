@@ -75,7 +75,10 @@ function forward(parts: StackParts, machine: Address | undefined, syn: Syn): voi
   });
 }
 
-/** Returns the source address that policies see. A machine filters before it masquerades, so only another machine's SNAT applies. */
+/**
+ * Returns the source address that NetworkPolicies see. A machine filters before it masquerades, so the address is only the masqueraded one
+ * if another machine did the SNAT.
+ */
 const filteredAs = ({ address }: StackParts, { source, mask }: Syn): Address => (mask && mask !== address ? mask : source.address);
 
 /** Lets a load balancer choose a backend, which the client then dials directly. */
@@ -96,7 +99,7 @@ function handOver(parts: StackParts, listener: BoundListener, machine: Address |
   });
 }
 
-/** Port 0 picks a free port. Rejects with EADDRINUSE if the port is taken. */
+/** Binds a listener to a port. Port 0 picks a free port. Rejects with EADDRINUSE if the port is taken. */
 function bind(
   parts: StackParts,
   scope: ProcessScope,
@@ -170,7 +173,7 @@ export function createListeners(parts: StackParts): Listeners {
     }
     listener.accept(end.connection);
   };
-  /** The session a client hello asks for, if its certificates are still valid by this machine's clock. */
+  /** Returns the TLS session for a client's ticket, unless it can't be resumed, for example because its certificate has expired. */
   const resumable = (listener: BoundListener, ticket: string | undefined): ServerSession | undefined => {
     const session = ticket === undefined || listener.options.identityFor ? undefined : listener.sessions.get(ticket);
     if (!session || (session.certificate && !isWithinValidity(session.certificate, wallMs()))) return undefined;
@@ -267,7 +270,7 @@ export function createListeners(parts: StackParts): Listeners {
         const verdict = checkClient(packet.shown, demands, verifyCache, ignoresDates ? undefined : wallMs());
         if ('alert' in verdict) return transmit(machine, { t: 'alert', to: syn.from, ...verdict.alert });
         const session = { certificate: verdict.certificate, problem: verdict.problem, clientCas: listener.options.clientCas };
-        // A rejected certificate may become valid, as when a clock is corrected, so its session gets no ticket.
+        // Issue no session ticket for a rejected certificate, which may become valid later, for example when a clock is corrected.
         const ticket =
           verdict.problem === undefined ? Array.from(randomBytes(TICKET_BYTES), (byte) => byte.toString(16)).join('.') : undefined;
         if (ticket !== undefined) rememberSession(listener.sessions, ticket, session);

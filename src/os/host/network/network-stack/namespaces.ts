@@ -24,7 +24,6 @@ export interface Namespace {
   readonly sockets: Map<number, BoundSocket>;
 }
 
-/** A listening socket. */
 export interface BoundListener {
   readonly scope: ProcessScope;
   readonly options: ListenOptions;
@@ -35,7 +34,6 @@ export interface BoundListener {
   readonly handedOver: HandedOver | undefined;
 }
 
-/** A datagram socket. */
 export interface BoundSocket {
   readonly scope: ProcessScope;
   readonly take: (datagram: Datagram) => void;
@@ -44,7 +42,7 @@ export interface BoundSocket {
 export interface Namespaces {
   find(name: string): Namespace | undefined;
   at(address: Address): Namespace | undefined;
-  /** Throws EADDRINUSE when the name or the address is taken. */
+  /** Creates a namespace. Throws EADDRINUSE if the name or the address is taken. */
   create(name: string, address: Address): void;
   /** Removes a namespace and its sockets. Returns false if it doesn't exist or is `host`. */
   remove(name: string): boolean;
@@ -58,7 +56,7 @@ export interface Namespaces {
   setExtraAddresses(addresses: readonly Address[]): void;
 }
 
-/** Starts with only the `host` namespace. */
+/** Creates a machine's namespace table, with only the `host` namespace at first. */
 export function createNamespaces(machineAddress: Address, random: Random): Namespaces {
   const spaces = new Map<string, Namespace>();
   const byAddress = new Map<Address, Namespace>();

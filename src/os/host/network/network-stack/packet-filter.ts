@@ -33,7 +33,7 @@ export interface PacketFilter extends Firewall {
 
 const sizeOf = (message: Message): number => HEADER_BYTES + (typeof message.length === 'number' ? message.length : OBJECT_BYTES);
 
-/** Starts with a table that accepts everything. */
+/** Creates the packet filter, with a table that accepts everything at first. */
 export function createPacketFilter(namespaces: Namespaces, links: PodLinks, onChange: () => void): PacketFilter {
   let table: FilterTable = { chains: ['INPUT', 'FORWARD', 'OUTPUT'].map((name) => ({ name, policy: 'ACCEPT' })), rules: [] };
   let isActive = false;

@@ -10,8 +10,8 @@ export interface Path extends Flow {
   /** If the remote address is an extra address, such as a virtual IP, the machine that had it when the connection was opened. */
   readonly holder?: Address | undefined;
   /**
-   * Whether the connection needs a route to the remote address. It's false if the peer may be a pod without a route from here, because in a
-   * real cluster its node would have masqueraded it.
+   * Whether the connection needs a route to the remote address. It's false if the peer may be a pod to which this machine has no route,
+   * because in a real cluster that pod's node would have masqueraded its traffic.
    */
   readonly needsRoute: boolean;
 }
@@ -27,8 +27,8 @@ export const hasMoved = (routing: Routing, { holder, remote }: Path): boolean =>
   holder !== undefined && (routing.holderOf(remote.address) ?? holder) !== holder;
 
 /**
- * Decides whether a packet of an open connection passes, stalls, or causes a reset to its sender. Only a REJECT with a TCP reset does the
- * latter. After an ICMP error, TCP just retransmits, as with DROP.
+ * Decides whether a packet of an open connection passes, stalls, or resets its sender. Only a REJECT rule that sends a TCP reset causes a
+ * reset. After an ICMP error, TCP just retransmits, as with DROP.
  */
 export function fateOf(
   routing: Routing,

@@ -8,7 +8,7 @@ import { coversPort } from './traffic-policies.ts';
 
 export type PortQuestion = Endpoint & { readonly protocol: string };
 
-/** Returns undefined if the address isn't on this machine. */
+/** Returns the listener and policy state of a port, or undefined if the address isn't on this machine. */
 export function portState({ namespaces, traffic }: StackParts, { address, port, protocol }: PortQuestion): decisions.PortState | undefined {
   const name = namespaces.list().find(({ addresses }) => addresses.includes(address))?.name;
   const space = name === undefined ? undefined : namespaces.find(name);

@@ -9,7 +9,7 @@ import type { SessionEnd, SessionLimits } from '../network.ts';
 
 export interface RelayedSession {
   readonly idleMs: number;
-  /** Call it when the backend has answered. */
+  /** Cancels the connect timeout. Call it when the backend has answered. */
   readonly stopConnectTimer: Stop;
   /** Tells the load balancer how the connection ended. Later calls do nothing. */
   end(how: SessionEnd): void;

@@ -1,6 +1,6 @@
 /**
- * This machine's role as a relay (see relays.ts). Relayed packets don't really pass through it, so it reports to both endpoints whether it
- * could forward them, initially and after each change.
+ * A machine's role as a relay: a load balancer or node that forwards connections (see relays.ts). The packets don't really pass through the
+ * relay. Instead, it tells both endpoints whether it could forward them, at first and after each change.
  */
 import type { ProcessScope } from '../../machine/process-scope.ts';
 import type { Address, SessionEnd } from '../network.ts';

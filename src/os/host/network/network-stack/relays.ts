@@ -6,7 +6,7 @@ import type { Address } from '../network.ts';
 import type { RelayState } from '../packets.ts';
 import type { RunQueue } from '../../machine/run-queue.ts';
 
-/** Packets that wait for one relay; more are dropped, as a full queue drops them. */
+/** The most packets that may wait for one relay. Further packets are dropped. */
 const WAITING_MAX = 20_000;
 
 /** A change in the link from another machine: the machine lost power, it connected, or a fault began or ended. */

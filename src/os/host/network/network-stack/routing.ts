@@ -28,7 +28,10 @@ export interface Routing {
   setManaged(routes: readonly Route[]): void;
   /** Returns the next-hop machine, undefined for this machine, or `none` if there is no route. */
   routeTo(address: Address): Address | undefined | 'none';
-  /** Why `routeTo` found no machine. Undefined means that packets go to the default gateway, which loses them silently. */
+  /**
+   * Returns the error for an address that `routeTo` found no machine for. Undefined means that its packets go to the default gateway, which
+   * drops them silently.
+   */
   errorFor(address: Address): NetworkError | undefined;
   /** The machine that has this extra address, which may be this one. */
   holderOf(address: Address): Address | undefined;

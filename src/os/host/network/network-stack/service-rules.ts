@@ -54,7 +54,7 @@ const attributesOf = (rule: ServiceRule, destination: Endpoint, client: Address,
   ...(typeof verdict !== 'string' && { 'network.peer.address': verdict.address, 'network.peer.port': verdict.port }),
 });
 
-/** Rules with the address `node` match any of the machine's own addresses (node ports). */
+/** Creates the Service rule table. A rule with the address `node` matches any of the machine's own addresses, as a node port does. */
 export function createServiceRules(
   machineAddress: Address,
   namespaces: Namespaces,

@@ -2,7 +2,7 @@
 import type { Certificate } from '../../crypto/crypto.ts';
 import type { DialOptions, Peer } from '../network.ts';
 
-/** The size limit of each cache. */
+/** The most sessions in each cache. */
 const SESSIONS_BOUND = 512;
 
 export interface ClientSession {

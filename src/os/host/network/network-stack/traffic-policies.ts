@@ -17,7 +17,7 @@ const REPEATED_MS = 30_000;
 /** How many UDP flows connection tracking remembers so that replies can pass, and for how long. */
 const FLOWS_MAX = 1_024;
 const FLOW_MS = 120_000;
-/** A denied flow is reported at most once per interval. */
+/** The minimum time between two spans for the same denied flow. */
 const SPAN_INTERVAL_MS = 1_000;
 
 export interface TrafficRules {
@@ -31,7 +31,7 @@ export interface TrafficRules {
   repeat(attempt: () => boolean): void;
   /** Retries the dropped attempts. Call it when other network rules change. */
   retry(): void;
-  /** Undefined removes all policies, which allows all traffic. */
+  /** Replaces the policies. Undefined removes them all, which allows all traffic. */
   set(policies: TrafficPolicies | undefined): void;
   policies(): TrafficPolicies | undefined;
 }
