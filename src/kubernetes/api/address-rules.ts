@@ -18,14 +18,14 @@ const futureRelease = 'will be considered invalid in a future Kubernetes release
 /** The transport protocols of a port, in the order that errors list them. */
 export const portProtocols: readonly string[] = ['SCTP', 'TCP', 'UDP'];
 
-/** Returns the family of an address, or undefined if the text isn't one. */
+/** Returns an address's IP family, or undefined if the text isn't an IP address. */
 export function ipFamilyOf(text: string): 'IPv4' | 'IPv6' | undefined {
   const address = canonicalIp(text);
   if (address === undefined) return undefined;
   return address.includes(':') ? 'IPv6' : 'IPv4';
 }
 
-/** Returns a range in its standard spelling with the host bits kept, or undefined if the text isn't one. */
+/** Returns a CIDR in its standard spelling with the host bits kept, or undefined if the text isn't a CIDR. */
 export function canonicalCidr(text: string): string | undefined {
   const [, address = '', length] = /^(.*)\/(\d+)$/.exec(text) ?? [];
   const cidr = `${canonicalIp(address) ?? ''}/${Number(length)}`;

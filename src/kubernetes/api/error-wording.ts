@@ -3,7 +3,7 @@
 import type { FieldError } from '#apimachinery';
 import type { Change, Release } from '#releases';
 
-/** A rewording with a `field` applies only to the errors of matching fields. */
+/** A replacement in an error message. With `field`, it applies only to errors whose field path matches. */
 type Rewording = readonly [before: string | RegExp, after: string, field?: RegExp];
 
 const REWORDINGS: Partial<Record<Change, readonly Rewording[]>> = {

@@ -12,7 +12,6 @@ export interface StrategyContext {
   release: Release;
   /** Wall time of the request, milliseconds since 1970. */
   nowMs: number;
-  /** A fresh random UUID (version 4). */
   newUid(): string;
   /** `length` random characters of the alphabet Kubernetes uses for generated names (see randomNameAlphabet). */
   randomSuffix(length: number): string;
@@ -33,7 +32,6 @@ export interface StrategyContext {
 
 export type ValidationContext = Pick<StrategyContext, 'release' | 'regexps' | 'namespaceLabels'>;
 
-/** The deletion a client asked for. */
 export interface DeletionRequest {
   gracePeriodSeconds?: number;
 }
@@ -56,7 +54,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
   /** Validates a status update. If set, it replaces the status subresource's `validateUpdate`. */
   validateStatus?(object: T, old: T, context: ValidationContext): FieldError[];
-  /** The validation needs regular expressions, which the API server then loads first. Default false. */
+  /** Whether validation needs regular expressions, which the API server then loads first. Default false. */
   usesRegexps?: boolean;
   /** Texts for Warning headers. */
   warnings?(object: T, old: T | undefined, release: Release): string[];
@@ -83,7 +81,7 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   prepareForDelete?(object: T, nowMs: number): void;
 }
 
-/** The part of a strategy that a kind with long rules keeps in a separate file. */
+/** A strategy's validation hooks. A kind with many rules defines them in a separate file. */
 export type Validation<T extends KubeObject = KubeObject> = Pick<Strategy<T>, 'validate' | 'validateUpdate' | 'validateStatus'>;
 
 /** Update rule of a subresource that writes the parent object (status, ephemeralcontainers, resize …). */
@@ -114,7 +112,6 @@ export interface ScaleAccess<T extends KubeObject = KubeObject> {
   specReplicas(object: T): number;
   setSpecReplicas(object: T, replicas: number): void;
   statusReplicas(object: T): number;
-  /** The selector in text form. */
   selector(object: T): string;
 }
 
@@ -151,7 +148,7 @@ export interface OwnSchema {
   fillDefaults(object: object): void;
   /** The structure of a whole object, for field ownership. */
   readonly fields: FieldSchema;
-  /** The scale subresource reads these paths. */
+  /** The field paths that the scale subresource reads. */
   readonly scale: { specReplicasPath: string; statusReplicasPath: string; labelSelectorPath?: string } | undefined;
   /** The OpenAPI schema as written in the CRD. */
   readonly openApi: Readonly<Record<string, unknown>>;

@@ -13,7 +13,7 @@ const STRICTER_RULES: readonly Change[] = [
   'MutablePodResourcesForSuspendedJobs',
 ];
 
-/** 1.33 knows the fields of these features, and drops them without validating them. */
+/** The features whose fields 1.33 silently drops instead of validating. */
 const DROPPED_FEATURES: readonly Change[] = [
   'PodLevelResources',
   'DynamicResourceAllocation',

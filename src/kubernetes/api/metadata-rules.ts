@@ -19,7 +19,7 @@ type Rules = Pick<Kind, 'group' | 'kind' | 'scope' | 'ownSchema'> & { strategy: 
 
 const at = path('metadata');
 
-/** The kinds of these groups may have finalizers without a domain, and so may v1 Events and custom resources. */
+/** The API groups whose kinds may have finalizers without a domain. v1 Events and custom resources may have them too. */
 const groupsWithAnyFinalizer: readonly string[] = [
   'admissionregistration.k8s.io',
   'apiextensions.k8s.io',
@@ -29,7 +29,7 @@ const groupsWithAnyFinalizer: readonly string[] = [
   'policy',
 ];
 
-/** Updates to these kinds don't check `generateName` against the kind's name rule. */
+/** The kinds whose updates don't check `generateName` against the kind's name rule. */
 const kindsWithAnyPrefix: ReadonlySet<string> = new Set(
   `CertificateSigningRequest ClusterRole ClusterRoleBinding CronJob CSIDriver CustomResourceDefinition Deployment Event HorizontalPodAutoscaler
 Lease PodDisruptionBudget PodTemplate PriorityClass ResourceQuota Role RoleBinding ServiceCIDR StatefulSet`.split(/\s/),
@@ -49,7 +49,6 @@ function validateFinalizers({ group, kind, ownSchema }: Rules, { finalizers }: O
   return validateKubernetesFinalizers(finalizers, at.child('finalizers'));
 }
 
-/** Checks the metadata of a new object. */
 export function validateNewMetadata(kind: Rules, metadata: ObjectMeta, release: Release): FieldError[] {
   return [
     ...validateObjectMeta(metadata, kind.scope === 'Namespaced', nameRuleOf(kind, release), at),
@@ -57,7 +56,6 @@ export function validateNewMetadata(kind: Rules, metadata: ObjectMeta, release: 
   ];
 }
 
-/** Checks the metadata of an update. */
 export function validateChangedMetadata(kind: Rules, metadata: ObjectMeta, old: ObjectMeta, release: Release): FieldError[] {
   const errors = [...validateObjectMetaUpdate(metadata, old, at), ...validateFinalizers(kind, metadata)];
   if (metadata.generateName === old.generateName) return errors;

@@ -1,6 +1,5 @@
 // Conditions in statuses: lists of {type, status, reason, message, lastTransitionTime}.
 
-/** The fields all conditions share. */
 export interface Condition {
   type: string;
   status: string;
@@ -14,7 +13,6 @@ export function findCondition<T extends { type: string }>(conditions: readonly T
   return conditions?.find((condition) => condition.type === type);
 }
 
-/** Whether the condition of a type is "True". */
 export function isConditionTrue(conditions: readonly Condition[] | undefined | null, type: string): boolean {
   return findCondition(conditions, type)?.status === 'True';
 }

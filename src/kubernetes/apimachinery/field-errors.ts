@@ -38,11 +38,9 @@ export class FieldPath {
     for (const name of names) text = text ? `${text}.${name}` : name;
     return new FieldPath(text);
   }
-  /** A list element. */
   index(index: number): FieldPath {
     return new FieldPath(`${this.text}[${index}]`);
   }
-  /** A map entry. */
   key(key: string): FieldPath {
     return new FieldPath(`${this.text}[${key}]`);
   }
@@ -65,7 +63,7 @@ export interface GoValue {
 export function goValue(go: string, json = go): GoValue {
   return { go, json };
 }
-/** A name that Go's notation prints without quotes. */
+/** Wraps a name as a bad value that's printed without quotes in Go's notation, and quoted in JSON. */
 export const goName = (name: string): GoValue => goValue(name, marshalJson(name));
 
 /** Like Go's json.Marshal, which escapes the characters that are special in HTML. */

@@ -8,7 +8,6 @@ export interface FieldSchema {
   readonly type: 'struct' | 'map' | 'list' | 'scalar' | 'any';
   /** The schema of a declared field (struct) or of any value (map); undefined for a field that does not exist. */
   field(name: string): FieldSchema | undefined;
-  /** Elements of a list. */
   readonly items: FieldSchema | undefined;
   /** Lists: how server-side apply merges them; atomic unless declared. */
   readonly listType: ListType;

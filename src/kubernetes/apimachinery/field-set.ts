@@ -19,7 +19,6 @@ export function isEmptySet(set: FieldSet): boolean {
   return true;
 }
 
-/** Adds a path, in place. */
 export function insertPath(set: FieldSet, elements: readonly string[]): void {
   let at = set;
   for (const element of elements) {

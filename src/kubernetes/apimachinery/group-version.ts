@@ -20,7 +20,7 @@ export function parseGroupVersion(apiVersion: string): GroupVersion {
   throw new Error(`unexpected GroupVersion string: ${apiVersion}`);
 }
 
-/** "pods", "deployments.apps": a resource as error messages and RBAC print it. */
+/** Formats a resource as error messages and RBAC print it: "pods", "deployments.apps". */
 export function formatGroupResource(resource: GroupResource): string {
   return resource.group ? `${resource.resource}.${resource.group}` : resource.resource;
 }

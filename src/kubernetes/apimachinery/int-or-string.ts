@@ -15,7 +15,6 @@ export function scaledValue(value: IntOrString, total: number, roundUp: boolean)
   return roundUp ? Math.ceil(exact) : Math.floor(exact);
 }
 
-/** Whether a text is a percentage (digits and %). */
 export function isPercent(value: IntOrString): boolean {
   return typeof value === 'string' && /^[0-9]+%$/.test(value);
 }

@@ -19,12 +19,10 @@ export function addInt64(a: Int64, b: Int64): Int64 {
   return int64Of(BigInt.asIntN(64, BigInt(a) + BigInt(b)));
 }
 
-/** Returns the largest of `from` and the other values. */
 export function maxInt64(from: Int64, ...values: readonly Int64[]): Int64 {
   return values.reduce((greater, value) => (value > greater ? value : greater), from);
 }
 
-/** For sorting: negative, 0 or positive. */
 export function compareInt64(a: Int64, b: Int64): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }

@@ -3,7 +3,7 @@
 import { NESTING_MAX } from '#stdlib';
 import { parseJsonStrict } from './strict.ts';
 
-/** A JavaScript number can hold any integer with fewer digits than this exactly. */
+/** The number of digits from which a JavaScript number may no longer hold an integer exactly. */
 const LONG = 16;
 
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;

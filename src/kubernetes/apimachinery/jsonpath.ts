@@ -3,7 +3,6 @@ import { isObject } from '#stdlib';
 import { parseTemplate, type Node, type TemplateNode } from './jsonpath-parser.ts';
 import { formatSortedJson } from './json.ts';
 
-/** A parsed template. */
 export interface JsonPath {
   /** The printed text. Throws an Error with kubectl's text ("x is not found") unless missing keys are allowed. */
   execute(data: unknown, options?: JsonPathOptions): string;
@@ -12,7 +11,7 @@ export interface JsonPath {
 }
 export interface JsonPathOptions {
   allowMissingKeys?: boolean;
-  /** Prints a number, or a value in an error. The default is JSON. */
+  /** Formats a scalar result, or a value in an error message. By default, results are plain text and values in errors are JSON. */
   format?: (value: unknown) => string;
 }
 

@@ -2,7 +2,6 @@
 import type { Requirement, SelectorOperator } from './selector-requirement.ts';
 import { parseSelectorText } from './selector-text.ts';
 
-/** A label selector as it appears in a spec. */
 export interface LabelSelector {
   matchLabels?: { [key: string]: string };
   matchExpressions?: LabelSelectorRequirement[];

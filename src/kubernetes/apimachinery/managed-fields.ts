@@ -39,7 +39,7 @@ export interface FieldWrite {
   resetFields?: readonly (readonly string[])[];
 }
 
-/** Beyond this many Update entries, the oldest are merged into one `ancient-changes` entry. */
+/** The most Update entries in managedFields. Beyond that, the oldest are merged into one `ancient-changes` entry. */
 const maxUpdateManagers = 10;
 const ancientChangesManager = 'ancient-changes';
 

@@ -3,7 +3,6 @@
 
 export type JsonObject = { [key: string]: unknown };
 
-/** One manager's entry in metadata.managedFields. */
 export interface ManagedFieldsEntry {
   manager?: string;
   operation?: 'Apply' | 'Update';

@@ -2,7 +2,6 @@
 // Kept as whole nanounits; finer fractions are rounded up and values are capped at 2^63-1 units, as Kubernetes does.
 import type { Int64 } from './int64.ts';
 
-/** How a quantity prints. */
 export type QuantityFormat = 'DecimalSI' | 'BinarySI' | 'DecimalExponent';
 /** An exact quantity of `nanos` / 1e9 units. */
 export interface Quantity {
@@ -113,12 +112,12 @@ export function compareQuantity(a: Quantity, b: Quantity): number {
   return a.nanos < b.nanos ? -1 : a.nanos > b.nanos ? 1 : 0;
 }
 
-/** Sum; the format is that of `a` unless it is zero. */
+/** Adds two quantities. The result has the format of `a`, or of `b` if `a` is zero. */
 export function addQuantity(a: Quantity, b: Quantity): Quantity {
   return { nanos: a.nanos + b.nanos, format: a.nanos === 0n ? b.format : a.format };
 }
 
-/** Difference; the format is that of `a` unless it is zero. */
+/** Subtracts `b` from `a`. The result has the format of `a`, or of `b` if `a` is zero. */
 export function subtractQuantity(a: Quantity, b: Quantity): Quantity {
   return { nanos: a.nanos - b.nanos, format: a.nanos === 0n ? b.format : a.format };
 }
@@ -135,15 +134,12 @@ export function quantityValue(quantity: Quantity | string | number): number {
   return Number(divideRoundingAway(asQuantity(quantity).nanos, nano));
 }
 
-/** A quantity of whole units. */
 export function quantityFromUnits(units: number | bigint, format: QuantityFormat = 'DecimalSI'): Quantity {
   return { nanos: BigInt(units) * nano, format };
 }
 
-/** A quantity of thousandths. */
 export function quantityFromMillis(millis: number | bigint, format: QuantityFormat = 'DecimalSI'): Quantity {
   return { nanos: BigInt(millis) * 1_000_000n, format };
 }
 
-/** Zero, in DecimalSI format. */
 export const zeroQuantity: Quantity = Object.freeze({ nanos: 0n, format: 'DecimalSI' } as const);

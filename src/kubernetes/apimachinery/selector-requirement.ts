@@ -1,6 +1,5 @@
 // One requirement of a label selector in its text form.
 
-/** Operators of the text form. */
 export type SelectorOperator = 'in' | 'notin' | '=' | '==' | '!=' | 'exists' | '!' | 'gt' | 'lt';
 export interface Requirement {
   readonly key: string;

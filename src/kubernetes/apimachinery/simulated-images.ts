@@ -3,7 +3,6 @@
  * writes it, and kubectl and the page read it.
  */
 
-/** The condition's type. */
 export const SIMULATED_CONDITION = 'tabernetes.dev/Simulated';
 
 /**

@@ -134,11 +134,9 @@ export function forbidden(resource: GroupResource, name: string, detail: string)
   if (!name) message = resource.resource ? `${formatGroupResource(resource)} is forbidden: ${detail}` : `forbidden: ${detail}`;
   return failure(403, 'Forbidden', message, detailsOf(resource, name));
 }
-/** 400 Bad Request with the given message. */
 export function badRequest(message: string): StatusError {
   return failure(400, 'BadRequest', message);
 }
-/** 401 Unauthorized. */
 export function unauthorized(message = 'Unauthorized'): StatusError {
   return failure(401, 'Unauthorized', message);
 }
@@ -172,7 +170,6 @@ export function expired(message = 'The resourceVersion for the provided list is 
 export function internalError(detail: string): StatusError {
   return failure(500, 'InternalError', `Internal error occurred: ${detail}`, { causes: [{ message: detail }] });
 }
-/** 415 Unsupported Media Type with the given message. */
 export function unsupportedMediaType(message = '415: Unsupported Media Type', details?: StatusDetails): StatusError {
   return failure(415, 'UnsupportedMediaType', message, details);
 }
@@ -185,7 +182,6 @@ export function notAcceptable(available: readonly string[]): StatusError {
 export function requestEntityTooLarge(detail: string): StatusError {
   return failure(413, 'RequestEntityTooLarge', `Request entity too large: ${detail}`);
 }
-/** 503 Service Unavailable with the given message. */
 export function serviceUnavailable(message: string): StatusError {
   return failure(503, 'ServiceUnavailable', message);
 }
@@ -195,7 +191,6 @@ export function statusOf(error: unknown): Status {
   if (error instanceof StatusError) return error.status;
   return internalError(errorMessage(error)).status;
 }
-/** Whether a decoded body is a Status object. */
 export function isStatus(value: unknown): value is Status {
   return typeof value === 'object' && value !== null && (value as Status).kind === 'Status' && (value as Status).apiVersion === 'v1';
 }

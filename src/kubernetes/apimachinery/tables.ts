@@ -10,7 +10,6 @@ export interface TableColumnDefinition {
   /** 0 is shown always, 1 with -o wide. */
   priority: number;
 }
-/** A condition of a row (Completed). */
 export interface TableRowCondition {
   type: string;
   status: 'True' | 'False' | 'Unknown';

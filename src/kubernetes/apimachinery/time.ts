@@ -86,7 +86,7 @@ export function maybeParseTime(text: string | undefined | null): number | undefi
   const [, local = '', , zone = ''] = match;
   const whole = Date.parse(local + zone);
   if (Number.isNaN(whole)) return undefined;
-  // JavaScript rolls February 30 over into March instead of rejecting it.
+  // Check that the day exists, because JavaScript rolls February 30 over into March instead of rejecting it.
   const day = local.slice(0, 10);
   if (!isInEveryMonth(day) && new Date(`${day}T00:00:00Z`).toISOString().slice(0, 10) !== day) return undefined;
   return whole + (match[2] ? Number(match[2].replace(',', '.')) * 1000 : 0);

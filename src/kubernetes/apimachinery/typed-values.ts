@@ -141,7 +141,7 @@ export function mergeTyped(live: unknown, config: unknown, schema: FieldSchema):
 }
 
 /**
- * Merges two lists in the configuration's order. An item that's only in the live list follows once all the live items before it are placed.
+ * Merges two lists in the configuration's order. An item that's only in the live list is placed after all the items that preceded it there.
  */
 function mergeLists(live: readonly unknown[], config: readonly unknown[], schema: FieldSchema): unknown[] {
   const items = schema.items ?? untypedSchema;

@@ -3,7 +3,6 @@ import type { KubeObject, ListMeta } from './meta.ts';
 import type { Status } from './status.ts';
 
 export type WatchEventType = 'ADDED' | 'MODIFIED' | 'DELETED' | 'BOOKMARK' | 'ERROR';
-/** A change of an object. */
 export interface ObjectWatchEvent<T extends KubeObject = KubeObject> {
   type: 'ADDED' | 'MODIFIED' | 'DELETED';
   object: T;

@@ -10,7 +10,6 @@ export interface BackOffOptions {
   readonly jitter?: number;
 }
 
-/** A delay that grows with each failure. */
 export interface BackOff {
   /** The delay before the next try, in milliseconds. */
   next(): number;

@@ -2,7 +2,6 @@
 import { availableIn, isRemovedIn, removalWarning, type Availability, type Release } from '#releases';
 import { declareFlags, FlagError, parseFlags, quoteGo, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 
-/** The flags of every component. */
 export const COMPONENT_FLAGS: FlagNames = Object.freeze({
   bool: 'help,h log-json-split-stream log-text-split-stream version',
   level: 'v,v',

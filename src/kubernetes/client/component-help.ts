@@ -3,7 +3,6 @@ import type { Process, Program, Importer } from '#host';
 import { FlagError } from '#stdlib';
 import { hasFlag } from './component-flags.ts';
 
-/** A component as its help shows it. */
 export interface ComponentManual {
   readonly name: string;
   readonly about: string;
@@ -22,7 +21,6 @@ function flagLine(line: string): { head: string; text: string } {
 
 const GLOBAL = ['Global flags:', 'help|||help for COMPONENT', 'version|version[=true]||print the version and end'];
 
-/** The text of `-h`. */
 async function helpText(process: Process, { name, about, flags }: ComponentManual): Promise<string> {
   const list = typeof flags === 'string' ? flags : await process.load(flags);
   const lines = [...list.split('\n'), ...GLOBAL.map((line) => line.replace('COMPONENT', name))];

@@ -41,7 +41,7 @@ export interface ComponentServerOptions extends Trust {
   readonly reviewer?: RestClient;
   /** The named checks for /healthz, /livez and /readyz. Each returns a reason if it fails. */
   readonly checks?: Readonly<Record<string, () => string | undefined>>;
-  /** /metrics lists the feature gates of this release. */
+  /** The release whose feature gates /metrics lists. */
   readonly release?: Release;
   readonly flagz?: string | undefined;
   /** Handlers for additional paths. */

@@ -28,7 +28,6 @@ export interface LeadingContext {
   readonly throttled: Throttled;
 }
 
-/** Describes a leader-elected component: its name, its default port, and what it does as the leader. */
 export interface LeaderComponent {
   /** The component's name, such as `kube-scheduler`. Its Lease has the same name. */
   readonly name: string;
@@ -48,7 +47,6 @@ export function userAgentOf(component: string, { version }: Release, suffix = ''
 
 const durationFlag = (flags: Flags, name: string): number | undefined => (flags.given(name) ? flags.durationMs(name) : undefined);
 
-/** Loads a kubeconfig, cached by path. */
 type ConfigAt = (path: string) => RestConfig;
 
 function kubeconfigsOf(process: Process): ConfigAt {

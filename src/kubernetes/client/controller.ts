@@ -40,7 +40,6 @@ export interface ReconcileResult {
   readonly requeueAfterMs?: number;
 }
 
-/** A running controller, as returned by `Controller.build`. */
 export interface ControllerBody {
   readonly watches: readonly Watch[];
   /** Moves the key's object toward its desired state. A rejection requeues the key with back-off. */

@@ -19,7 +19,7 @@ export interface EventCorrelator {
   written(event: Event): void;
 }
 
-/** After resuming from a snapshot, a process would report the same state again, so repeated events are dropped for this long. */
+/** How long repeated events are dropped after resuming from a snapshot. The process would otherwise report the same state again. */
 export const RESUME_QUIET_MS = 1_000;
 
 const BURST = 25;

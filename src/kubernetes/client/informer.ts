@@ -23,7 +23,6 @@ export interface InformerHandler<T extends KubeObject> {
 export interface Informer<T extends KubeObject> {
   readonly resource: Resource<T>;
   readonly lister: Lister<T>;
-  /** Whether the first list is in the cache. */
   readonly hasSynced: boolean;
   /** Resolves when `hasSynced` is true. Stays pending if the informer is stopped before. */
   synced(): Promise<void>;
@@ -122,7 +121,6 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
   };
 }
 
-/** Shared informers of one process. */
 export interface InformerFactory {
   /** Returns the collection's informer, creating it on first use. After `start`, a new informer runs immediately. */
   informer<T extends KubeObject>(resource: Resource<T>, scope?: InformerScope): Informer<T>;
@@ -134,7 +132,6 @@ export interface InformerFactory {
   synced(): Promise<void>;
 }
 
-/** A factory whose informers all use one client. */
 export function informerFactory(options: Omit<InformerOptions, keyof InformerScope>): InformerFactory {
   const informers = new Map<string, RunnableInformer<KubeObject>>();
   const ends = new Map<string, () => void>();

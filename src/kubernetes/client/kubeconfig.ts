@@ -29,7 +29,6 @@ export interface KubeconfigContext {
   user: string;
   namespace?: string;
 }
-/** A kubeconfig file's contents. */
 export interface Kubeconfig {
   apiVersion?: string;
   kind?: string;
@@ -72,7 +71,7 @@ export interface KubeconfigOverrides {
   readonly cluster?: string;
   readonly user?: string;
   readonly server?: string;
-  /** The client uses this server if nothing else names one. */
+  /** The server to use if neither the kubeconfig nor another flag names one. */
   readonly defaultServer?: string;
   readonly namespace?: string;
   readonly token?: string;

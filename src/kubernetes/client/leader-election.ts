@@ -15,7 +15,9 @@ import type { EventRecorder } from './event-recorder.ts';
 import { LeaseLock } from './lease-lock.ts';
 import type { RestClient } from './rest-client.ts';
 
-/** The three durations default to 15, 10 and 2 seconds, as in the real components. */
+/**
+ * The election's settings. The lease duration, renew deadline and retry period default to 15, 10 and 2 seconds, as in the real components.
+ */
 export interface LeaderElectionOptions {
   readonly client: RestClient;
   readonly clock: Clock;
@@ -25,7 +27,6 @@ export interface LeaderElectionOptions {
   readonly checkpoint?: Checkpoint;
   /** The component that the election's lifecycle is named after. */
   readonly component: string;
-  /** The name of the Lease. */
   readonly name: string;
   /** Default `kube-system`. */
   readonly namespace?: string;

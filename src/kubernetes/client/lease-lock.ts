@@ -6,7 +6,6 @@ import { errorMessage } from '#stdlib';
 import { resources } from './resource.ts';
 import type { RestClient } from './rest-client.ts';
 
-/** The Lease, and the candidate that competes for it. */
 interface LeaseLockOptions {
   readonly client: RestClient;
   readonly clock: Clock;

@@ -6,7 +6,7 @@ import { formatDuration } from '#stdlib';
 import { tokenBucket } from './back-off.ts';
 import { clientOver, type RawRequest, type RestClient } from './rest-client.ts';
 
-/** Waits longer than this are logged, at most once per LOG_PERIOD_MS. */
+/** The wait above which a throttled request is logged, at most once per LOG_PERIOD_MS. */
 const LOGGED_WAIT_MS = 1_000;
 const LOG_PERIOD_MS = 10_000;
 

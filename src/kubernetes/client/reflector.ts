@@ -64,7 +64,8 @@ class Reflector<T extends KubeObject> {
   private async list(signal: AbortSignal): Promise<void> {
     const { client, resource } = this.options;
     const objects: T[] = [];
-    // Paginate only the latest state. A limit combined with a version requests exactly that version, so the list would never advance.
+    // Set a page limit only when listing the latest state. With both a limit and a resource version, the server returns exactly that
+    // version, so the list would never get newer.
     const first = this.listVersion === '' ? { limit: LIST_PAGE_SIZE } : {};
     let page = await client.list(resource, { ...this.selectors, resourceVersion: this.listVersion, ...first, signal });
     objects.push(...page.items);

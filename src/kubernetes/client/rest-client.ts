@@ -54,7 +54,6 @@ export interface RawRequest extends RetryOptions {
   readonly isTrimmed?: RequestOptions['isTrimmed'];
 }
 
-/** Options of every typed verb. */
 export interface RequestOptions {
   readonly signal?: AbortSignal;
   readonly timeoutMs?: number;
@@ -82,9 +81,7 @@ export interface WriteOptions extends RequestOptions {
   /** `status`, `binding`, `scale`, `eviction` … */
   readonly subresource?: string;
 }
-/** Selects a patch's media type. */
 export type PatchType = 'json' | 'merge' | 'strategic' | 'apply';
-/** How to delete (meta/v1 DeleteOptions). */
 export interface DeleteOptions extends RequestOptions {
   readonly gracePeriodSeconds?: number;
   readonly propagationPolicy?: 'Orphan' | 'Background' | 'Foreground';
@@ -254,7 +251,10 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
   };
 }
 
-/** Objects come from JSON, so a name can be missing despite its type. Use '', because undefined would address the whole collection. */
+/**
+ * Turns a missing name into '', because undefined would address the whole collection. Objects come from JSON, so a name can be missing
+ * despite its type.
+ */
 const required = (name: string | undefined): string => name ?? '';
 const nameOf = (object: KubeObject): string => required(object.metadata.name);
 const limitsOf = ({ signal, timeoutMs, traceparent, isTrimmed }: RequestOptions = {}): RequestOptions => ({

@@ -1,6 +1,5 @@
 /** A tree of abort signals, like Go's contexts. Any number of short-lived children share one listener on the long-lived parent. */
 
-/** Makes signals that abort with their parent. */
 export interface SignalTree {
   /** Creates a child signal. Call `release` when it's no longer needed. */
   fork(): { readonly signal: AbortSignal; readonly abort: (reason?: unknown) => void; readonly release: () => void };

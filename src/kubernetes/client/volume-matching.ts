@@ -119,5 +119,4 @@ export function provisionedVolume(
   };
 }
 
-/** Bytes of storage in a capacity or a request. */
 export const storageBytes = (list: Readonly<Record<string, string | number>> | undefined): number => quantityValue(list?.['storage'] ?? 0);

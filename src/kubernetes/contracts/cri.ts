@@ -9,7 +9,6 @@
 /** The loopback port that the lab uses in place of the runtime's Unix socket. */
 export type Port = 10010;
 
-/** A sandbox is ready as long as its pause container runs. */
 export type PodSandboxState = 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN';
@@ -60,7 +59,6 @@ export interface PortMapping {
   readonly hostIp: string;
 }
 
-/** A sandbox as `ListPodSandbox` returns it. */
 export interface PodSandbox {
   readonly id: string;
   readonly metadata: PodSandboxMetadata;
@@ -85,7 +83,6 @@ export interface ContainerMetadata {
 /** A file or directory of the machine inside a container. */
 export interface CriMount {
   readonly containerPath: string;
-  /** Path on the machine. */
   readonly hostPath: string;
   readonly readOnly: boolean;
   /** Whether the mount is backed by a tmpfs. */
@@ -214,7 +211,6 @@ export interface PodStatuses {
   readonly containers: readonly ContainerStatus[];
 }
 
-/** An image on the machine. */
 export interface Image {
   readonly id: string;
   readonly repoTags: readonly string[];
@@ -227,7 +223,6 @@ export interface Image {
    * user.
    */
   readonly username?: string;
-  /** The image spec's annotations. */
   readonly annotations?: Readonly<Record<string, string>>;
 }
 
@@ -272,7 +267,6 @@ export type ExecMessage =
   | { readonly stderr: Uint8Array }
   | { readonly exitCode: number };
 
-/** The response to `Runtime/Version`. */
 export interface VersionResponse {
   readonly version: string;
   readonly runtimeName: string;
@@ -280,7 +274,6 @@ export interface VersionResponse {
   readonly runtimeApiVersion: string;
 }
 
-/** A condition of the runtime: `RuntimeReady` or `NetworkReady`. */
 export interface RuntimeCondition {
   readonly type: 'RuntimeReady' | 'NetworkReady';
   readonly status: boolean;
@@ -293,7 +286,6 @@ export interface StatusResponse {
   readonly conditions: readonly RuntimeCondition[];
 }
 
-/** The request for `Runtime/RunPodSandbox`. */
 export interface RunPodSandboxRequest {
   readonly config: PodSandboxConfig;
 }
@@ -313,7 +305,6 @@ export interface PodSandboxFilter {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** The request for `Runtime/CreateContainer`. */
 export interface CreateContainerRequest {
   readonly podSandboxId: string;
   readonly config: ContainerConfig;
@@ -343,7 +334,7 @@ export interface ContainerFilter {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** `Runtime/ExecSync` fails with `DeadlineExceeded` if the command times out. A timeout of 0 means none. */
+/** The request for `Runtime/ExecSync`. The call fails with `DeadlineExceeded` if the command times out, and a timeout of 0 means none. */
 export interface ExecSyncRequest extends ContainerReference {
   readonly command: readonly string[];
   readonly timeoutSeconds: number;

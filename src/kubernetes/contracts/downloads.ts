@@ -30,7 +30,8 @@ export interface MissingFile {
   /** The command is trying several names, so this one may well not exist. */
   readonly isGuess: boolean;
   /**
-   * Set if there is a saved copy to fall back to. `unwanted` means that the command is meant to refresh it, so the learner may be asked.
+   * Set if there is a saved copy to fall back to. With `acceptable`, that copy is good enough. With `unwanted`, the command is meant to
+   * refresh it, so the learner may be asked to allow a download.
    */
   readonly savedCopy?: 'acceptable' | 'unwanted';
 }
@@ -43,7 +44,7 @@ export type Result =
   | {
       readonly bytes: Uint8Array;
       readonly isSaved?: true;
-      /** For a course's repository, `git clone` may add its files to this existing folder. */
+      /** An existing folder into which `git clone` may add the files. Set for a course's repository. */
       readonly joinableFolder?: string;
     }
   | {

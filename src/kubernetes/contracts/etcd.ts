@@ -16,7 +16,6 @@ export interface ResponseHeader {
   readonly raftTerm: number;
 }
 
-/** A key with its value and revisions (mvccpb.KeyValue). */
 export interface KeyValue {
   readonly key: string;
   readonly value: string;
@@ -73,14 +72,12 @@ export interface PutResponse {
   readonly prevKv?: KeyValue;
 }
 
-/** `KV/DeleteRange`: one key or a range of keys. */
 export interface DeleteRangeRequest {
   readonly key: string;
   readonly rangeEnd?: string;
   readonly prevKv?: boolean;
 }
 
-/** The number of deleted keys and, with `prevKv`, their last values. */
 export interface DeleteRangeResponse {
   readonly header: ResponseHeader;
   readonly deleted: number;
@@ -97,7 +94,6 @@ export type Compare = { readonly key: string; readonly rangeEnd?: string; readon
   | { readonly target: 'VALUE'; readonly value: string }
   | { readonly target: 'LEASE'; readonly lease: string }
 );
-/** One step of a transaction. */
 export type RequestOp =
   | { readonly range: RangeRequest }
   | { readonly put: PutRequest }
@@ -120,7 +116,6 @@ export interface TxnRequest {
   readonly skipToRevision?: number;
 }
 
-/** The branch that ran, and its responses in order. */
 export interface TxnResponse {
   readonly header: ResponseHeader;
   readonly succeeded: boolean;
@@ -158,7 +153,6 @@ export interface WatchCreateRequest {
   readonly fragment?: boolean;
 }
 
-/** One change of one key. */
 export interface WatchEvent {
   readonly type: 'PUT' | 'DELETE';
   /** The changed key. For a DELETE, only `key` and `modRevision` are meaningful. */

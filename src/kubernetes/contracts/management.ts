@@ -27,7 +27,6 @@ export interface CertificateOrder {
 export interface BootMessage {
   readonly cluster: string;
   readonly machine: string;
-  /** The name of its disk. */
   readonly disk: string;
   readonly role: 'control-plane' | 'worker' | 'etcd' | 'load-balancer' | 'workstation' | 'host';
   readonly address: string;
@@ -64,7 +63,6 @@ export interface MachineOrigin {
   readonly skewMs: number;
 }
 
-/** A component of a machine as the lab shows it. */
 export interface ComponentStatus {
   readonly name: string;
   readonly state: string;
@@ -257,13 +255,15 @@ export type LifecycleKind = 'machine' | 'component' | 'leader-election' | 'etcd-
 /** Facts about the event that caused a transition, such as `exitCode` or `reason`. */
 export type TransitionDetail = Readonly<Record<string, string | number>>;
 
-/** One change of state. */
 export interface LifecycleTransition {
   readonly from: string;
   readonly to: string;
   /** The state machine's event, or `DELAY_ELAPSED` for a delayed transition. */
   readonly event: string;
-  /** The state machine's event when an etcd member changes its role. `event` then names the new role, such as `LEADER`. */
+  /**
+   * Set when an etcd member changes its role. It holds the state machine's event, because `event` then names the new role, such as
+   * `LEADER`.
+   */
   readonly cause?: string;
   /** The time on the machine's own clock, in milliseconds since the epoch. */
   readonly wallMs: number;

@@ -2,7 +2,6 @@
  * The types of the file requests behind `lab.files`. Failures are returned as data, because an Error would lose its code between threads.
  */
 
-/** A file, directory or symbolic link. */
 export interface FileEntry {
   readonly name: string;
   readonly type: 'file' | 'directory' | 'symlink';
@@ -53,5 +52,4 @@ export interface FileOperations {
   upload(directory: string, entries: readonly UploadEntry[], existing: Existing, limits: UploadLimits): Promise<string[]>;
 }
 
-/** The outcome of an operation. */
 export type FileResponse = { readonly result: unknown } | { readonly refusal: FileRefusal };

@@ -157,7 +157,6 @@ interface ExpectedCluster {
 }
 
 export interface AddonReport {
-  /** The names of all available add-ons. */
   readonly known: readonly string[];
   readonly problem?: string;
 }

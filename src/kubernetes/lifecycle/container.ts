@@ -44,9 +44,8 @@ interface ContainerContext extends ContainerInput {
 }
 
 const INITIAL_BACK_OFF_MS = 10_000;
-/** No back-off is longer than this. */
 const MAX_BACK_OFF_MS = 300_000;
-/** A back-off starts over after this long without a failure. */
+/** The time without a failure after which a back-off starts over. */
 const BACK_OFF_RESET_MS = 600_000;
 
 const doubled = (delayMs: number): number => Math.min(delayMs * 2 || INITIAL_BACK_OFF_MS, MAX_BACK_OFF_MS);
@@ -112,7 +111,8 @@ export const containerMachine = setup({
     'pull-back-off': {
       after: {
         pullBackOff: [
-          // A restart that failed at the pull counts as a restart, so the next one goes through the crash back-off again.
+          // If the container has run before, return to `exited`. The failed pull counts as a restart, so the next try waits for the crash
+          // back-off again.
           { guard: 'hasAttempt', target: 'exited', actions: 'requestSync' },
           { target: 'waiting', actions: 'requestSync' },
         ],

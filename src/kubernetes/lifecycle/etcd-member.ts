@@ -73,7 +73,8 @@ export const etcdMemberMachine = member.createMachine({
     recovering: { on: { RECOVERED: 'joining', CORRUPT: 'corrupt', EXITED: 'stopped' } },
     joining: { on: { JOINED: 'serving.follower', ADDED_AS_LEARNER: 'serving.learner', ...exits } },
     serving: { ...roleStates(''), on: { NO_SPACE: keepRole('serving.', 'no-space._'), ...exits } },
-    // The member refuses writes until the alarm is disarmed. Reads, deletes and elections still work, so it has its roles as internal states.
+    // While the NOSPACE alarm is raised, the member refuses writes. Elections still work, so this state has its own copy of the role
+    // states, which the `_` prefix hides from charts.
     'no-space': { ...roleStates('_'), on: { ALARM_DISARMED: keepRole('no-space._', 'serving.'), ...exits } },
     removed: { on: { RESTARTED: 'recovering' } },
     corrupt: { on: { RESTARTED: 'recovering' } },

@@ -23,7 +23,7 @@ export const lessonMachine = setup({
   id: 'lesson',
   type: 'parallel',
   states: {
-    // A closed session keeps the phase that it had.
+    // The lesson's phase. It doesn't change when the session is closed.
     phase: {
       initial: 'preparing',
       states: {
@@ -52,10 +52,11 @@ export const lessonMachine = setup({
         acted: { tags: 'acted', on: { PRESS: 'repeating' } },
         repeating: { tags: ['acting', 'acted'], on: { ACTION_FAILED: 'acted' } },
       },
-      // An action can outlast a restart of its step, so it can finish in any state.
+      // ACTION_DONE is accepted in every state, because an action can still be running when its step is restarted.
       on: { OPEN_STEP: '.unpressed', RESTORE: '.unpressed', ACTION_DONE: '.acted' },
     },
-    // "Your turn" follows the last step. After a restore, the session repeats the events that had happened by then.
+    // The "Your turn" task, which follows the last step. RESTORE resets it, and the session then replays the events up to the restored
+    // point.
     task: {
       initial: 'closed',
       states: {

@@ -40,9 +40,8 @@ export interface LifecycleOptions<Machine extends AnyStateMachine> {
   readonly resumeFrom?: SavedLifecycle | undefined;
 }
 
-/** A lifecycle in a checkpoint. */
 export interface SavedLifecycle extends Pick<management.Lifecycle, 'state' | 'transitions'> {
-  /** These fields replace those of a new actor's context. */
+  /** The context fields to restore. They replace those of a new actor. */
   readonly context?: object;
   /** The delay that the state is waiting for. It ends on the machine's monotonic clock. */
   readonly pending?: PendingDelay | undefined;
@@ -53,7 +52,6 @@ interface PendingDelay {
   readonly endsMs: number;
 }
 
-/** A running state machine. */
 export interface LifecycleActor<Machine extends AnyStateMachine> {
   /** The current state as dotted text. */
   readonly state: string;

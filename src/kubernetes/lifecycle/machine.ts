@@ -3,7 +3,6 @@
  */
 import { assertEvent, setup } from 'xstate';
 
-/** One boot of a machine. */
 export interface BootRequest {
   /** This boot's number, which is higher than that of every earlier boot. It fences off leftovers from those boots. */
   readonly incarnation: number;

@@ -13,8 +13,8 @@ interface HandOver {
 }
 
 /**
- * Starts an actor that receives `EXITED` once its process is dead, so that event must have no effects. If the actor then rests in a
- * state that handles `RESTARTED`, it stays listed. The next process resumes from that state and history, and sends `RESTARTED`.
+ * Starts an actor that outlives its process. It receives `EXITED` after the process has died, so that event must have no side effects. If
+ * the resulting state handles `RESTARTED`, the lifecycle stays listed, and the next process resumes it and sends `RESTARTED`.
  */
 export function startProcessLifecycle<Machine extends AnyStateMachine>(
   machine: Machine,

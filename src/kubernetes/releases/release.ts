@@ -22,7 +22,7 @@ const CHANGES = {
 };
 export type Change = keyof typeof CHANGES;
 
-/** An image or a package sets this variable to its program's version. */
+/** The environment variable in which an image or a package sets its program's version. */
 export const RELEASE_VARIABLE = 'KUBE_GIT_VERSION';
 
 export interface Release extends ReleaseRow {

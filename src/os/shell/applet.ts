@@ -82,7 +82,7 @@ export function applet(spec: OptionSpec, run: Run, usageExitCode = 1): Program {
     const stdin = pacedReader(process.stdin, createPace(process));
     for (const name of spec.ignored ?? '')
       if (options.has(name)) await process.stderr.write(`${process.name}: warning: the lab ignores the option ${withDashes(name)}\n`);
-    // Read standard input ahead if an option's value names it, as in `-f /dev/stdin`. Unlike operands, such files are read synchronously.
+    // Buffer standard input now if an option's value names it, as in `-f /dev/stdin`, because programs read such files synchronously.
     const values = options.sequence.flatMap(({ name, value }) => (name === undefined ? [] : [value]));
     return run(await bufferStdin({ ...process, stdin }, values), options);
   };
@@ -111,7 +111,6 @@ export function applet(spec: OptionSpec, run: Run, usageExitCode = 1): Program {
 /** The options of a program that `applet` made. */
 export const optionSpecOf = (program: Program & { readonly optionSpec?: OptionSpec }): OptionSpec | undefined => program.optionSpec;
 
-/** An operand opened for reading. */
 export interface Input {
   /** The operand as given; `-` for standard input. */
   readonly name: string;

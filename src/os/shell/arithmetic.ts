@@ -5,7 +5,6 @@
 import { ArithmeticError } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
 
-/** A variable, or an element of an array. */
 export interface Reference {
   readonly name: string;
   readonly key?: number | string;

@@ -16,7 +16,7 @@ export async function startBackground(
   const { state } = shell;
   const { counts } = shell.host;
   demandFork(shell, true);
-  // A script that never waits forgets its oldest finished job, as bash does beyond CHILD_MAX.
+  // If the job list is full, drop the oldest finished job, as bash does beyond CHILD_MAX. That happens in a script that never waits.
   const forgotten = state.jobs.length >= BACKGROUND_JOBS_MAX ? state.jobs.findIndex((job) => job.state === 'done') : -1;
   if (forgotten >= 0) state.jobs.splice(forgotten, 1);
   counts.jobs++;

@@ -1,6 +1,5 @@
 /** The usage messages of BusyBox's applets. Only the first line of each help text is included. */
 
-/** The BusyBox version in the lab's images. */
 const BUSYBOX_VERSION = '1.37.0';
 
 /** How each applet is used: name, then options and operands. */
@@ -161,7 +160,6 @@ const PLAIN = ['[', '[[', 'echo', 'egrep', 'false', 'fgrep', 'test', 'true'];
 /** The names of the BusyBox applets. The lab may not implement all of them. */
 export const appletNames = (): ReadonlySet<string> => new Set([...PLAIN, ...USAGES.split('\n').map((line) => line.split(' ')[0]!)]);
 
-/** `BusyBox v1.37.0 (…) multi-call binary.` */
 export const busyboxBanner = `BusyBox v${BUSYBOX_VERSION} (2024-09-26 21:31:42 UTC) multi-call binary.`;
 
 /** An applet's name with its options and operands. */

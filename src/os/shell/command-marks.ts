@@ -8,7 +8,7 @@ import { encodeBase64 } from '#stdlib';
 export interface CommandMarks {
   /** The mark to write before the shell reads a new command. */
   readonly prompt: string;
-  /** The line editor has redrawn its line. */
+  /** Returns the mark to write after the line editor has redrawn its line. */
   edited(hasText: boolean): string;
   start(line: string): string;
   end(exitCode: number): string;

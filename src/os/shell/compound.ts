@@ -123,7 +123,6 @@ async function isTrue(shell: RunningShell, clause: CompoundList): Promise<boolea
   return (await shell.with({ tested: true }).runList(clause)) === 0;
 }
 
-/** Runs a compound command and gives its status. */
 export async function runCompound(node: CompoundCommand, shell: RunningShell): Promise<number> {
   switch (node.type) {
     case 'BraceGroup':

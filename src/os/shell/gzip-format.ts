@@ -6,7 +6,6 @@ const MESSAGES = {
   corrupt: 'invalid compressed data--format violated',
 } as const;
 
-/** The input isn't a gzip file, or it is damaged. */
 export class GzipError extends Error {
   constructor(
     readonly kind: keyof typeof MESSAGES,

@@ -8,7 +8,6 @@ const MAX_HISTORY_LINES = 1_000;
 
 const fileOf = (process: Process): string => joinPath(process.env.HOME ?? '/root', '.bash_history');
 
-/** Loads the commands of earlier sessions from the history file. */
 export function loadHistory(process: Process): string[] {
   const path = fileOf(process);
   if (process.files.stat(path)?.kind !== 'file') return [];
@@ -37,7 +36,7 @@ export function addToHistory(process: Process, { history, hostCommands }: ShellS
   try {
     if (process.files.stat(directory)?.kind === 'directory') process.files.append(path, `${stored}\n`);
   } catch (error) {
-    // The line must run even if the file can't be written: it may be the `rm` that frees the disk.
+    // Ignore a failed write, because the command must still run. It may be the `rm` that frees the disk.
     if (!(error instanceof FileError)) throw error;
   }
 }

@@ -24,7 +24,7 @@ export interface InteractiveOptions {
   readonly completer?: Completer | undefined;
   /** Shell integration marks, for a terminal that has requested them. */
   readonly marks?: CommandMarks | undefined;
-  /** Commands write here if the shell's output is redirected, as in `bash | tee log`. */
+  /** The writer for commands' output if the shell's own output is redirected, as in `bash | tee log`. */
   readonly stdout?: ByteWriter | undefined;
   /** The result of `keepShell`, if the caller has already called it to restore the shell after a resume. */
   readonly kept?: KeptShell;
@@ -212,7 +212,7 @@ class InteractiveShell {
 export async function runInteractive(session: ShellSession, given: Terminal, options: InteractiveOptions = {}): Promise<number> {
   const { state, process } = session;
   await given.untilForeground();
-  // The shell is a job of its own, so that Ctrl+C between two commands ends neither it nor the command that started it.
+  // Give the shell its own terminal handle that ignores signals, so that Ctrl+C between two commands ends neither the shell nor its parent.
   const terminal = given.forJob(() => undefined);
   terminal.toForeground();
   terminal.isTyped = false;

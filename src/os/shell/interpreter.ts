@@ -167,7 +167,6 @@ export class Interpreter implements RunningShell {
     return runInSubshell(this, work, change);
   }
 
-  /** Runs one command of a pipeline. */
   async runCommand(node: CommandNode): Promise<number> {
     const { state } = this;
     state.position = node.pos;

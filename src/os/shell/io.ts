@@ -3,7 +3,7 @@ import { discardWriter, emptyReader, FileError, keptOpen, type ByteReader, type 
 
 /** A reader that commands use in turn. A command pushes back the bytes that it didn't need, so the next one gets them. */
 export interface SharedReader extends ByteReader {
-  /** Gives bytes back; they are read next. */
+  /** Pushes bytes back, so that the next read returns them first. */
   unread(bytes: Uint8Array): void;
 }
 
@@ -70,12 +70,12 @@ export function standardDescriptors(stdin: ByteReader, stdout: ByteWriter, stder
   ]);
 }
 
-/** A closed descriptor reads as empty. */
+/** Returns a descriptor's reader. A closed descriptor reads as empty. */
 export function readerOf(table: Descriptors, fd: number): SharedReader {
   return table.get(fd)?.reader ?? shareReader(emptyReader);
 }
 
-/** A closed descriptor discards all writes. */
+/** Returns a descriptor's writer. A closed descriptor discards all writes. */
 export function writerOf(table: Descriptors, fd: number): ByteWriter {
   return table.get(fd)?.writer ?? discardWriter;
 }
@@ -83,7 +83,7 @@ export function writerOf(table: Descriptors, fd: number): ByteWriter {
 const FILE_CHUNK_BYTES = 65_536;
 const RANDOM_CHUNK_BYTES = 1_024;
 
-/** Returns undefined if the path isn't a simulated device. */
+/** Returns the reader for a simulated device such as /dev/zero, or undefined for any other path. */
 function deviceReader(path: string, random: Random | undefined): ByteReader | undefined {
   if (path === '/dev/null') return emptyReader;
   const next =

@@ -25,13 +25,12 @@ export interface Job {
   pid: number | undefined;
   readonly text: string;
   readonly children: Set<Child>;
-  /** Only the jobs of an interactive shell have their own terminal handle. */
+  /** The job's own terminal handle. Only the jobs of an interactive shell have one. */
   terminal?: Terminal | undefined;
   /** The signal that ends this job, once it was sent. */
   signal: Signal | undefined;
   state: 'running' | 'stopped' | 'done';
   exitCode: number | undefined;
-  /** Settles when the job has ended, with its exit code. */
   done: Promise<number>;
   /** Settles when its first process has started or it has ended. */
   readonly started: Promise<void>;
@@ -52,7 +51,6 @@ export interface Job {
 /** 128 + the number of the signal that ended a job. */
 export const signalExitCode = ({ signal }: Job): number => 128 + SIGNAL_NUMBERS[signal ?? 'INT']!;
 
-/** Returns the highest job number plus one. */
 export const nextJobId = (jobs: readonly Job[]): number => Math.max(0, ...jobs.map(({ id }) => id)) + 1;
 
 /** Thrown to unwind the interpreter when its job gets a terminating signal. */
@@ -84,7 +82,7 @@ export function createJob(id: number, text: string, run: (job: Job) => Promise<n
       job.pid ??= child.pid;
       job.children.add(child);
       void child.exit.then(() => job.children.delete(child));
-      // A process that comes up after the signal was sent (a pipeline being built) gets it as well.
+      // If the job was already signaled, signal this child too. That happens while a pipeline is still starting.
       if (job.signal) child.killGroup(job.signal);
       notifyStarted();
     },

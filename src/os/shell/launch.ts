@@ -52,7 +52,7 @@ export interface ChildOptions {
   readonly terminal?: Process['terminal'];
   readonly credentials?: Credentials;
   readonly files?: Files;
-  /** The parent runs one child after another, so a signal ends the parent itself instead of being passed on to this child. */
+  /** Set if the parent runs many children in turn. A signal then ends the parent instead of being forwarded to this child. */
   readonly isOneOfMany?: boolean;
 }
 

@@ -18,8 +18,8 @@ const forkFailure = (): ShellError =>
   );
 
 /**
- * After a fork is refused, no subshell may fork for this long. That makes all branches of a fork bomb fail together, instead of refilling
- * the freed slots.
+ * How long subshells may not fork after a fork was refused. All branches of a fork bomb then fail together, instead of refilling the freed
+ * slots.
  */
 const REFUSAL_MS = 1_000;
 

@@ -1,6 +1,6 @@
 /** The locale decides whether GNU's programs treat a byte that isn't valid UTF-8 as a character. */
 import type { Tool } from './applet.ts';
 
-/** The workstation and the nodes have a UTF-8 locale. Most containers, and a command after `LC_ALL=C`, don't. */
+/** Whether the process has a UTF-8 locale. The workstation and the nodes do, but most containers and a command after `LC_ALL=C` don't. */
 export const isUtf8Locale = ({ env, isBusybox }: Tool): boolean =>
   !isBusybox && /utf-?8/i.test(env['LC_ALL'] || env['LC_CTYPE'] || env['LANG'] || '');

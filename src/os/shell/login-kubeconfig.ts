@@ -8,8 +8,8 @@ const ADMIN_KUBECONFIG = '/etc/kubernetes/admin.conf';
 const ROOT_KUBECONFIG = '/root/.kube/config';
 
 /**
- * The environment variable that names the variable (KUBECONFIG) whose value is still the login's default. It's removed once that variable
- * is assigned.
+ * The environment variable that marks KUBECONFIG as still having the login's default. Its value is the name `KUBECONFIG`, and it's removed
+ * when KUBECONFIG is assigned.
  */
 export const LOGIN_DEFAULT = 'LAB_LOGIN_DEFAULT';
 
@@ -33,7 +33,7 @@ function hasOwnKubeconfig(files: Files): boolean {
   return own.modifiedMs > (admin?.modifiedMs ?? Infinity) || !UNEDITED.test(files.readText(ROOT_KUBECONFIG).replace(/\s+/g, ' '));
 }
 
-/** Returns the variables that such a login adds. */
+/** Returns the variables that a login on a control plane node adds, to make admin.conf the default kubeconfig. */
 export function loginKubeconfig(files: Files): Record<string, string> {
   if (!files.stat(ADMIN_KUBECONFIG)) return {};
   if (hasOwnKubeconfig(files) && textAt(files, ROOT_KUBECONFIG) !== textAt(files, ADMIN_KUBECONFIG)) return {};
@@ -43,7 +43,7 @@ export function loginKubeconfig(files: Files): Record<string, string> {
 const hasLoginDefault = ({ env }: Caller): boolean =>
   env[LOGIN_DEFAULT] === 'KUBECONFIG' && env['KUBECONFIG'] === ADMIN_KUBECONFIG && env['HOME'] === '/root';
 
-/** Returns KUBECONFIG as a client should read it. The learner may have written their own file since the login. */
+/** Returns $KUBECONFIG for a client, or '' if it's only the login's default and the learner has since written their own ~/.kube/config. */
 export const kubeconfigVariable = (caller: Caller): string =>
   hasLoginDefault(caller) && hasOwnKubeconfig(caller.files) ? '' : (caller.env['KUBECONFIG'] ?? '');
 

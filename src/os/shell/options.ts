@@ -27,7 +27,6 @@ export class OptionError extends MisuseError {
     super(message);
   }
 
-  /** The letter of a short option. */
   get letter(): string | undefined {
     return this.option.length === 2 ? this.option[1] : undefined;
   }

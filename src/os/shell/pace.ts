@@ -11,14 +11,14 @@ export interface Pace {
 
 /** The units of work that a program can do before it yields. */
 const UNITS_PER_TURN = 256;
-/** A program counts as busy after it has yielded this many times in a row without waiting for anything else. */
+/** The number of yields in a row, without waiting for anything else, after which a program counts as busy. */
 const BUSY_AFTER_TURNS = 64;
 /** The longest that a busy program sleeps between turns. */
 const WAIT_MAX_MS = 20;
-/** A longer gap between two turns means that the program waited for something else, so it no longer counts as busy. */
+/** The gap between two turns beyond which a program must have waited for something else, and so no longer counts as busy. */
 const REST_MS = 30;
 
-/** All concurrent work in a process should share one Pace. */
+/** Creates a Pace, which makes a busy program yield. All concurrent work in a process should share one. */
 export function createPace(process: Process): Pace {
   let units = 0;
   let turns = 0;

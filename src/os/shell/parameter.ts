@@ -187,7 +187,7 @@ async function slice(
   return held.list ? { ...held, items: part } : { list: false, text: part.join('') };
 }
 
-/** Wraps a text so that the shell reads it back as one word. */
+/** Quotes a text so that the shell reads it back as one word. */
 export function quoteForShell(text: string): string {
   if (text === '') return "''";
   return /^[\w@%+=:,./-]+$/.test(text) ? text : singleQuoted(text);

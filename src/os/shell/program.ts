@@ -10,7 +10,6 @@ export interface Programs extends ReadonlyMap<string, Program> {
   readonly ofFile?: (text: string) => Program | undefined;
   /** Runs in place of a missing command, like bash's command_not_found_handle. */
   readonly unknownCommand?: Program;
-  /** A line that a terminal adds when a command isn't found. */
   readonly hintFor?: (name: string) => string | undefined;
 }
 
@@ -20,7 +19,7 @@ export type ProgramList = readonly (readonly [name: string, program: Program])[]
 export interface Place {
   readonly files: Files;
   readonly cwd: string;
-  /** $PATH */
+  /** The value of $PATH. */
   readonly path: string | undefined;
   /** The shell that runs a script without `#!`. The default is sh. */
   readonly shell?: string;

@@ -16,7 +16,7 @@ function directory(state: ShellState): string {
   return state.cwd;
 }
 
-/** Returns undefined if /etc/passwd lacks the user or can't be read. */
+/** Returns the process's user name, or undefined if /etc/passwd lacks the user or can't be read. */
 function accountName({ files, credentials: { uid } }: Process): string | undefined {
   try {
     return uid === 0 ? 'root' : nameOfId(files, '/etc/passwd', uid);

@@ -41,7 +41,7 @@ export class RecordReader {
     return text;
   }
 
-  /** Waits for more input if there is none yet. */
+  /** Whether the input has ended. It waits for more input if none is buffered. */
   async isAtEnd(): Promise<boolean> {
     while (this.pending === '') if (!(await this.fill())) return true;
     return false;

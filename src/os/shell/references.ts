@@ -35,7 +35,7 @@ export function readReference(state: ShellState, reference: Reference): string |
   return key === undefined ? undefined : arrayOf(state, reference.name).get(key);
 }
 
-/** Throws AssignmentError, which quotes `subscript`. */
+/** Assigns a variable or an array element. Throws AssignmentError, whose message quotes `subscript`. */
 function assignReference(state: ShellState, reference: Reference, value: string, subscript = reference.key): void {
   const { name } = reference;
   if (reference.key === undefined) return setVariable(state, name, value);

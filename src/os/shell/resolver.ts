@@ -23,15 +23,15 @@ const MAPPINGS: readonly (readonly [RegExp, string])[] = [
   [/^http:\/\/(raw\.githubusercontent\.com|[^/.]+\.github\.io)\//, 'https://$1/'],
 ];
 
-/** A name without a dot, or with one of these endings, belongs to a machine, a Service or the lab's chart repository. */
+/** Matches the names of machines, Services and the lab's chart repository: those without a dot or with one of these endings. */
 const INNER_NAME = /^[^.]*$|\.(?:svc|local|tabernetes\.example)\.?$/;
 
-/** kustomize reads a base such as `github.com/OWNER/REPO/DIR` from anywhere in its repository. */
+/** Extracts OWNER/REPO from a GitHub URL. kustomize needs the whole repository even for a base such as `github.com/OWNER/REPO/DIR`. */
 const GITHUB_REPOSITORY = /^https?:\/\/github\.com\/([^/]+\/[^/]+?)(?:\.git)?(?:\/.*)?$/;
 
 const mapUrl = (url: string): string => MAPPINGS.reduce((text, [from, to]) => text.replace(from, to), url);
 
-/** The first group is quoted text, in which `#` starts no comment. */
+/** Matches a shell comment. Quoted text is matched first, as group 1, so that a `#` inside it doesn't count. */
 const COMMENT = /('[^']*'|"(?:\\.|[^"\\])*"|\\.)|(?<=^|[\s;&|()])#.*/g;
 /** Matches the start of a URL up to its owner or repository. A shorter prefix would cover other repositories too. */
 const REPOSITORY_ROOT = /^https:\/\/(?:raw\.githubusercontent\.com\/[^/]+|[^/]+)\/(?:[^/]+\/)?/;

@@ -7,7 +7,7 @@ import type { Process } from '#host';
  */
 export const RESTARTABLE = 'restartable/';
 
-/** The saved state of a process that init restarts. The shell then only adds it back to its job. */
+/** The value saved as a process's state if init restarts it. The shell then only adds the process back to its job. */
 export const RESUMED_BY_INIT = 'resumed-by-init';
 
 export interface Restartable<State = unknown> extends Pick<

@@ -19,7 +19,10 @@ import type { Pace } from './pace.ts';
 import type { Executable, Place, Programs } from './program.ts';
 import type { ShellState } from './state.ts';
 
-/** A piece of a word. `splits`: an unquoted expansion's result, subject to field splitting. `breakAfter`: "$@" ends a field here. */
+/**
+ * A piece of a word during expansion. `splits` marks the result of an unquoted expansion, which is subject to field splitting. `breakAfter`
+ * marks where "$@" ends a field.
+ */
 export interface Piece {
   readonly text: string;
   readonly quoted: boolean;
@@ -92,7 +95,7 @@ export interface RunningShell extends Expander, Surroundings {
   /** Looks up a program or a script. Returns undefined if it's missing or not executable. */
   find(name: string): Executable | undefined;
   writer(fd: number): ByteWriter;
-  /** Runs the text of a script here. */
+  /** Runs a script's text in this shell. */
   runText(text: string, origin: Origin): Promise<number>;
   /** Runs statements in order, and returns the last one's status. `source` is the text that they were parsed from. */
   runStatements(statements: readonly Statement[], source?: string): Promise<number>;
@@ -111,7 +114,7 @@ export interface RunningShell extends Expander, Surroundings {
 /** A command that runs inside the shell, because it changes the shell or is too small for a process. */
 export interface Builtin {
   readonly name: string;
-  /** The builtin's options, in the format of `getopts`. A test checks that each one is compared with the real shells. */
+  /** The builtin's options, in the format of `getopts`. A test checks that every option has been compared with the real shells. */
   readonly letters?: DialectMessage;
   /** Gets the arguments without the name and gives the exit status. */
   run(args: readonly string[], shell: RunningShell): Promise<number>;

@@ -20,7 +20,7 @@ function validateUrl(url: string, at: FieldPath): FieldError[] {
 
 function validateService({ name, namespace, port, path }: NonNullable<ClientConfig['service']>, at: FieldPath): FieldError[] {
   const errors: FieldError[] = [];
-  // Kubernetes 1.33 swaps these two errors, so the lab does too.
+  // The two errors below are on each other's fields, as they are in Kubernetes 1.33.
   if (!namespace) errors.push(required(at.child('name'), 'service name is required'));
   if (!name) errors.push(required(at.child('namespace'), 'service namespace is required'));
   errors.push(...isValidPortNumber(port ?? 0).map((message) => invalid(at.child('port'), port, `port is not valid: ${message}`)));

@@ -128,7 +128,6 @@ export function validateRule(rule: Rule, at: FieldPath): FieldError[] {
   ];
 }
 
-/** Validates the selectors for namespaces and objects. */
 export const validateSelectors = (match: MutatingWebhook | MatchResources, at: FieldPath): FieldError[] =>
   (['namespaceSelector', 'objectSelector'] as const).flatMap((field) =>
     validateLabelSelector(match[field] as LabelSelector, at.child(field)),

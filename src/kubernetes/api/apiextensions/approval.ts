@@ -6,5 +6,4 @@ export const approvalAnnotation = 'api-approved.kubernetes.io';
 /** Whether a group belongs to Kubernetes itself. */
 export const isProtectedGroup = (group: string): boolean => /(^|\.)(k8s\.io|kubernetes\.io)$/.test(group);
 
-/** Returns the approval annotation's value, or ''. */
 export const approvalOf = ({ metadata }: CustomResourceDefinition): string => metadata.annotations?.[approvalAnnotation] ?? '';

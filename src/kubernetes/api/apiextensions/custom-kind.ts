@@ -91,7 +91,7 @@ function statusOf(kind: string): Subresource {
       ...status.strategy!,
       prepareForUpdate(object, old, context) {
         prepareForUpdate(object, old, context);
-        // Unlike a built-in kind's, the status endpoint of a custom resource changes no metadata at all.
+        // Restore the old metadata. For a custom resource, unlike a built-in kind, a status update changes no metadata at all.
         const { managedFields, resourceVersion } = object.metadata;
         keepOld(object, old, 'metadata');
         if (managedFields) object.metadata.managedFields = managedFields;
@@ -186,7 +186,7 @@ function storedFormOf(crd: CustomResourceDefinition, version: Version): StoredFo
   };
 }
 
-/** Reverses a group's parts and appends version and kind, as OpenAPI names the types of definitions: com.example.stable.v1.Operator. */
+/** Builds the OpenAPI type name from the reversed group, the version and the kind, such as com.example.stable.v1.Operator. */
 function schemaNameOf(group: string, version: string, kind: string): string {
   return [...group.split('.').reverse(), version, kind].join('.');
 }

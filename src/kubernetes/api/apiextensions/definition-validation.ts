@@ -178,7 +178,7 @@ function validateVersions(versions: readonly Version[]): FieldError[] {
         'must have exactly one version marked as storage version',
       ),
     );
-  // Kubernetes also stores the first version's name in a separate field.
+  // Report an invalid first version name at `spec.version` too, because Kubernetes keeps a copy of it in that field.
   const first = versions[0]?.name;
   if (first && isDns1035Label(first).length > 0) errors.push(invalid(spec.child('version'), first, isDns1035Label(first).join(',')));
   return errors;
@@ -242,7 +242,7 @@ function validateStoredVersions({ spec: { versions }, status }: CustomResourceDe
   return [...missing.map(({ name }) => invalid(at, stored, `must have the storage version ${name}`)), ...errors];
 }
 
-/** The annotation must be a URL or start with "unapproved". */
+/** Whether the approval annotation's value is a URL or starts with "unapproved". */
 const isApprovalValid = (approval: string): boolean => /^https?:\/\/[^/]+/.test(approval) || approval.startsWith('unapproved');
 
 function validateApproval(crd: CustomResourceDefinition): FieldError[] {
@@ -291,7 +291,7 @@ function validateDefinition(crd: CustomResourceDefinition, { regexps }: Validati
   return [...errors, ...validateStoredVersions(crd), ...validateApproval(crd)];
 }
 
-/** Once a CRD is established, its group, scope, kind and plural are immutable. */
+/** Validates an update. Once a CRD is established, its group, scope, kind and plural are immutable. */
 function validateDefinitionUpdate(crd: CustomResourceDefinition, old: CustomResourceDefinition, context: ValidationContext): FieldError[] {
   const errors = validateDefinition(crd, context, old);
   if (findCondition(old.status?.conditions, 'Established')?.status !== 'True') return errors;

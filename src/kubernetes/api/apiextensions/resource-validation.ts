@@ -10,7 +10,7 @@ import { validateBySchema, validateListTypes } from './value-validation.ts';
 interface ResourceRules {
   readonly schema: JsonSchema;
   readonly scale: OwnSchema['scale'];
-  /** The write goes to the status subresource. */
+  /** Whether the write goes to the status subresource. */
   readonly isStatus?: boolean;
 }
 
@@ -76,7 +76,7 @@ function validateResource(rules: ResourceRules, object: KubeObject, context: Val
   const { schema } = rules;
   const now = visibleToRules(object);
   const errors = [...validateFields(rules, object, context, old), ...validateScale(object, rules), ...validateListTypes(now, schema)];
-  // A missing name also prevents the CEL rules from running.
+  // If the name is missing, pass that error to `validateByRules`, so that it skips the CEL rules.
   const known = object.metadata.name ? errors : [required('metadata.name')];
   return [...errors, ...validateByRules(now, schema, known, context, old && visibleToRules(old))];
 }

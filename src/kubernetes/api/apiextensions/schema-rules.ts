@@ -167,7 +167,8 @@ function branchesOf({ schema, at }: SchemaAt): SchemaAt[] {
 }
 
 /**
- * Checks that each field in an allOf, anyOf, oneOf or not is also declared outside of it. As in Kubernetes, this applies only at the root.
+ * Checks that each field named in an allOf, anyOf, oneOf or not is also declared outside that keyword. As in Kubernetes, only the root
+ * schema's keywords are checked.
  */
 function undeclaredRules(branch: SchemaAt, declared: JsonSchema | undefined, at: FieldPath): FieldError[] {
   if (!declared) return [required(at, `because it is defined in ${String(branch.at)}`)];
@@ -217,7 +218,7 @@ function* schemasIn(
 
 function itemsRules({ items }: JsonSchema, at: FieldPath): FieldError[] {
   if (Array.isArray(items)) return [forbiddenField(at.child('items'), 'items must be a schema object and not an array')];
-  // Go reads any other value as an empty schema.
+  // Report `items` as missing if it isn't an object, because Go reads such a value as an empty schema.
   return items === undefined || isObject(items) ? [] : [required(at.child('items'), 'must be specified')];
 }
 
@@ -227,7 +228,7 @@ export function validateSchema(root: JsonSchema, at: FieldPath, regexps: Regexps
   const check = (rules: (placed: Placed) => FieldError[]): FieldError[] => all.flatMap(rules);
   const errors = check(({ schema, at }) => [...ownRules(schema, at), ...itemsRules(schema, at), ...listRules(schema, at)]);
   if (root.nullable) errors.push(forbiddenField(at.child('nullable'), 'nullable cannot be true at the root'));
-  // The structure can't be checked while the schema has keywords that a structural schema doesn't know.
+  // Skip the structural checks if the schema uses a keyword that structural schemas don't support.
   if (errors.some(({ field }) => unsupported.some((name) => field.endsWith(`.${name}`)))) return errors;
   if (all.some(({ schema }) => '$schema' in schema && schema.$schema))
     return [...errors, invalid(at, '', "OpenAPIV3Schema 'schema' is not supported")];

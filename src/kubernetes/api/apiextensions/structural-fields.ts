@@ -24,7 +24,7 @@ function structOf(schema: JsonSchema, extra: readonly (readonly [string, FieldSc
 }
 
 function fieldsOfSchema(schema: JsonSchema): FieldSchema {
-  // Apply leaves it to validation to refuse a wrong value for an int-or-string, or for a string with a format.
+  // Accept any scalar for an int-or-string or a string with a format. Validation rejects a wrong value later, not server-side apply.
   if (schema['x-kubernetes-int-or-string']) return base(schema);
   if (schema.type === 'string' && schema.format && schema.format !== 'byte') return { ...base(schema), type: 'scalar' };
   if (schema.type === 'array') {

@@ -45,12 +45,11 @@ const checks: Readonly<Record<string, (text: string) => boolean>> = {
   uuid5: (text) => /^[0-9a-f]{8}-?[0-9a-f]{4}-?5[0-9a-f]{3}-?[89ab][0-9a-f]{3}-?[0-9a-f]{12}$/i.test(text),
 };
 
-/** Whether a string matches the format. */
 export function hasFormat(text: string, format: string): boolean {
   return checks[format]?.(text) ?? true;
 }
 
-/** Kubernetes also knows these formats, which the lab doesn't check. */
+/** The formats that Kubernetes knows but the lab doesn't check. */
 const UNCHECKED = 'creditcard isbn isbn10 isbn13 password rgbcolor ssn'.split(' ');
 
 /** Lists the formats of a schema's strings that Kubernetes doesn't know. */

@@ -106,7 +106,7 @@ function evaluateRules(subject: Subject, schema: JsonSchema): FieldError[] {
   }
   return errors;
 }
-/** After these schema errors, CEL rules are skipped because they can't rely on the object's shape. */
+/** The schema errors that cause CEL rules to be skipped, because the rules could no longer rely on the object's structure. */
 const blocking: readonly string[] = [
   'FieldValueNotSupported',
   'FieldValueRequired',

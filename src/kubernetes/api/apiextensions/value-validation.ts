@@ -37,7 +37,7 @@ const typeOf = (value: unknown): string => {
   return typeof value;
 };
 
-/** Errors at the root name the field `<nil>`. */
+/** Returns the field name for an error. At the root, that's `<nil>`. */
 const fieldOf = (path: string): string => path || '<nil>';
 /** Formats a path as kube-openapi's messages do. */
 const inBody = (path: string): string => `${path} in body`;

@@ -14,7 +14,7 @@ import type { ValidationContext } from '../kind.ts';
 
 const spec = path('spec');
 
-/** This annotation counts template changes. It replaces spec.templateGeneration from older API versions. */
+/** The annotation that counts template changes. It replaces spec.templateGeneration from older API versions. */
 const templateGeneration = 'deprecated.daemonset.template.generation';
 function setTemplateGeneration({ metadata }: DaemonSet, generation: number): void {
   if (generation > 0) metadata.annotations = { ...metadata.annotations, [templateGeneration]: String(generation) };

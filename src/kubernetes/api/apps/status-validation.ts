@@ -7,7 +7,6 @@ type WithStatus = KubeObject & { status?: object };
 const status = path('status');
 const countOf = (object: WithStatus, name: string): number => (object.status as Record<string, number> | undefined)?.[name] ?? 0;
 
-/** Checks that none of the named counters is negative. */
 export function validateCounters(object: WithStatus, names: readonly string[]): FieldError[] {
   return names.flatMap((name) => validateNotNegative(countOf(object, name), status.child(name)));
 }

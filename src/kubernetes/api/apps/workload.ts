@@ -74,7 +74,7 @@ function validateSelected({ selector, template }: WorkloadSpec): FieldError[] {
   return [invalid(spec.child('template', 'metadata', 'labels'), goSyntax('m', labels), '`selector` does not match template `labels`')];
 }
 
-/** Long-running pods need restartPolicy Always and no activeDeadlineSeconds. `noun` names the kind in the message. */
+/** Requires restartPolicy Always and no activeDeadlineSeconds, as long-running pods need. `noun` names the kind in the message. */
 export function validateLasting(template: PodTemplateSpec | undefined, noun: string): FieldError[] {
   const at = spec.child('template', 'spec');
   const { restartPolicy = '', activeDeadlineSeconds } = template?.spec ?? {};

@@ -38,7 +38,7 @@ function targetCell(metric: MetricSpec, status: MetricStatus | undefined): strin
   return `${prefix}${now?.value ?? unknown}/${wanted?.value ?? '<auto>'}`;
 }
 
-/** A table cell lists this many metrics, followed by a count of the rest. */
+/** The most metrics that a table cell lists. A count of the rest follows them. */
 const MOST_SHOWN = 2;
 function targetsCell({ spec: wanted, status }: HorizontalPodAutoscaler): string {
   const metrics = wanted?.metrics ?? [];
@@ -83,7 +83,10 @@ export const horizontalPodAutoscaler = defineKind<HorizontalPodAutoscaler>({
   columns,
 });
 
-/** Round-trips a v1 object through v2 in place, with the given spec and status, so that it matches what a client will read back. */
+/**
+ * Gives a v1 object the spec of `withSpec` and the status of `withStatus`, in place. It converts the object to v2 and back, so that it
+ * matches what a client will read later.
+ */
 function combine(object: HorizontalPodAutoscalerV1, withSpec: HorizontalPodAutoscalerV1, withStatus?: HorizontalPodAutoscalerV1): void {
   const stored = { ...fromV1(object), spec: fromV1(withSpec).spec, status: withStatus && fromV1(withStatus).status };
   setDefaults(stored);

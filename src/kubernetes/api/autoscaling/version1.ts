@@ -27,7 +27,7 @@ const fieldsBySource: Readonly<Record<string, Readonly<Record<string, string>>>>
   containerResource: { ...resourceFields, container: 'container' },
   external: { metricName: 'metric.name', metricSelector: 'metric.selector', '*Value': '*.value', '*AverageValue': '*.averageValue' },
 };
-/** Version 1 writes these amounts as 0 when they are unset. */
+/** The quantity fields that version 1 writes as 0 when they are unset. */
 const alwaysWritten = new Set([
   'object.targetValue',
   'object.currentValue',
@@ -38,7 +38,7 @@ const alwaysWritten = new Set([
   'external.currentValue',
 ]);
 
-/** Converts the source of a metric, by calling `convert` with it and with the names and paths of its fields. */
+/** Converts a metric's source (`resource`, `pods` …) with `convert`, which gets the source and the pairs of v1 field name and v2 path. */
 function convertMetric(metric: Fields, side: Side, convert: (source: Fields, pairs: [string, string[]][], name: string) => Fields): Fields {
   const converted: Fields = { type: metric['type'] };
   for (const [name, fields] of Object.entries(fieldsBySource)) {
@@ -108,7 +108,7 @@ export const cpuMetric = (averageUtilization: number): MetricSpec => ({
   resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization } },
 });
 
-/** Returns the metadata with the given annotations in place of those that version 1 added. */
+/** Returns the metadata without the annotations that carry v2 fields in v1, and with those in `added` instead. */
 function withAnnotations(
   { annotations = {}, ...metadata }: KubeObject['metadata'],
   added: Record<string, string | undefined>,
@@ -122,7 +122,6 @@ function withAnnotations(
   return entries.length ? { ...metadata, annotations: Object.fromEntries(entries) } : metadata;
 }
 
-/** Converts version 1 to version 2. */
 export function fromV1(object: HorizontalPodAutoscalerV1): HorizontalPodAutoscaler {
   const { targetCPUUtilizationPercentage: percentage, ...spec } = object.spec ?? {};
   const { currentCPUUtilizationPercentage: current, currentReplicas, ...status } = object.status ?? { desiredReplicas: 0 };
@@ -158,7 +157,6 @@ const isCpuUtilization = ({ type, resource }: MetricSpec): boolean =>
 
 const listText = (list: readonly object[] | null | undefined): string | undefined => (list?.length ? JSON.stringify(list) : undefined);
 
-/** Converts version 2 to version 1. */
 export function toV1(stored: KubeObject): HorizontalPodAutoscalerV1 {
   const object = stored as HorizontalPodAutoscaler;
   const { metrics = [], behavior, ...spec } = object.spec ?? {};

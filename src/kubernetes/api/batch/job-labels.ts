@@ -4,7 +4,6 @@ import type { Job } from '../types.ts';
 /** The label that a Job's generated selector matches. */
 export const uidLabel = 'batch.kubernetes.io/controller-uid';
 
-/** Returns the labels that the API server puts on a Job's pod template. */
 export function generatedLabels({ metadata: { uid = '', name } }: Job): Record<string, string> {
   return { [uidLabel]: uid, 'controller-uid': uid, 'batch.kubernetes.io/job-name': name, 'job-name': name };
 }

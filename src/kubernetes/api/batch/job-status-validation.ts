@@ -43,7 +43,7 @@ const intervalsOf = (text = ''): [number, number][] =>
     .filter(Boolean)
     .map((part) => [parseInt(part), Number(part.slice(part.indexOf('-') + 1))]);
 
-/** An index can't be both completed and failed. */
+/** Checks that no index is both completed and failed. */
 function validateOverlap({ status }: Job): FieldError[] {
   const [completed, failed] = [intervalsOf(status?.completedIndexes), intervalsOf(status?.failedIndexes)];
   for (let [left, right] = [0, 0]; left < completed.length && right < failed.length;) {
@@ -84,7 +84,6 @@ function validateEnd({ status = {} }: Job, old: Job): FieldError[] {
   return errors;
 }
 
-/** Checks an update through the status subresource. */
 export function validateJobStatus(job: Job, old: Job): FieldError[] {
   const errors = [
     ...validateCounters(job, ['active', 'succeeded', 'failed', 'ready', 'terminating']),

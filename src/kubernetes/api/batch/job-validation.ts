@@ -154,7 +154,7 @@ function validateJob(object: Job, { release }: ValidationContext): FieldError[] 
   return errors;
 }
 
-/** `completions` is immutable, unless an Indexed Job changes it together with `parallelism`. */
+/** Rejects a change to `completions`, unless an Indexed Job changes it together with `parallelism`. */
 function validateCompletions(target: JobSpec, old: JobSpec): FieldError[] {
   if (target.completions === old.completions) return [];
   const field = spec.child('completions');

@@ -12,7 +12,7 @@ import { jobValidation } from './job-validation.ts';
 
 const MAX_INT32 = 2 ** 31 - 1;
 
-/** An onPodConditions pattern's status defaults to True. CronJob templates use this too. */
+/** Defaults the status of each onPodConditions pattern to True. Also used for CronJob templates. */
 export function defaultFailurePolicy({ podFailurePolicy }: NonNullable<Job['spec']>): void {
   for (const { onPodConditions } of podFailurePolicy?.rules ?? []) for (const pattern of onPodConditions ?? []) pattern.status ||= 'True';
 }
@@ -40,7 +40,7 @@ function generateSelector(object: Job): void {
   target.selector = { ...target.selector, matchLabels: { [uidLabel]: object.metadata.uid ?? '', ...target.selector?.matchLabels } };
 }
 
-/** A Job without labels of its own gets its template's. */
+/** Copies the template's labels to a Job that has no labels of its own. */
 function defaultLabels(object: Job): void {
   if (Object.keys(object.metadata.labels ?? {}).length === 0) object.metadata.labels = { ...object.spec?.template.metadata?.labels };
 }

@@ -22,7 +22,6 @@ import { goBytes, pemBlocks } from './pem.ts';
 import type { CertificateSigningRequest } from '../types.ts';
 
 const spec = path('spec');
-/** The allowed values of spec.usages. */
 const usages = [
   'any',
   'cert sign',

@@ -16,7 +16,7 @@ type Condition = NonNullable<NonNullable<CertificateSigningRequest['status']>['c
 
 const at = path('status', 'conditions');
 const decisions = ['Approved', 'Denied'];
-/** A condition of these types is always true and is never removed. */
+/** The condition types that must always be true and can never be removed. */
 const finalTypes = [...decisions, 'Failed'];
 
 const conditionsOf = ({ status }: CertificateSigningRequest): Condition[] => status?.conditions ?? [];

@@ -8,7 +8,6 @@ const shortForms: Readonly<Record<string, string>> = Object.freeze({
   ReadWriteOncePod: 'RWOP',
 });
 
-/** The values of `volumeMode`. */
 export const volumeModes: readonly string[] = ['Block', 'Filesystem'];
 
 /** Formats access modes as kubectl does, such as `RWO,RWX`, without duplicates and in a fixed order. */

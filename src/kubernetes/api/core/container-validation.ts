@@ -154,7 +154,7 @@ export function validateContainers(containers: readonly Container[], pod: PodCon
   return [...errors, ...hostPortConflicts(containers, at)];
 }
 
-/** Init containers with restartPolicy Always are sidecars, and may have probes. */
+/** Validates init containers. Those with restartPolicy Always are sidecars, which may have probes. */
 export function validateInitContainers(
   containers: readonly Container[],
   regular: readonly Container[],
@@ -194,7 +194,7 @@ export function validateInitContainers(
   return errors;
 }
 
-/** Ephemeral containers can't have ports, probes, lifecycle hooks or resources. */
+/** Validates ephemeral containers, which can't have ports, probes, lifecycle hooks or resources. */
 export function validateEphemeralContainers(
   containers: readonly EphemeralContainer[],
   others: readonly Container[],

@@ -85,7 +85,7 @@ function validateFileKeyRef({ key, volumeName, path }: EnvSource['fileKeyRef'], 
   ];
 }
 
-/** An env file must be in one of the pod's emptyDir volumes. */
+/** Checks that each env file is in one of the pod's emptyDir volumes. */
 export function validateEnvFileVolumes(spec: PodSpec, at: FieldPath): FieldError[] {
   return containersOf(spec, at).flatMap((placed) =>
     (placed.container.env ?? []).flatMap(({ valueFrom }, index) => {
@@ -129,7 +129,7 @@ export function validateEnv({ env = [], envFrom = [] }: Pick<Container, 'env' | 
   envFrom.forEach(({ prefix, configMapRef, secretRef }, index) => {
     errors.push(...validateFormat(list.index(index).child('prefix'), prefix, isRelaxedEnvVarName));
     for (const [name, reference] of Object.entries({ configMapRef, secretRef })) {
-      // The API server checks this name as a prefix, which may end in a dash.
+      // Allow a trailing dash, because the API server validates this name as if it were a name prefix.
       const isName = (text: string): string[] => isDns1123Subdomain(text.replace(/.-$/, 'a'));
       if (reference) errors.push(...validateRequired(list.index(index).child(name, 'name'), reference.name, isName));
     }

@@ -26,8 +26,8 @@ type Part = 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio
 const types: readonly string[] = ['Pod', 'Container', 'PersistentVolumeClaim'];
 
 /**
- * Each row is a rule that one amount must not exceed another: [lower, upper, the error's field, the value shown, lower's label, upper's
- * label].
+ * The rules that one amount must not exceed another. Each row has the lower and the upper amount, the field that gets the error, the amount
+ * that the error prints, and the names of the lower and upper amounts in the message.
  */
 const orders: readonly (readonly [Part, Part, Part, Part, string, string])[] = [
   ['min', 'max', 'min', 'min', 'min', 'max'],

@@ -4,7 +4,7 @@ import { createdAtColumn, nameColumn } from '../tables.ts';
 import type { LimitRange } from '../types.ts';
 import { limitRangeValidation } from './limitrange-validation.ts';
 
-/** For containers, `default` falls back to `max`, and `defaultRequest` to `default` and then `min`. */
+/** Fills in the container limits: `default` falls back to `max`, and `defaultRequest` to `default` and then `min`. */
 function setDefaults(object: LimitRange): void {
   for (const item of object.spec?.limits ?? []) {
     if (item.type !== 'Container') continue;

@@ -41,7 +41,6 @@ function nodeRoles(node: Node): string[] {
   return [...roles].sort();
 }
 
-/** Returns the node's first address of this type, if any. */
 function nodeAddress(node: Node, type: 'InternalIP' | 'ExternalIP' | 'Hostname'): string | undefined {
   return node.status?.addresses?.find((address) => address.type === type)?.address;
 }

@@ -67,7 +67,7 @@ function validateSource(spec: Spec, field: FieldPath): FieldError[] {
   const present = sourceNames.filter((name) => spec[name]);
   if (present.length === 0) return [required(field, 'must specify a volume type')];
   return present.flatMap((name, index) => {
-    // Kubernetes forgets to refuse a flexVolume as the second source.
+    // Accept a flexVolume as a second source, because Kubernetes omits that check.
     if (index > 0 && name !== 'flexVolume')
       return [forbiddenField(field.child(name === 'cephfs' ? 'cephFS' : name), 'may not specify more than 1 volume type')];
     const errors = sourceChecks[name](spec[name] as never, field.child(name === 'gcePersistentDisk' ? 'persistentDisk' : name));

@@ -67,7 +67,7 @@ function validate(object: PersistentVolumeClaim): FieldError[] {
   ];
 }
 
-/** volumeAttributesClassName can be cleared only until a class has been applied. */
+/** Rejects clearing volumeAttributesClassName once a class has been applied to the volume. */
 function validateClassChange(name: string | undefined, old: PersistentVolumeClaim): FieldError[] {
   if (name || name === old.spec?.volumeAttributesClassName || old.status?.currentVolumeAttributesClassName === undefined) return [];
   const value = name === undefined ? 'nil' : 'empty string';
@@ -83,7 +83,7 @@ function validateUpdate(object: PersistentVolumeClaim, old: PersistentVolumeClai
   if (old.status?.phase === 'Bound' && now.resources?.requests && before.resources?.requests)
     now.resources.requests['storage'] = before.resources.requests['storage']!;
   if (old.status?.phase === 'Bound') now.volumeAttributesClassName = before.volumeAttributesClassName;
-  // A claim without a class may get the default one later.
+  // Allow setting a storage class that was unset, because such a claim may get the default class later.
   if (before.storageClassName === undefined) now.storageClassName = undefined;
   if (!equalAs('core.v1.PersistentVolumeClaimSpec', now, before))
     errors.push(forbiddenField(spec, `${immutableText}\n${claimSpecDifference(before, now, release)}`));

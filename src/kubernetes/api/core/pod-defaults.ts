@@ -53,7 +53,7 @@ function defaultContainer(container: Container | EphemeralContainer): void {
   defaultHandler(container.lifecycle?.preStop);
 }
 
-/** A missing request defaults to the limit. */
+/** Sets each missing request to the matching limit. */
 function requestsFromLimits(container: Container): void {
   const { resources } = container;
   for (const [name, limit] of Object.entries(resources?.limits ?? {})) {
@@ -102,7 +102,7 @@ export function defaultPodSpec(spec: PodSpec): void {
   spec.schedulerName ||= 'default-scheduler';
 }
 
-/** podIP is always the first of podIPs, and it wins when they disagree. */
+/** Keeps `podIP` equal to the first of `podIPs`. If they disagree, `podIP` wins. */
 function defaultPodIps(status: Pod['status']): void {
   const first = status?.podIPs?.[0]?.ip;
   if (status?.podIP && status.podIP !== first) status.podIPs = [{ ip: status.podIP }];

@@ -50,7 +50,7 @@ function validateUpdate(pod: Pod, old: Pod, { release }: ValidationContext): Fie
   const errors = validatePod(pod, release);
   if (podQosClass(pod.spec) !== podQosClass(old.spec))
     errors.push(invalid(spec, pod.status?.qosClass ?? '', 'Pod QOS Class may not change as a result of resizing'));
-  // A kubelet that can resize reports the resources of each running container.
+  // Refuse the resize if a running container's status has no resources, because a kubelet that can resize always reports them.
   const running = old.status?.containerStatuses?.find(({ state }) => state?.running);
   if (running && !running.resources) errors.push(forbiddenField(spec, 'Pod running on node without support for resize'));
   for (const list of lists) {

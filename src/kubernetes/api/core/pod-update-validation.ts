@@ -57,7 +57,7 @@ function checkGates({ schedulingGates = [] }: PodSpec, before: PodSpec): FieldEr
 
 const startsWith = (list: readonly unknown[] = [], head: readonly unknown[] = []): boolean => deepEqual(list.slice(0, head.length), head);
 
-/** While a pod has a scheduling gate, an update may narrow the set of nodes that it can run on. */
+/** Checks that an update to a pod with a scheduling gate only narrows the set of nodes that it can run on. */
 function checkNarrowing(now: PodSpec, before: PodSpec): FieldError[] {
   const errors: FieldError[] = [];
   if (Object.entries(before.nodeSelector ?? {}).some(([key, value]) => now.nodeSelector?.[key] !== value)) {
@@ -84,7 +84,7 @@ function checkNarrowing(now: PodSpec, before: PodSpec): FieldError[] {
 const withImagesOf = (old: readonly Container[] | undefined, containers: readonly Container[] | undefined): object[] | undefined =>
   containers?.map((container, at) => ({ ...container, image: old?.[at]?.image ?? container.image }));
 
-/** Combines the old nodeSelector and node affinity with the new pod affinities. */
+/** Returns the old `nodeSelector`, and the new `affinity` with its node affinity reset to the old one. */
 function earlierPlacement(now: PodSpec, before: PodSpec): object {
   const affinity = { ...now.affinity, nodeAffinity: before.affinity?.nodeAffinity };
   return { nodeSelector: before.nodeSelector, affinity: before.affinity || !deepEqual(affinity, {}) ? affinity : undefined };
@@ -93,7 +93,7 @@ function earlierPlacement(now: PodSpec, before: PodSpec): object {
 /** Returns the new spec with its mutable fields reset to their old values. Any remaining difference from `before` is a forbidden change. */
 function withoutAllowedChanges(now: PodSpec, before: PodSpec): PodSpec {
   const { tolerations, schedulingGates, activeDeadlineSeconds, terminationGracePeriodSeconds = 0 } = before;
-  // The copy leaves out undefined fields.
+  // `deepCopy` drops the fields that end up undefined.
   return deepCopy({
     ...now,
     tolerations,
@@ -130,7 +130,7 @@ export function validatePodUpdate(pod: Pod, old: Pod, { release }: ValidationCon
   return errors;
 }
 
-/** Ephemeral containers can be added, never changed or removed. */
+/** Checks that an update only adds ephemeral containers, and doesn't change or remove any. */
 export function validateEphemeralContainersUpdate(pod: Pod, old: Pod, { release }: ValidationContext): FieldError[] {
   const now = pod.spec?.ephemeralContainers ?? [];
   const at = spec.child('ephemeralContainers');

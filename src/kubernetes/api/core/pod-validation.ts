@@ -36,7 +36,7 @@ const maxNameservers = 3;
 const maxSearches = 32;
 const maxHostnameLength = 64;
 
-/** A search domain may end in a dot, and its labels may start with an underscore. */
+/** Validates a DNS search domain. It may end in a dot, and its labels may start with an underscore. */
 function validateSearch(domain: string, at: FieldPath): FieldError[] {
   if (domain === '.') return [];
   const name = domain.replace(/\.$/, '');

@@ -154,7 +154,7 @@ function nameWarnings(name: string, use: string): string[] {
   return [`metadata.name: this is used in ${use}, ${text}: [${problems.join(' ')}]`];
 }
 
-/** Only new pods get warnings, because updates mostly come from controllers. */
+/** Returns the warnings for a new pod. Updates get none, because they mostly come from controllers. */
 export function podWarnings(pod: Pod, old?: Pod): string[] {
   if (old || !pod.spec) return [];
   return [...nameWarnings(pod.metadata.name, "the Pod's hostname"), ...specWarnings(pod.spec, pod.metadata.annotations ?? {}, path())];

@@ -19,7 +19,7 @@ function validatePort(port: number | string | undefined, at: FieldPath): FieldEr
   return isValidPortNumber(port ?? 0).map((message) => invalid(at, port ?? 0, message));
 }
 
-/** A handler must specify exactly one action. */
+/** Validates a probe's or lifecycle hook's handler, which must specify exactly one action. */
 export function validateHandler(handler: LifecycleHandler & Pick<Probe, 'grpc'>, at: FieldPath, gracePeriodSeconds: number): FieldError[] {
   const errors: FieldError[] = [];
   let handlers = 0;

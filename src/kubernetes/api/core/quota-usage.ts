@@ -35,7 +35,7 @@ function podUsage({ spec }: Pod): Usage {
   return { ...usage, ...short };
 }
 
-/** A finished pod doesn't count against a quota. */
+/** Whether a pod counts against a quota, which it does until it has finished. */
 const counts = ({ status }: Pod): boolean => status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
 
 /** Returns one object's quota usage. */

@@ -60,7 +60,7 @@ export function validateQuotaResourceName(name: string, at: FieldPath): FieldErr
   return errors;
 }
 
-/** A quantity must not be negative. Object counts and extended resources must be integers. */
+/** Checks that a quantity isn't negative, and that an object count or an extended resource is an integer. */
 export function validateAmount(name: string, amount: unknown, at: FieldPath): FieldError[] {
   const nanos = maybeParseQuantity(amount)?.nanos ?? 0n;
   const errors: FieldError[] = [];

@@ -11,7 +11,7 @@ const familiesPath = path('spec', 'ipFamilies');
 const policyPath = path('spec', 'ipFamilyPolicy');
 
 const isSame = (a: readonly string[] = [], b: readonly string[] = []): boolean => a.join() === b.join();
-/** A headless Service without a selector needs no cluster IP, so it can have any IP family. */
+/** Whether a Service is headless and has no selector. It then needs no cluster IP, so it can have any IP family. */
 const isHeadlessWithoutSelector = ({ clusterIP, selector = {} }: Spec): boolean => clusterIP === 'None' && !Object.keys(selector).length;
 
 /**
@@ -101,7 +101,7 @@ export function validateAddresses(spec: Spec): FieldError[] {
   return [];
 }
 
-/** An ExternalName Service has no address. */
+/** Rejects the cluster IP and IP family fields, which an ExternalName Service must not set. */
 export function validateNoAddresses({ clusterIPs, ipFamilies, ipFamilyPolicy }: Spec): FieldError[] {
   const detail = 'may not be set for ExternalName services';
   return [
@@ -111,7 +111,7 @@ export function validateNoAddresses({ clusterIPs, ipFamilies, ipFamilyPolicy }: 
   ];
 }
 
-/** A Service keeps its address unless its type changes from or to ExternalName. */
+/** Rejects a change of the cluster IP, unless the Service's type changes from or to ExternalName. */
 export function validateAddressChange(spec: Spec, old: Spec): FieldError[] {
   const before = old.clusterIPs?.[0];
   if (spec.type === 'ExternalName' || old.type === 'ExternalName' || !before || before === spec.clusterIPs?.[0]) return [];

@@ -14,9 +14,7 @@ import { validateEnum, validateFormat, validateRequired } from '../field-rules.t
 import type { Volume } from '../types.ts';
 
 type SourceName = Exclude<keyof Volume, 'name'>;
-/** A volume's source of one type. */
 export type Source<N extends SourceName> = NonNullable<Volume[N]>;
-/** A check for each type of source. */
 export type SourceChecks = { [N in SourceName]-?: (source: Source<N>, at: FieldPath) => FieldError[] };
 
 const hostPathTypes = ['', 'BlockDevice', 'CharDevice', 'Directory', 'DirectoryOrCreate', 'File', 'FileOrCreate', 'Socket'];

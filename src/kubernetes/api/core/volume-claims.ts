@@ -9,7 +9,6 @@ export function volumeClaimName(pod: Pod, volume: Volume): string | undefined {
   return volume.ephemeral ? `${pod.metadata.name}-${volume.name}` : undefined;
 }
 
-/** The claims of all volumes of a pod. */
 export function claimNamesOf(pod: Pod): string[] {
   return (pod.spec?.volumes ?? []).flatMap((volume) => volumeClaimName(pod, volume) ?? []);
 }

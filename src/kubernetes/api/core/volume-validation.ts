@@ -104,7 +104,7 @@ function validateCsi({ driver, nodePublishSecretRef: secret }: Source<'csi'>, at
   ];
 }
 
-/** The template of a claim may have only labels and annotations. */
+/** Validates the metadata of a claim template, which may have only labels and annotations. */
 export function validateTemplateMetadata(metadata: Pick<ObjectMeta, 'labels' | 'annotations'> | undefined, at: FieldPath): FieldError[] {
   const { labels, annotations, ...others } = metadata ?? {};
   return [
@@ -157,10 +157,10 @@ const sourceNames =
 cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk storageos
 projected scaleIO csi ephemeral image`.split(/\s/) as SourceName[];
 
-/** The API server spells these names differently, one of them with a typo, when it refuses a second source. */
+/** How the API server spells these sources in its error about a second volume source. The typo is the real server's. */
 const refusedAs: Partial<Record<SourceName, string>> = { downwardAPI: 'downwarAPI', cephfs: 'cephFS' };
 
-/** An ephemeral volume's claim is named after the pod and the volume. */
+/** Checks that an ephemeral volume's claim name, `POD-VOLUME`, is a valid object name. */
 function validateClaimName({ name, ephemeral }: Volume, podName: string | undefined, at: FieldPath): FieldError[] {
   if (!ephemeral || !podName || !name) return [];
   const claim = `${podName}-${name}`;
@@ -183,7 +183,7 @@ export function validateVolumes(volumes: readonly Volume[], at: FieldPath, podNa
   volumes.forEach((volume, index) => {
     const field = at.index(index);
     const own = [
-      // A template may omit the image reference.
+      // Require the image reference only in a pod. A template may omit it.
       ...(podName !== undefined && sourceNames.find((name) => volume[name]) === 'image'
         ? validateRequired(field.child('image', 'reference'), volume.image?.reference)
         : []),

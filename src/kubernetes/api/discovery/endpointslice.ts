@@ -84,12 +84,12 @@ function warnings({ addressType, endpoints }: EndpointSlice, old?: EndpointSlice
   );
 }
 
-/** `deprecatedTopology` isn't writable through the v1 API. */
+/** Removes `deprecatedTopology`, which isn't writable through the v1 API. */
 function dropUnwritableFields({ endpoints }: EndpointSlice): void {
   for (const endpoint of endpoints ?? []) delete endpoint.deprecatedTopology;
 }
 
-/** A table cell lists this many items, followed by "+ n more...". */
+/** The most items that a table cell lists before "+ n more...". */
 const maxShown = 3;
 
 function shortList(items: readonly string[]): string {

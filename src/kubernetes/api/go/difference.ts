@@ -6,14 +6,14 @@ import { formatMember } from './difference-values.ts';
 import { goTypeName, isStruct } from './types.ts';
 import { entryOf, isCollection, isMap, isNil, isZero, membersOf, targetOf, type Member } from './values.ts';
 
-/** This many unchanged members are shown on each side of a changed one. */
+/** The number of unchanged members to show on each side of a changed one. */
 const NEIGHBORS = 2;
 
 type Pair = readonly [before: Member | undefined, after: Member | undefined];
 
 /**
- * A change is shown in one of two ways. Either both sides are printed whole, with the change `depth` levels inside them, or a single `text`
- * lists the members and marks those that differ.
+ * How to show a changed value. With `depth`, the old and new values are both printed whole, and the change is that many levels inside them.
+ * With `text`, the value is printed once, with its changed members marked.
  */
 type Change = { readonly depth: number } | { readonly text: string };
 
@@ -47,7 +47,7 @@ function isSameScalar(type: string, before: unknown, after: unknown): boolean {
   return old && now ? compareQuantity(old, now) === 0 : before === after;
 }
 
-/** Returns undefined if nothing has changed. */
+/** Compares an old and a new member. Returns how to show the change, or undefined if there is none. */
 function changeOf([before, after]: Pair, showsType: boolean): Change | undefined {
   if (!before || !after || isNil(before) !== isNil(after)) return REPLACED;
   if (isNil(before) || before.value === after.value) return undefined;

@@ -8,7 +8,7 @@ export const isMap = (type: string): boolean => type === 'm' || type === 'R';
 export const isCollection = (type: string): boolean => type.startsWith('[]') || isMap(type);
 const canBeNil = (type: string): boolean => type.startsWith('*') || isCollection(type);
 
-/** The value of a struct's field. */
+/** Returns a struct's field by its JSON name. The name '' means an embedded struct, whose fields are in `object` itself. */
 export function fieldValue(object: unknown, json: string): unknown {
   return json === '' ? object : (object as Fields | undefined)?.[json];
 }

@@ -1,4 +1,4 @@
-// Ingress backends and IngressClass parameters refer to other objects in the same way.
+// Validates references to other objects, for both Ingress backends and IngressClass parameters.
 import { invalid, isDns1123Subdomain, isPathSegmentName, required, type FieldError, type FieldPath } from '#apimachinery';
 import { validateFormat } from '../field-rules.ts';
 import type { IngressBackend } from '../types.ts';

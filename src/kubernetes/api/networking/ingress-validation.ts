@@ -50,7 +50,7 @@ function validateBackend({ service, resource }: IngressBackend, at: FieldPath, r
   return errors;
 }
 
-/** Exact and Prefix paths must not contain these sequences or have these endings. */
+/** The sequences that Exact and Prefix paths must not contain. */
 const badSequences = ['//', '/./', '/../', '%2f', '%2F'];
 const badEnds = ['/..', '/.'];
 
@@ -94,7 +94,7 @@ function validate(object: Ingress, { release }: ValidationContext): FieldError[]
   return errors;
 }
 
-/** If a new Ingress has both the class annotation and ingressClassName, they must match. */
+/** Validates a new Ingress. If it has both the class annotation and ingressClassName, they must match. */
 function validateCreate(object: Ingress, context: ValidationContext): FieldError[] {
   const [annotated, named] = [object.metadata.annotations?.[classAnnotation], object.spec?.ingressClassName];
   const errors = validate(object, context);

@@ -9,7 +9,6 @@ import { layoutOf, MAGIC, schemaOfKind, WIRE } from './wire.ts';
 
 const encoder = new TextEncoder();
 
-/** A message that grows field by field. */
 class Message {
   private readonly parts: Uint8Array[] = [];
   private length = 0;

@@ -13,7 +13,6 @@ export interface WireField {
   readonly value: bigint | Uint8Array;
 }
 
-/** Protobuf's wire types. */
 export const WIRE = Object.freeze({ varint: 0, fixed64: 1, bytes: 2, fixed32: 5 });
 
 const malformed = (what: string): Error => badRequest(`proto: ${what}`);

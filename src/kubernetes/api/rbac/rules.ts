@@ -55,7 +55,6 @@ function validateSubject(subject: Subject, namespaced: boolean, at: FieldPath): 
   return errors;
 }
 
-/** A RoleBinding or a ClusterRoleBinding. */
 export type AnyBinding = KubeObject & { roleRef: RoleRef; subjects?: Subject[] };
 
 export function validateBinding(binding: AnyBinding, namespaced: boolean): FieldError[] {
@@ -120,7 +119,7 @@ export function roleColumns<T extends KubeObject>(): Column<T>[] {
   ];
 }
 
-/** An aggregation rule needs at least one valid selector. */
+/** Checks that an aggregation rule has at least one selector, and that all are valid. */
 export function validateAggregation(rule: ClusterRole['aggregationRule']): FieldError[] {
   if (!rule) return [];
   const at = path('aggregationRule', 'clusterRoleSelectors');

@@ -1,4 +1,5 @@
-// Device taints, partitionable devices, consumable capacity, binding conditions and extended resources are behind feature gates.
+// Drops the device fields whose feature gates are off: device taints, partitionable devices, consumable capacity, binding conditions and
+// extended resources.
 import { schemaNamed } from '../schema/compile.ts';
 import type { SchemaNode } from '../schema/schema-node.ts';
 

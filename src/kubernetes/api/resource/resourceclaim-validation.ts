@@ -10,7 +10,7 @@ import { validateClaimStatus } from './claim-status.ts';
 
 const SPEC = path('spec');
 
-/** Kubernetes reports this error at a claim's field path, even for a template. */
+/** Validates the requests' `adminAccess`. As in Kubernetes, the error has a ResourceClaim's field path even for a template. */
 const validateAccess = ({ devices }: ResourceClaim['spec'], context: ValidationContext): FieldError[] =>
   validateAdminAccess(
     SPEC.child('devices', 'requests'),

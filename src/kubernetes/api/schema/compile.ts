@@ -196,7 +196,7 @@ type Parts = Partial<Pick<SchemaNode, 'scalar' | 'structName' | 'items' | 'value
   compile?: () => SchemaNode['fields'];
 };
 
-/** All node types share one class, which keeps the code that walks objects monomorphic. */
+/** The single class for all node types, which keeps the code that walks objects monomorphic and therefore fast. */
 class CompiledNode implements SchemaNode {
   readonly scalar: ScalarType;
   readonly structName;
@@ -258,7 +258,7 @@ class CompiledNode implements SchemaNode {
 
 const compilerOf = memoize((minor: Minor | undefined) => compiled(minor && releaseNamed(minor)));
 
-/** facts.json omits these prefixes from schema names. */
+/** Matches the prefixes that facts.json omits from schema names. */
 const sharedPrefix = /^io\.k8s\.(api|apimachinery\.pkg|apiextensions-apiserver\.pkg\.apis|kube-aggregator\.pkg\.apis)\./;
 
 export const shortNameOf = (name: string): string => name.replace(sharedPrefix, '');

@@ -85,7 +85,7 @@ function nestedSchema(raw: unknown, { goType }: SchemaNode): unknown {
   return goType.endsWith('OrArray') && Array.isArray(raw) ? raw.map(decode) : raw;
 }
 
-/** Some values are untyped in the published schema, but Go still decodes them into specific types. */
+/** Decodes a value that has no type in the published schema. Go still decodes some of these into specific types. */
 function untyped(raw: unknown, node: SchemaNode, place: Place): unknown {
   if (node.goType.startsWith('v1.JSONSchemaPropsOr')) return nestedSchema(raw, node);
   if (node.goType !== 'v1.CustomResourceSubresourceStatus') return raw;

@@ -25,7 +25,7 @@ function defaultOf(node: SchemaNode): unknown {
   return deepCopy(node.defaultValue);
 }
 
-/** In a list of resources, amounts finer than a thousandth are rounded up. */
+/** Rounds the quantities in a resource list up to whole thousandths, in place. */
 function roundToMillis(amounts: Record<string, unknown>): void {
   for (const name in amounts) {
     const amount = amounts[name];

@@ -4,7 +4,7 @@ import type { Change, Release } from '#releases';
 
 const setOf = (text: string): ReadonlySet<string> => new Set(text.split(/\s+/));
 
-/** The zero value of these fields differs from an absent field. Nearly all of them are pointers. */
+/** The fields whose zero value differs from an absent field. Nearly all of them are pointers in Go. */
 const pointers = setOf(
   `$ref activeDeadlineSeconds allocateLoadBalancerNodePorts allowPrivilegeEscalation allowVolumeExpansion appProtocol attachRequired
   automountServiceAccountToken averageUtilization backoffLimit backoffLimitPerIndex blockOwnerDeletion borrowingLimitPercent
@@ -96,7 +96,7 @@ const alwaysWritten: Readonly<Record<string, Readonly<Record<string, null | stri
   'storage.v1.VolumeError': { time: null },
 };
 
-/** These structs have stopped writing their unset fields. */
+/** The structs that stopped writing their unset fields, each with the release change that did so. */
 const omittedSince: Readonly<Record<string, Change>> = {
   'apis.meta.v1.ObjectMeta': 'omitsUnsetCreationTimestamp',
   'resource.v1.ResourceSliceSpec': 'omitsUnsetDevices',

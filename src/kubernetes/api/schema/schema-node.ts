@@ -13,8 +13,8 @@ export interface SchemaNode extends FieldSchema {
   /** The type as Go prints it in decoding errors ("[]v1.Container", "int32"). */
   readonly goType: string;
   /**
-   * Whether Go writes the field even when it's zero. This follows the oldest supported release, because later ones change only the OpenAPI
-   * marker.
+   * Whether Go writes the field even when it's zero. The value comes from the oldest supported release, because later ones change only
+   * `isMarkedRequired`, not what Go writes.
    */
   readonly isRequired: boolean;
   /** This release's OpenAPI lists the field as required. */

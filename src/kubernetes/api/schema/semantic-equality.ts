@@ -19,7 +19,7 @@ function equalScalars(a: unknown, b: unknown, { scalar }: SchemaNode): boolean {
 function equalByType(a: unknown, b: unknown, node: SchemaNode): boolean {
   // Fast path: equal values are nearly always spelled the same.
   if (deepEqual(a, b)) return true;
-  // A struct without a default is a pointer in Go, so an empty one differs from none.
+  // Treat an empty struct and an absent one as different if the field has no default, because it's then a pointer in Go.
   if (node.type === 'struct' && node.defaultValue === undefined && isObject(a) !== isObject(b)) return false;
   if (node.type === 'scalar') return semanticEqual(a, b) || equalScalars(a, b, node);
   const { items } = node;

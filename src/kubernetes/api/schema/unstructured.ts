@@ -11,7 +11,7 @@ function goKind(value: unknown): string {
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
-/** Scalar types in the same group are convertible. */
+/** Groups Go's scalar types. Types in the same group can be converted to each other. */
 const groupOf: Readonly<Record<string, string>> = { bool: 'bool', int32: 'number', int64: 'number', float64: 'number' };
 
 function scalarError(value: unknown, goType: string): string | undefined {

@@ -40,7 +40,7 @@ function validate(object: CSINode): FieldError[] {
   });
 }
 
-/** Drivers can be added and removed, but an existing entry is immutable. */
+/** Validates an update. Drivers can be added and removed, but an existing entry is immutable. */
 function validateUpdate(object: CSINode, old: CSINode, { release }: ValidationContext): FieldError[] {
   const fixed = (driver: Driver): Driver => (release.has('MutableCSINodeAllocatableCount') ? { ...driver, allocatable: {} } : driver);
   const stored = new Map(driversOf(old).map((driver) => [driver.name, driver]));

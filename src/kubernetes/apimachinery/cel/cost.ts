@@ -9,7 +9,7 @@ type Estimate = CelType & { readonly cost: number };
 
 const LIST_COST = 10;
 const MAP_COST = 30;
-/** A macro adds these costs to its body: one for each item, and one for the whole loop. */
+/** The costs that each macro adds to that of its body, per item and once for the whole loop. */
 const LOOP_COSTS: ReadonlyMap<string, readonly [perItem: number, once: number]> = new Map([
   ['all', [3, 1]],
   ['exists', [4, 1]],

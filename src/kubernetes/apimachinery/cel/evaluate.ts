@@ -14,7 +14,7 @@ export type Variables = (name: string) => unknown;
 /** Steps one evaluation may take. */
 const MAX_STEPS = 1_000_000;
 
-/** Type names are also values, which type() returns. */
+/** The type names, which are also values: `type(1) == int`. */
 export const typeNames: readonly string[] = ['int', 'uint', 'double', 'string', 'bool', 'bytes', 'list', 'map', 'null_type'];
 
 /** Macros that visit each item of a list or key of a map. */

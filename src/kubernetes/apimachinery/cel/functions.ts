@@ -22,7 +22,7 @@ import {
 } from './values.ts';
 import { libraryFunctions, libraryMethods } from './libraries.ts';
 
-/** For a method, the first argument is the receiver. */
+/** A CEL function's implementation. For a method, the first argument is the receiver. */
 export type CelFunction = (...values: unknown[]) => unknown;
 
 const noOverload = (): CelError => new CelError('no such overload');

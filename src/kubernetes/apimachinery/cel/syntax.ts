@@ -22,7 +22,7 @@ export class Double {
   constructor(readonly value: number) {}
 }
 
-/** `at` is the error's offset in the source. */
+/** A syntax error. `at` is its offset in the source. */
 export class CelSyntaxError extends Error {
   constructor(
     message: string,
@@ -92,7 +92,7 @@ function numberValue(text: string): number | Double {
 /** Binary operators, lowest precedence first. */
 const levels: readonly (readonly string[])[] = [['||'], ['&&'], ['==', '!=', '<', '<=', '>', '>=', 'in'], ['+', '-'], ['*', '/', '%']];
 const constants: Readonly<Record<string, unknown>> = { true: true, false: false, null: null };
-/** Nesting beyond this is refused. */
+/** The deepest nesting that the parser accepts. */
 const MAX_DEPTH = 250;
 /**
  * The deepest allowed syntax tree. Chains such as `a + b + c` are parsed in a loop and escape MAX_DEPTH, but later passes recurse over

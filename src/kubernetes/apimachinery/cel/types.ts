@@ -5,7 +5,6 @@ import { unescapeField } from './values.ts';
 
 /** A value's static type, as far as it's known. */
 export interface CelType {
-  /** CEL's name for the type, if it's known. */
   readonly name?: string | undefined;
   /** Returns the type of an object's field, or undefined if there is no such field. Without this function, any field may exist. */
   readonly field?: (name: string) => CelType | undefined;
@@ -15,7 +14,7 @@ export interface CelType {
   /** The most bytes, items or entries that a value can have. */
   readonly maxSize?: number | undefined;
 }
-/** The types of the variables that have one. */
+/** The known types of variables, by variable name. */
 export type CelTypes = Readonly<Record<string, CelType>>;
 type Fail = (at: number, message: string) => never;
 

@@ -4,7 +4,6 @@ import { compareQuantity, type Quantity } from '../quantity.ts';
 import { formatTime } from '../time.ts';
 import { Double } from './syntax.ts';
 
-/** A compilation or evaluation error, with CEL's message. */
 export class CelError extends Error {}
 
 export class Url {

@@ -11,7 +11,7 @@ export interface JsonPatchOperation {
   value?: unknown;
 }
 
-/** The API server refuses longer patches. */
+/** The most operations that the API server accepts in one patch. */
 const maxOperations = 10_000;
 /** The most bytes that one patch's `copy` operations may add, as in the API server. Without a limit, each could double the document. */
 const maxCopiedLength = 3 * 1024 * 1024;
@@ -31,7 +31,7 @@ export function decodeJsonPatch(body: unknown): JsonPatchOperation[] {
   return body as JsonPatchOperation[];
 }
 
-/** The API server returns this same error for every failed operation. */
+/** Builds the generic error that the API server returns for every failed operation. */
 function cannotApply(): Error {
   return failure(422, 'Invalid', 'the server rejected our request due to an error in our request', {});
 }

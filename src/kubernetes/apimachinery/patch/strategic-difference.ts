@@ -110,7 +110,7 @@ function itemFragments(versions: Versions<unknown[]>, schema: FieldSchema): Frag
   const paired = [...wantedGroups].flatMap(([key, group]) =>
     group.map((item) => ({ applied: appliedGroups.get(key)?.shift(), wanted: item, live: liveGroups.get(key)?.shift() })),
   );
-  // Without live items, the entries become the list, so they must keep their exact order.
+  // If the live list is empty, restore the wanted order, because the patch's entries then become the whole list.
   if (live.length === 0) paired.sort((a, b) => wanted.indexOf(a.wanted) - wanted.indexOf(b.wanted));
   const changes = paired.flatMap((item) => {
     const change = objectFragment({ ...versions, ...item }, items, patchStrategies);

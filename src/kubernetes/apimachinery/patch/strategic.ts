@@ -10,7 +10,6 @@ import { goMapText } from '../field-errors.ts';
 export { ListMergeError };
 export { createThreeWayStrategicPatch, createTwoWayMergePatch } from './strategic-difference.ts';
 
-/** Directive fields of strategic merge patches. */
 const directives = Object.freeze({
   patch: '$patch',
   retainKeys: '$retainKeys',

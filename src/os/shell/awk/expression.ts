@@ -5,7 +5,6 @@ import type { Token } from './tokens.ts';
 const ASSIGNMENTS = ['=', '+=', '-=', '*=', '/=', '%=', '^=', '**='];
 const COMPARISONS = ['<', '<=', '==', '!=', '>', '>='];
 
-/** The expression half of the parser. */
 export class ExpressionParser {
   protected at = 0;
   /** The user-defined functions that the program calls. */

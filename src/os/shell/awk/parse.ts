@@ -67,7 +67,6 @@ class Parser extends ExpressionParser {
     return { type: 'block', statements };
   }
 
-  /** Parses the body of an `if` or a loop, which may start on the next line. */
   private body(): Statement {
     this.skipNewlines();
     if (this.accept(';')) return { type: 'block', statements: [] };

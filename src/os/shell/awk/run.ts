@@ -154,7 +154,6 @@ export class AwkRun implements RunningAwk {
     return target.type === 'element' ? { ...target, keys: [{ type: 'string', value: await this.key(target.keys) }] } : target;
   }
 
-  /** Sets a variable, field or element. */
   async assign(target: Expression, value: Value): Promise<void> {
     if (target.type === 'variable') this.state.set(target.name, value);
     else if (target.type === 'field') this.state.setField(await this.fieldIndex(target.index), this.state.text(value));

@@ -14,6 +14,5 @@ export interface RunningAwk {
    */
   locate(target: Expression): Promise<Expression>;
   assign(target: Expression, value: Value): Promise<void>;
-  /** An expression as a regular expression. */
   pattern(expression: Expression): Promise<Pattern>;
 }

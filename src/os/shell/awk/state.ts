@@ -37,7 +37,7 @@ export class AwkState {
   private fields: string[] = [];
   /** The most fields that any record has had so far. In BusyBox, a field beyond that is unset, so it equals both "" and 0. */
   private mostFields = 0;
-  /** How much was put into arrays since they were last measured. */
+  /** The size of the elements added to arrays since their total size was last measured. */
   private storedLength = 0;
 
   constructor(

@@ -46,7 +46,6 @@ export interface Rule {
   readonly action?: Statement;
 }
 
-/** A user-defined function. */
 export interface AwkFunction {
   readonly parameters: readonly string[];
   readonly body: Statement;

@@ -67,7 +67,7 @@ const isOperand = (token: Token | undefined): boolean =>
   (['number', 'string', 'regex', 'name'].includes(token.kind) ||
     (token.kind === 'symbol' && [')', ']', '$', '++', '--'].includes(token.text)));
 
-/** Throws AwkError for an unterminated literal or an unexpected character. */
+/** Splits a program into tokens. Throws AwkError for an unterminated literal or an unexpected character. */
 export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;

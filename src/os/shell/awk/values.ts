@@ -29,7 +29,7 @@ export const exactDigits = (value: number): string => (Object.is(value, -0) ? '-
 
 export const NUMBER_FORMAT = '%.6g';
 
-/** `format` applies to a number that isn't whole. */
+/** Converts a value to text. `format` applies to a number that isn't whole. */
 export function textOf(value: Value, format = NUMBER_FORMAT): string {
   if (typeof value === 'number') {
     if (Number.isInteger(value) && Math.abs(value) < 2 ** 63) return String(BigInt(value));

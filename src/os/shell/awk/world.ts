@@ -69,7 +69,7 @@ export class AwkWorld {
     return Math.floor(this.process.clock.wallMs() / 1000);
   }
 
-  /** Returns the previous seed. */
+  /** Sets the random seed, and returns the previous one. */
   reseed(seed: number): number {
     const previous = this.seed;
     [this.seed, this.random] = [seed, seededRandom(String(seed))];

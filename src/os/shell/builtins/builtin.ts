@@ -48,7 +48,6 @@ export async function forEachOperand(words: readonly string[], action: (word: st
   return status;
 }
 
-/** Whether a text may name a variable. */
 export const isName = (text: string): boolean => /^[A-Za-z_]\w*$/.test(text);
 
 /** Reads a decimal number, and returns NaN for anything else. */

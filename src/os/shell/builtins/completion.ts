@@ -4,7 +4,7 @@ import type { Builtin, RunningShell } from '../running-shell.ts';
 import type { CompletionSpec } from '../state.ts';
 import { forEachOperand, printLines, refuse, refuseUsage, warnOfNoEffect, withOptions, type BuiltinBody } from './builtin.ts';
 
-/** `complete` and `compgen` share these options. */
+/** The option letters that `complete` and `compgen` share. */
 export const COMPLETION_LETTERS = 'abcdefkvA:G:W:X:P:S:';
 
 const shown = (name: string, { options, function: body, words }: CompletionSpec): string =>

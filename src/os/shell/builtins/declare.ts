@@ -20,7 +20,7 @@ import {
 
 interface Declaration {
   readonly command: string;
-  /** The letters that were given with a minus sign, and with a plus sign. */
+  /** The option letters that were given with a minus sign. `off` has those with a plus sign. */
   readonly on: string;
   readonly off: string;
 }

@@ -22,7 +22,8 @@ export async function enter(
   try {
     for (const part of [...target.split('/'), undefined]) {
       if (isPhysical) path = canonicalPath(files, path) ?? path;
-      // `cd ..` still works in a directory that has been removed.
+      // Check the final directory, and the one before a `..`. Skip the second check for the working directory and its parents, so that `cd
+      // ..` still works after they have been removed.
       if (part === undefined || (part === '..' && (isPhysical || state.dialect === 'bash') && !`${state.cwd}/`.startsWith(`${path}/`))) {
         const stat = files.stat(path);
         if (stat?.kind !== 'directory') throw new FileError(stat ? 'ENOTDIR' : 'ENOENT', path);

@@ -14,7 +14,7 @@ export const getopts: BuiltinBody = async ({ operands: [spec = '', name, ...give
   const word = words[index - 1] ?? '';
 
   async function finish(result: string, value: string | undefined, status = 0): Promise<number> {
-    // Inside a group such as `-ab`, dash and ash already point to the next word.
+    // In the middle of a group such as `-ab`, dash and ash already set OPTIND to the next word.
     setVariable(state, 'OPTIND', String(index + Number(offset > 0 && dialect !== 'bash')));
     state.getopts = { index, offset };
     if (value === undefined) state.variables.delete('OPTARG');

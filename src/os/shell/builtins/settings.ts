@@ -101,7 +101,7 @@ const LIMITS = new Map<string, readonly [about: string, unit: string, soft?: num
   ['x', ['file locks', '']],
 ]);
 
-/** The lab enforces none of these limits, so changing one only prints a warning. */
+/** The `ulimit` builtin. The lab enforces no limits, so changing one only prints a warning. */
 export const ulimit: BuiltinBody = async ({ operands }, shell) => {
   const { dialect } = shell.state;
   const letters = operands.flatMap((word) => (/^-[^-]/.test(word) ? [...word.slice(1)] : []));

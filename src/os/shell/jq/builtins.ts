@@ -273,7 +273,7 @@ const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: n
   ['splits/0', (value) => value],
 ];
 
-/** Functions by name and number of arguments. */
+/** jq's built-in functions, by name and number of arguments, such as `map/1`. */
 export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ...valueFunctions.map(([name, compute]): [string, Builtin] => [`${name}/0`, plain(compute)]),
   ...argumentFunctions.map(([name, compute]): [string, Builtin] => [

@@ -33,9 +33,8 @@ export interface DataModel {
   operate(operator: string, a: Item, b: Item, scope: Scope): Iterable<Item>;
 }
 
-/** Names in scope. */
 export interface Scope {
-  /** By name and number of arguments: `map/1`. */
+  /** The built-in functions, by name and number of arguments, such as `map/1`. */
   readonly builtins: ReadonlyMap<string, Builtin>;
   readonly variables: ReadonlyMap<string, Item>;
   readonly findFunction: (signature: string) => Closure | undefined;
@@ -245,7 +244,6 @@ function variable(name: string, scope: Scope): Item {
   return scope.variables.get(name)!;
 }
 
-/** Yields the results of a filter on an item. */
 export function* run(filter: Filter, item: Item, scope: Scope): Generator<Item> {
   step(scope);
   switch (filter.type) {
@@ -334,7 +332,7 @@ function* runNamed(filter: Filter, item: Item, scope: Scope): Generator<Item> {
 /** The engine settings that differ between jq and yq. The definitions in `prelude` may call each other in any order. */
 type Dialect = Partial<Pick<Scope, 'model' | 'meter' | 'regexps'>> & { readonly prelude?: string };
 
-/** The scope programs start in. */
+/** Creates the scope in which a program starts. */
 export function baseScope(
   builtins: Scope['builtins'],
   values: ReadonlyMap<string, unknown>,

@@ -3,7 +3,6 @@ import { isObject } from '#stdlib';
 import { ITEMS_MAX } from '../input.ts';
 import { compare, JqError, shown, typeOf, type Fields } from './values.ts';
 
-/** A slice as a path element. */
 export interface SliceKey {
   readonly start: number | null;
   readonly end: number | null;

@@ -10,12 +10,11 @@ export class JqError extends Error {
   }
 }
 
-/** A JSON object. */
 export type Fields = Record<string, unknown>;
 
 export const isCollection = (value: unknown): value is object => typeof value === 'object' && value !== null;
 
-/** null, boolean, number, string, array, object. */
+/** Returns jq's name for a value's type: null, boolean, number, string, array or object. */
 export function typeOf(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   return Array.isArray(value) ? 'array' : typeof value;
@@ -43,7 +42,7 @@ export function bounded<Value>(top: Value): Value {
   return top;
 }
 
-/** A value with the keys of its objects in order (-S and comparisons). */
+/** Returns a copy with every object's keys sorted, for -S and for comparisons. */
 export function sortedKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortedKeys);
   if (!isObject(value)) return value;
@@ -114,7 +113,7 @@ function mergeDeeply(a: Fields, b: Fields): Fields {
   return result;
 }
 
-/** An arithmetic or comparing operator on two values. */
+/** Applies an arithmetic or comparison operator to two values. */
 export function operate(operator: string, a: unknown, b: unknown): unknown {
   switch (operator) {
     case '+':
@@ -166,7 +165,7 @@ function base64Decode(text: string): string {
 
 const HTML: Readonly<Record<string, string>> = { '<': '&lt;', '>': '&gt;', '&': '&amp;', "'": '&#39;', '"': '&quot;' };
 
-/** @text, @json, @base64, @base64d, @csv, @tsv, @html, @uri, @sh. */
+/** Applies a format: @text, @json, @base64, @base64d, @csv, @tsv, @html, @uri or @sh. */
 export function format(name: string, value: unknown): string {
   const row = (quote: (item: unknown) => string, separator: string): string => {
     if (!Array.isArray(value)) throw new JqError(`${shown(value)} cannot be ${name}-formatted, only an array can be`);

@@ -29,7 +29,7 @@ u           Undo
 :%s/A/B/g   Replace A with B everywhere`;
 
 export interface Page {
-  /** A subcommand's name has hyphens, as in `kubectl-create-job`. */
+  /** The page's name. A subcommand's has hyphens, as in `kubectl-create-job`. */
   readonly name: string;
   readonly section: string;
   readonly about: string;
@@ -90,7 +90,6 @@ function subcommandsIn(help: string, path: readonly string[]): Map<string, strin
   return found;
 }
 
-/** Returns undefined if there is no such page. */
 export async function findPage(process: Process, programs: Programs, name: string): Promise<Page | undefined> {
   const program = HAS_SUBCOMMANDS.find((each) => name.startsWith(`${each}-`)) ?? name;
   const summary = summariesOf(programs).get(program);

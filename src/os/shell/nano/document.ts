@@ -1,7 +1,6 @@
 /** The text that nano edits, and the edits that need no prompt. As in nano, the text always ends with an empty line. */
 import { Buffer } from './buffer.ts';
 
-/** A position in the text. */
 export interface Place {
   readonly row: number;
   readonly column: number;
@@ -70,7 +69,7 @@ export class Document extends Buffer {
     this.column = 0;
   }
 
-  /** Returns false if nothing has been cut. */
+  /** Pastes the cut lines. Returns false if there are none. */
   paste(): boolean {
     if (this.#cutLines.length === 0) return false;
     this.remember();

@@ -2,14 +2,14 @@
 import type { Row } from '../terminal/screen.ts';
 import type { Document } from './document.ts';
 
-/** A key and what it does. They fill the two lines column by column. */
+/** A key and its label in the two help lines, which are filled column by column. */
 export type Shortcut = readonly [key: string, label: string];
 
 export interface View {
   readonly document: Document;
   readonly title: string;
   readonly status: string;
-  /** A prompt replaces the status line, and gets the cursor. */
+  /** The prompt, if any. It replaces the status line and gets the cursor. */
   readonly prompt: { readonly text: string; readonly cursor: number } | undefined;
   readonly shortcuts: readonly Shortcut[];
   readonly hasLineNumbers: boolean;
@@ -55,11 +55,11 @@ function shortcutRows(shortcuts: readonly Shortcut[], columns: number): Row[] {
 const hasShortcuts = ({ shortcuts }: Pick<View, 'shortcuts'>, { rows }: Size): boolean =>
   shortcuts.length > 0 && rows >= ROWS_FOR_SHORTCUTS;
 
-/** Returns how many rows the text has. */
+/** Returns how many screen rows are available for the text. */
 export const textHeight = (view: Pick<View, 'shortcuts'>, size: Size): number =>
   Math.max(1, size.rows - (hasShortcuts(view, size) ? 4 : 2));
 
-/** Returns the rows and the cursor, with the line `top` first. Only the cursor's line scrolls sideways. */
+/** Lays out the screen's rows and the cursor, starting at line `top` of the text. Only the cursor's line scrolls sideways. */
 export function layOut(view: View, size: Size, top: number): { rows: Row[]; cursor: { row: number; column: number } } {
   const { document, prompt, tabSize } = view;
   const height = textHeight(view, size);

@@ -46,7 +46,7 @@ const DEFAULT_TAB_SIZE = 8;
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-/** Returns false if the key doesn't move the cursor. */
+/** Moves the cursor for a key. Returns false if it isn't a movement key. */
 function move(document: Document, key: string, pageRows: number): boolean {
   const rows = { up: -1, down: 1, 'page-up': -pageRows, 'page-down': pageRows, 'alt-\\': -Infinity, 'alt-/': Infinity }[key];
   if (rows !== undefined) document.row += rows;
@@ -116,11 +116,11 @@ class Nano {
     return 1;
   }
 
-  /** Returns false if the key isn't an edit. */
+  /** Applies an editing key. Returns false if the key isn't one. */
   #edit(key: string): boolean {
     const document = this.#document;
     if (key === 'enter' || isCharacter(key)) {
-      // Undo takes back a run of typed characters at once.
+      // Add an undo step only at the start of a run of typed characters, so that undo removes the whole run.
       if (key === 'enter' || !isCharacter(this.#lastKey)) document.remember();
       document.insert(this.#typed(key));
     } else if (key === 'backspace' || key === 'delete') document.deleteCharacter(key === 'delete' ? 1 : -1);
@@ -208,7 +208,7 @@ class Nano {
     return true;
   }
 
-  /** An empty answer repeats the last search. Returns '' if the user cancels. */
+  /** Asks for the text to search for. An empty answer repeats the last search. Returns '' if the user cancels. */
   async #askSearch(question: string): Promise<string> {
     const answer = await this.#window.ask(this.#searched ? `${question} [${this.#searched}]` : question);
     return answer === undefined ? '' : (this.#searched = answer || this.#searched);

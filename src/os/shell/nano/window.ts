@@ -21,7 +21,6 @@ const SHORTCUTS: readonly Shortcut[] = [
 ];
 const CANCEL: Shortcut = ['^C', 'Cancel'];
 
-/** The options that affect the screen. */
 interface Settings extends Pick<View, 'hasLineNumbers' | 'tabSize'> {
   readonly hasShortcuts: boolean;
 }

@@ -56,7 +56,7 @@ export function findHunks(from: string, to: string, options: GivenOptions, conte
 const range = (line: number, count: number): string => (count <= 1 ? String(line) : `${line},${line + count - 1}`);
 const span = (line: number, count: number): string => (count === 1 ? String(line) : `${line},${count}`);
 
-/** The context format marks a run of changes with `!` if it both removes and adds lines. */
+/** Returns one marker character per edit. The context format uses `!` for a run of changes that both removes and adds lines. */
 function marksOf(edits: readonly Edit[], format: Style['format']): string {
   const marks = edits.map(({ kind }) => (kind === 'same' ? ' ' : (format === 'normal' ? '<>' : '-+')[Number(kind === 'added')])).join('');
   return format === 'context'

@@ -78,7 +78,7 @@ export class GrepSearch {
     }
   }
 
-  /** Returns the number of selected lines. */
+  /** Searches the records, and returns the number of selected lines. */
   private async scan(records: RecordReader): Promise<number> {
     const { options } = this;
     const { pattern, before, after, max, binaryFiles } = this.settings;

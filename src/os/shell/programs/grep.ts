@@ -168,7 +168,6 @@ const OPTIONS: OptionSpec = {
 
 export const grep = applet(OPTIONS, run, EXIT_ERROR);
 
-/** egrep is `grep -E`. */
 export const egrep = applet(
   OPTIONS,
   (process, options) => run(process, { ...options, has: (name) => name === 'E' || options.has(name) }),

@@ -112,12 +112,11 @@ const editProgram = (alwaysWaits: boolean): Program =>
     });
   });
 
-/** edit [-w] FILE... on the workstation, where it opens tabs and returns. */
+/** `edit [-w] FILE...` on the workstation. It opens editor tabs and returns without waiting. */
 export const edit = editProgram(false);
-/** `edit` on a node, and as the editor of another program. */
+/** The `edit` that waits until its tab is closed. It's used on nodes, and as the editor of other programs. */
 export const waitingEdit = editProgram(true);
 
-/** Loads the code that packs a directory. */
 export const importZipWriter = (): Promise<typeof import('../zip-writer.ts')> => import('../zip-writer.ts');
 
 async function downloadRequest(process: Process, path: string): Promise<page.Request> {

@@ -49,7 +49,6 @@ export const yes: Program = async (process) => {
   }
 };
 
-/** Flushes pending writes to the disk. */
 export const sync = applet({ flags: 'df' }, async (process) => {
   process.diskDevice.adoptDirty();
   await process.files.sync();
@@ -158,7 +157,6 @@ export const uname = applet(
   },
 );
 
-/** test and [ */
 export const test: Program = async (process) => {
   const words = process.name === '[' ? process.argv.slice(0, -1) : process.argv;
   try {

@@ -11,7 +11,6 @@ import { loadGzip } from './files/compression.ts';
 const BLOCK = 512;
 const encoder = (): TextEncoder => new TextEncoder();
 
-/** A member of an archive. */
 export interface ArchiveEntry {
   readonly name: string;
   readonly kind: 'file' | 'directory' | 'link';
@@ -160,7 +159,6 @@ export function* treeOf(files: Files, path: string, name: string, follow = false
   else yield { ...common, name, kind: 'link', target: files.readLink(path) };
 }
 
-/** An archive with these members. */
 export const archiveOf = (entries: Iterable<ArchiveEntry>): Uint8Array =>
   concatBytes([...[...entries].flatMap((entry) => [...blocksOf(entry)]), new Uint8Array(2 * BLOCK)]);
 
@@ -342,7 +340,7 @@ async function listOrExtract(process: Tool, reader: ByteReader, options: GivenOp
   return 0;
 }
 
-/** The first group of options may omit its dash, as in `tar xzf FILE`. */
+/** The tar program. The first group of options may omit its dash, as in `tar xzf FILE`. */
 export const tar = applet(
   {
     flags: 'cxtvmOphoz',

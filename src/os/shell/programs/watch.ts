@@ -8,7 +8,7 @@ import { withScreen, type Row, type Screen, type Span } from '../terminal/screen
 import { withoutColors, wrapLine } from '../terminal/wrap.ts';
 
 const SECONDS_MIN = 0.1;
-/** watch shows one screen, so it keeps no more of a command's output than this. */
+/** The most of a command's output that watch keeps, since it shows only one screen. */
 const OUTPUT_LENGTH_MAX = 1024 ** 2;
 const COMMAND_FAILED = 8;
 const SPEC: OptionSpec = {

@@ -41,7 +41,6 @@ export function nameOfId(files: Files, path: string, id: number): string | undef
     .find((fields) => fields[2] === String(id))?.[0];
 }
 
-/** Owner and group of a file, by number and by name. */
 export interface Owner {
   readonly uid: number;
   readonly gid: number;

@@ -28,7 +28,7 @@ export const mkdir = applet({ flags: 'pv', values: 'm', long: { parents: 'p', mo
   );
 });
 
-/** [[CC]YY]MMDDhhmm[.ss] of `touch -t`. */
+/** Parses the [[CC]YY]MMDDhhmm[.ss] timestamp of `touch -t`. */
 function stampOf(text: string, nowMs: number): number {
   const match = /^(\d\d)?(\d\d)?(\d\d)(\d\d)(\d\d)(\d\d)(?:\.(\d\d))?$/.exec(text);
   if (!match) throw new UsageError(`invalid date format '${text}'`);

@@ -17,7 +17,7 @@ import {
   type Overwriting,
 } from './destination.ts';
 
-/** One run of cp. */
+/** The settings and state of one run of cp. */
 interface Copying {
   readonly process: Tool;
   readonly options: GivenOptions;

@@ -25,11 +25,9 @@ const UNITS: Readonly<Record<string, number>> = {
 const OPERANDS = ['if', 'of', 'bs', 'ibs', 'obs', 'cbs', 'count', 'skip', 'seek', 'conv', 'status', 'iflag', 'oflag'];
 const ENDLESS_INPUTS = ['/dev/zero', '/dev/full', '/dev/urandom', '/dev/random'];
 
-/** A healthy disk takes this long for each synced write. */
+/** The simulated time of each synced write on a healthy disk. */
 const SYNC_MS = 1;
-/**
- * A file of at least this size isn't written again if its content stays the same, so that a loop of synced copies costs little real time.
- */
+/** The size from which dd skips rewriting a file with unchanged content, so that a loop of synced copies costs little real time. */
 const LARGE_FILE_BYTES = 1024 ** 2;
 
 class DdError extends Error {}
@@ -199,7 +197,7 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   if (stat?.kind === 'directory') throw new FileError('EISDIR', path);
   const blockBytes = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const knownBytes = ENDLESS_INPUTS.includes(given.get('if') ?? '') ? numberOf(given.get('count'), 0) * blockBytes : 0;
-  // For a node's administrator, fill the disk before failing, because that may be the intention. Other users fail without writing anything.
+  // If the output won't fit, fail. For a node's administrator, fill the disk first, because that may be the intention.
   const demand = process.kernel && !process.peers && seek === 0 ? demandOrFillSpace : demandSpace;
   demand(files, process.fileSpace(), path, seek + knownBytes);
   if (!stat) files.write(path, '');

@@ -56,7 +56,7 @@ export function destinationName({ target, isDirectory }: Destination, source: st
 export const entryPath = (files: Files, path: string): string =>
   resolvePath(canonicalPath(files, directoryName(path)) ?? directoryName(path), baseName(path));
 
-/** Whether replacing the entry `to` would destroy `from`: they are one entry, or `from` is a link that leads to `to`. */
+/** Whether replacing `to` would destroy `from`, because both name the same file or `from` is a link to `to`. */
 export const isSameFile = (files: Files, from: string, to: string): boolean =>
   [entryPath(files, from), canonicalPath(files, from)].includes(entryPath(files, to));
 

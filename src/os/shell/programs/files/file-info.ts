@@ -126,7 +126,7 @@ export const readlink = applet({ flags: 'fnemqsvz', long: { canonicalize: 'f', '
   return status;
 });
 
-/** GNU's realpath allows the last component to be missing. BusyBox's doesn't. */
+/** realpath. GNU's allows the last component to be missing, and BusyBox's doesn't. */
 export const realpath = applet({ flags: 'emLPqsz' }, async (process, options) => {
   needOperands(process, options.operands);
   return forEachOperand(process, options.operands, { gnu: (operand) => operand, isQuiet: options.has('q') }, async (path) => {

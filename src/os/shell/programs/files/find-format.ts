@@ -6,7 +6,7 @@ import { formatWithoutEscapes, readEscapes } from '../../printf.ts';
 import { inodeOf, modeText, ownerOf } from './attributes.ts';
 import type { Found } from './find-walk.ts';
 
-/** find prints seconds with ten decimal places. */
+/** The strftime formats for the time directives that include seconds, which find prints with ten decimal places. */
 const TIME_FORMATS: Readonly<Record<string, string>> = { '@': '%s.%10N', '+': '%F+%T.%10N', S: '%S.%10N', T: '%T.%10N', X: '%T.%10N' };
 const PIECE = /%(-?\d{0,6}(?:\.\d{1,6})?)([ACT].|[^])|[^%]+/g;
 

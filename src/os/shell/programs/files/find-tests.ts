@@ -20,7 +20,7 @@ function comparison({ isBusybox }: Tool, text: string, name: string): (value: nu
   return (value) => (sign === '+' ? value > wanted : sign === '-' ? value < wanted : value === wanted);
 }
 
-/** -type f,d */
+/** Builds the test for `-type`, which takes a list such as `f,d`. */
 function typeTest({ isBusybox }: Tool, list: string): Test {
   const letters = list.split(',');
   const unknown = letters.find((letter) => !/^[bcdflps]$/.test(letter));
@@ -49,7 +49,7 @@ function ageTest(process: Tool, name: string, text: string): Test {
   return ({ stat }) => fits(round((process.clock.wallMs() - stat.modifiedMs) / (isMinutes ? MINUTE_MS : DAY_MS)));
 }
 
-/** -perm 644, -perm -u+x, -perm /222 */
+/** Builds the test for `-perm`, as in `-perm 644`, `-perm -u+x` or `-perm /222`. */
 function permissionTest(text: string): Test {
   const [, sign, mode = ''] = /^([-/]?)([^]*)$/.exec(text)!;
   let wanted: number;

@@ -18,7 +18,7 @@ export interface Found {
   readonly depth: number;
 }
 
-/** A part of the expression. */
+/** A test or action in find's expression. */
 export type Test = (found: Found, search: Search) => boolean | Promise<boolean>;
 
 /** The settings and state of one run of find. */
@@ -30,7 +30,7 @@ export interface Search {
   regexps?: Regexps;
   maxDepth: number;
   minDepth: number;
-  /** Children come before their directory: -delete, -depth. */
+  /** Whether a directory's contents are visited before the directory itself (-depth, -delete). */
   isDepthFirst: boolean;
   isPruned: boolean;
   /** Which symbolic links are followed: all (L), the starting points (H) or none (P). */

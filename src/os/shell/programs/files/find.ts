@@ -234,7 +234,7 @@ class ExpressionReader {
   }
 }
 
-/** -exec looks up its commands in `programs`. */
+/** The find program. -exec looks up its commands in `programs`. */
 export const find =
   (programs: Programs): Program =>
   async (process: Tool) => {

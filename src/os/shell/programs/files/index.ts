@@ -13,7 +13,7 @@ import { mv } from './move.ts';
 import { rm, rmdir, unlink } from './remove.ts';
 import { du, readlink, realpath, stat } from './file-info.ts';
 
-/** find isn't listed here, because it needs the program registry. */
+/** The file programs by name, except find, which needs the program registry. */
 export const filePrograms: readonly (readonly [string, Program])[] = [
   ['ls', ls],
   ['cp', withStdinFile(cp)],

@@ -13,7 +13,7 @@ export const rmdir = applet(
   async (process, options) => {
     needOperands(process, options.operands);
     const { files, cwd } = process;
-    /** Returns whether the directory was removed. */
+    /** Removes one directory, and returns whether that succeeded. */
     const remove = async (name: string): Promise<boolean> => {
       if (options.has('v')) await process.stdout.write(`rmdir: removing directory, '${name}'\n`);
       const path = resolvePath(cwd, name);
@@ -45,10 +45,10 @@ export const rmdir = applet(
 
 type Prompting = 'never' | 'once' | 'always';
 
-/** `rm -I` asks when it has more operands than this. */
+/** The most operands that `rm -I` removes without asking. */
 const UNPROMPTED_OPERANDS_MAX = 3;
 
-/** One run of rm. */
+/** The settings of one run of rm. */
 interface Removal {
   readonly process: Tool;
   readonly options: GivenOptions;
@@ -119,7 +119,7 @@ function findRefusal({ process, options, isRecursive }: Removal, operand: string
 async function removeOperand(removal: Removal, path: string, operand: string): Promise<void> {
   const { files } = removal.process;
   const stat = files.stat(path, { follow: false });
-  // A trailing slash asks for a directory, so it never names a file or a link.
+  // Reject a file or a link if the operand ends in a slash, which can only name a directory.
   if (!stat || (operand.endsWith('/') && stat.kind !== 'directory')) {
     if (removal.ignoresMissing && stat?.kind !== 'symlink') return;
     throw new FileError(stat ? 'ENOTDIR' : 'ENOENT', path);
@@ -165,7 +165,6 @@ export const rm = applet(
   },
 );
 
-/** unlink FILE */
 export const unlink = applet({}, async (process, { operands }) => {
   needOperands(process, operands);
   if (operands.length > 1) throw new MisuseError(process.isBusybox ? '' : `extra operand '${operands[1]!}'`);

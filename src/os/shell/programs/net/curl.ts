@@ -179,7 +179,7 @@ const LONG = {
   json: 'json',
 };
 
-/** `outside` serves the built-in copies of Internet pages. */
+/** Returns the curl program. `outside` serves the built-in copies of Internet pages. */
 export const curlWith = (outside: Outside): Program =>
   applet(
     {

@@ -13,7 +13,7 @@ import { netstat, ss, telnet, traceroute } from './sockets.ts';
 import { tcpdump } from './tcpdump.ts';
 import { wget } from './wget.ts';
 
-/** `nc -e` looks up its command in `programs`. */
+/** Returns the network programs. `nc -e` looks up its command in `programs`. */
 export const netPrograms = (programs: Programs): readonly (readonly [string, Program])[] => [
   ['curl', curl],
   ['wget', wget],

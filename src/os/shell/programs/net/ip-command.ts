@@ -3,7 +3,6 @@ import { DEFAULT_ROUTE, isCapable, type Kernel, type Process } from '#host';
 import { isIpv4Cidr } from '#stdlib';
 import { UsageError, type Tool } from '../../applet.ts';
 
-/** The options of `ip` that change what it prints. */
 export interface Display {
   readonly isBrief: boolean;
   readonly isOneLine: boolean;

@@ -9,7 +9,7 @@ const ROUTES_MAX = 1_024;
 const TYPES = ['blackhole', 'unreachable', 'prohibit'] as const;
 const TYPE_ERRORS = { blackhole: 'Invalid argument', unreachable: 'No route to host', prohibit: 'Permission denied' } as const;
 
-/** `route` reports this error in other words than `ip` does. */
+/** An unreachable gateway. It has its own class because `route` and `ip` word this error differently. */
 class InvalidGatewayError extends IpError {}
 
 const answer = (text: string): IpError => new IpError(`RTNETLINK answers: ${text}`);

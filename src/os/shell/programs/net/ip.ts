@@ -50,7 +50,7 @@ function change(process: Process, object: string, verb: string, args: readonly s
   changeLink(process, device, verb === 'set' ? settings.join(' ') : verb);
 }
 
-/** Returns what the command prints. */
+/** Runs an `ip` command, and returns its output. */
 function execute(process: Process, options: GivenOptions): string {
   const [given = 'help', word = 'show', ...args] = options.operands;
   if (given === 'help')

@@ -57,7 +57,7 @@ export const ping = applet({ flags: 'q4n', values: 'ciWws' }, async (process, op
   await process.stdout.write(
     `PING ${name} (${address})${process.isBusybox ? `: ${size} data bytes` : ` ${size}(${size + 28}) bytes of data.`}\n`,
   );
-  // BusyBox needs a raw socket. Alpine's build and iputils can use an ICMP socket instead.
+  // Without NET_RAW, BusyBox's ping fails, because it needs a raw socket. Alpine's build and iputils use an ICMP socket instead.
   if (process.isBusybox && !isCapable(process.credentials, 'NET_RAW') && !process.files.stat('/etc/alpine-release'))
     throw new UsageError('permission denied (are you root?)');
   while (sent < count && !interrupted) {

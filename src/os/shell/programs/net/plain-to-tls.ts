@@ -2,7 +2,7 @@
 import { NetworkError, type HttpResponse } from '#host';
 import { pageResponse } from '../../outside.ts';
 
-/** Returns the server's response if the error is such a refusal. Throws any other error again. */
+/** Turns the error for plain HTTP on a TLS port into the 400 response that a Go server sends. Rethrows any other error. */
 export function plainToTlsResponse(error: unknown): HttpResponse {
   if (!(error instanceof NetworkError && error.kind === 'server-expects-tls')) throw error;
   const bytes = new TextEncoder().encode('Client sent an HTTP request to an HTTPS server.\n');

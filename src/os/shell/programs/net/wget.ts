@@ -205,7 +205,7 @@ async function listedUrls({ files, cwd, stdin }: Process, list: string | undefin
   return (list === '-' ? await readAll(stdin) : files.readText(resolvePath(cwd, list))).match(/\S+/g) ?? [];
 }
 
-/** `outside` serves the built-in copies of Internet pages. */
+/** Returns the wget program. `outside` serves the built-in copies of Internet pages. */
 export const wgetWith = (outside: Outside): Program =>
   applet(
     {

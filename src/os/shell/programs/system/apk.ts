@@ -7,7 +7,9 @@ import { hasPrograms, install, programsOf, releaseValue, uninstall } from './mir
 const DATABASE = '/lib/apk/db/installed';
 const BASE_PACKAGES = 16;
 
-/** The packages that were asked for, each with its members. Only a group made with --virtual has members. */
+/**
+ * The packages that the user installed by name. A group made with --virtual maps to its member packages, and any other to an empty list.
+ */
 type Requested = Map<string, readonly string[]>;
 
 function readRequested({ files }: Tool): Requested {

@@ -13,7 +13,7 @@ export interface Memory {
   readonly available: number;
 }
 
-/** Returns undefined if /proc/meminfo is missing. */
+/** Reads /proc/meminfo. Returns undefined if it's missing. */
 export function memoryOf({ files }: Process): Memory | undefined {
   const text = textOf(files, '/proc/meminfo');
   if (text === undefined) return undefined;

@@ -73,7 +73,7 @@ export function uninstall({ files }: Tool, programs: readonly string[]): void {
 export const hasPrograms = ({ files }: Tool, programs: readonly string[]): boolean =>
   programs.length > 0 && programs.every((program) => files.stat(`/usr/bin/${program}`));
 
-/** A value of /etc/os-release. */
+/** Looks up a key in /etc/os-release. */
 export const releaseValue = ({ files }: Tool, name: string): string | undefined =>
   files.stat('/etc/os-release')
     ? [...files.readText('/etc/os-release').matchAll(/^(\w+)="?([^"\n]*)/gm)].find(([, key]) => key === name)?.[2]

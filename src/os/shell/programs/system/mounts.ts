@@ -35,7 +35,6 @@ export function mountsOf({ files, peers }: Process): MountLine[] {
   ];
 }
 
-/** The directories on which a file system is mounted. */
 export const mountPointsOf = (process: Process): ReadonlySet<string> => new Set(mountsOf(process).map(({ path }) => path));
 
 /** Returns the mount that holds an absolute path. */
@@ -52,7 +51,7 @@ function refusePrivileged({ kernel, peers, credentials }: Process): void {
   if (kernel && peers && credentials.uid === 0) throw new UsageError("the lab doesn't support changing a container's mounts", 32);
 }
 
-/** Only lists mounts, optionally filtered with `-t TYPE`. */
+/** mount only lists the mounts, optionally filtered with `-t TYPE`. */
 export const mount = applet({ flags: 'alrwfnv', values: 'to', ignored: 'a' }, async (process, options) => {
   if (options.operands.length > 0) refusePrivileged(process);
   if (options.operands.length > 0)

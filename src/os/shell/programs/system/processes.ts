@@ -27,7 +27,7 @@ export const commandOf = ({ name, argv, title }: ProcessInfo): string => title ?
 
 /** The resident size shown for a process whose memory the lab doesn't track. It's also added to every process's virtual size. */
 const SMALL_PROCESS_KIB = 4096;
-/** A process that uses more than this share of a CPU shows as running. */
+/** The share of a CPU above which a process is shown as running. */
 const RUNNING_CPUS = 0.5;
 
 const residentKib = ({ usage }: ProcessInfo): number => (usage?.memoryBytes ? Math.ceil(usage.memoryBytes / 1024) : SMALL_PROCESS_KIB);
@@ -178,7 +178,6 @@ export const ps = applet(
   },
 );
 
-/** The fields that top can sort by. */
 const TOP_FIELDS = new Map<string, (info: ProcessInfo) => number>([
   ['%CPU', busyCpusOf],
   ['%MEM', residentKib],

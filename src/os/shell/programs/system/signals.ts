@@ -11,7 +11,7 @@ const USAGE_FAILURE = 2;
 /** How often `killall -w` checks whether its processes have ended. */
 const WAIT_POLL_MS = 1_000;
 
-/** Returns whether the process exists and may be signaled. */
+/** Sends a signal. Returns false if the process doesn't exist or may not be signaled. */
 function send(process: Tool, pid: number, signal: SignalOrProbe): boolean {
   if (!maySignal(process, pid)) return false;
   if (signal === 0) return processesOf(process).some((info) => info.pid === pid);

@@ -121,7 +121,7 @@ const owning = (isGroupOnly: boolean): Program =>
     },
   );
 
-/** chown: USER, USER:GROUP, :GROUP; -R, -h. */
+/** chown accepts USER, USER:GROUP or :GROUP, and the options -R and -h. */
 export const chown = owning(false);
 export const chgrp = owning(true);
 

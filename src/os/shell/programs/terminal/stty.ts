@@ -115,6 +115,6 @@ async function run(process: Tool, words: string[]): Promise<number> {
   return 0;
 }
 
-/** Settings such as `-echo` look like options, so they bypass the option parser. */
+/** The stty program. It bypasses the option parser, because settings such as `-echo` look like options. */
 export const stty: Program = (process) =>
   applet({}, (tool) => run(tool, [...process.argv]))({ ...process, argv: process.argv.filter((word) => word === '--help') });

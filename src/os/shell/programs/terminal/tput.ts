@@ -2,7 +2,7 @@
 import { DEFAULT_TERMINAL_MODE, type Process, type Program } from '#host';
 import { applet, UsageError } from '../../applet.ts';
 
-/** `%1` and `%2` stand for a parameter, and `%+1` and `%+2` for a parameter plus one. */
+/** The escape sequence for each capability. `%1` and `%2` stand for a parameter, and `%+1` and `%+2` for a parameter plus one. */
 const SEQUENCES: Readonly<Record<string, string>> = {
   bel: '\x07',
   blink: '\x1b[5m',

@@ -16,7 +16,7 @@ async function digestOf({ crypto }: Tool, algorithm: Algorithm, reader: ByteRead
   return toHex(algorithm === 'sha256' ? crypto.sha256(bytes) : crypto.digest(algorithm, bytes));
 }
 
-/** Returns undefined for a file that can't be read, after reporting it. */
+/** Computes a file's checksum. If the file can't be read, it prints an error and returns undefined. */
 async function digestOfFile(process: Tool, algorithm: Algorithm, file: string): Promise<string | undefined> {
   let digest: string | undefined;
   await readInputs(process, [file], async ({ reader }) => void (digest = await digestOf(process, algorithm, reader)));

@@ -41,7 +41,7 @@ export interface Dump {
   readonly bytes: Uint8Array;
   /** The number of bytes that were skipped. */
   readonly start: number;
-  /** The number of inputs that exist. */
+  /** The number of inputs that could be opened. */
   readonly opened: number;
   readonly status: number;
 }

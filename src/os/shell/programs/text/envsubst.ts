@@ -18,7 +18,7 @@ export function substituteVariables(text: string, values: Readonly<Record<string
   });
 }
 
-/** An operand limits the substitution to the variables that it mentions, and `-v` only lists them. */
+/** envsubst. An operand limits the substitution to the variables that it mentions, and `-v` only lists them. */
 export const envsubst = applet({ flags: 'v', long: { variables: 'v' } }, async (process, options) => {
   const [format, extra] = options.operands;
   if (extra !== undefined) throw new UsageError('too many arguments');

@@ -20,7 +20,7 @@ interface Unit {
   count: number | undefined;
   readonly size: number;
   readonly pieces: readonly (string | Conversion)[];
-  /** A unit with `%_A` is printed once, after the input. */
+  /** Whether the unit has `%_A`, and so is printed only once, after the input. */
   readonly isFinal: boolean;
 }
 

@@ -84,7 +84,8 @@ export const comm = applet(
       for (const side of next === 'both' ? SIDES : [next]) {
         const row = files.rows[side];
         await files.advance(side);
-        // Check the order of a file's last two lines again at its end, because its last line may be the first one without a match.
+        // At the end of a file, check the order of its last two lines again. Order is checked only after an unmatched line, and the last
+        // line may be the first such line.
         if (!files.rows[side]) await files.checkOrder(side, earlier[side], row);
         earlier[side] = row;
       }

@@ -36,7 +36,7 @@ export const fold = applet({ ...FOLD, long: { width: 'w', spaces: 's', bytes: 'b
   });
 });
 
-/** Reads `-t`, and returns a function that finds the tab stop after a column. A list of stops has none after its last. */
+/** Reads `-t`, and returns a function that finds the next tab stop after a column. It returns undefined past the end of a list of stops. */
 function readTabStops(process: Tool, options: GivenOptions): (column: number) => number | undefined {
   if (process.isBusybox) countsOf(process, options)('t', '', { min: 1 });
   const list = options.values('t').join(',');

@@ -7,7 +7,7 @@ import { checkOperands, misuse, quoted } from './arguments.ts';
 import { warn } from './inputs.ts';
 
 const LINES_PER_WRITE = 1_000;
-/** The limit of `toFixed`. */
+/** The most decimals that `toFixed` supports. */
 const DECIMALS_MAX = 100;
 
 function decimalsOf(text: string): number {

@@ -4,7 +4,7 @@ import { demandItems } from '../../input.ts';
 import { checkOperands, countsOf, misuse } from './arguments.ts';
 import { lineEndOf, openInput, openOutput, readBinaryLines, splitAtNewlines, toBinary, writeBinary } from './inputs.ts';
 
-/** `-r` writes this many items at a time, so that an endless run can be interrupted. */
+/** The number of items that `-r` writes at a time, so that an endless run can be interrupted. */
 const BATCH = 1_000;
 
 /** The items to choose from. A range isn't written out, so `shuf -i 1-1000000000 -n 1` is quick. */

@@ -31,7 +31,7 @@ function readNumber(process: Tool, options: GivenOptions, name: string): number 
   return parseInt(text, /^[-+]?0\d/.test(text) ? 8 : undefined) || 0;
 }
 
-// `-ps` and `-plain` are other names for `-p`.
+// The xxd program. `-p` takes an optional value, so that its other names `-ps` and `-plain` parse too.
 export const xxd = applet(
   { flags: 'ru', unsupported: 'abei', values: 'lscgo', optionalValues: 'p', busybox: { flags: 'rp', values: 'lscgo' } },
   async (process, options) => {
