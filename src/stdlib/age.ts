@@ -3,7 +3,10 @@
 const UNIT_MS = { y: 365 * 86_400_000, d: 86_400_000, h: 3_600_000, m: 60_000, s: 1_000 };
 type Unit = keyof typeof UNIT_MS;
 
-/** A format applies to ages of at least `count` units. The remainder is shown in the `detail` unit, if there is one. */
+/**
+ * One row of an age format table. It applies to ages of at least `count` units, and shows the remainder in the `detail` unit, if there is
+ * one.
+ */
 type Format = readonly [count: number, unit: Unit, detail?: Unit];
 
 const DETAILED: readonly Format[] = [

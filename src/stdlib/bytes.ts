@@ -1,7 +1,6 @@
 /** Helpers for byte arrays. */
 import { bytesOf } from './raw-text.ts';
 
-/** Copies the chunks into one new array. */
 export function concatBytes(chunks: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const all = new Uint8Array(chunks.reduce((sum, chunk) => sum + chunk.length, 0));
   let at = 0;

@@ -1,6 +1,5 @@
 /** Line-based diff with Myers' algorithm ("An O(ND) Difference Algorithm", 1986), and output in the unified format. */
 
-/** One step of an edit script. */
 export interface Edit {
   readonly kind: 'same' | 'removed' | 'added';
   readonly line: string;

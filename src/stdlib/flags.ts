@@ -86,7 +86,6 @@ export function limitsHelp(refused: readonly string[], ignored: readonly string[
   return section('Not supported', refused) + section('No effect', ignored);
 }
 
-/** The state of reading one command line. */
 interface Reading {
   readonly args: readonly string[];
   readonly specs: readonly FlagSpec[];
@@ -94,7 +93,7 @@ interface Reading {
   /** The normalized values, by the flag's long name. */
   readonly values: Map<string, string[]>;
   readonly entries: [name: string, value: string][];
-  /** The index of the next word. */
+  /** The index of the next word in `args`. */
   at: number;
 }
 

@@ -9,7 +9,6 @@ export function isIpv4(text: string): boolean {
 /** Returns whether the text is four numbers with dots between them, so that a program takes it as an address instead of a host name. */
 export const isDottedQuad = (text: string): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(text);
 
-/** Returns whether the text is a valid IPv6 address. */
 export function isIpv6(text: string): boolean {
   const halves = text.split('::');
   if (halves.length > 2) return false;
@@ -72,7 +71,6 @@ export function ipv4Range(cidr: string): Ipv4Range {
   return { base: Math.floor(ipv4ToNumber(address) / size) * size, size };
 }
 
-/** Returns whether an IPv4 CIDR contains the address. */
 export function cidrContains(cidr: string, address: string): boolean {
   const slash = cidr.indexOf('/');
   const size = 2 ** (32 - Number(cidr.slice(slash + 1)));

@@ -1,4 +1,7 @@
-/** An AbortSignal can't cross a thread or a connection. So each request gets an ID, and sending that ID alone cancels the request. */
+/**
+ * Cancelable requests across threads and connections, which an AbortSignal can't cross. Each request gets an ID, and sending that ID alone
+ * cancels the request.
+ */
 
 type Abortable<Request, Reply> = (request: Request, signal: AbortSignal) => Promise<Reply>;
 type Numbered<Request, Reply> = (id: number, request?: Request) => Promise<Reply | undefined>;

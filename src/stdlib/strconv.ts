@@ -19,7 +19,7 @@ export function parseGoBool(text: string): boolean {
 }
 
 const INTEGER = /^([-+]?)(0x(?:_?[\da-f])+|0b(?:_?[01])+|0o(?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?\d)*)$/i;
-/** No 64-bit number needs more digits, in any base, once its leading zeros are gone. */
+/** An upper bound on the digits of a 64-bit number in any base, without leading zeros. */
 const MAX_DIGITS = 66;
 
 /** Reads a whole number as strconv.ParseInt and ParseUint do with base 0: `0x1f`, `017` and `1_000` count. Throws StrconvError. */

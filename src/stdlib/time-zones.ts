@@ -48,7 +48,7 @@ function zoneOf(rule: string): TimeZone {
   };
 }
 
-/** Returns undefined for an unknown name. */
+/** Looks up a zone by its IANA name. Returns undefined for an unknown name. */
 export function timeZoneNamed(name: string): TimeZone | undefined {
   const found = Object.entries(rules).find(([, names]) => names.split(' ').includes(name));
   return found && zoneOf(found[0]);

@@ -26,10 +26,10 @@ import type { RestConfig } from './kubeconfig.ts';
 import { followSignal } from './signals.ts';
 import { decodeWatch, type WatchStream } from './watch-stream.ts';
 
-/** `files` is used to look up the server's name in /etc/hosts. */
 export interface RestClientOptions {
   readonly network: Network;
   readonly clock: Clock;
+  /** Used to look up the server's name in /etc/hosts. */
   readonly files?: Files;
   readonly config: RestConfig;
   /** For example, `kube-scheduler/v1.33.0 (linux/amd64) kubernetes/60a317e/leader-election`. */

@@ -26,8 +26,8 @@ export interface WorkQueue {
   shutDown(): void;
 }
 
-/** `name` labels the queue's metrics. */
 export interface WorkQueueOptions {
+  /** The label of the queue's metrics. */
   readonly name: string;
   readonly clock: Clock;
   readonly telemetry?: Telemetry;

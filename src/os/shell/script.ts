@@ -85,7 +85,6 @@ async function runLines(shell: RunningShell, origin: Origin, isExpanded = false)
   return (state.status = 2);
 }
 
-/** Runs a text and returns its status. */
 export async function runScript(shell: RunningShell, text: string, origin: Origin): Promise<number> {
   const { state } = shell;
   const { script, position, outerPosition, runBy, isInTrap } = state;

@@ -35,7 +35,6 @@ export interface SessionOptions {
   readonly dialect?: Dialect;
 }
 
-/** A shell that keeps its state between command lines. */
 export interface ShellSession {
   readonly state: ShellState;
   readonly process: Process;
@@ -46,7 +45,6 @@ export interface ShellSession {
   start(line: string, io: Descriptors, work?: Work): RunningLine;
   /** Runs the EXIT trap; call it once when the session ends. */
   end(io: Descriptors): Promise<number>;
-  /** True once `exit` was run. */
   readonly hasExited: boolean;
   readonly host: ShellHost;
 }

@@ -16,13 +16,12 @@ import type { Completer } from './completion.ts';
 import { unfinishedPart } from './unfinished.ts';
 
 export interface ShellOptions {
-  /** The programs that the shell can run by name. */
   readonly programs: Programs;
   /** Completes arguments at the prompt. */
   readonly completer?: Completer;
   /** The dialect of `sh`. The default is Debian's dash. */
   readonly sh?: 'dash' | 'ash';
-  /** See `ShellState.isLenient`. */
+  /** Whether the shell runs in a substitute for an unknown image, and so accepts more (see `ShellState.isLenient`). */
   readonly isLenient?: boolean;
 }
 
@@ -34,13 +33,13 @@ interface Invocation {
   command?: string;
   readonly unknownOption?: string;
   interactive: boolean;
-  /** With `-s`, all words are positional parameters. */
+  /** Whether `-s` was given. Commands then come from standard input, and all operands are positional parameters. */
   readsStdin?: boolean;
   readonly words: string[];
   readonly settings: string[];
 }
 
-/** These long options of bash aren't passed on to `set`. */
+/** The long options of bash that only concern its startup, and so aren't passed on to `set`. */
 const STARTUP_OPTIONS: readonly string[] = ['--login', '--norc', '--noprofile', '--noediting'];
 
 function readInvocation(argv: readonly string[]): Invocation {

@@ -83,7 +83,6 @@ async function withAssignments(
   }
 }
 
-/** Calls a shell function with arguments. */
 async function callFunction(fn: ShellFunction, args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
   demandNesting('function', fn.name, shell.depth + 1);
@@ -198,7 +197,6 @@ export async function runNamed(
   return launch?.code ?? 127;
 }
 
-/** Runs a simple command and returns its status. */
 export async function runSimpleCommand(node: Command, shell: RunningShell): Promise<number> {
   shell.state.substitutionStatus = 0;
   const words = node.name ? await expandToFields([node.name], shell) : [];

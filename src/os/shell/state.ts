@@ -38,7 +38,6 @@ export interface ShellFunction {
 /** Source text. The positions in syntax nodes are offsets into it. */
 export interface Script {
   readonly text: string;
-  /** The number of its first line. */
   readonly firstLine: number;
   /** The sourced file that it comes from. */
   readonly file?: string | undefined;
@@ -91,11 +90,11 @@ export interface ShellState {
   /** `$BASH_COMMAND`, which stays the same while a trap runs. */
   command?: string;
   isInTrap?: boolean;
-  /** Where its commands come from: a prompt (or a line on its own), `-c`, a file, or standard input. */
+  /** Where the shell's commands come from: a prompt (or a line on its own), `-c`, a file, or standard input. */
   mode: 'prompt' | 'argument' | 'script' | 'stdin';
-  /** How many lines it has read from its prompt or its standard input. */
+  /** How many lines the shell has read from its prompt or its standard input. */
   linesRead: number;
-  /** `eval` or a file's path, while one of them is running. */
+  /** The name that error messages show while `eval` or a sourced file is running: `eval`, or the file's path. */
   runBy?: string | undefined;
   script: Script;
   /** The running command's offset in the script. */
@@ -126,11 +125,11 @@ export interface ShellState {
   status: number;
   /** Exit status of the current command's last command substitution. */
   substitutionStatus: number;
-  /** $0 */
+  /** The value of `$0`. */
   scriptName: string;
-  /** $1 … */
+  /** The positional parameters: `$1`, `$2` and so on. */
   positional: string[];
-  /** $! */
+  /** The value of `$!`. */
   lastBackgroundPid: number | undefined;
   readonly jobs: Job[];
   /** The directory stack of `pushd`, most recent first. */
@@ -147,7 +146,7 @@ export interface ShellState {
   assignedLength: number;
   /** Whether all enclosing loops iterate over a list, and so are finite. It's undefined outside of loops. */
   loopsEnd?: boolean | undefined;
-  /** $_ */
+  /** The value of `$_`. */
   lastArgument: string;
   history: string[];
   /** The history entries that the embedding page sent. They never count as typed by the learner. */
@@ -260,7 +259,6 @@ export const elementsOf = (value: ArrayValue): (readonly [key: number | string, 
     .reverse()
     .sort((a, b) => a[2] - b[2]);
 
-/** Returns the array's highest index plus one. */
 export function nextIndexOf(value: ArrayValue): number {
   let last = -1;
   for (const key of value.keys()) if (typeof key === 'number' && key > last) last = key;

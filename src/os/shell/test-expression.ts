@@ -21,7 +21,6 @@ export class TestSyntaxError extends Error {
   }
 }
 
-/** The context in which a test is evaluated. */
 export interface TestScope {
   readonly files: Files;
   readonly cwd: string;

@@ -6,7 +6,7 @@ import { contains, isWordCode, NEWLINE, type Assertion, type Node } from './tree
 
 /** The maximum length of the backtracking stack. */
 const STACK_MAX = 8_000_000;
-/** After this many steps, a search starts memoizing its failures, provided that the table fits in `VISITED_BITS_MAX`. */
+/** The number of steps after which a search starts memoizing its failures, provided that the table fits in `VISITED_BITS_MAX`. */
 const STEPS_BEFORE_REMEMBERING = 2_000;
 const VISITED_BITS_MAX = 2 ** 27;
 
@@ -42,7 +42,10 @@ function holds(kind: Assertion, text: string, at: number): boolean {
 interface Compiled extends Program {
   readonly groupCount: number;
   readonly isLongest: boolean;
-  /** Without back-references, failures can be memoized, because an instruction that fails at a position always fails there. */
+  /**
+   * Whether failures can be memoized. That's so without back-references, because an instruction that fails at a position then always fails
+   * there.
+   */
   readonly canRemember: boolean;
 }
 

@@ -73,7 +73,7 @@ class PosixReader extends Cursor {
     return { type: 'class', source, ignoreCase: this.ignoreCase };
   }
 
-  /** The range that `.` and negated classes leave out. */
+  /** The range of raw bytes (invalid UTF-8) that `.` and negated classes don't match, or '' if they match them. */
   private get rawBytes(): string {
     return this.options.program && this.options.isUtf8 ? '\\x{dc80}-\\x{dcff}' : '';
   }
@@ -112,7 +112,7 @@ class PosixReader extends Cursor {
     return dialect !== 'emacs' && this.sees(`${prefix}{`) ? this.interval() : undefined;
   }
 
-  /** In awk and `grep -E`, a brace that starts no interval is an ordinary character. */
+  /** Whether a brace that starts no interval is an ordinary character, as it is in awk and `grep -E`. */
   private get allowsLiteralBrace(): boolean {
     const { dialect, program, isMusl = false } = this.options;
     return program === 'grep' || dialect === 'awk' || isMusl;

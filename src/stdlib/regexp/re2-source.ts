@@ -42,7 +42,6 @@ function hasWordEdge(node: Node | undefined, side: 1 | -1): boolean {
   }
 }
 
-/** Whether RE2 can express a tree. */
 export function fitsRe2(node: Node): boolean {
   if (node.type === 'look' || node.type === 'atomic' || node.type === 'reference' || node.type === 'keep') return false;
   if (node.type === 'assertion') return WORD_SIDES[node.kind] === undefined;

@@ -11,10 +11,10 @@ export type Matcher = (text: string) => Search;
 
 /** The most passes that a small pattern may make over a long text. */
 const PASSES_MAX = 16;
-/** Copying the offsets of this many groups takes as long as one instruction. */
+/** The number of groups whose offsets take as long to copy as one instruction takes to run. */
 const GROUPS_PER_INSTRUCTION = 16;
 const UNANCHORED = 0;
-/** Building a large Unicode class takes as long as compiling this many instructions, and folding its case much longer. */
+/** The cost of building a large Unicode class, in compiled instructions. */
 const UNICODE_CLASS_COST = 20;
 const FOLDED_RANGE_COST = 200;
 const FOLDED_WIDE_RANGE_COST = 800;

@@ -64,7 +64,7 @@ function numberValue(text: string, refuse: Refuse): bigint | GoFloat {
   return /^0[xob]/.test(digits) ? illegal() : overflow();
 }
 
-/** Returns undefined if the token isn't a constant. */
+/** Decodes a constant's token. Returns undefined for any other token. */
 export function constantValue({ kind, text }: Token, refuse: Refuse): string | boolean | bigint | GoFloat | undefined {
   if (kind === 'string') return stringValue(text, refuse);
   if (kind === 'number') return numberValue(text, refuse);

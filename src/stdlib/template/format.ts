@@ -3,7 +3,7 @@ import { quoteGo } from '../quote.ts';
 import { bytesOf, hexOf, textOf } from './strings.ts';
 import { floatOf, GoFloat, isNil, isWhole, itemsOf, sortedEntries, treeGuard, typeName, typeOf } from './values.ts';
 
-/** Go prints floats in exponent form (1e+06) from this exponent up, and also below 1e-4. */
+/** The exponent from which Go prints a float in exponent form (1e+06). It also does that below 1e-4. */
 const EXPONENT_FROM = 6;
 
 const withGoExponent = (text: string): string => text.replace(/e([+-])(\d)$/, 'e$10$2');

@@ -1,7 +1,7 @@
 /** The syntax tree of a Go template, and its text form for error messages. */
 import type { GoFloat } from './values.ts';
 
-/** `at` is the source offset for errors. */
+/** A value in an action. `at` is its source offset, for errors. */
 export type Operand = { readonly at: number } & (
   | { readonly type: 'constant'; readonly value: string | boolean | bigint | GoFloat; readonly text: string }
   | { readonly type: 'nil' }

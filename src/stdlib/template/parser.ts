@@ -25,7 +25,7 @@ export interface Template extends Definition {
 interface Section {
   readonly keyword: Block['type'] | 'define' | 'block' | undefined;
   readonly scope: Scope;
-  /** The next node is added here. */
+  /** The list that the next node is added to. */
   nodes: Node[];
   canBreak: boolean;
   /** The node that an `{{else}}` would attach to. */
@@ -93,7 +93,7 @@ class Outline {
     }
   }
 
-  /** `template` calls a template, `define` starts one, and `block` does both. */
+  /** Reads an action that names a template: `template` calls it, `define` starts it, and `block` does both. */
   #readNamed(keyword: 'define' | 'block' | 'template'): void {
     const { tokens } = this;
     const { nodes, scope } = this.#section;

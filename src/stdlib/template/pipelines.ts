@@ -10,7 +10,7 @@ export interface Scope {
   readonly functions: GoFunctions;
   /** Maps each variable to the scope that declared it. All scopes of a definition share this map, so a lookup takes one step. */
   readonly variables: Map<string, Scope>;
-  /** A scope's variables are no longer visible once it's closed. */
+  /** Whether the scope is still open. Once it's closed, its variables are no longer visible. */
   isOpen: boolean;
 }
 

@@ -19,7 +19,7 @@ export type TokenKind =
   | 'error'
   | 'end';
 
-/** `at` is the offset in the source. An error token's text is its message. */
+/** A token, with its source offset `at`. An error token's text is its message. */
 export interface Token {
   readonly kind: TokenKind;
   readonly text: string;
@@ -159,5 +159,5 @@ class Scanner {
   }
 }
 
-/** The last token is always `end` or `error`. */
+/** Splits a template into tokens. The last one is always `end` or `error`. */
 export const tokensOf = (source: string): Token[] => new Scanner(source).scan();

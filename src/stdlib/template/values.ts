@@ -142,7 +142,6 @@ export function goFunction<const Params extends readonly string[]>(
   return params.at(-1)?.startsWith('...') ? { params: names.slice(0, -1), rest: names.at(-1)!, call: run } : { params: names, call: run };
 }
 
-/** Fails a function with Go's message. */
 export function fail(message: string): never {
   throw new Error(message);
 }

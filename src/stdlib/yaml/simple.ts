@@ -4,7 +4,7 @@
  */
 
 const DEPTH_MAX = 32;
-/** Longer texts go to the full reader, which has the limit on size. */
+/** The longest text that the fast path reads. Longer ones go to the full reader, which enforces the size limit. */
 const LENGTH_MAX = 100_000;
 /** Splits a line into its indentation, list dash, key and scalar. */
 const LINE = /^( *)(?! )(- )?(?:([A-Za-z][\w./-]{0,255}):(?: |$))?([ -~]*)$/;

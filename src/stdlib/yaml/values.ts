@@ -18,13 +18,13 @@ const fail = (message: string): never => {
   throw new YamlError(message);
 };
 
-/** No int64 is longer than this, even in binary. */
+/** An upper bound on the length of an int64's text, even in binary. */
 const DIGITS_MAX = 100;
 
 /** Whether an integer fits in an int64. Larger ones are read as floats. */
 const fitsInt64 = (value: bigint): boolean => value >= -(2n ** 63n) && value < 2n ** 63n;
 
-/** Returns undefined if the text isn't a number. */
+/** Parses an unquoted scalar as a number. Returns undefined if it isn't one. */
 function numberOf(text: string): Int64 | undefined {
   if (!/^[-+.\d]/.test(text)) return undefined;
   const digits = text.replaceAll('_', '');

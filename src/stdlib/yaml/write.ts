@@ -49,7 +49,7 @@ function escapedParts(text: string): string[] {
   return escaped;
 }
 
-/** Lines are broken at the first single space beyond this column, as libyaml does. */
+/** The column beyond which a line is broken at the next single space, as libyaml does. */
 const WIDTH = 80;
 
 /** A scalar's starting column, and the indentation of its continuation lines. */

@@ -9,7 +9,7 @@ import type { Address, Command, Pattern } from './syntax.ts';
 interface Settings {
   readonly isQuiet: boolean;
   readonly isBusybox: boolean;
-  /** A line ends in a newline, or in NUL under -z. */
+  /** The line terminator: a newline, or NUL under -z. */
   readonly separator: string;
   readonly files: ScriptFiles;
   readonly pace: Pace;
@@ -55,17 +55,18 @@ export class SedRun {
   private after: string[] = [];
   private hasSubstituted = false;
   /**
-   * Whether the pattern space and the hold space end in a newline. In GNU sed, a missing final newline moves with the text between them.
+   * Whether the pattern space and the hold space each end in a newline. In GNU sed, a missing final newline moves with the text when it's
+   * copied between the two.
    */
   private isEnded = { pattern: true, hold: true };
   /**
-   * The commands whose range has started at its line number. Such a range starts only once. If the command was skipped on that exact line,
-   * the range starts on a later one.
+   * The commands whose range begins at a line number and has already started. Such a range starts only once, and starts on a later line if
+   * the command was skipped on that exact line.
    */
   private readonly started = new Set<Command>();
   private input!: SedInput;
   private output!: SedOutput;
-  /** The commands q and Q set this. */
+  /** The exit code that `q` or `Q` has set. */
   exitCode: number | undefined;
 
   constructor(

@@ -91,7 +91,6 @@ function replacementOf(source: string): ReplacementPart[] {
   });
 }
 
-/** Reads a script command by command. */
 class Reader {
   at = 0;
 

@@ -18,7 +18,7 @@ export class HistorySearch {
     return `(${this.#hasFailed ? 'failed ' : ''}${this.#direction < 0 ? 'reverse-' : ''}i-search)\`${this.text}': `;
   }
 
-  /** Returns false if the key ends the search. */
+  /** Handles a key. Returns false if it ends the search. */
   press(key: Input): boolean {
     let skip = 0;
     if (typeof key === 'object') this.text += key.paste.replace(/\p{Cc}/gu, '');

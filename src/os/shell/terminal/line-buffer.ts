@@ -16,12 +16,12 @@ interface Change {
   readonly from: number;
   readonly removed: string;
   insertedLength: number;
-  /** Undo puts the cursor here instead of after the restored text. */
+  /** Where undo puts the cursor. By default, that's after the restored text. */
   cursor?: number;
 }
 
 export class LineBuffer {
-  /** An offset in UTF-16 units. */
+  /** The cursor's offset in the text, in UTF-16 units. */
   cursor: number;
   readonly #changes: Change[] = [];
   #action: 'kill' | 'yank' | undefined;

@@ -71,7 +71,7 @@ export class LineDisplay {
   #columns: number;
   #startColumn: number;
   #at: Position;
-  /** The rows before this one have scrolled off the screen. */
+  /** The first row that is still on the screen. Earlier ones have scrolled off. */
   #topRow = 0;
 
   constructor(private readonly terminal: Pick<Terminal, 'columns' | 'rows' | 'cursorColumn'>) {
@@ -127,8 +127,7 @@ export class LineDisplay {
   }
 
   /**
-   * Returns the output that erases the line after a resize. It allows for xterm.js, which rewraps every line except the one with the
-   * cursor.
+   * Returns the output that erases the line after a resize. It accounts for xterm.js rewrapping every line except the one with the cursor.
    */
   #eraseAfterResize(): string {
     const { columns } = this.terminal;

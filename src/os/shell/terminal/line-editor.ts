@@ -8,7 +8,7 @@ import { isCharacter, KeyReader, type Input } from './keys.ts';
 import { LineBuffer } from './line-buffer.ts';
 import { LineDisplay } from './line-display.ts';
 
-/** Tab inserts `insert`, and a second Tab lists the choices. */
+/** The result of a completion. Tab inserts `insert`, and a second Tab lists the choices. */
 export interface Completion {
   readonly insert: string;
   readonly choices: readonly string[];
@@ -138,7 +138,7 @@ export class LineEditor {
     this.#display = new LineDisplay(this.terminal);
   }
 
-  /** `prompt` replaces the prompt while the editor waits for this key. */
+  /** Reads the next key. If `prompt` is given, it replaces the normal prompt during the wait. */
   #readKey(style: 'plain' | 'meta' | 'literal' = 'meta', prompt?: string): Promise<Input | undefined> {
     this.#wasTyped = this.terminal.isTyped;
     return this.#keys.read(() => {

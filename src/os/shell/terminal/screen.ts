@@ -12,7 +12,7 @@ export type { Input };
  */
 const CURSOR_AND_BRACKETED_PASTE_ON = '\x1b[?25;2004h';
 
-/** `style` holds SGR parameters, such as `36` for cyan. */
+/** A run of text in one style. `style` holds SGR parameters, such as `36` for cyan. */
 export interface Span {
   readonly text: string;
   readonly isInverse?: boolean;

@@ -138,7 +138,7 @@ export class Buffer {
     if (!this.#openStep) this.#beginStep(this.#newStep());
   }
 
-  /** The next edit starts a new undo step. */
+  /** Closes the undo step, so that the next edit starts a new one. */
   endStep(): void {
     this.#openStep = undefined;
   }
@@ -151,7 +151,7 @@ export class Buffer {
     this.cursor = { row, column };
   }
 
-  /** Returns false if there is nothing to undo or redo. */
+  /** Undoes or redoes one step. Returns false if there is none. */
   travel(direction: 'undo' | 'redo'): boolean {
     this.endStep();
     const step = (direction === 'undo' ? this.#undoSteps : this.#redoSteps).pop();

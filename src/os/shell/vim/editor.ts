@@ -31,7 +31,7 @@ export interface Environment {
   readonly screen: Screen;
 }
 
-/** The modes call each other through these functions, because their imports would form a cycle. */
+/** The entry points through which the modes call each other, because direct imports would form a cycle. */
 interface Modes {
   runNormal(editor: Editor): Promise<void>;
   runEx(editor: Editor, line: string): Promise<void>;
@@ -63,7 +63,7 @@ interface OpenFile {
 
 /** The most work (see `Buffer.work`) that one typed key may cause. It ends a macro that would never stop. */
 const WORK_MAX = 30_000_000;
-/** Ctrl+C interrupts a command only after this much work. Before that, it's an ordinary key. */
+/** The amount of work after which Ctrl+C interrupts a command. Before that, it's an ordinary key. */
 const WORK_BEFORE_INTERRUPT = 100_000;
 const WORK_PER_STEP = 32;
 const WORK_PER_PACE_UNIT = 512;
@@ -113,7 +113,7 @@ export class Editor {
   messages: Message[] = [];
   /** A message that is still on the screen from an earlier command. The next message replaces it. */
   seenMessage: Message | undefined;
-  /** The view highlights this match during an incremental search or a confirmation. */
+  /** The match to highlight during an incremental search or a confirmation. */
   currentMatch: { readonly start: Position; readonly end: Position } | undefined;
 
   readonly #pace: Pace;
@@ -253,7 +253,7 @@ export class Editor {
     }
   }
 
-  /** Long loops call this in each round, so that other processes get a turn and Ctrl+C works. */
+  /** Lets other processes run and checks for Ctrl+C. Long loops call it in each iteration. */
   pace(): Promise<void> | undefined {
     const work = WORK_PER_STEP + this.buffer.work;
     this.buffer.work = 0;

@@ -7,7 +7,7 @@ import { columnsIn, contentOf, cutAtCells, rowsOf, type Region } from './region.
 import type { Register } from './registers.ts';
 import { blanksBefore, cellOf, checkSize, compare, counted, indentOf, repeat, spaces, withoutIndent, type Position } from './text.ts';
 
-/** Vim reports a change of more lines than this. */
+/** The most lines that a command can change without a message such as "3 fewer lines" (Vim's 'report'). */
 export const REPORT_LINES = 2;
 
 export function reportLines(editor: Editor, count: number, what: string): void {

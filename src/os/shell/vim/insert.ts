@@ -68,7 +68,7 @@ class Insertion {
   hasMoved: boolean;
   #keys: Input[] = [];
   #previousKey: Input | undefined;
-  /** Ctrl+N and Ctrl+P cycle through these endings of the current word. */
+  /** The state of Ctrl+N and Ctrl+P: the possible endings of the current word, and the selected one. */
   #completion: { readonly endings: readonly string[]; index: number } | undefined;
 
   constructor(
@@ -79,7 +79,7 @@ class Insertion {
     this.hasMoved = isResumed;
   }
 
-  /** Returns the key that ends the mode. */
+  /** Handles keys until one ends the mode, and returns that key. */
   async readKeys(): Promise<Input> {
     const { editor } = this;
     for (;;) {

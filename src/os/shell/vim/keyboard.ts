@@ -24,7 +24,7 @@ interface KeySource {
   read(): Promise<Input>;
   /** Returns whether a key arrives before a mapping times out. */
   waitForKey(): Promise<boolean>;
-  /** The keyboard calls this for each key that it replays. */
+  /** Called for each replayed key, so that a long macro can yield and be interrupted. */
   pace(): Promise<void> | undefined;
 }
 
@@ -37,7 +37,7 @@ export class Keyboard {
   recording: { readonly register: string; readonly keys: Input[] } | undefined;
   /** The keys of the current command so far. */
   trail: string[] = [];
-  /** Inside `:normal`, the terminal isn't read, and Escape ends an incomplete command. */
+  /** Whether keys come from `:normal`. The terminal then isn't read, and Escape ends an incomplete command. */
   isIsolated = false;
   #replays: Replay[] = [];
 

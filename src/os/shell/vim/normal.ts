@@ -203,7 +203,8 @@ export async function runNormal(editor: Editor): Promise<void> {
     if (!(error instanceof PasteInterruption)) throw error;
     if (error.text) paste(editor, error.text);
   } finally {
-    // After Ctrl+O, Insert mode resumes next. `.` is the exception, because it has only queued its command, which still has to run.
+    // Mark Insert mode as due to resume after Ctrl+O's one command. Skip that for `.`, which has only queued the command that still has to
+    // run.
     if (resume && editor.keyboard.trail.join('').replace(/^\d+/, '') !== '.') resume.isDue = true;
     if (resume && editor.cursor.column >= editor.line.length) resume.endRow = editor.cursor.row;
     editor.keyboard.trail = [];

@@ -189,7 +189,7 @@ export const OPERATORS = keyTable<Operator>([
   [['!'], filter],
 ]);
 
-/** These keys are operators only in Visual mode. */
+/** The keys that are operators only in Visual mode. */
 export const VISUAL_OPERATORS = keyTable<Operator>([
   [['I', 'A'], insertAtSelection],
   [['p', 'P'], replaceSelection],

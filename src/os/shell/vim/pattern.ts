@@ -31,7 +31,7 @@ const ATOMS: Readonly<Record<string, string>> = {
   n: '\\n',
   b: '\\x08',
 };
-/** After `\v`, `\m`, `\M` or `\V`, these characters are operators without a backslash, and literal with one. */
+/** The characters that are operators without a backslash, and literal with one, after each of `\v`, `\m`, `\M` and `\V`. */
 const BARE_OPERATORS = { v: '^$.*[~()|+?={@%<>&', m: '^$.*[~', M: '^$', V: '' };
 const COLLECTION = /^(\^?)(\]?(?:\[:[a-z]+:\]|\\.|(?!\[:[a-z]+:\])[^\]\\])*)\]/s;
 const LENGTH_MAX = 10_000;

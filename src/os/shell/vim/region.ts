@@ -7,7 +7,7 @@ import { cellOf, columnOf, indentOf, nextColumn, ordered, spaces, withoutIndent,
 export interface Region {
   readonly shape: Shape;
   readonly start: Position;
-  /** The end's row belongs to the region, but the character at its column doesn't. */
+  /** The exclusive end. Its row belongs to the region, but the character at its column doesn't. */
   readonly end: Position;
   /** A block covers the cells from `left` up to `right`. After `$`, it reaches the end of each line. */
   readonly block?: { readonly left: number; readonly right: number; readonly isRagged: boolean };

@@ -20,7 +20,7 @@ function appended(old: Register, added: Register): Register {
 
 export class Registers {
   readonly #contents = new Map<string, Register>();
-  /** The unnamed register points to the one that was filled last. */
+  /** The name of the register that was filled last, which the unnamed register refers to. */
   #unnamed = '0';
 
   find(name = '"'): Register | undefined {

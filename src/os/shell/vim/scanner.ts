@@ -41,7 +41,7 @@ export class Scanner {
     return this.column >= this.#line.length;
   }
 
-  /** Returns false at the edge of the text. */
+  /** Moves one position. Returns false at the edge of the text. */
   step(direction: Direction): boolean {
     this.buffer.work++;
     if (direction > 0 ? !this.isAtLineEnd : this.column > 0) {

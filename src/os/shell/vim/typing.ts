@@ -9,8 +9,8 @@ export class Typing {
   /** The position where the current change began. */
   start: Position;
   /**
-   * The position where Ctrl+W and Ctrl+U stop once before erasing further. It equals `start`, until Ctrl+G u or a move to the right fixes
-   * it in place.
+   * The position where Ctrl+W and Ctrl+U stop once before erasing further. It follows `start` until Ctrl+G u or a move to the right pins
+   * it.
    */
   #stop: Position;
   #isStopPinned = false;
@@ -44,7 +44,7 @@ export class Typing {
     return (options.smarttab && withoutIndent(this.#before) === '') || options.softtabstop < 0 ? shiftWidth(options) : options.softtabstop;
   }
 
-  /** Insert mode calls this before each key that edits. Such a key takes an undo step even if it changes nothing. */
+  /** Prepares for an editing key in Insert mode. It opens an undo step even if the key changes nothing. */
   beginEdit(): void {
     this.#followStart();
     if (this.#hasMoved) {
@@ -87,7 +87,7 @@ export class Typing {
     }
     if (text) editor.cursor = editor.buffer.replace(editor.cursor, end, text);
     if (text.includes('\n')) this.#isIndentedByHand = false;
-    // A multiline paste leaves the auto-indent removable, unless that would strip blanks at the paste's end.
+    // Keep the auto-indent removable only after a multiline paste, and only if removing it wouldn't strip blanks at the paste's end.
     this.hasAutoIndent &&= text.includes('\n') && !isBlank(text.at(-1)) && !isBlank(editor.line[editor.cursor.column]);
   }
 

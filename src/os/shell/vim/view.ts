@@ -16,7 +16,7 @@ const STYLES = { special: '94', number: '33', selection: '30;47', match: '30;43'
 interface Frame {
   readonly selection: Region | undefined;
   readonly matches: ReadonlyMap<number, readonly Found[]>;
-  /** 'cursorcolumn' and 'colorcolumn' shade these cells. */
+  /** The cells that 'cursorcolumn' and 'colorcolumn' shade. */
   readonly guides: readonly number[];
 }
 

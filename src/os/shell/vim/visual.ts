@@ -38,7 +38,7 @@ export function reselect(editor: Editor): void {
   editor.messages = [];
 }
 
-/** `o` moves to the other end. In a block, `O` moves to the other corner of the same row. */
+/** Moves the cursor to the selection's other end, for `o`. In a block, `O` moves it to the other corner of the same row. */
 export function swapEnds(editor: Editor, staysInRow: boolean): void {
   const { shape, anchor } = editor.visual!;
   const { cursor } = editor;

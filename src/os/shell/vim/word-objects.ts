@@ -90,8 +90,8 @@ export function wordObject(
     const start = isFirst ? first : (runs.beyond(last) ?? failAtEdge(runs));
     last = isAround ? (runs.endOfSpacedWord(start) ?? failAtEdge(runs)) : runs.endOfRun(start);
     if (runs === backward) {
-      // Two quirks of Vim when extending backward: an object can't begin on the text's first character, and `iw` on blanks or `aw` on a
-      // word stops just short of it.
+      // Copy two quirks of Vim when extending backward. The command fails if it starts on the text's first character. And if `iw` on blanks
+      // or `aw` on a word would reach that character, it stops one short.
       if (compare(start, TEXT_START) === 0) failAtEdge(runs);
       if (compare(last, TEXT_START) === 0 && isOnBlank(start) !== isAround) last = forward.beside(last)!;
     } else if (!isAround && start.column === start.line.length) {

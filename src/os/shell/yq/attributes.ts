@@ -15,7 +15,7 @@ export const ATTRIBUTE_READERS: Readonly<Record<string, (node: Node) => string>>
   foot_comment: ({ footComment }) => commentText(footComment),
 };
 
-/** `attribute` must already be normalized with `normalName`. */
+/** Sets a node's attribute, whose name must already be normalized with `normalName`. */
 export function setAttribute(node: Node, attribute: string, value: string): void {
   if (attribute === 'style') {
     const style = STYLES.find((name) => name === value);

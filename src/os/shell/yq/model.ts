@@ -8,7 +8,6 @@ import { childrenAt, childrenOf, type Traversal } from './traverse.ts';
 
 export type Nodes = readonly Node[];
 
-/** The state of one run of yq. */
 export interface Context extends Traversal {
   readonly env: Readonly<Record<string, string>>;
   readonly wallMs: number;

@@ -2,7 +2,7 @@
 import { step, type Scope } from '../jq/evaluate.ts';
 import { demandItems, demandLength } from '../input.ts';
 
-/** yq prints the message after `Error: ` and exits with 1. */
+/** An error that yq prints after `Error: `, before it exits with 1. */
 export class YqError extends Error {}
 
 export const unsupported = (what: string): YqError => new YqError(`the lab's yq doesn't support ${what}`);
@@ -33,16 +33,16 @@ export interface Node {
   anchor?: string | undefined;
   /** The node that an alias refers to. */
   target?: Node | undefined;
-  /** Comments include their `#`. */
+  /** The comment above the node. Like the other comment fields, it includes its `#`. */
   headComment?: string | undefined;
   lineComment?: string | undefined;
   footComment?: string | undefined;
   /** The comments, blank lines and separators at the top of a file. */
   header?: string | undefined;
   origin?: Origin;
-  /** The node was decoded from a string without a final newline, so encoding it again adds none. */
+  /** Whether the node was decoded from a string without a final newline. Encoding it again then adds none. */
   lacksFinalNewline?: boolean;
-  /** eval-all sets this on its documents, so that an operator combines them instead of running once for each. */
+  /** Whether this is a document of eval-all. An operator then runs once on all documents together, instead of once for each. */
   isCombined?: boolean;
 }
 

@@ -19,7 +19,7 @@ export function substitute(subject: string, pattern: Pattern, template: string):
 
 export const variable = ({ env }: Context, name: string): string | undefined => (Object.hasOwn(env, name) ? env[name] : undefined);
 
-/** The option `nu` refuses unset variables, and `ne` empty ones. */
+/** Expands variable references as envsubst does. The option `nu` refuses unset variables, and `ne` empty ones. */
 export function expandVariables(text: string, context: Context, options: string): string {
   return text.replace(
     /\$(?:\$|(\w+)|\{(\w+)\b(:?[-=+])?([^{}]*)\})/g,

@@ -26,7 +26,7 @@ export interface Binary {
   readonly right: Expression;
 }
 
-/** From the loosest to the tightest. */
+/** The operators by precedence, from lowest to highest. */
 const PRECEDENCE: readonly string[] = ['; ,', ':', 'or and', '|', 'ireduce', '= |= += -= == != < <= > >= as ref', '* *= / % + - //'];
 const ATTRIBUTES: readonly string[] = 'style tag type anchor alias comments linecomment headcomment footcomment'.split(' ');
 export const UNSUPPORTED_OPERATORS: readonly string[] =
@@ -75,7 +75,7 @@ const operatorOf = (token: string): string => /^\*=?|^\|?=(?!=)/.exec(token)?.[0
 const precedenceOf = (token: string): number => PRECEDENCE.findIndex((level) => level.split(' ').includes(operatorOf(token)));
 
 class Parser {
-  /** In reverse order, so that `pop` takes the next token. */
+  /** The remaining tokens in reverse order, so that `pop` takes the next one. */
   readonly #tokens: string[];
 
   constructor(
@@ -170,7 +170,7 @@ class Parser {
   }
 }
 
-/** `functionNames` must be normalized with `normalName`. Throws YqError. */
+/** Parses an expression, or throws YqError. `functionNames` must be normalized with `normalName`. */
 export const parseExpression = (source: string, functionNames: readonly string[]): Expression => new Parser(source, functionNames).whole();
 
 export const isBinary = (expression: Expression | undefined, ...operators: readonly string[]): expression is Binary =>

@@ -45,7 +45,7 @@ export const rmdir = applet(
 
 type Prompting = 'never' | 'once' | 'always';
 
-/** The most operands that `rm -I` removes without asking. */
+/** The most operands that a non-recursive `rm -I` removes without asking. */
 const UNPROMPTED_OPERANDS_MAX = 3;
 
 /** The settings of one run of rm. */

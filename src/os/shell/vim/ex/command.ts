@@ -9,7 +9,6 @@ export interface Range {
 }
 
 export interface Call extends Range {
-  /** The command's full name. */
   readonly name: string;
   readonly hasBang: boolean;
   readonly argument: string;
@@ -17,7 +16,7 @@ export interface Call extends Range {
 }
 
 export interface ExCommand {
-  /** The names are written as in Vim's help, such as `d[elete]`, with spaces between them. */
+  /** The command's names, separated by spaces and written as in Vim's help, such as `d[elete]`. */
   readonly names: string;
   /**
    * Whether the command takes a range, and its default: `line` for the current line, or `all`. `gap` is like `line`, but also allows line
