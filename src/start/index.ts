@@ -36,9 +36,10 @@ export function showPage(parameters: PageParameters): MountedPage {
 }
 
 /**
- * Opens a stored cluster, and handles another tab taking it over. An open lesson or task keeps running, because it has its own cluster.
- * When it's closed, this tab gets the stored cluster back if it's free, or else a temporary one. Any other page stops and offers to take it
- * back.
+ * Opens a stored cluster. If another tab takes it over, this page stops and offers to take it back.
+ *
+ * The exception is an open lesson or task, which keeps running because it has its own cluster. When the lesson or task is closed, this tab
+ * gets the stored cluster back if it's free, or else a temporary one.
  */
 async function openClaimed(page: MountedPage, parameters: PageParameters, ownership: Ownership, show: typeof showPage): Promise<void> {
   let classroom: Classroom | undefined;

@@ -17,7 +17,6 @@ import { lessonsOf } from './lessons.ts';
 
 declare global {
   interface Window {
-    /** The page's lab, set once its machines start to boot. */
     lab: Lab;
   }
 }
@@ -30,7 +29,7 @@ const IDLE_WAITS_MAX = 10;
 
 async function untilIdle(page: MountedPage): Promise<void> {
   for (let waits = 0; waits < IDLE_WAITS_MAX; waits++) {
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     await new Promise((resolve) => setTimeout(resolve, IDLE_AFTER_MS));
     if (!page.isBusy()) return;
   }
@@ -59,8 +58,8 @@ export async function buildLab(
   isStored: boolean,
   course: Pick<LabOptions, 'lessons'> = {},
 ): Promise<Lab> {
-  // A frame doesn't default to the current Kubernetes release, because its URL may predate it. SCORM frames do, as they ship with their
-  // lab.
+  // In a frame, don't default to the current Kubernetes release, because the frame's URL may have been written for an older one. A SCORM
+  // frame is exempt, because its package includes the lab.
   const spec = newClusterSpec(parameters, parent !== window && !platformProgress());
   const newPicture = ignoreFailure(preparedPicture(spec), 'the map then shows the machines as they start');
   let store: ClusterStore | undefined;

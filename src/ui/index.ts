@@ -71,7 +71,7 @@ export interface MountedPage {
   /** Whether the user came back by a reload, Back or Forward to a URL that the page itself wrote. */
   readonly isReturning: boolean;
   readonly attemptName: string | undefined;
-  /** Whether pods have been changing in the last seconds. */
+  /** Whether many pods have changed in the last few seconds. */
   isBusy(): boolean;
   /** The options that every lab on the page shares. */
   readonly labOptions: Pick<LabOptions, 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'>;
@@ -79,14 +79,13 @@ export interface MountedPage {
   chooseCluster(running?: ClusterSpec): Promise<string>;
   /** Whether nothing was stored under the chosen name. */
   isClusterNew(): boolean;
-  /** Whether a lesson or task is open. */
   isLearning(): boolean;
   /**
-   * Sets the source of the stored map pictures, which are drawn while a cluster resumes. With `isInFront`, the map draws the learner's own
-   * cluster at once.
+   * Sets where the saved drawings of the map come from. The map shows one while its cluster resumes. With `isInFront`, it shows the drawing
+   * of the learner's own cluster at once.
    */
   usePictures(sources: PictureSources, isInFront: boolean): void;
-  /** Returns the encoded map picture of the cluster that the page is showing. */
+  /** Returns the map's current drawing, encoded for storage. */
   picture(): string | undefined;
   /** Connects the page to this lab, and applies the URL's `speed`, `paused` and `run`. Saving the offline copy starts after `idle`. */
   attach(lab: Lab, idle?: Promise<void>, joined?: Joined): void;
@@ -210,7 +209,7 @@ export function mountPage(
     notify: (message, retry) => lab.notify(typeof message === 'string' ? message : () => message(labTexts()), 'plain', retry),
     storesNothing: (error) => storage.reportOpenError(error),
     runsElsewhere(elsewhere) {
-      // The cluster no longer counts as new, because the reader may have worked on it in the other tab.
+      // The cluster no longer counts as new, because the user may have worked on it in the other tab.
       isFresh = false;
       startup.reportElsewhere(elsewhere);
     },
@@ -257,15 +256,15 @@ async function applyWhenReady(lab: Lab, { lab: view, learning, terminals, parame
     () => true,
     () => false,
   );
-  // The page already reports a failed boot.
+  // Stop after a failed boot, which the page already reports.
   if (!isReady) return;
   // Wait until the lesson or task is prepared, because it controls the clock until then.
   if (parameters.lesson !== undefined) await ignoreFailure(lab.lessons.state(), 'the lesson reports a failed setup');
   if (parameters.task) await learning.course?.practice.settled;
   try {
     if (parameters.paused) await lab.time.setRate(0);
-    // Apply `speed` only after a lesson's or task's setup. Otherwise the lab already started at that speed, and the user may have changed
-    // it since.
+    // Apply `speed` only for a lesson or task, whose setup has just ended. Any other lab started at that speed, and the user may have
+    // changed it since.
     else if ((parameters.task || parameters.lesson !== undefined) && parameters.speed !== lab.time.rate)
       await lab.time.setRate(parameters.speed);
     const allowed = await lines();

@@ -1,4 +1,4 @@
-/** Pauses an embedded cluster's time while nothing needs it. It doesn't change the rate, so the reader's own pause and speed are kept. */
+/** Pauses an embedded cluster's time while nothing needs it. It doesn't change the rate, so the user's own pause and speed are kept. */
 import type { Lab } from '#lab';
 
 /** The delay before pausing, so that a quick scroll away doesn't pause the cluster, and the events after `ready` can arrive. */
@@ -29,12 +29,12 @@ export class AutoPause {
   keepRunning(): () => void {
     const reason = {};
     this.#reasons.add(reason);
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     clearTimeout(this.#timer);
     this.#release?.();
     return () => {
       if (!this.#reasons.delete(reason) || this.#reasons.size > 0) return;
-      // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+      // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
       this.#timer = setTimeout(() => this.#hold(new Promise((resolve) => (this.#release = resolve))), GRACE_MS);
     };
   }

@@ -20,7 +20,7 @@ export interface RunningCluster {
   readonly viewers: Set<Viewer>;
   /** The setup commands (`run` URL parameters) of the frames that have joined so far. */
   readonly setups: Set<string>;
-  /** Whether the host frame has just created the cluster, and the reader hasn't typed in it yet. */
+  /** Whether the host frame has just created the cluster, and the user hasn't typed in it yet. */
   isNew: boolean;
   /** Sets a timer in the host frame, so that it still fires if the calling frame is removed. */
   later(work: () => void, ms: number): void;

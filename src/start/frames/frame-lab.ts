@@ -16,7 +16,10 @@ const TABS_PER_SET = 100_000;
 /** The escape sequence that turns on bracketed paste. A shell sends it at each prompt, so it shows that a command has ended. */
 const PROMPT_START = '\x1b[?2004h';
 
-/** Maps a frame's terminal tab to its stored number. Shell set 0 shares the full page's numbers, and other sets get negative ones. */
+/**
+ * Maps a terminal tab's number to the number that it's stored under. Each frame has its own set of shells: set 0 uses the same numbers as
+ * the full page, and other sets get negative ones.
+ */
 const storedTab = (tab: TerminalTab, set: number): TerminalTab => (set ? { ...tab, number: -set * TABS_PER_SET - tab.number } : tab);
 
 /** Returns the stored tabs of one shell set, with their numbers mapped back. `storedTab` is its own inverse. */
@@ -38,7 +41,7 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
     let endCommand: (() => void) | undefined;
     const show = (data: string): Promise<void> => {
       if (data.includes(PROMPT_START)) endCommand?.();
-      // After the frame has left, return one of the lab's promises, because a removed frame's promises never settle.
+      // Once the frame has left the cluster, return a promise of the lab's instead, because a removed frame's promises never settle.
       return left.aborted ? lab.ready : onOutput(data);
     };
     const exit = (exitCode: number): void => {
@@ -72,7 +75,7 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
 
 export function frameLab(lab: Lab, access: FrameAccess): Lab {
   const { left, keepRunning } = access;
-  // Abort long requests such as watches when the frame leaves. They're the ones that come with a signal.
+  // Abort long requests, such as watches, when the frame leaves the cluster. A request counts as long if it has a signal.
   const untilLeft = <Options extends { readonly signal?: AbortSignal | null } | undefined>(options: Options): Options =>
     options?.signal ? { ...options, signal: AbortSignal.any([options.signal, left]) } : options;
   const own: Partial<Lab> = {

@@ -22,7 +22,7 @@ interface Steps {
  */
 const RESTART_AFTER_MS = 200;
 
-// eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+// eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
 const later = (work: () => void, ms: number): void => void setTimeout(() => work(), ms);
 
 /** Returns the key under which frames find a shared cluster. An ephemeral cluster without a name gets a unique key, so it isn't shared. */
@@ -41,7 +41,7 @@ function runningCluster(lab: Lab, page: MountedPage): RunningCluster {
 /** Wraps the host's page so that it also publishes the cluster's state to the other frames. */
 function hostingPage(page: MountedPage, parameters: PageParameters, host: ClusterHost): MountedPage {
   let leave: (() => void) | undefined;
-  // Show a command's download prompt in the focused frame, where the reader typed it.
+  // Show a command's download prompt in the focused frame, where the user typed it.
   const focused = (): MountedPage['labOptions'] =>
     ([...(host.state.running?.viewers ?? [])].find(({ frame }) => frame.document.hasFocus())?.page ?? page).labOptions;
   return {

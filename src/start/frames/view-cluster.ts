@@ -16,7 +16,8 @@ function freeShells({ viewers }: RunningCluster, { dock, shell }: PageParameters
 }
 
 /**
- * Keeps the cluster's time running while the frame is in view. The returned function also starts it, until the frame next leaves the view.
+ * Keeps the cluster's time running while the frame is in view. Call the returned function to start time while the frame is out of view: it
+ * then runs until the frame has scrolled in and out again.
  */
 function runWhileInView(keepRunning: () => () => void, left: AbortSignal): () => void {
   let end: (() => void) | undefined;
@@ -55,7 +56,7 @@ export function viewCluster(
   addEventListener('pagehide', () => leaving.abort(), { signal: left });
 
   const noteWork = (): void => void (running.isNew = false);
-  // Count these events as the reader's work too, because the editor, forms and uploads don't go through a terminal.
+  // Count these events as the user's work too, because the editor, forms and uploads don't go through a terminal.
   for (const type of ['input', 'paste', 'drop']) addEventListener(type, noteWork, { capture: true, signal: left });
 
   const lab = frameLab(running.lab, {

@@ -8,7 +8,6 @@
   interface Props {
     /** The question to ask. It can be omitted if the `action` label is clear enough. */
     question?: string | undefined;
-    /** The label of the confirmation button. */
     action: string;
     onAnswer: (isConfirmed: boolean) => void;
   }

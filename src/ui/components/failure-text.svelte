@@ -9,7 +9,7 @@
   import Button from './button.svelte';
   import ReloadButton from './reload-button.svelte';
 
-  /** `retry` runs once the file is available. A view that has its own button for that leaves it out. */
+  /** `retry` is called once the missing file is available. Omit it if the view has its own Retry button. */
   const { text, retry }: { text: string; retry?: (() => unknown) | undefined } = $props();
   const missing = $derived(missingFileIn(text));
   let isRetrying = $state(false);

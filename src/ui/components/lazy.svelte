@@ -8,7 +8,7 @@
     load: () => Promise<{ default: Component<Props> }>;
     props?: Props;
     failedClass?: string;
-    /** Reports a failed download instead of the default message. Use it where that message has no room. */
+    /** A component that reports a failed download. Use it where there's no room for the default message. */
     Failure?: Component<{ error: unknown; retry: () => void }>;
   }
 
@@ -23,7 +23,7 @@
     retries++;
   }
 
-  // Load in an effect and not in an await block. That block can remount the component when unrelated state changes, which would reset it.
+  // Load in an effect, because an await block can remount the component, and so reset it, when unrelated state changes.
   $effect.pre(() => {
     void retries;
     const of = loader;

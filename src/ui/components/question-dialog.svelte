@@ -85,7 +85,7 @@
     border: 1px solid var(--line-control);
     border-radius: var(--radius-small);
     background: var(--bg);
-    /* Safari on a phone zooms into a field with smaller text. */
+    /* Use a large font, because Safari on a phone zooms into a field with smaller text. */
     font: var(--text-field) var(--mono);
   }
   [role='alert'] {

@@ -6,18 +6,17 @@ import { reasonOf } from '../i18n/reason-of.ts';
 type Message = () => string;
 type Work = () => Promise<Message | void>;
 
-/** A component keeps one task for each place where it shows a result. A task never rejects: it stores the error. */
+/** Runs asynchronous work, and stores its result or error instead of rejecting. Use one task for each place that shows a result. */
 export class Task {
   /** The pending message while the work runs, and afterward the message that it returned. */
   message = $state.raw<Message>();
   error = $state.raw<Error>();
-  /** The dashboard shows the equivalent kubectl command and the API requests (`PATCH /apis/…`) next to the result. */
+  /** The equivalent kubectl command, which the dashboard shows next to the result. */
   command = $state('');
   requests = $state.raw<readonly string[]>([]);
   isBusy = $state(false);
   #runningCount = 0;
 
-  /** Returns the error in the page's language, or an empty string if there is none. */
   get errorText(): string {
     return this.error ? reasonOf(this.error) : '';
   }

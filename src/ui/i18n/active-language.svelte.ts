@@ -32,7 +32,6 @@ export async function setActiveLanguage(language: string, load: () => Promise<Lo
   document.documentElement.lang = language;
 }
 
-/** Returns the current language's tag. */
 export const activeLanguage = (): string => active?.current.language ?? 'en';
 
 export const withCourseTexts: Overlay = (texts, region, english) => active?.current.overlay?.(texts, region, english) ?? texts;

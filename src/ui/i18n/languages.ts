@@ -15,7 +15,7 @@ export const languagesOf = (course: CourseLanguage | undefined): string[] => [..
 
 /** Returns what a language calls itself. */
 export function languageName(language: string): string {
-  // eslint-disable-next-line no-restricted-globals -- the name is for the reader, and no cluster depends on it
+  // eslint-disable-next-line no-restricted-globals -- the name is for the user, and no cluster depends on it
   const name = LANGUAGES[language as Language] ?? new Intl.DisplayNames(language, { type: 'language' }).of(language);
   return name.charAt(0).toUpperCase() + name.slice(1);
 }

@@ -56,9 +56,12 @@ export function parseMessage(text: string): Message {
 export const placeholdersIn = (message: Message): Placeholder[] =>
   message.flatMap((part) => (typeof part === 'string' ? [] : [part, ...[...part.cases.values()].flatMap(placeholdersIn)]));
 
-/** Returns the function that fills messages in a language. A list counts by its length, and `none` selects an empty, false or negative value. */
+/**
+ * Returns a function that formats messages in a language. For `plural`, a list counts as its length. In a `select`, the case `none` matches
+ * an empty, false or negative value.
+ */
 export function messageFormatter(language: string): (message: Message, args: readonly unknown[]) => string {
-  // eslint-disable-next-line no-restricted-globals -- the text is for the reader, and no cluster depends on it
+  // eslint-disable-next-line no-restricted-globals -- the text is for the user, and no cluster depends on it
   const { PluralRules, NumberFormat } = Intl;
   const plurals = new PluralRules(language);
   const numbers = new NumberFormat(language, { maximumFractionDigits: 2 });

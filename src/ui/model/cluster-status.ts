@@ -65,7 +65,10 @@ export function stuckStatus(machines: Iterable<MachineInfo>): ClusterStatus | un
 const isOverloaded = (machine: MachineInfo): boolean =>
   isRunning(machine, 'kube-apiserver') && componentOf(machine, 'kube-apiserver')?.facts?.isOverloaded === true;
 
-/** Says why no request can reach an API server. A load balancer's count isn't enough: it may have stopped, or have no health checks. */
+/**
+ * Says why no request can reach an API server. It checks more than the load balancer's count of healthy backends, because the load balancer
+ * may have stopped or have no health checks.
+ */
 function apiOutage(machines: readonly MachineInfo[], isApiReachable: boolean): string | undefined {
   const { healthy, all } = healthyBackends(machines);
   if (all > 0 && (healthy === 0 || !machines.some((each) => isRunning(each, 'kube-apiserver')))) return statusTexts().serversReady(0, all);
@@ -93,7 +96,7 @@ export function clusterStatus({
   const all = [...machines.values()];
   const injected = groupFaults([...machines.keys()], faults).map(faultText);
   const wrong = [...injected, ...faultsOf(all, pods)];
-  // The line names every machine that is off, and the first of the other faults.
+  // Name every machine that is off, and the first of the other faults.
   const named = [
     offText(all),
     injected[0] ??

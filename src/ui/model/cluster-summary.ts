@@ -48,7 +48,6 @@ export function componentOf(machine: MachineInfo | undefined, name: string): Com
   return machine?.components.find((component) => component.name === name);
 }
 
-/** Whether a machine is booting or running. */
 export function isUp(machine: MachineInfo): boolean {
   return machine.power === 'on' && (machine.state === 'running' || machine.state === 'booting');
 }
@@ -59,7 +58,6 @@ export function isRunning(machine: MachineInfo | undefined, name: string): boole
   return machine !== undefined && isUp(machine) && !/^(absent|frozen|failed|exited|back-off|stopped|removed)/.test(state);
 }
 
-/** The names of the machines that have stopped responding. */
 export const stuckNames = (machines: Iterable<MachineInfo>): string[] =>
   [...machines].flatMap(({ name, state }) => (state === 'stuck' ? name : []));
 
@@ -123,7 +121,6 @@ export function readyNodeNames(nodes: Iterable<NodeObject>): ReadonlySet<string>
   return new Set(ready.map(({ metadata }) => metadata.name));
 }
 
-/** An unhealthy machine or component. */
 export interface IllPart {
   readonly machine: MachineInfo;
   readonly component?: ComponentInfo;
@@ -146,7 +143,7 @@ export function illParts(machines: Iterable<MachineInfo>, pods: readonly PodObje
   const dnsNodes = dnsPods(pods).map(({ spec }) => spec.nodeName);
   return [...machines].flatMap((machine): IllPart[] => {
     if (['off', 'down', 'frozen', 'stuck'].includes(machine.state)) return [{ machine }];
-    // CoreDNS can run on any node. It exits when its pod is scaled down or moves, and that's no fault of this node.
+    // Whether a component exited as expected: after `kubeadm reset`, or because the CoreDNS pod was scaled down or moved to another node.
     const hasLeft = ({ name, state }: ComponentInfo): boolean =>
       state === 'exited' && (isReset(machine) || (name === 'coredns' && !dnsNodes.includes(machine.name)));
     return machine.components
@@ -156,7 +153,6 @@ export function illParts(machines: Iterable<MachineInfo>, pods: readonly PodObje
   });
 }
 
-/** Describes an unhealthy machine or component. */
 export const illText = ({ machine, component }: IllPart): string =>
   component
     ? statusTexts().componentIs(component.name, machine.name, stateStyle(component.state).label)
@@ -168,7 +164,6 @@ export function offText(machines: readonly MachineInfo[]): string | undefined {
   return names.length > 0 ? statusTexts().machinesOff(names) : undefined;
 }
 
-/** Describes every unhealthy machine and component. */
 export const faultsOf = (machines: Iterable<MachineInfo>, pods: readonly PodObject[]): string[] => illParts(machines, pods).map(illText);
 
 /** Lists what a booting cluster is still waiting for, in startup order. */

@@ -42,7 +42,7 @@ export function etcdMembers(listed: Iterable<MachineInfo>): EtcdMembers {
   }
   const members = etcdOf(best)!.membership!.members.map(({ id, name, peerUrls, isLearner }) => {
     const hosts = [name, ...peerUrls.map(hostOfUrl)];
-    // Check `best` first, because members with the default configuration all have the same ID.
+    // Check the reporting machine (`best`) first, because members with the default configuration all have the same ID.
     const machine =
       [best, ...all].find((each) => etcdOf(each)?.membership?.id === id) ??
       all.find((each) => hosts.includes(each.address) || hosts.includes(each.name));

@@ -57,7 +57,6 @@ export function atOneMoment(
   return { ...raft, commit: Math.max(raft.commit, ...commits) };
 }
 
-/** A member's replication progress. */
 export interface MemberProgress {
   readonly role: string;
   readonly term: number;

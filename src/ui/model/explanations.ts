@@ -11,7 +11,6 @@ const found = (texts: Readonly<Record<string, string>>, name: string): string =>
 
 export const machineSentence = ({ roles }: MachineInfo): string => explanationTexts().machines[roles[0]!];
 
-/** Returns a component's one-sentence explanation, or an empty string for an unknown component. */
 export const componentSentence = (name: string): string => found(explanationTexts().components, name);
 
 /** The other end of a component's connection. */

@@ -62,7 +62,6 @@ export function dateFaultLabel(faults: readonly LabFault[], machine: string): st
   return found && faultLabel(found);
 }
 
-/** The machines whose certificates have expired. */
 export const expiredMachines = (faults: readonly LabFault[]): string[] =>
   faults.flatMap((each) => (each.kind === 'certificates' ? [each.machine] : []));
 

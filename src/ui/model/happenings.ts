@@ -59,7 +59,7 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
   const isFault = isOut(before.state) || isOut(after.state);
   if (before.state !== after.state)
     facts.push({ lane: isFault ? 'fault' : 'component', message: ['machine', after.name, after.state], isOver: !isOut(after.state) });
-  // Skip the workstation's components. Its only one just waits for the cluster, whose boot is already reported.
+  // Skip the workstation's components. It has only one, which waits for the cluster's boot, and that boot is already reported.
   if (after.power === 'off' || after.roles.includes('workstation')) return facts;
   for (const component of after.components) {
     const { name, raft } = component;

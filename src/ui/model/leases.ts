@@ -1,4 +1,4 @@
-/** Reads Leases for the map and the inspector: their holders, and the time until they expire. */
+/** Reads Leases for the map and the Details panel: their holders, and the time until they expire. */
 import type { KubeObject } from './objects.ts';
 import type { Span } from './trace/followed-request.ts';
 
@@ -70,7 +70,6 @@ export function foreignLeases(
   });
 }
 
-/** Returns a node's heartbeat Lease. */
 export function nodeLease(leases: ReadonlyMap<string, LeaseObject>, node: string, nowMs: number): LeaseView | undefined {
   return viewOf(leases.get(`${NODES}/${node}`), nowMs);
 }

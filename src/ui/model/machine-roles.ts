@@ -40,8 +40,8 @@ function asRepurposed(machine: MachineInfo): MachineInfo | undefined {
   const retired = machine.components.find(({ facts }) => facts?.retired)?.facts?.retired as readonly string[] | undefined;
   if (!retired && !machine.ranBefore) return undefined;
   const components = machine.components.filter(({ name, state }) => {
-    // The lab runs etcd and the control plane in pods, so a stopped or failed systemd unit with such a name is the learner's own and stays
-    // visible.
+    // Keep a stopped or failed etcd or control plane component visible. The lab ran these as pods, so it must be a systemd unit that the
+    // learner set up.
     const wasPod = name === 'etcd' || CONTROL_PLANE.includes(name);
     const hasEnded = ['absent', 'exited', 'removed', ...(wasPod ? [] : ['stopped', 'failed', 'back-off'])].includes(state);
     return !hasEnded || !retired?.includes(name);

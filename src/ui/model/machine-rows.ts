@@ -6,7 +6,6 @@ import type { MachineRole } from '#spec';
 const ROWS = ['control-plane', 'etcd', 'worker', 'host'] as const;
 type RowRole = (typeof ROWS)[number];
 
-/** A row of machine cards. */
 export interface MachineRow {
   readonly role: RowRole;
   readonly machines: readonly MachineInfo[];
@@ -41,7 +40,6 @@ export function machineRows(machines: Iterable<MachineInfo>): MachineRow[] {
   return rows.filter((row) => row.machines.length > 0).map((row) => ({ ...row, machines: row.machines.sort(byCountedName) }));
 }
 
-/** Returns the first machine with this role. */
 export function machineOfRole(machines: Iterable<MachineInfo>, role: MachineRole): MachineInfo | undefined {
   for (const machine of machines) if (machine.roles.includes(role)) return machine;
   return undefined;

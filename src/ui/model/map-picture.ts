@@ -1,7 +1,8 @@
 /**
- * A map picture is a stored summary of a cluster, which the map draws while that cluster resumes. Format 1 is a header line with the format
- * and a checksum, followed by JSON. It holds only what the map reads, so none of a pod's environment variables, arguments, annotations or
- * messages are stored.
+ * Encodes a map picture: the saved drawing of a cluster's map, which is shown while that cluster resumes.
+ *
+ * Format 1 is a header line with the format and a checksum, followed by JSON. It holds only what the map reads, so none of a pod's
+ * environment variables, arguments, annotations or messages are stored.
  */
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
 import type { ClusterSpec } from '#spec';
@@ -80,7 +81,7 @@ export function encodePicture({ machines, pods, nodes, leases, ...rest }: MapPic
   return `${headerOf(json)}\n${json}`;
 }
 
-/** Decodes a picture. Returns undefined if it's missing or damaged, or has another format. */
+/** Decodes a saved drawing of the map. Returns undefined if it's missing or damaged, or has another format. */
 export function decodePicture(text: unknown): MapPicture | undefined {
   const [header, json] = typeof text === 'string' ? text.split('\n') : [];
   return json && header === headerOf(json) ? (JSON.parse(json) as MapPicture) : undefined;

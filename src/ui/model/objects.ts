@@ -22,7 +22,6 @@ export interface KubeObject {
   };
 }
 
-/** A condition of a pod or a node. */
 export interface Condition {
   readonly type: string;
   readonly status: 'True' | 'False' | 'Unknown';

@@ -48,7 +48,6 @@ export function stateStyle(state: string): StateStyle {
   return { ...STYLES[outer], label: stateTexts().words[outer] };
 }
 
-/** The icons for Raft roles. */
 export const RAFT_MARKS: Readonly<Record<string, IconName>> = {
   leader: 'Crown',
   follower: 'Circle',

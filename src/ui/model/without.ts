@@ -6,7 +6,6 @@ import { apiEndpoint } from './api-endpoint.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines } from './etcd-reach.ts';
 
-/** The observed state of the cluster. */
 export interface Seen {
   readonly machines: ReadonlyMap<string, MachineInfo>;
   readonly faults: readonly LabFault[];

@@ -2,7 +2,7 @@
 import type { Lesson, SessionState } from '#lessons';
 import type { Learning } from './learning.svelte.ts';
 
-/** In this lesson, finding out what's wrong is the learner's job. */
+/** The ID of the lesson in which the learner has to find out what's wrong. */
 const DIAGNOSIS_LESSON = 'find-the-fault';
 
 /** Whether saying what's true now could give away the answer to the open step's prediction, or the fault to find. */
@@ -10,7 +10,10 @@ export function mustStayNeutral(lesson: Pick<Lesson, 'id' | 'steps'>, { phase, s
   return lesson.id === DIAGNOSIS_LESSON || phase === 'preparing' || lesson.steps[step]?.guess !== undefined;
 }
 
-/** Whether the learner still has to name the fault, which the status line, the scenes and the time bar would show. The last step is the repair. */
+/**
+ * Whether to hide the fault in the status line, the scenes and the time bar, because the learner has yet to name it. It's shown in the last
+ * step, which is the repair.
+ */
 export function mustHideFault(learning: Pick<Learning, 'lesson' | 'watch'>): boolean {
   const open = learning.watch(learning.lesson);
   return open?.lesson.id === DIAGNOSIS_LESSON && open.session.state.step < open.lesson.steps.length - 1;
@@ -36,7 +39,7 @@ export function withholdsDiagnoses(learning: Pick<Learning, 'lesson' | 'task' | 
   return open.lesson.variant !== undefined || open.session.state.phase === 'preparing' || awaitsPrediction(learning);
 }
 
-/** Whether a headline may only name its scene. */
+/** Whether a scene's headline must show only the scene's name, so that it gives nothing away. */
 export function hasNeutralHeadline(learning: Pick<Learning, 'lesson' | 'task' | 'watch' | 'isOnPassedStep'>): boolean {
   const open = learning.watch(learning.lesson);
   if (!open) return awaitsGrade(learning);
@@ -44,9 +47,7 @@ export function hasNeutralHeadline(learning: Pick<Learning, 'lesson' | 'task' | 
   return mustStayNeutral(open.lesson, { phase, step: learning.isOnPassedStep ? -1 : step });
 }
 
-/**
- * Whether the learner is in "Your turn". Finding the cause is often the exercise there, so the strip and the map name it only on request.
- */
+/** Whether the learner is in "Your turn". Finding the cause is often the exercise there, so the cluster views name it only on request. */
 export function isInYourTurn(learning: Pick<Learning, 'lesson' | 'watch' | 'isOnPassedStep'>): boolean {
   const open = learning.watch(learning.lesson);
   return open !== undefined && !learning.isOnPassedStep && open.session.state.step >= open.lesson.steps.length;

@@ -12,5 +12,5 @@ export const isInCourse = (id: string, kind: 'lesson' | 'task'): boolean =>
 /** Whether to offer the author's tools. They show solutions, so a published course doesn't have them. */
 export const hasAuthorTools = (): boolean => !pageCourse() || pageCourse()?.isPreview === true;
 
-/** Whether a lesson or task can only be an author's file, which may be missing. */
+/** Whether a lesson or task can't be a built-in one, so that it must be loaded from an author's file, which may be missing. */
 export const needsOwnFile = (id: string): boolean => id.includes('.') || !hasBuiltInContent();

@@ -10,11 +10,9 @@ import { languagesOf } from '../i18n/languages.ts';
 import { hasBuiltInContent } from './offered.ts';
 import { defaultCluster, pageCourse } from './page-course.ts';
 
-/** The valid names in the `panels` parameter. */
 const PANELS = ['map', 'terminal', 'dashboard', 'etcd', 'timeline', 'lesson', 'faults', 'api', 'browser', 'files'] as const;
 export type NamedPanel = (typeof PANELS)[number];
 
-/** The default panels of an embedded lab. */
 const EMBEDDED_PANELS: readonly NamedPanel[] = ['map', 'lesson', 'terminal'];
 
 const DOCK_PANELS: readonly NamedPanel[] = ['terminal', 'map', 'files', 'browser'];
@@ -33,7 +31,6 @@ export type DisplayMode = (typeof DISPLAY_MODES)[number];
 /** The range of `speed`, in lab milliseconds per real millisecond. */
 const SPEED_RANGE = { least: 0.05, most: 60 } as const;
 
-/** The IDs of the lessons and tasks that a teacher has assigned. */
 export type Assignment = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
 
 export interface PageParameters extends UrlSpec {
@@ -62,15 +59,15 @@ export interface PageParameters extends UrlSpec {
   readonly embed: boolean;
   /** The lab is a bar with tabs at the bottom of a course page. It implies `embed`. */
   readonly dock: boolean;
-  /** Whether the URL opens the dock's cluster. An embed that starts before the dock then creates it with the dock's spec. */
+  /** Whether the URL opens the same cluster as the dock. If an embed starts first, it then creates that cluster with the dock's spec. */
   readonly isDockCluster: boolean;
   /** The user can view the cluster, but not change it. */
   readonly readonly: boolean;
   /** Nothing is kept after the tab closes. */
   readonly ephemeral: boolean;
-  /** Lessons and tasks are stored in spite of `ephemeral`. */
+  /** Whether lesson and task attempts are stored even with `ephemeral`. */
   readonly keepAttempts: boolean;
-  /** If it's false, a stored cluster boots as after a power cut. */
+  /** Whether a stored cluster resumes where it stopped. If false, it boots as after a power cut. */
   readonly resume: boolean;
   /** Name of the stored cluster. */
   readonly cluster: string;
@@ -94,7 +91,6 @@ const DOCK_NAME = '@dock';
 const SHELLS_MAX = 999;
 const TRUE_VALUES = ['', '1', 'true', 'yes'];
 const FALSE_VALUES = ['0', 'false', 'no'];
-/** Matches a valid name for a stored cluster. */
 export const CLUSTER_NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 /** Long enough for any lesson's opening commands, and within browsers' URL limits. */
 const RUN_BYTES_MAX = 16_384;
@@ -188,7 +184,7 @@ function readSpec(read: Reader): Partial<ClusterSpec> {
   const valueOf = (name: string, parameter: SpecParameter): unknown => {
     if (parameter.type === 'list') return name === 'hosts' ? hosts : readAddons(read);
     if (parameter.type === 'choice') return read.choice(name, parameter.choices, defaultShape);
-    // Beside `task`, the seed chooses the task's variant.
+    // Skip `seed` if the URL names a task, because it then chooses the task's variant.
     if (name === 'seed' && read.text('task') !== null) return undefined;
     return read.number(name, name === 'controlPlanes' && hosts?.length ? 0 : parameter.least, parameter.most, defaultShape);
   };

@@ -1,6 +1,6 @@
 /**
- * Loads the stored map picture of each cluster that the page switches to, and saves the picture of the learner's own cluster when it
- * changes.
+ * Loads and saves map pictures, the saved drawings of the map that are shown while a cluster resumes. It loads one whenever the page
+ * switches clusters, and saves that of the learner's own cluster when it changes.
  */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { ClusterSpec } from '#spec';
@@ -13,11 +13,11 @@ import type { LabView } from './lab/lab-view.svelte.ts';
 import { pictureOf } from './lab/shown-picture.svelte.ts';
 import type { Entries } from './undo/recording.svelte.ts';
 
-/** Where the encoded pictures of a lab come from. */
+/** Where the saved drawings of a lab's map are loaded from and saved to. */
 export interface PictureSources {
-  /** The stored picture of the learner's own cluster. */
+  /** The saved map drawing of the learner's own cluster. */
   readonly own: Promise<string | undefined>;
-  /** Saves the picture of the learner's own cluster, or deletes it if passed undefined. It's missing if that cluster isn't stored. */
+  /** Saves the map drawing of the learner's own cluster, or deletes it if passed undefined. It's missing if that cluster isn't stored. */
   readonly save: ((picture: string | undefined) => Promise<void>) | undefined;
   prepared(spec: Partial<ClusterSpec>): Promise<string | undefined>;
 }
@@ -28,8 +28,8 @@ const decoded = (loading: Promise<unknown> | undefined): Promise<MapPicture | un
 const valuesOf = <T>(entries: Entries<T>): T[] => entries.map(([, value]) => value);
 
 /**
- * Returns the picture to show while a snapshot is restored. If the page has no record of that moment, as after a reload, it's the current
- * picture.
+ * Returns the map drawing to show while a snapshot is restored. If the page has no record of that moment, as after a reload, it returns the
+ * current drawing.
  */
 function pictureAt({ undo, drawn }: LabView, snapshot: SnapshotInfo): MapPicture | undefined {
   const { moment, isBooting } = undo.loaded?.pageAt(snapshot) ?? {};
@@ -40,7 +40,7 @@ function pictureAt({ undo, drawn }: LabView, snapshot: SnapshotInfo): MapPicture
   return { topology: spec.topology, wallMs, faults, machines: valuesOf(machines), ...lists };
 }
 
-/** Describes the machines and nodes without the figures and times that also change in an idle cluster. */
+/** Serializes the machines and nodes, without the counters and times that change even in an idle cluster. */
 const outlineOf = ({ machines, nodes }: LabView): string =>
   JSON.stringify([
     [...machines.values()].map(({ name, state, components }) => [
@@ -55,23 +55,25 @@ const outlineOf = ({ machines, nodes }: LabView): string =>
 export class Pictures {
   readonly #views: Views;
   #sources: PictureSources | undefined;
-  /** The picture of the learner's own cluster from when it was last shown. */
+  /** The map drawing of the learner's own cluster, as it was last shown. */
   #own: MapPicture | Promise<MapPicture | undefined> | undefined;
-  /** The attempt whose cluster the view shows. It's undefined for the learner's own. */
+  /** The attempt whose cluster is on screen, or undefined for the learner's own cluster. */
   #front: unknown;
 
   constructor(views: Views) {
     this.#views = views;
   }
 
-  /** Call it when the learner's own cluster is being opened. With `isInFront`, the map shows its picture even before there is a lab. */
+  /**
+   * Call it when the learner's own cluster is being opened. With `isInFront`, the map shows its saved drawing even before there is a lab.
+   */
   open(sources: PictureSources, isInFront: boolean): void {
     this.#sources = sources;
     this.#own = decoded(sources.own);
     if (isInFront) this.#show(this.#own);
   }
 
-  /** Returns the current cluster's picture, encoded for storage. */
+  /** Returns the map's current drawing, encoded for storage. */
   encode(): string | undefined {
     const picture = this.#current;
     return picture && encodePicture(picture);
@@ -114,7 +116,7 @@ export class Pictures {
   #onCluster(lab: Lab, restored: SnapshotInfo | undefined): void {
     const { lab: view, learning } = this.#views;
     if (learning.course?.attempts.current === this.#front) {
-      // A reset, a load or a restore has replaced the cluster.
+      // Delete the saved drawing, because a reset, a load or a restore has replaced the cluster.
       this.#save(() => undefined);
       return this.#show(restored && pictureAt(view, restored));
     }

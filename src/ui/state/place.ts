@@ -16,8 +16,8 @@ export const isTemporary = ({ learning, storage }: Views): boolean =>
   learning.attempt ? learning.watch(learning.attempt).status !== 'kept' : storage.isInMemory;
 
 /**
- * Names a frame's attempt, because a course may embed one lesson at several steps, or one task with several seeds. The page rewrites `step`
- * and `seed`, so the name is added to the URL, where a reload and "Open the full lab" find it.
+ * Returns a name for a frame's attempt, because a course may embed one lesson at several steps, or one task with several seeds. It also
+ * adds the name to the URL for a reload and "Open the full lab", because the page rewrites `step` and `seed`.
  */
 export function nameAttempt({ addressBar, parameters: { lesson, step, task } }: Views): string | undefined {
   const value = task ? task.seed : step;

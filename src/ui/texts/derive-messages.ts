@@ -67,7 +67,7 @@ function messageOf(print: (args: readonly unknown[]) => string | undefined, args
   if (other.includes(`{${index}, seconds}`)) return other;
   const [zero, one, none] = [wordingFor(0), wordingFor(1), wordingFor('') ?? wordingFor(undefined)];
   if (one === undefined && none !== undefined) return choice(`${index}, select`, { none, other });
-  // In some languages, "one" also covers 0 or 21, so it's only for a wording that shows the number.
+  // Use the case `one` only for a wording that shows the number, because in some languages it also covers 0 or 21.
   return choice(`${index}, plural`, {
     ...(zero !== undefined && { '=0': zero }),
     ...(one !== undefined && { [one.includes(name) ? 'one' : '=1']: one }),

@@ -29,7 +29,8 @@ class Dock {
     if (!SIZES.includes(size)) throw new Error(`"size" must be one of ${SIZES.join(', ')}`);
     if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new Error('"isNarrow" and "focus" must be true or false');
     checkAppearance(appearance);
-    // A host may echo the dock's own resize requests late, so only collapsing or closing cancels a temporary size.
+    // Forget the size to return to only if the host collapses or closes the dock. Any other size may be a late echo of the dock's own
+    // request.
     if (size === 'collapsed' || size === 'closed') this.#sizeBefore = undefined;
     [this.size, this.isNarrow, this.appearance] = [size, isNarrow, appearance];
     this.isFocusWanted ||= focus;
@@ -44,13 +45,13 @@ class Dock {
     if (!this.isOpen) this.resize('normal');
   }
 
-  /** Makes the dock tall until the returned function is called, unless the reader chooses a size meanwhile. */
+  /** Makes the dock tall until the returned function is called, unless the user chooses a size meanwhile. */
   borrowRoom(): () => void {
     if (this.size !== 'tall') this.resize('tall', this.size);
     return () => this.#sizeBefore && this.resize(this.#sizeBefore);
   }
 
-  /** Returns the keyboard focus to the host page, which a narrow dock must stop covering. */
+  /** Returns the keyboard focus to the host page. A narrow dock also collapses, so that it doesn't cover that page. */
   leave(): void {
     if (this.isNarrow && this.isOpen) this.resize('collapsed');
     this.#link?.emit('leave', {});

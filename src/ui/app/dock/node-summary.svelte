@@ -29,7 +29,7 @@
 </script>
 
 <section class="flex-column" aria-label={texts.title}>
-  <!-- A click here closes any panel that was left open. It would cover the scene that a diagnosis in the headline links to. -->
+  <!-- Close any open panel on a click. A diagnosis in the headline links to a scene, and the panel would cover it. -->
   <div class="head flex-row" onclickcapture={() => router.adjust({ panel: undefined })}>
     <ClusterHeadline />
     <Button variant="quiet" onclick={openMap}>{texts.openMap} <Icon name="ChevronRight" /></Button>

@@ -27,8 +27,8 @@ export function emitClusterEvents(link: ParentLink, view: LabView): void {
   $effect(() => view.lab?.on('error', (error) => link.emit('error', error)));
   $effect(() => {
     if (view.phase === 'failed') link.emit('error', { message: untrack(() => view.problem) });
-    // Reading `isRestoring` reruns this effect after a restore, so `ready` is sent again and etcd's term, which may be lower, is tracked
-    // afresh.
+    // Reading `isRestoring` reruns this effect after a restore. That sends `ready` again, and restarts the tracking of etcd's term, which a
+    // restore can lower.
     if (view.phase !== 'ready' || !view.lab || view.isRestoring) return;
     link.emit('ready', { version: view.lab.version, protocol: PROTOCOL });
     emitEtcdEvents(link, view);

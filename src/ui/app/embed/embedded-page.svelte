@@ -83,7 +83,7 @@
     if (!hasView && firstBeside && !router.panel) router.adjust({ panel: firstBeside });
   });
   $effect(() => {
-    // Beside a lesson, count the terminal's default height. Resizing the terminal then changes the scene's height and not the frame's.
+    // Beside a lesson, use the terminal's default height, so that resizing the terminal changes the scene's height and not the frame's.
     const sharedPx = hasLesson ? usualTerminalPx : terminalPx;
     const belowPx = px.foot + (isTerminalAlone ? WANTED_PX.terminal : hasTerminal && !comparing.pair ? sharedPx : 0);
     const mainPx = isTabbed ? WANTED_PX.lesson : Math.max(hasLesson ? WANTED_PX.lesson : 0, workPx + belowPx);

@@ -33,7 +33,7 @@ export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
   ].filter(({ machines }) => machines > 0);
 }
 
-/** Returns the smallest height at which the map isn't dense and uses the same card sizes as it would with unlimited height. */
+/** Returns the smallest height at which the map has normal spacing, and the same card sizes as it would with unlimited height. */
 export function mapHeightPx(shape: Partial<ClusterSpec>, width: number): number {
   const rows = rowsOf(shape);
   const best = layoutFor({ width, height: Infinity }, rows);

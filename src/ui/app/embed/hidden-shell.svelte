@@ -7,7 +7,7 @@
   const { terminals } = getViews();
   const isNeeded = $derived(terminals.front?.tracker?.current?.isFullScreen === true);
 
-  // The program covers the whole frame, so it takes the focus and restores it afterward.
+  // Focus the editor or pager while it covers the frame, and restore the focus afterward.
   $effect.pre(() => {
     if (!isNeeded) return;
     const before = document.activeElement as HTMLElement | null;

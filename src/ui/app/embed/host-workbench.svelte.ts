@@ -73,7 +73,7 @@ export function hostWorkbench(
     for (const resolve of waitingForShell.splice(0)) resolve();
   }
 
-  /** Resolves when the call has ended, in whatever way. */
+  /** Starts the lab and expands the dock for a host's call. Resolves when that call has succeeded or failed. */
   function track(call: Promise<unknown>): Promise<unknown> {
     openCalls++;
     startup.start();

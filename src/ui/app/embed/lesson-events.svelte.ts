@@ -4,7 +4,6 @@ import type { ParentLink, Progress } from '#lab/embedding';
 import type { OpenLesson } from '#lessons';
 import type { Views } from '../../state/context.ts';
 
-/** Returns the open lesson's progress, or undefined if no lesson is open. */
 export function progressOf(open: OpenLesson | undefined): Progress | undefined {
   if (!open) return undefined;
   const { step, passed, phase } = open.session.state;

@@ -1,4 +1,4 @@
-/** Lays out the still picture of a cluster in pixels, so that its text has the same size at any width. It's pure. */
+/** Lays out the cluster diagram on an embed's placeholder. It works in pixels, so that the text has the same size at any width. Pure. */
 import { FIRST_CLUSTER, type ClusterSpec } from '#spec';
 import type { english } from '../../i18n/en/embed.ts';
 

@@ -38,7 +38,7 @@ export const countedOf = (steps: Counted, tasks: readonly string[]): Counted => 
   ...Object.fromEntries(tasks.map((id) => [taskKey(id), TASK_STEPS])),
 });
 
-/** Computes an entry of `best` from the stored progress alone. */
+/** Computes the step counts of one lesson or task from its stored progress, ignoring `record.best`. */
 export function stepsIn({ progress, practice }: LearnerRecord, key: string): readonly [own: number, passed: number] {
   const task = key.startsWith(TASK) ? practice?.tasks[key.slice(TASK.length)] : undefined;
   if (task) {
@@ -73,10 +73,7 @@ export function withStored(record: LearnerRecord, key: string, text: string, cou
   return withBest({ ...record, [key === KEYS.progress ? 'progress' : 'practice']: JSON.parse(text) as unknown }, counted);
 }
 
-/**
- * Merges another window's change of the platform's record, from `before` to `after`, into `record`. Changed stores are copied over, and the
- * score never drops.
- */
+/** Merges into `record` what another window changed in the platform's copy, which went from `before` to `after`. The score never drops. */
 export function withChanges(record: LearnerRecord, before: LearnerRecord, after: LearnerRecord, counted: Counted): LearnerRecord {
   return [...Object.values(KEYS), ...Object.keys(after.others ?? {})].reduce(
     (merged, key) => {
@@ -88,8 +85,8 @@ export function withChanges(record: LearnerRecord, before: LearnerRecord, after:
 }
 
 /**
- * Adapts a stored record to this package, which may grade more lessons than the package that wrote it. If the record lacks `reached`, that
- * is computed from the lessons listed in `best`.
+ * Adapts a stored record to this package, which may grade more lessons than the package that wrote it. If the record has no highest score
+ * (`reached`), that score is computed from the lessons listed in `best`.
  */
 export function resumed(record: LearnerRecord, counted: Counted): LearnerRecord {
   const earlier = Object.entries(counted).filter(([id]) => id in record.best);

@@ -5,7 +5,6 @@ import type { Standing } from './learner-record.ts';
 /** The API object that a platform exposes on one of its windows. */
 export type ScormApi = Readonly<Record<string, (...values: string[]) => unknown>>;
 
-/** The data sent to the platform. */
 interface Report extends Standing {
   /** The value for `cmi.suspend_data`. Undefined leaves it unchanged. */
   readonly suspendData: string | undefined;

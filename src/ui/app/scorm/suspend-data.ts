@@ -128,7 +128,7 @@ function highestThat(most: number, fits: (count: number) => boolean): number {
   return low;
 }
 
-/** Empties a store that doesn't fit, but keeps its reset count, so that a window with older data can't undo a reset. */
+/** Returns an empty version of a store that doesn't fit. It keeps the reset count, so that a window with older data can't undo a reset. */
 function stubOf([key, text]: [string, string]): [string, string][] {
   if (!text.includes('"resets"')) return [];
   const store = JSON.parse(text) as { resets?: number };

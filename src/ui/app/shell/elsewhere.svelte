@@ -1,4 +1,4 @@
-<!-- Explains that the cluster is running in another tab, and offers to take it over. It writes to no disk. -->
+<!-- Explains that the cluster is running in another tab, and offers to take it over. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import { frameTexts } from '../../i18n/en/frame.ts';

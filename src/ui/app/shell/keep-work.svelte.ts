@@ -12,7 +12,7 @@ function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOw
   if (course?.progress.isUnsaved) course.progress.refresh();
   if (recovered.isUnsaved) return true;
   const isGuest = parameters.embed || platformProgress() !== undefined;
-  // An embedded lesson that isn't meant to be stored must not hold up its host's navigation.
+  // Don't warn about leaving an embedded lesson that isn't being stored anyway, because that would block the host page's navigation.
   if (
     isGuest &&
     (attempt?.status === 'temporary' || storage.refusal !== undefined) &&

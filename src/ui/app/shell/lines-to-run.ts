@@ -1,6 +1,6 @@
 /**
- * Decides whether the commands in the URL's `run` parameter need consent. They run without it only on a new cluster, which holds no work.
- * Otherwise a link asks first. An embed loads on every visit to its host, so it only offers them in a notice.
+ * Decides whether to ask before running the commands in the URL's `run` parameter. On a new cluster, which holds no work, they run at once.
+ * Otherwise a link asks in a dialog. An embed only offers them in a notice, because it loads every time that its host page does.
  */
 import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../state/context.ts';
@@ -24,10 +24,10 @@ export interface Joined {
 export const asCommands = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => /<<|([\\|{]|&&|\bdo|\bthen)$/.test(line.trimEnd())) ? [lines.join('\n')] : lines;
 
-/** A cluster remembers the commands of this many pages, so that a reader who goes back isn't offered them again. */
+/** A cluster remembers the commands of this many pages, so that a user who goes back isn't offered them again. */
 const PAGES_MAX = 30;
 
-/** Offers the `run` commands in a notice. Resolves only if the reader accepts them. */
+/** Offers the `run` commands in a notice. Resolves only if the user accepts them. */
 function offerLines({ lab: { notices }, startup }: Views): Promise<void> {
   return new Promise((resolve) => {
     const review = async (): Promise<void> => {
@@ -85,8 +85,8 @@ export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): L
   if (isNew && !joined) forgetChoice(`run-done/${cluster}`);
   const isInterrupted = keptChoice(`link-waits/${cluster}`, [run.join('\n')]) !== undefined;
   if (!storage.isInMemory || learning.session) forgetChoice(`link-waits/${cluster}`);
-  // Check for the lesson again when the cluster is ready. If it was closed during the boot, the commands would hit the reader's own
-  // cluster.
+  // Check again, once the cluster is ready, that the lesson is open. If it was closed during the boot, the commands would run on the user's
+  // own cluster.
   if (learning.session) return () => (learning.session && !learning.attempt?.subject.isResumed ? run : []);
   if (storage.isInMemory) return () => (joined && !isNew && run.length > 0 ? offerLines(context).then(() => run) : run);
   if (run.length > 0 && (embed || parent !== window)) return embeddedLines(context, isNew);
@@ -94,7 +94,7 @@ export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): L
   const isLinked = run.length > 0 && new URLSearchParams(location.search).has('run');
   const lines = isLinked ? linkedLines(context, isNew || isInterrupted) : () => [];
   return () => {
-    // The cluster no longer counts as new once it has been ready, whichever URL opened it, because the reader may have worked on it.
+    // The cluster no longer counts as new once it has been ready, whichever URL opened it, because the user may have worked on it.
     forgetChoice(`run-waits/${cluster}`);
     return lines();
   };

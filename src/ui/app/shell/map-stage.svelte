@@ -1,4 +1,4 @@
-<!-- The Map view of the whole page. A newcomer sees a welcome above the scene, and afterwards only its Start button. -->
+<!-- The full page's Map view. A newcomer sees a welcome message above the scene, and later only that message's Start button. -->
 <script lang="ts">
   import Lazy from '../../components/lazy.svelte';
   import PowerOffLeader from '../../features/cluster/failover/power-off-leader.svelte';
@@ -19,7 +19,7 @@
 </script>
 
 {#snippet start()}
-  <!-- A screen has only one primary button. Start isn't primary while Resume or a button that recovers from a failover is shown. -->
+  <!-- Make Start the primary button only if there's no other: Resume while time is paused, or the recovery button during a failover. -->
   {@const isNext = lab.clock.status.rate > 0 && !lab.failover.story}
   <Button variant={isNext && 'primary'} isLarge={hasWelcome} disabled={!lab.lab} data-next onclick={() => openLesson(views, FIRST_LESSON)}
     >{texts.start}</Button

@@ -16,7 +16,9 @@ async function withinLimit<T>(registering: Promise<T>): Promise<T> {
   return Promise.race([registering, Promise.reject(new Error(offlineTexts().incomplete))]);
 }
 
-/** Resolves to whether the worker has cached the build that this page runs. Rejects if the worker can't cache its own build. */
+/**
+ * Asks the service worker for the offline copy. Resolves to whether it has cached this page's build, and rejects if it can't cache its own.
+ */
 function greet(worker: ServiceWorker, own: readonly string[]): Promise<boolean> {
   const fetched = own.filter((file) => URL.canParse(file, location.href)).map((file) => new URL(file, location.href).href);
   const { port1, port2 } = new MessageChannel();
@@ -71,7 +73,7 @@ function collectFiles({ lesson, task, assignment }: Views['parameters'], signal:
 }
 
 /**
- * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the reader or the network comes back. Returns a
+ * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the user or the network comes back. Returns a
  * function that stops it.
  */
 export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>): () => void {
@@ -93,7 +95,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
       return storage.reportOfflineCopy({ phase: 'denied' });
     const failure = { phase: 'failed', reason: reasonOf(error), retry: check } as const;
     storage.reportOfflineCopy(failure);
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     setTimeout(() => storage.offlineCopy === failure && check(), pauseMs);
     pauseMs = Math.min(2 * pauseMs, RETRY_AFTER_MS.last);
   }
@@ -114,7 +116,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
   }
 
   function start(): Promise<void> {
-    // In a sandboxed frame, reading `navigator.serviceWorker` throws.
+    // Add these listeners here, where errors are handled, because reading `navigator.serviceWorker` throws in a sandboxed frame.
     navigator.serviceWorker?.addEventListener('controllerchange', check, { signal });
     navigator.serviceWorker?.addEventListener('message', ({ data }) => showProgress(data?.tabernetesSaved), { signal });
     addEventListener('online', check, { signal });

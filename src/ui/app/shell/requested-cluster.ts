@@ -45,8 +45,8 @@ function* namesFor(cluster: string, { kubernetesVersion, topology, controlPlanes
 }
 
 /**
- * The storage key for a spec that the user has changed. It has to be remembered because a host loads its frame with the same URL every
- * time.
+ * The key under which to remember that the user changed the requested spec. It's needed because a host page loads its frame with the same
+ * URL every time.
  */
 const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${cluster}/${JSON.stringify(requested)}`;
 

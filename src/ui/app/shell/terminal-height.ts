@@ -1,4 +1,4 @@
-/** Resizes the terminal. During a lesson, the tallest size replaces the scene with the strip, a compact summary of the cluster. */
+/** Resizes the terminal. At its tallest during a lesson, the scene is replaced by the strip, a compact summary of the cluster. */
 import type { Views } from '../../state/context.ts';
 
 const STEP_PX = 48;

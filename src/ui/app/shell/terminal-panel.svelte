@@ -1,4 +1,6 @@
-<!-- The terminal, with one tab per shell of the workstation. As the dock, it also holds the panels, which then take the shell's place. -->
+<!--
+  The terminal, with one tab per shell on the workstation. With `isDock`, it also has tabs for the panels, which open in place of the shell.
+-->
 <script lang="ts">
   import { untrack } from 'svelte';
   import { getViews } from '../../state/context.ts';
@@ -14,7 +16,7 @@
 
   const loadBusy = () => import('./busy-shell.svelte');
 
-  /** With `isFullHeight`, the terminal shares its height with nothing, so it can't be resized. */
+  /** With `isFullHeight`, the terminal fills the page's height, and can't be resized. */
   const { isDock = false, isFullHeight = false }: { isDock?: boolean; isFullHeight?: boolean } = $props();
   const views = getViews();
   const { lab, router, layout, terminals, parameters } = views;

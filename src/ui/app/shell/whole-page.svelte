@@ -25,14 +25,17 @@
   const { lab, router, layout, learning, comparing, terminals, parameters, preferences, startup, workbench } = views;
   const hasLab = $derived(parameters.panels.some(isView) || layout.isEditorInFront || router.stage === 'task');
   const hasStage = $derived(hasLab || parameters.panels.includes('lesson'));
-  /** Each session has its own cluster, so the views are recreated when it changes. */
+  /** The open lesson's or task's session. Each session has its own cluster, so the views are recreated when it changes. */
   const session = $derived(learning.session);
   const hasLesson = $derived(session !== undefined && parameters.panels.includes('lesson'));
   const hasTerminal = $derived(parameters.panels.includes('terminal'));
   const isLearning = $derived(hasLesson && !router.isOnList);
   /** Whether Learn, Practice or the handbook is showing. These views have no terminal. */
   const isOnPath = $derived(!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson)));
-  /** The panels are in the dock when their column is closed, or would squeeze the scene. A compact page has no dock. */
+  /**
+   * Whether the panels are tabs in the terminal's bar instead of a side column. They are in a lesson, on the map while no panel is open,
+   * and if the column would squeeze the scene. They never are on a compact page.
+   */
   const isDocked = $derived.by(() => {
     if (layout.isCompact || learning.isExam || comparing.pair) return false;
     return isLearning || (hasStage && !isOnPath && (router.panel ? !layout.hasRoomForPanel : router.stage === 'map'));

@@ -1,4 +1,4 @@
-<!-- Holds the notices about the learner's work. It's above every view, because a phone shows only one of them at a time. -->
+<!-- Shows the notices about the learner's work above all views, because a phone shows only one view at a time. -->
 <script lang="ts">
   import Lazy from '../../components/lazy.svelte';
   import { getViews } from '../../state/context.ts';

@@ -10,7 +10,7 @@ const words = (label: string, title: string, caption: string): { label: string; 
   title,
   caption,
 });
-// eslint-disable-next-line no-restricted-globals -- the list is for the reader, and no cluster depends on it
+// eslint-disable-next-line no-restricted-globals -- the list is for the user, and no cluster depends on it
 const list = (names: readonly string[]): string => new Intl.ListFormat('de').format(names);
 const decimal = (number: number | string): string => String(number).replace('.', ',');
 const seconds = (ms: number): string => decimal(Number((ms / 1_000).toFixed(2)));

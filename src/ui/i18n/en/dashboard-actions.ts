@@ -9,7 +9,6 @@ export const english = {
   deselect: 'Clear selection',
   deleteSeveral: (count: number) => `Delete ${count === 1 ? '1 object and its' : `${count} objects and their`} dependents`,
   deleted: (count: number, all: number) => `${count} of ${all} deleted.`,
-  /** The label of the confirmation button. */
   confirm: (action: string, name: string) => `${action} ${name}`,
   scale: 'Scale',
   scalePods: 'Replicas',

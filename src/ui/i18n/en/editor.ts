@@ -11,7 +11,6 @@ const TYPES = {
   object: 'a map of fields',
 } as const;
 
-/** The names of OpenAPI's value types. */
 export type ValueType = keyof typeof TYPES;
 
 const quoted = (names: readonly string[]): string => names.map((name) => `"${name}"`).join(', ');

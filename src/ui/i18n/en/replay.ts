@@ -15,7 +15,7 @@ const words = (label: string, title: string, caption: string): { label: string; 
   title,
   caption,
 });
-// eslint-disable-next-line no-restricted-globals -- the list is for the reader, and no cluster depends on it
+// eslint-disable-next-line no-restricted-globals -- the list is for the user, and no cluster depends on it
 const list = (names: readonly string[], type?: 'disjunction'): string => new Intl.ListFormat('en', type && { type }).format(names);
 const seconds = (ms: number): number => Number((ms / 1_000).toFixed(2));
 const share = ({ agreed, voters, hasQuorum }: Tally): string => `${agreed} of ${voters}, ${hasQuorum ? 'a quorum' : 'not yet a quorum'}`;

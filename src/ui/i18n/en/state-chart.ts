@@ -1,7 +1,6 @@
 /** The texts of the live state charts. A label or a caption has room for about 16 characters. */
 import { defineTexts } from '../active-language.svelte.ts';
 
-/** The texts for one state in a chart. */
 export type StateText = [label: string, caption: string, explanation: string];
 
 export const english = {

@@ -26,7 +26,6 @@ export const english = {
     off: 'off',
     absent: 'not started',
   },
-  /** Roles in Raft. */
   roles: { leader: 'leader', follower: 'follower', candidate: 'candidate', 'pre-candidate': 'pre-candidate', learner: 'learner' },
   /** The roles in a leader election. */
   active: 'active',

@@ -22,7 +22,6 @@ const returns = {
 type Loss = keyof typeof lost;
 
 export const english = {
-  /** The steps of a failover. */
   sentences: {
     lost: (loss: Loss, machine: string, term: number) => lost[loss](machine, term),
     returns: (loss: Loss, machine: string) => returns[loss](machine),

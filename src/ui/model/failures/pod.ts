@@ -9,7 +9,7 @@ import { explainBy, latestEvent, referenceRules } from './messages.ts';
 import { diagnoseNode, explainMachine } from './node.ts';
 import { diagnoseUnscheduled } from './scheduling.ts';
 
-/** Replicas usually fail for the same reason, so only this many are examined. */
+/** The most pods to diagnose. Replicas usually fail for the same reason. */
 const REPLICAS_MAX = 10;
 
 /** Why the kubelet failed the pod as a whole. */

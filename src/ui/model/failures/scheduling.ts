@@ -25,7 +25,7 @@ const RULES = [
 
 interface Obstacle {
   readonly type: 'cordoned' | 'notReady' | 'taint' | 'resource' | 'rule';
-  /** The taint or the resource. */
+  /** The name of the taint or resource that rules these nodes out. */
   readonly detail: string;
   readonly nodes: NodeObject[];
 }

@@ -70,9 +70,9 @@ function explainPort(
   if (!state) return undefined;
   if (state.policies?.allows === 'none')
     return texts.blocked(name, number, codeList(state.policies.names.map((key) => key.split('/').at(-1)!)));
-  // The lab doesn't know which ports an unknown image listens on.
+  // Don't report the port if the image is unknown, because the lab doesn't know which ports it listens on.
   if (state.listening.includes(number) || podSimulation(pod) === 'unchecked') return undefined;
-  // The lab's CoreDNS answers only over UDP, so the TCP port of kube-dns isn't a fault.
+  // Don't report the TCP port of kube-dns, because the lab's CoreDNS answers only over UDP.
   if (number === DNS_PORT && facts.port(pod, number, 'UDP')?.listening.includes(number) !== false) return undefined;
   if (protocol !== 'TCP' && facts.port(pod, number, 'TCP')?.listening.includes(number))
     return texts.protocol(name, protocol, number, 'TCP');

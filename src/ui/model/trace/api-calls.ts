@@ -58,12 +58,12 @@ function groupsOf(spans: readonly Span[], commands: readonly Span[]): Pick<ApiCa
   const groups = commands.map((root) => {
     const sent = requests.get(root.traceId) ?? [];
     requests.delete(root.traceId);
-    // Sort `kubectl exec` by its start, so that the requests of the command that it ran count as newer. They're the more interesting ones.
+    // Sort `kubectl exec` by when it started, so that the requests sent from inside the pod, which matter more, count as newer.
     return { root, request: mainRequestOf(sent), atMs: sent.some(isExec) ? root.wallMs : endMsOf(root) };
   });
   for (const sent of requests.values()) {
     const request = mainRequestOf(sent)!;
-    // Skip a local kubectl or Helm request until its command's span arrives, when it exits. Until then, it could be a lesson's check.
+    // Skip a local kubectl or Helm request until the command exits and its span arrives. Before that, it could belong to a lesson's check.
     const awaitsCommand = /^(kubectl|Helm)$/.test(agentOf(request)) && !isRemote(request);
     if (awaitsCommand || (isDiscovery(request) && !/^(curl|Wget)$/.test(agentOf(request)))) continue;
     groups.push({ root: request, request, atMs: endMsOf(request) });

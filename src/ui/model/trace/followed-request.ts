@@ -3,7 +3,6 @@ import type { LabEvents } from '#lab';
 
 export type Span = LabEvents['span'];
 
-/** One of the API server's stages. */
 export interface RequestStage {
   readonly label: string;
   readonly did: string;
@@ -24,14 +23,12 @@ export interface Hop {
   /** The pod's `namespace/name`, if the hop is at a pod. */
   readonly pod?: string;
   readonly title: string;
-  /** A description of what happened at this hop. */
   readonly did: string;
   /** Lab milliseconds since the command began; undefined where nothing was timed. */
   readonly afterMs?: number;
   readonly tookMs?: number;
 }
 
-/** A command with its traced hops. */
 export interface FollowedRequest {
   readonly traceId: string;
   readonly command: string;

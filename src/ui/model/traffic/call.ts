@@ -3,7 +3,6 @@ import type { Span } from '../trace/followed-request.ts';
 import { count, text } from '../trace/span-fields.ts';
 import type { Directory, End } from './directory.ts';
 
-/** A call and how it ended. */
 export interface Call {
   readonly from: End;
   readonly to: End;
@@ -19,14 +18,13 @@ export interface Call {
 }
 
 /**
- * A policy refusal's timestamp can be this much earlier than its call's, because a node reports a flow once a second and clocks differ
- * slightly.
+ * How much earlier a NetworkPolicy refusal's timestamp can be than that of the call that it blocked. A node reports a flow only once a
+ * second, and clocks differ slightly.
  */
 export const REFUSAL_EARLIER_MS = 1_500;
 
 /** Whether the span reports a packet that a NetworkPolicy dropped. */
 export const isRefusal = ({ name }: Span): boolean => name === 'policy.refused';
-/** Whether the span comes from curl or wget. */
 export const isFetch = (span: Span): boolean => span.name !== 'call' && 'url.full' in span.attributes;
 /** Whether the call is a DNS query. */
 export const isLookup = ({ address }: Call): boolean => address.endsWith(':53');

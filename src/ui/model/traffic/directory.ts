@@ -6,7 +6,6 @@ export interface ServiceObject extends KubeObject {
   readonly spec?: { readonly clusterIP?: string; readonly selector?: Readonly<Record<string, string>> };
 }
 
-/** One end of a call. */
 export interface End {
   /** The `namespace/name` of a workload, or of a Service without pods. A machine or an unknown host has no namespace. */
   readonly part: string;

@@ -118,9 +118,7 @@ export class Fetches {
     return true;
   }
 
-  /**
-   * Returns a request's hops, or undefined if it isn't stored here. `spans` are the control plane's, because curl can call an API server.
-   */
+  /** Returns a request's hops, or undefined if it isn't stored here. `spans` are the control plane's, in case curl called an API server. */
   follow(root: Span, spans: readonly Span[]): FollowedRequest | undefined {
     const kept = this.#kept.get(root.traceId);
     if (!kept) return undefined;

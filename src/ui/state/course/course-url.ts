@@ -48,8 +48,8 @@ async function switchCluster(course: Course, views: Views, open: () => Promise<u
 }
 
 /**
- * Opens the lesson, task or exam that the URL names. It changes nothing during an exam or in a view such as Learn, so that looking there
- * loses no work.
+ * Opens the lesson, task or exam that the URL names. It does nothing during an exam, or in a view that shows no cluster, such as Learn, so
+ * that going there loses no work.
  */
 export function openFromUrl(course: Course, views: Views): Promise<void> | undefined {
   const { router, learning } = views;

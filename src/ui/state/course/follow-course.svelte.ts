@@ -28,10 +28,9 @@ function requestPersistence({ storage }: Views): void {
   if (!keptChoice('persistence', ['asked']) && keepChoice('persistence', 'asked')) void storage.checkPersistence(true);
 }
 
-/** Starts following the course, and returns a function that stops it. */
 export function followCourse(course: Course, views: Views): () => void {
   const { lab, router, addressBar, learning, terminals, trace } = views;
-  /** Whether the open attempt began after the latest reset. */
+  /** Whether the open attempt began after the learner last reset their progress, so that it still counts. */
   let counts = true;
 
   function follow(): void {
@@ -54,7 +53,7 @@ export function followCourse(course: Course, views: Views): () => void {
     const { phase, yourTurn } = learning.lesson?.session.state ?? {};
     if (phase === 'preparing' || yourTurn === 'preparing') trace.setupEndMs = Infinity;
     else if (trace.setupEndMs === Infinity) trace.setupEndMs = learning.lesson ? (lab.lab?.time.now ?? 0) : 0;
-    // Once a task's setup has ended, clear the history of it, which would give away the solution.
+    // Once a task's setup has ended, clear the recorded history, because the setup's steps would give away the solution.
     if (task?.phase === 'preparing' && learning.task?.phase === 'working') {
       lab.forgetPast();
       trace.forgetBefore(lab.sinceMs);

@@ -28,7 +28,10 @@ export async function mayReplace(views: Views, kind: 'lesson' | 'task', id: stri
   return !stored || mayDiscard(views, stored.head, stored.state);
 }
 
-/** Asks only if leaving would lose unsaved work. Back is easy to press by accident, so it also asks in a lesson. */
+/**
+ * Resolves to whether Back or Forward may leave the open attempt. It asks first if unsaved work would be lost, even in a lesson, because
+ * Back is easy to press by accident.
+ */
 export async function mayLeaveByHistory(views: Views): Promise<boolean> {
   const { attempt } = views.learning;
   return !attempt?.isUnsaved || (attempt.status === 'kept' && !attempt.problem) || mayDiscard(views);

@@ -14,7 +14,7 @@ export async function openLesson(views: Views, id: string, step?: number): Promi
     if (!learning.course) await lab.lab?.lessons.list();
     await (step === undefined ? learning.course?.choose(id) : learning.course?.open(id, step));
   } catch (error) {
-    // A lesson that is on screen shows its own error.
+    // Skip the notice if the lesson is on screen, where it shows its own error.
     if (!hasFailed())
       lab.notify(
         () => frameTexts().lessons.notOpened(reasonOf(error)),

@@ -18,7 +18,7 @@ export async function openTask(views: Views, id: string, seed?: number): Promise
     await (seed === undefined ? learning.course?.practice.resume(id, undefined, 'solved') : learning.course?.practice.open(id, seed));
   } catch (error) {
     if (error instanceof TaskLeft) return;
-    // A task that is on screen reports its own failure.
+    // Skip the notice if the task is on screen, where it shows its own error.
     if (learning.session === before || learning.task?.phase !== 'failed')
       lab.notify(
         () => practiceTexts().task.notOpened(reasonOf(error)),

@@ -19,7 +19,6 @@ const NO_QUIZZES: ReadonlyMap<string, QuizResult> = new Map();
 export class PathView {
   readonly #views: Views;
   heads = $state.raw<readonly LessonHead[]>([]);
-  /** The error from loading the lessons. */
   failure = $state.raw<unknown>();
   readonly parts = $derived(this.heads.map(({ part }) => part).filter((part, at, all) => all.indexOf(part) === at));
   readonly tracks = $derived(TRACKS.filter((track) => this.parts.some((part) => trackOf(part) === track)));

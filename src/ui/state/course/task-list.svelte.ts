@@ -7,7 +7,6 @@ import { activeLanguage } from '../../i18n/active-language.svelte.ts';
 export class TaskList {
   readonly #views: Views;
   heads = $state.raw<readonly TaskHead[]>([]);
-  /** The error from loading the tasks. */
   failure = $state.raw<unknown>();
 
   constructor(views: Views) {

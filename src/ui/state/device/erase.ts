@@ -3,7 +3,7 @@ import { studentSuffix } from './scope.ts';
 import { ignoreFailure } from '#stdlib';
 
 const CHANNEL = 'tabernetes-erase';
-/** The other tabs get this long to end their clusters. */
+/** How long to wait for the other tabs to stop their clusters. */
 const OTHER_TABS_MS = 1_000;
 
 /** The progress of an erase. It's stored in `history.state`, so that a link can't trigger one. */

@@ -6,7 +6,7 @@
 /** Returns the platform's store for a key of the device's local storage. `read` may return what another window wrote. */
 export type PlatformProgress = (key: string) => { read(): string | null; write(text: string): void };
 
-/** The frame around a lab. */
+/** The iframe element that holds a lab, with the properties that a SCORM launch page sets on it. */
 export type LabFrame = HTMLIFrameElement & { platformProgress?: PlatformProgress; platformStudent?: string; isUncounted?: boolean };
 
 /** The platform's progress stores, or undefined outside a learning platform. */

@@ -7,7 +7,7 @@ import type { HomeFile } from '#lab';
 import type { ValueStore } from '#lessons';
 import { ignoreFailure, isSameData } from '#stdlib';
 
-/** The key of each file starts with its format. */
+/** The prefix of each file's storage key, which names the storage format. */
 const PREFIX = 'format-1/';
 /** The limits for all recovered files. One cluster's files may take only half, so that they don't push out all earlier ones. */
 export const RECOVERED_LIMITS = { count: 1_000, mebibytes: 16 } as const;
@@ -32,7 +32,7 @@ const nowMs = (): number => Date.now();
 export const newFileId = (): string => `${nowMs()}-${Math.random().toString(36).slice(2)}`;
 /* eslint-enable no-restricted-syntax */
 
-/** Returns the files that exceed a share of the limits. */
+/** Returns the files at the end of the list that don't fit within the fraction `share` of `RECOVERED_LIMITS`. */
 function beyond(files: readonly RecoveredFile[], share: number): RecoveredFile[] {
   let room = share * RECOVERED_LIMITS.mebibytes * 1024 ** 2;
   return files.filter(({ data }, at) => (room -= data.length) < 0 || at >= share * RECOVERED_LIMITS.count);
@@ -96,13 +96,15 @@ export class RecoveredFiles {
     await this.#lastTurn;
   }
 
-  /** Saves an editor's text, which isn't listed until `release`. */
+  /** Saves an editor's unsaved text. It isn't listed as a recovered file until `release` is called. */
   keepDraft(draft: Omit<RecoveredFile, 'atMs'>): void {
     this.#editing.add(draft.id);
     this.put({ ...draft, path: draft.path.replace(/^\/home\/student\//, ''), atMs: nowMs() });
   }
 
-  /** Replaces this page's copies of the files on a cluster that isn't stored. They're listed only once the page is gone. */
+  /**
+   * Replaces this page's backup copies of the files on a temporary cluster. They're listed as recovered only after this page has closed.
+   */
   keepCopies(files: readonly HomeFile[], { key, title }: { readonly key: string; readonly title: string }): void {
     const prefix = `${this.#pageId}\n${key}\n`;
     const copies = files

@@ -1,4 +1,7 @@
-/** Keeps courses and students apart in the browser's storage. Each name ends in the lab's folder, and in SCORM in the student's ID. */
+/**
+ * Keeps courses and students apart in the browser's storage. Each storage name gets a suffix: the URL path of the lab's folder and, in a
+ * SCORM package, the student's ID, as in `name@/course/#student`.
+ */
 import type { TextStore } from '#lessons';
 import { isUncounted, platformProgress, platformStudent } from './platform-progress.ts';
 
@@ -17,7 +20,10 @@ export const localText = (key: string): TextStore => ({
   write: (text) => localStorage.setItem(key, text),
 });
 
-/** The store for this folder's progress. It falls back to the site-wide progress of format 1, except for a learning platform's student. */
+/**
+ * Returns the store for this lab folder's progress. While it's empty, it reads the site-wide progress that format 1 stored, except on a
+ * learning platform.
+ */
 export function deviceProgress(key: string): TextStore {
   const own = localText(scoped(key));
   const old = localText(key);

@@ -8,10 +8,10 @@ export const FILE_BYTES_MAX = 16 * 1024 ** 2;
 const DOWNLOAD_TIMEOUT_MS = 60_000;
 /** How long to wait for an unresponsive host if there is a saved copy. */
 const REFRESH_RESPONSE_TIMEOUT_MS = 5_000;
-/** An unresponsive site must not delay the saved and built-in files. The service worker falls back to its copy sooner than this. */
+/** How long to wait for the site before using a saved or built-in file. The service worker falls back to its own copy sooner than this. */
 const SITE_RESPONSE_TIMEOUT_MS = 5_000;
 
-/** A number is the HTTP status of the host's response. */
+/** Why a download failed: a named cause, or the HTTP status of the host's response. */
 export type DownloadFailure = keyof typeof english.causes | number;
 
 /**
@@ -83,7 +83,8 @@ export async function fetchFromHost(url: string, command: AbortSignal, hasCopy =
     if (timeout.aborted) return 'timeout';
     if (silence.signal.aborted) return 'silent';
     if (!navigator.onLine) return 'offline';
-    // A browser doesn't tell a page why a request has failed. GitHub Pages redirects without a CORS header, which fails in the same way.
+    // Guess the cause, because a browser doesn't say why a request failed. On GitHub Pages, it may also be a redirect without a CORS
+    // header.
     return new URL(url).host === RAW_HOST ? 'blocked' : 'blockedOrMoved';
   }
 }

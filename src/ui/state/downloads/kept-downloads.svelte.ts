@@ -8,7 +8,7 @@ import { ignoreFailure } from '#stdlib';
 import { downloadTexts } from '../../i18n/en/downloads.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 
-/** Each key starts with its format. A file's bytes have their own key, so that a list doesn't load them. */
+/** The storage key prefixes, which start with the format. A file's bytes have their own key, so that listing files doesn't load them. */
 const FILE = 'format-1/file/';
 const BYTES = 'format-1/bytes/';
 const PERMISSION = 'format-1/permission/';
@@ -42,7 +42,6 @@ export class KeptDownloads {
     return bytes as Uint8Array | undefined;
   }
 
-  /** Lists the saved files, newest first. */
   async files(): Promise<KeptFile[]> {
     return (await this.#list<KeptFile>(FILE)).sort((a, b) => b.sequence - a.sequence);
   }

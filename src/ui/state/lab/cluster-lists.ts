@@ -14,7 +14,7 @@ export class ClusterLists {
   readonly all;
   readonly #workloads: readonly WatchedList<WorkloadObject>[];
 
-  /** Leases are renewed all the time, so they get a slower batch. */
+  /** Leases use `slowlyBatched`, because they're renewed all the time. */
   constructor(batched: Batched, slowlyBatched: Batched) {
     this.pods = new WatchedList('/api/v1/pods', { batched });
     this.nodes = new WatchedList('/api/v1/nodes', { batched });

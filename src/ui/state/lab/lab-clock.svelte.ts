@@ -7,7 +7,6 @@ import { UntilNext } from './until-next.svelte.ts';
 
 type TimeStatus = LabEvents['time'];
 
-/** This many ticks make one second of real time. */
 const TICKS_PER_SECOND = 2;
 
 export class LabClock {
@@ -62,13 +61,11 @@ export class LabClock {
     return true;
   }
 
-  /** Brings the displayed time up to date. */
   flush(): void {
     this.nowMs = this.exactMs;
     this.status = this.#pending ?? this.status;
   }
 
-  /** Pauses time, or resumes it at the chosen rate. */
   async setPaused(isPaused: boolean): Promise<void> {
     try {
       await this.#time?.setRate(isPaused ? 0 : this.chosenRate);

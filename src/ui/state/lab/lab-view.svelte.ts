@@ -53,7 +53,10 @@ export class LabView {
   sinceMs = 0;
   readonly pace = new Pace();
   readonly #scheduler = new UpdateScheduler();
-  /** Values that change constantly (counters, requests, Lease renewals) are redrawn once a second, in the clock's frame. */
+  /**
+   * The batches that are flushed once a second, together with the clock. They're for values that change constantly, such as counters and
+   * Lease renewals.
+   */
   readonly #everySecond = createSharedBatches();
   readonly everySecond: Batched = this.#everySecond.batch;
   readonly batched: Batched = (flush) => this.#pacedBatch(flush, UPDATE_INTERVAL_MS);
@@ -84,8 +87,8 @@ export class LabView {
   readonly leases = this.#lists.leases;
 
   /**
-   * What the map draws: the stored picture while a cluster resumes, and otherwise this view. Code that acts on the cluster reads the view
-   * itself.
+   * The cluster that the map draws: the saved drawing while a cluster resumes, and otherwise this live view. Code that acts on the cluster
+   * should read the view itself.
    */
   get drawn(): DrawnCluster {
     return this.picture.cluster ?? this;
@@ -120,7 +123,6 @@ export class LabView {
     this.notices.add(message, tone, undefined, retry);
   }
 
-  /** Shows this lab from now on. */
   attach(lab: Lab): void {
     this.lab = lab;
     this.#subscriptions.push(
@@ -167,7 +169,7 @@ export class LabView {
 
   /** Clears the view's history, but keeps the cluster's current state. */
   forgetPast(): void {
-    // Flush only the lists that have arrived. Any other would seem empty, and its objects would later be reported as new.
+    // Flush only the lists that have loaded. Any other would look empty, and its objects would later be reported as new.
     for (const list of this.#lists.all) if (list.state === 'watching') list.catchUp();
     this.#flush();
     this.#clearPast(this.lab?.time.now ?? 0);
@@ -205,8 +207,8 @@ export class LabView {
     this.#startOver(lab);
     void this.#listMachines(lab);
     this.boot.phase = 'booting';
-    // Read `lab.ready` a microtask later. A lab announces a new cluster just before booting it, so it's still the old cluster's promise
-    // now.
+    // Read `lab.ready` a microtask later. The lab announces a new cluster just before booting it, so right now `ready` still belongs to the
+    // old one.
     void Promise.resolve().then(() => this.#waitForBoot(lab.ready));
   }
 
@@ -260,7 +262,7 @@ export class LabView {
   }
 
   #onMachine(machine: MachineInfo): void {
-    // Ignore reports during a restore, except from a stuck machine. That blocks the restore until the user restarts it.
+    // Ignore reports during a restore, except from a stuck machine, which blocks the restore until the user restarts it.
     if (this.isRestoring && machine.state !== 'stuck') return;
     const previous = this.machineList.buffer(machine);
     if (this.phase === 'ready' && kubeconfigServer([machine]) !== kubeconfigServer(previous ? [previous] : []))
@@ -296,7 +298,7 @@ export class LabView {
     // Check on each tick only during a failover or a fault. Otherwise, only a machine's report can begin a failover.
     if (this.failover.story || this.faults.length > 0) this.#updateFailover();
     if (!this.clock.tick(this.pace.isInView)) return;
-    // Don't retry the lists while a booting cluster's stored picture is shown. They would only compete with the first command.
+    // Don't retry the lists while the map shows its saved drawing during a boot. They would only compete with the first command.
     if (this.phase !== 'booting' || !this.picture.cluster) for (const list of this.#lists.all) list.nudge();
     if (!this.pace.passSecond()) return;
     this.clock.flush();

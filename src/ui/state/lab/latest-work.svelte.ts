@@ -1,4 +1,4 @@
-/** Keeps each component's most recent spans for the inspector panel. Its size is bounded per component and per object. */
+/** Keeps each component's most recent spans for the Details panel. Its size is bounded per component and per object. */
 import { SvelteMap } from 'svelte/reactivity';
 import type { LabEvents } from '#lab';
 import { agentOf, text, userOf } from '../../model/trace/span-fields.ts';
@@ -6,7 +6,6 @@ import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 
 type Span = LabEvents['span'];
 
-/** The most spans to keep per component. */
 const SPANS_MAX = 6;
 /** The number of pods whose scheduling decisions are kept. The oldest is evicted first. */
 const DECISIONS_MAX = 200;
@@ -95,8 +94,8 @@ export class LatestWork {
   #noteWrite(span: Span): void {
     const [uid, resource] = [text(span, 'k8s.object.uid'), text(span, 'k8s.resource')];
     const { 'client.pod': pod, 'client.is_command': isCommand } = span.attributes;
-    // For a command on the bridge, count only a create as a program's write. The command may come from a script, but a change to an
-    // existing object is more likely the learner's.
+    // For a command such as kubectl on the bridge, count only a create as a program's write. The command may come from a script, but a
+    // change to an existing object is more likely the learner's.
     const isProgram = pod !== undefined || isCommand === false || (isCommand && text(span, 'http.response.status_code') === '201');
     if (resource === 'pods/binding' || resource === 'bindings') this.#byObject.bindings.note(uid, span);
     else if (isProgram && !/\/|^(events|leases)$/.test(resource)) this.#byObject.writers.note(uid, span);

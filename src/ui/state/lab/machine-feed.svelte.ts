@@ -4,7 +4,7 @@ import type { LabView } from './lab-view.svelte.ts';
 import { startTicker } from '../updates/ticker.ts';
 import { UpdateScheduler } from '../updates/update-scheduler.ts';
 
-/** The polling intervals, in real milliseconds. Faster lab time needs the shorter one to show a countdown at all. */
+/** The polling intervals, in real milliseconds. When lab time runs fast, a countdown is only visible with the shorter one. */
 const POLL_MS = 500;
 const FAST_POLL_MS = 125;
 

@@ -15,8 +15,8 @@ const outlineOf = (machine: MachineInfo): string =>
 
 export class MachineList {
   /**
-   * The machines, by name. An object isn't replaced when only etcd's indexes and counters change, so only the components that read those
-   * are redrawn.
+   * The machines, by name. An entry isn't replaced when only etcd's indexes and counters change, which avoids redrawing everything that
+   * shows the machine.
    */
   readonly items = new SvelteMap<string, MachineInfo>();
   /** The last applied report of each machine, as plain data. */

@@ -60,8 +60,8 @@ export class Messages {
   readonly #metered = new KeyedBuffer<number>();
   #meter: number | undefined;
   /**
-   * The next value of `dense`. It waits for the page's next update, because a link spans the map, so updating it separately would repaint
-   * every machine once more.
+   * The next value of `dense`. It's applied with the page's next update, because a link spans the map, so a separate update would repaint
+   * every machine again.
    */
   #rates = this.dense;
   /** The frames not yet shown, per link and direction. */
@@ -98,7 +98,6 @@ export class Messages {
     this.#reset();
   }
 
-  /** Called when the map becomes visible or hidden. */
   setSeen(isSeen: boolean): void {
     this.#isSeen = isSeen;
     this.#reset();
@@ -108,7 +107,7 @@ export class Messages {
     this.#unsubscribe?.();
     this.#batch.cancel();
     this.#slowBatch.cancel();
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     clearTimeout(this.#meter);
     this.#meter = undefined;
     for (const buffer of [this.#frames, this.#metered, this.#lastTraffic]) buffer.take();
@@ -119,7 +118,7 @@ export class Messages {
   }
 
   #count(legs: readonly Leg[], frames: number): void {
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock: marks move at the reader's pace
+    // eslint-disable-next-line no-restricted-globals -- the user's clock: marks move at the user's pace
     const nowMs = performance.now();
     for (const { link, isBack } of legs) {
       this.#metered.set(link, (this.#metered.get(link) ?? 0) + frames);
@@ -139,7 +138,7 @@ export class Messages {
   }
 
   #startMeter(startMs: number): void {
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     this.#meter ??= setTimeout(() => this.#readMeter(startMs, performance.now()), SECOND_MS) as unknown as number;
   }
 
@@ -170,7 +169,7 @@ export class Messages {
     if (this.slowMarks.length > 0) this.#slowBatch.request();
   }
 
-  /** Turns the buffered frames into marks. Frames for which there's no room beside the marks `underWay` stay buffered. */
+  /** Turns the buffered network frames into marks. Frames stay buffered if a mark is already moving their way, or at `MARKS_MAX`. */
   #takeMarks(underWay: readonly Mark[], untilMs: number): Mark[] {
     const begun: Mark[] = [];
     for (const [key, frames] of this.#frames.take()) {
@@ -185,7 +184,7 @@ export class Messages {
 
   #show(): void {
     this.dense = this.#rates;
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock: marks move at the reader's pace
+    // eslint-disable-next-line no-restricted-globals -- the user's clock: marks move at the user's pace
     const nowMs = performance.now();
     const underWay = this.marks.filter(({ untilMs }) => untilMs > nowMs);
     let begun: Mark[] = [];
@@ -197,7 +196,7 @@ export class Messages {
     }
     if (begun.length === 0 && underWay.length === this.marks.length) return;
     this.marks = [...underWay, ...begun];
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock: once they have arrived they go
+    // eslint-disable-next-line no-restricted-globals -- the user's clock: once they have arrived they go
     if (begun.length > 0) setTimeout(() => this.#batch.request(), TRAVEL_MS);
   }
 }

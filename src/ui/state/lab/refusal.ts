@@ -4,7 +4,6 @@
 export class Refusal extends Error {
   constructor(
     message: string,
-    /** The HTTP status code. */
     readonly code: number,
   ) {
     super(message);

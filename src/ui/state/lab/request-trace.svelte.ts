@@ -18,7 +18,6 @@ const KEPT = { commands: 20, spans: 1_000 };
 const ELECTION_SPANS_MAX = 600;
 const ELECTION_SPANS_DROPPED = 100;
 
-/** A command in the list. */
 export interface Command {
   readonly traceId: string;
   readonly command: string;

@@ -1,4 +1,6 @@
-/** Holds the stored picture that the map draws while a cluster resumes, and decides when to switch to the live cluster. */
+/**
+ * Holds the saved drawing of the map (a "picture") that is shown while a cluster resumes, and decides when to switch to the live cluster.
+ */
 import type { LabFault, MachineInfo } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { componentOf, healthyBackends } from '../../model/cluster-summary.ts';
@@ -11,10 +13,11 @@ import { clusterVersions, type ClusterVersions } from '../../model/versions.ts';
 import type { BootStatus } from './boot-status.svelte.ts';
 
 /**
- * How many ticks to wait, with all machines up, before showing the live cluster anyway. A broken cluster never catches up with its picture.
+ * How many ticks to wait, with all machines up, before showing the live cluster anyway. A broken cluster would never match its saved
+ * drawing.
  */
 const TICKS_MAX = { booting: 16, ready: 3 };
-/** The previous cluster stays on the map for at most this many ticks while the next one's picture is loading. */
+/** The previous cluster stays on the map for at most this many ticks while the next one's saved drawing is loading. */
 const LOADING_TICKS_MAX = 3;
 
 interface DrawnList<T> {
@@ -23,7 +26,6 @@ interface DrawnList<T> {
   readonly state: 'waiting' | 'watching' | 'broken';
 }
 
-/** The cluster data that the map draws. */
 export interface DrawnCluster {
   readonly spec: Pick<ClusterSpec, 'topology'> | undefined;
   readonly nowMs: number;
@@ -55,7 +57,7 @@ const clusterOf = ({ topology, wallMs, machines, faults, pods, nodes, leases }: 
   leases: listOf(leases),
 });
 
-/** Captures a cluster as a picture. Returns undefined until its machines are known. */
+/** Captures the data that the map needs to draw a cluster later. Returns undefined until the cluster's machines are known. */
 export const pictureOf = ({ spec, nowMs, machines, faults, pods, nodes, leases }: DrawnCluster): MapPicture | undefined =>
   spec && machines.size > 0
     ? {
@@ -70,8 +72,8 @@ export const pictureOf = ({ spec, nowMs, machines, faults, pods, nodes, leases }
     : undefined;
 
 /**
- * Whether every component that is serving in the picture is back. A cluster responds before that, and switching earlier would look like a
- * short outage.
+ * Whether every component that is serving in the saved drawing is serving again in the live cluster. The cluster responds before that, but
+ * showing it earlier would look like a short outage.
  */
 function hasCaughtUp(live: DrawnCluster, { machines }: DrawnCluster): boolean {
   const isBack = ({ name: machine, components }: MachineInfo): boolean =>
@@ -96,7 +98,7 @@ export class ShownPicture {
     this.#live = live;
   }
 
-  /** Shows a picture on the map, or the live cluster if it's undefined. */
+  /** Shows a saved drawing on the map, or the live cluster if `picture` is undefined. */
   show(picture: MapPicture | undefined): void {
     this.cluster = picture && clusterOf(picture);
     this.#ticks = { loading: 0, booting: 0, ready: 0 };
@@ -104,8 +106,8 @@ export class ShownPicture {
   }
 
   /**
-   * Shows a picture once it has loaded, and `meanwhile` until then, so that the map isn't torn down. The picture is dropped if the live
-   * pods arrive first.
+   * Shows a saved drawing once it has loaded, and `meanwhile` until then, so that the map isn't torn down. The drawing is dropped if the
+   * live pods arrive first.
    */
   async showWhenLoaded(loading: Promise<MapPicture | undefined>, meanwhile?: MapPicture): Promise<void> {
     this.show(meanwhile);
@@ -122,7 +124,10 @@ export class ShownPicture {
     if (areUp && (phase === 'booting' || phase === 'ready') && ++this.#ticks[phase] >= TICKS_MAX[phase]) this.show(undefined);
   }
 
-  /** Removes the picture if the live cluster has caught up, or has a failure that the picture would hide. Call it in an effect. */
+  /**
+   * Switches from the saved drawing to the live cluster once that has caught up, or has a failure that the drawing would hide. Call it in
+   * an effect.
+   */
   compare(): void {
     const [live, shown] = [this.#live, this.cluster];
     if (!shown) return;

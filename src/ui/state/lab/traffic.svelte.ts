@@ -29,7 +29,7 @@ export class Traffic {
   readonly fetches = new Fetches(() => this.directory);
   /** A counter that increases whenever changes to `fetches` are published. */
   fetchChanges = $state(0);
-  /** The trace ID of the request that the reader has selected. */
+  /** The trace ID of the request that the user has selected. */
   chosen: string | undefined;
   #hasFetched = false;
   #hasSpans = false;

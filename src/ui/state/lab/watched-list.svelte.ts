@@ -60,7 +60,6 @@ export class WatchedList<T extends KubeObject> {
   changes = 0;
   /** `waiting` lasts until the first list arrives. `broken` means that a later request has failed. */
   state = $state<'waiting' | 'watching' | 'broken'>('waiting');
-  /** The last error's message. */
   problem = $state('');
   /** The last error's HTTP status, or 0 if there was none. */
   problemCode = $state(0);
@@ -90,7 +89,6 @@ export class WatchedList<T extends KubeObject> {
     return this.items.size + [...this.#changed.keys()].filter((key) => !this.items.has(key)).length;
   }
 
-  /** Clears the list and starts watching. */
   start(fetch: Lab['fetch']): void {
     this.stop();
     this.items.clear();
@@ -193,7 +191,7 @@ export class WatchedList<T extends KubeObject> {
 
   #buffer(key: string, item: T | undefined): void {
     this.changes++;
-    // An object that is deleted before it was shown leaves no entry, which bounds the buffer in a hidden page.
+    // Store no entry for an object that is deleted before it was shown. That bounds the buffer while the page is hidden.
     if (item || this.items.has(key)) this.#changed.set(key, item);
     else this.#changed.delete(key);
     this.#batch.request();

@@ -1,7 +1,6 @@
 /** Applies the theme and display mode as `data-theme` and `data-looks`, and notifies code that doesn't use CSS, such as the terminal. */
 import type { DisplayMode, Theme } from '../parameters.ts';
 
-/** The event dispatched on the document after its appearance changes. */
 export const APPEARANCE_CHANGED = 'tabernetes-looks';
 
 /** The media query for a system setting that requests more contrast. */

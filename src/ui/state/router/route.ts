@@ -43,7 +43,6 @@ export interface ReplayChoice {
   readonly mayRunExample?: boolean;
 }
 
-/** Whether two selections mean the same thing. */
 export function isSame(a: Selection | undefined, b: Selection): boolean {
   return a !== undefined && JSON.stringify(a) === JSON.stringify(b);
 }
@@ -58,7 +57,6 @@ export interface Route {
   readonly replay: ReplayChoice | undefined;
   readonly dashboard: DashboardRoute;
   readonly etcdKey: string | undefined;
-  /** The open panel's name. */
   readonly panel: string | undefined;
   readonly selection: Selection | undefined;
   /** The address in the Browser panel. */
@@ -66,7 +64,8 @@ export interface Route {
 }
 
 /**
- * What covers the usual content: the editor can cover the view. On a compact page, the terminal can too, and a view can cover the lesson.
+ * The region that covers the usual content. The editor can cover the view. On a compact page, the terminal can too, and the view can cover
+ * the lesson.
  */
 export type Front = 'editor' | 'terminal' | 'view' | undefined;
 

@@ -13,7 +13,7 @@ import { hasCourseContent } from '../offered.ts';
  */
 const IN_EXAM = ['learn', 'practice', 'task', 'files', 'help', 'selected'];
 
-/** Whether a stage looks the same whichever cluster is open. */
+/** Whether a view shows no cluster, and so looks the same whichever cluster is open. */
 export const isReading = (stage: Stage): boolean => ['learn', 'practice', 'help', 'handbook'].includes(stage);
 
 export class Router {
@@ -136,7 +136,6 @@ export class Router {
     else this.go(stage);
   }
 
-  /** Returns to the open lesson or task. */
   showLesson(): void {
     const { stage } = this.#latest;
     this.go(this.#learning.task ? this.#taskHome : isReading(stage) || stage === 'task' ? this.home : stage);

@@ -11,7 +11,10 @@ import { TERMINALS_MAX, type Shell, type Terminals } from './terminals.svelte.ts
 export const TICK_MS = 40;
 /** The most blocks to queue. It's below the protocol's limit of open calls, so that `terminal.interrupt` still gets through. */
 const BLOCKS_MAX = 50;
-/** How long a prompt must stay before it counts. One also shows briefly for a line that was typed ahead, or in a container's log. */
+/**
+ * How long a prompt must stay before the shell counts as waiting. A prompt also shows briefly before a typed-ahead line, or in a
+ * container's log.
+ */
 const PROMPT_SETTLED_MS = 2 * TICK_MS;
 const QUESTION_AFTER_MS = 400;
 const OFFER_AFTER_MS = { endless: 600, other: 6_000 } as const;
@@ -60,7 +63,7 @@ const hasMissedPrompt = ({ line, written, output }: ShellCommand): boolean =>
 export class CommandQueue {
   #blocks: Block[] = [];
   #lastId = 0;
-  /** The last command that was sent. The next one waits for it, even if the reader has changed tabs. */
+  /** The last command that was sent. The next one waits for it, even if the user has changed tabs. */
   #latest: Sent | undefined;
   #seen: readonly unknown[] = [];
   /** How long the visible shell's status and command have been unchanged. */
@@ -138,7 +141,7 @@ export class CommandQueue {
     const line = block.waiting[0]!;
     if (this.#waitsForPods(line)) return;
     if (STARTS_PODS.test(line)) this.#podsSettledMs = 0;
-    // Skip an `exit` whose login has failed or ended. It would close the workstation's shell and lose its directory and variables.
+    // Skip an `exit` if its remote login has failed or ended. It would close the workstation's shell, losing its directory and variables.
     const command = shell.run(status !== 'login' && EXIT.test(line) ? `# ${dockTexts().exitSkipped}` : line, true)!;
     this.#record(block, command, shell);
   }

@@ -1,7 +1,8 @@
 /**
- * Tracks one shell's commands through the marks, special escape sequences, in its output (src/os/shell/command-marks.ts). A nested shell's
- * prompts are recognized by bracketed paste, and those of a client such as psql by mode 1034. A shell behind ssh marks its commands, but
- * one behind kubectl exec marks only the end of a host page's command.
+ * Tracks one shell's commands through the escape sequences that mark them in its output (src/os/shell/command-marks.ts).
+ *
+ * A nested shell's prompts are recognized by bracketed paste, and those of a client such as psql by terminal mode 1034. A shell behind ssh
+ * marks all its commands, but one behind kubectl exec marks only the end of a host page's command.
  */
 /* eslint-disable no-control-regex -- control characters are the language of a terminal */
 import type { Batched, FrameBatch } from '../updates/frame-batch.ts';
@@ -146,7 +147,7 @@ export class CommandTracker {
     } else if (mark.startsWith('P;typed=') && !this.#outer && !this.#expected)
       this.status = this.#isFirstLine && value === 'typed=0' ? 'ready' : 'typed';
     else if (kind === 'C') {
-      // End the previous command if no prompt did. A restored shell resumes its login or its job without one.
+      // End the previous command here if no prompt has ended it. A restored shell resumes its login or job without showing a prompt.
       if (this.#outer) this.#finish();
       this.#outer = this.#start(this.#expected ?? new ShellCommand(lineOf(value)));
     } else if (kind === 'D') this.#finish(Number(value));

@@ -25,7 +25,7 @@ export interface Shell {
 /** Describes a program that occupies the shell while a host page's command is waiting. */
 export interface BusyShell {
   readonly line: string;
-  /** Stops the program. Undefined for an editor or a pager, which the reader has to quit. */
+  /** Stops the program. Undefined for an editor or a pager, which the user has to quit. */
   readonly stop: (() => void) | undefined;
   readonly useSecondShell: (() => void) | undefined;
 }
@@ -40,7 +40,6 @@ interface TerminalTab {
 }
 
 export const TERMINALS_MAX = 6;
-/** The height of the tab bar. */
 export const BAR_PX = 30;
 /** The terminal takes at most this share of the page's height. */
 const MOST = 0.8;
@@ -53,7 +52,6 @@ export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
 
 const titleOf = (number: number): string => `workstation ${number}`;
 
-/** The tabs of the terminal panel. */
 export class Terminals {
   tabs = $state.raw<readonly TerminalTab[]>([{ id: 1, title: 'workstation' }]);
   shown = $state(1);
@@ -121,7 +119,6 @@ export class Terminals {
     this.front = shell;
   }
 
-  /** Sets the command listener, and returns a function that removes it. */
   listen(listener: CommandListener): () => void {
     this.listener = listener;
     return () => void (this.listener === listener && (this.listener = undefined));
@@ -143,7 +140,10 @@ export class Terminals {
     this.shown = front?.shown ?? this.#lowestId;
   }
 
-  /** Call it when a tab opens its shell. The returned function picks that shell, and brings back the cluster's other tabs. */
+  /**
+   * Returns a function that picks a tab's shell from the saved ones, and reopens the cluster's other tabs. Call it when the tab opens its
+   * shell.
+   */
   shellChooser(tab: TerminalTab): (saved: readonly SavedTab[]) => SavedTab {
     this.#hasOpenedShell = true;
     return (saved) => {
@@ -154,7 +154,7 @@ export class Terminals {
   }
 
   /**
-   * Picks a tab's shell. A cluster's first tab resumes the shell that was used last, and a tab that the reader has added gets a new one.
+   * Picks a tab's shell. A cluster's first tab resumes the shell that was used last, and a tab that the user has added gets a new one.
    */
   #pickShell({ id, title }: TerminalTab, saved: readonly SavedTab[]): SavedTab {
     this.#ids = Math.max(this.#ids, ...saved.map(({ number }) => number));
@@ -182,13 +182,12 @@ export class Terminals {
     this.#waiting = this.#waiting.filter(({ session }) => session);
   }
 
-  /** Brings the current shell into view and focuses it. */
   focus(): void {
     this.makeRoom();
     this.isKeyboardWanted = true;
   }
 
-  /** Makes the terminal high enough to work in, unless the reader has chosen a height. */
+  /** Makes the terminal high enough to work in, unless the user has chosen a height. */
   makeRoom(): void {
     this.unfold();
     this.showings++;

@@ -27,7 +27,7 @@ export interface Step {
   readonly isBorrowed?: boolean;
 }
 
-/** The cluster as it was before the learner went back, and the steps that led there. */
+/** The state that an Undo left behind: a snapshot for Redo, and the steps that were undone. */
 interface Undone {
   readonly snapshot: SnapshotInfo;
   readonly steps: readonly Step[];
@@ -98,9 +98,9 @@ export class History {
       isUndoable: 'id' in before,
       hasChanged: false,
       isReadOnly: false,
-      // eslint-disable-next-line no-restricted-globals -- the reader's clock
+      // eslint-disable-next-line no-restricted-globals -- the user's clock
       end: () => void (action.timer ??= setTimeout(() => this.#close((each) => each === action), CHANGE_DELAY_MS)),
-      // eslint-disable-next-line no-restricted-globals -- the reader's clock
+      // eslint-disable-next-line no-restricted-globals -- the user's clock
       resume: () => (action.timer = void clearTimeout(action.timer)),
     };
     this.#actions.push(action);
@@ -108,7 +108,6 @@ export class History {
     return action;
   }
 
-  /** Handles the lab's `change` event. */
   noteChange(): void {
     this.#addPending();
     const action = this.#actions.findLast(({ isReadOnly }) => !isReadOnly);
@@ -176,7 +175,7 @@ export class History {
     });
   }
 
-  /** Returns to where the learner last went back from. The next Undo comes back to the cluster as it is now. */
+  /** Reverses the last Undo. The next Undo then returns to the cluster as it is now. */
   redo(): Promise<void> {
     return this.#whileRestoring(async () => {
       const target = this.undone.at(-1);
@@ -209,7 +208,7 @@ export class History {
 
   async #take(): Promise<SnapshotInfo | NoSnapshot> {
     const taking = this.#options.snapshots.take().catch((error: unknown): NoSnapshot => ({ why: 'refused', error }));
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     const taken = await Promise.race([taking, new Promise<void>((resolve) => setTimeout(resolve, SNAPSHOT_WAIT_MS))]);
     if (!taken) void taking.then((tooLate) => this.#remove(tooLate));
     // Close the actions that have ended, because the snapshot has made the lab report all their changes.

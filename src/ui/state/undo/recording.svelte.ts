@@ -13,7 +13,6 @@ export const MOMENTS_MAX = 50;
 /** The limit on pods, nodes and Leases across all moments. */
 export const OBJECTS_MAX = 20_000;
 
-/** A Map's entries. */
 export type Entries<Value> = readonly (readonly [string, Value])[];
 
 /** A watched list, and whether it was up to date. */
@@ -43,7 +42,7 @@ export interface Moment {
 
 const objectsOf = ({ pods, nodes, leases }: Moment): number => pods.items.length + nodes.items.length + leases.items.length;
 
-/** The moments of one cluster, and the one that the reader looks at. */
+/** The moments of one cluster, and the one that the user looks at. */
 export class Recording {
   /** Oldest first. */
   moments = $state.raw<readonly Moment[]>([]);

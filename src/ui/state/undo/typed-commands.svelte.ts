@@ -9,7 +9,7 @@ import type { Action } from './history.svelte.ts';
 import { STARTS_JOB } from '../terminals/command-tracker.svelte.ts';
 
 const LABEL_LENGTH_MAX = 120;
-/** A line break in a paste doesn't run anything. */
+/** Matches pasted text, in which a line break doesn't run anything. */
 // eslint-disable-next-line no-control-regex -- a terminal brackets a paste with escape sequences
 const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;
 /** Matches read-only kubectl commands. A change from another terminal must not be attributed to a watch in this one. */

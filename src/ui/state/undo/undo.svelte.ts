@@ -43,7 +43,6 @@ const reasonText = (reason: NoSnapshot): string => (reason.why === 'refused' ? r
 export const stepsText = ([first, ...rest]: readonly Step[]): string => undoTexts().andMore(textOf(first?.label ?? '…'), rest.length);
 
 export class Undo {
-  /** The current cluster's snapshots. */
   snapshots = $state.raw<readonly SnapshotInfo[]>([]);
   isBusy = $state(false);
   outcome = $state.raw<Outcome>();
@@ -66,7 +65,6 @@ export class Undo {
     void this.#list();
   }
 
-  /** The current cluster's history. */
   get history(): History {
     return this.#front.history;
   }

@@ -13,7 +13,6 @@ export interface FrameBatch {
 /** Creates a batch for a flush function. */
 export type Batched = (flush: () => void) => FrameBatch;
 
-/** Flushes in the next animation frame. */
 export function createFrameBatch(
   flush: () => void,
   requestFrame: (callback: () => void) => number = requestAnimationFrame,

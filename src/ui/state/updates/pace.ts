@@ -12,7 +12,7 @@ const CROWD = { pods: 60, changes: 10, everyMs: 2 * CLOCK_PERIOD_MS };
 const LARGE_CROWD_PODS = 200;
 /** Changes arrive in waves, so a burst ends only after this many quiet samples. */
 const QUIET_SAMPLES = 3;
-/** While it's out of view, the page still updates at this interval, because its host page may query its state. */
+/** The update interval while the frame is out of view. It doesn't stop updating, because its host page may query its state. */
 const UNSEEN_SECONDS = 10;
 
 export class Pace {

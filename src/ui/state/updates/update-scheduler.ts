@@ -14,7 +14,7 @@ interface Due {
   readonly act: () => void;
 }
 
-// eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+// eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
 const nowMs = (): number => performance.now();
 
 export class UpdateScheduler {
@@ -40,12 +40,12 @@ export class UpdateScheduler {
   #arm(): void {
     const [first] = this.#due;
     if (first && this.#timer && this.#timer.atMs <= first.atMs) return;
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     if (this.#timer) clearTimeout(this.#timer.handle);
     this.#timer = undefined;
     if (!first) return;
     const restMs = Math.max(0, first.atMs - nowMs());
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     this.#timer = { handle: setTimeout(() => this.#pass(), restMs) as unknown as number, atMs: first.atMs };
   }
 

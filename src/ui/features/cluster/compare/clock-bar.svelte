@@ -18,7 +18,7 @@
   const isStepping = $derived(isPaused && view.clock.status.mode === 'granted');
   let steps = Promise.resolve();
 
-  /** The clock runs one step at a time, so steps are queued. Queued steps are skipped if the clock has resumed. */
+  /** Advances the clock by one step. Steps are queued because only one can run at a time, and are skipped if the clock has resumed. */
   function step(): void {
     const { time } = lab;
     steps = steps.then(() => (time.rate === 0 ? comparison.attempt(() => time.step(STEP_MS)) : undefined));

@@ -19,7 +19,7 @@ interface Mark {
 }
 
 const MARKS_MAX = 12;
-/** Each run uses a new Deployment name, to avoid an AlreadyExists error. */
+/** Returns the test command. Each run uses a new Deployment name, to avoid an AlreadyExists error. */
 const lineOf = (count: number): string => `kubectl create deployment shop-${count} --image=nginx`;
 
 /** The compare view's state. It can be started again after `end`. */

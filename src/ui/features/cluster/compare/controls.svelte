@@ -16,7 +16,7 @@
   const isRunning = $derived(comparison.phase === 'running');
   const disabledReason = $derived.by(() => {
     if (parameters.readonly || !openLab) return choice.readonly;
-    // A booting cluster ignores the clock rate, so it can't be paused.
+    // Disable the comparison while the user's own cluster is booting, because it can't be paused then.
     return lab.phase === 'starting' || lab.phase === 'booting' ? choice.ownBoots : undefined;
   });
 
@@ -63,7 +63,7 @@
     div {
       display: grid;
     }
-    /* At this width, both clusters' statuses are already visible. */
+    /* Hide the summary at this width, where both clusters' statuses are already visible. */
     b {
       display: none;
     }

@@ -26,7 +26,8 @@ export const PAIRS = {
 } as const satisfies Record<string, Pair>;
 
 /**
- * Machine names by role. `members` equals `planes` with stacked etcd, and `hosts` with external etcd. `steering` is `planes` plus `hosts`.
+ * Machine names by role. `hosts` are the external etcd hosts, and `members` the machines that run etcd in either topology. `steering` is
+ * the control plane nodes (`planes`) plus `hosts`.
  */
 type Machines = Readonly<Record<'planes' | 'hosts' | 'members' | 'steering' | 'workers' | 'zone', readonly string[]>>;
 

@@ -14,7 +14,7 @@
   const shape = $derived(comparison.shapes[at]);
   const side = $derived(comparison.sides[at]);
   const { quorum, members } = $derived(quorumFacts(memberCount(shape)));
-  /** Each column shows its own lab's time, but both update when the first lab ticks. */
+  /** This cluster's time. It updates when the first cluster's clock ticks, so that both columns change together. */
   const nowMs = $derived(comparison.sides[0]?.view.nowMs && side?.lab.time.now);
 
   function choose(chosen: ComparedShape): void {

@@ -18,7 +18,7 @@
         () => invitationTexts().kill,
         () => lab.lab?.machines.powerOff(machine),
       );
-      // The Details panel has the full report. A narrow page shows the latest step above the map instead.
+      // Open the Details panel, which has the full report. A narrow page shows the latest step above the map instead.
       if (layout.hasRoomForPanel) router.open('selected');
     } catch (error) {
       lab.notify(() => `${invitationTexts().kill}: ${reasonOf(error)}`, 'bad');

@@ -2,7 +2,6 @@
 import type { Lab, LabEvents } from '#lab';
 import type { FaultGroup } from '../../../model/fault-groups.ts';
 
-/** Heals one entry of the fault list. */
 export async function healFault(lab: Lab, { fact, links, disk }: FaultGroup): Promise<void> {
   if ('expired' in fact) await lab.machines.renewCertificates();
   if ('namespace' in fact) await lab.faults.end('noisy-client');

@@ -17,7 +17,7 @@
     if (!menu) leave();
   });
 
-  /** Closes the menu. The focus moves to the machine if the item is gone, is about to go, or can't be focused. */
+  /** Closes the menu. The focus moves to the machine's header if the menu's item is gone, is about to be removed, or can't be focused. */
   function leave(isGoing = true): void {
     if (document.hasFocus() && (isGoing || document.activeElement?.matches('[role=menuitem]'))) head?.focus();
     close();

@@ -11,7 +11,7 @@ const THINGS = 'button,select';
 type Thing = HTMLButtonElement | HTMLSelectElement;
 /** The weight of sideways distance, relative to distance in the arrow's direction. */
 const ASIDE_WEIGHT = 2.5;
-/** A high penalty keeps Left and Right in the current row until it ends. */
+/** The penalty for leaving the current row. It's high, so that Left and Right stay in the row until it ends. */
 const OFF_ROW_WEIGHT = 100;
 
 /** The signed distance between two intervals' centers, which also orders overlapping intervals. */

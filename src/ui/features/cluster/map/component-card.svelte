@@ -23,7 +23,7 @@
   const { lab, router, trace } = getViews();
   const { component: shown, style, acts } = $derived(componentDisplay(machine, name));
   const selection = $derived({ kind: 'component', machine: machine.name, component: name } as const);
-  // The Lease stays visible after its holder dies, because the standbys are waiting for it to expire.
+  // Show the Lease even after its holder has died, because the standbys are waiting for it to expire.
   const election = $derived(shown.leader === undefined ? undefined : electionLease(lab.drawn.leases.items, name, lab.drawn.nowMs));
   const lease = $derived(election?.machine === machine.name ? election : undefined);
   const isLoop = $derived(name === 'kube-scheduler' || name.endsWith('-controller-manager'));

@@ -4,7 +4,7 @@
   import type { Box } from './link-shapes.ts';
 
   interface Props {
-    /** The load balancer. */
+    /** The load balancer's bounding box. */
     box: Box;
     /** The x coordinate at which the line turns downward. */
     edgeX: number;

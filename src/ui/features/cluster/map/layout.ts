@@ -7,7 +7,6 @@
 /** The details that are hidden as space runs out, in that order. */
 const DETAILS = ['log', 'addresses', 'legend', 'systemPods', 'notes'] as const;
 
-/** Which details are drawn. */
 export type Detail = Readonly<Record<(typeof DETAILS)[number], boolean>>;
 
 /** A level of detail at which the map can be drawn. */
@@ -49,9 +48,8 @@ export interface RowNeeds {
   readonly hasVersions?: boolean;
 }
 
-/** How a row is drawn. */
 export interface RowLayout {
-  /** A card shows a machine's parts and how they're wired, and a slim card only lists them. */
+  /** A `card` shows a machine's components and their connections. A `slim` card only lists them. */
   readonly form: 'card' | 'slim';
   /** The number of cards per line. A row with more machines wraps. */
   readonly columns: number;
@@ -59,7 +57,6 @@ export interface RowLayout {
   readonly podLines: number;
 }
 
-/** How the map is drawn. */
 export interface MapLayout extends Step {
   readonly rows: readonly RowLayout[];
   readonly gapPx: number;
@@ -92,9 +89,9 @@ const PARTS = {
 /** Below this width, the map has narrow edges and no legend. */
 const PHONE_PX = 600;
 const NOTES_MIN_PX = 980;
-/** From this width on, a card has one line for its name and state, and one for its agents. */
+/** The minimum card width at which the name and state share one line, and the node agents another. */
 export const WIDE_CARD_PX = 204;
-/** From this width on, a slim card has the scheduler and the controller manager side by side. */
+/** The minimum width at which a slim card has the scheduler and the controller manager side by side. */
 export const PAIRED_PX = 176;
 const TWO_AGENTS_PX = 140;
 /** The width of a version tag. */
@@ -105,7 +102,7 @@ const CARD_MAX_PX = 340;
 const ROOMY_PX = 96;
 /** The width that isn't available for names when two components share a line. */
 const BESIDE_NAMES_PX = 48;
-/** The most lines that a card reserves for pods in order to show system pods too. */
+/** A card reserves at most this many pod lines to make room for system pods. */
 const USUAL_POD_LINES = 4;
 
 const innerOf = (width: number): number => width - (width < PHONE_PX ? EDGES.phone : EDGES.wide);
@@ -178,7 +175,7 @@ function tryLayout(size: Size, rows: readonly RowNeeds[], step: Step): MapLayout
   const inner = innerOf(size.width);
   const besideNotes = step.notes && size.width >= NOTES_MIN_PX ? leastRows(inner - EDGES.notes, rows, step) : undefined;
   const notes = besideNotes?.every(({ form }) => form === 'card') ?? false;
-  // Reject a layout that has Raft log indexes but no margin notes. The indexes must be hidden first, even if the notes only lack width.
+  // Reject a layout that shows Raft log indexes without the margin notes, because the indexes must be the first detail to go.
   if (step.log && !notes) return undefined;
   const least = notes ? besideNotes! : leastRows(inner, rows, step);
   const { head, bus } = AROUND[step.isDense ? 'dense' : 'usual'];

@@ -8,7 +8,7 @@
   const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
   const { router, messages } = getViews();
   /**
-   * Whether a link is alive and has no fault. A dead or faulty link is marked only on its own branch, because links share their trunk line.
+   * Whether a link is alive and has no fault. If not, only its own branch is drawn as broken, and not the trunk that it shares with others.
    */
   const isHealthy = ({ isDead, fault }: LinkPath): boolean => !isDead && fault === '';
   const wires = $derived(

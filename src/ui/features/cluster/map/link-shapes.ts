@@ -13,7 +13,6 @@ export interface Point {
   readonly y: number;
 }
 
-/** How a link is drawn. */
 export interface Shape {
   /** The full SVG path. */
   readonly path: string;

@@ -18,13 +18,13 @@ export const menuGestures =
       open(anchor);
       return true;
     };
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     const letGo = (): void => clearTimeout(timer);
     const press = (event: PointerEvent): void => {
       letGo();
       isHeld = false;
       if (event.pointerType === 'mouse' || !event.isPrimary) return;
-      // eslint-disable-next-line no-restricted-globals -- the reader's clock, not the lab's
+      // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
       timer = setTimeout(() => (isHeld = requestMenu(event)), LONG_PRESS_MS) as unknown as number;
     };
     const ends = [

@@ -15,7 +15,7 @@
   const linkOf = $derived(new Map(paths.map((link) => [link.key, link])));
   /** The number of keyframes per animation, which is enough to follow a path's bends. */
   const STEPS = 14;
-  /** The number of animation frames per mark. The browser composites the whole map for each. */
+  /** The number of frames in a mark's animation. It's low because the browser composites the whole map for each frame. */
   const ANIMATION_FRAMES = 8;
   const isPaused = $derived(lab.clock.status.rate === 0);
   /** Returns a mark's size in pixels. It grows logarithmically with the number of network frames, up to a limit. */
@@ -40,8 +40,8 @@
   }
 
   /**
-   * Returns the keyframe at which a slow mark rests for its current stop. It's offset by half a stop, so that a message and its reply never
-   * overlap.
+   * Returns the keyframe for a slow mark, which jumps between a few stops instead of moving smoothly. The stops are offset by half, so that
+   * a message and its reply never overlap.
    */
   const stopIn = ({ length }: readonly unknown[]): number => Math.round(((messages.stop + 0.5) / SLOW_STOPS) * (length - 1));
 

@@ -33,7 +33,7 @@ export function placePods(view: LabView, subjects: () => readonly string[], text
       const lab = asked;
       if (!lab || !view.spec) return;
       untrack(() => list.start((input, init) => lab.fetch(input, init)));
-      // Clock ticks drive the retries of a broken watch.
+      // Retry a broken watch on each clock tick.
       $effect(() => {
         void view.nowMs;
         untrack(() => list.nudge());

@@ -16,7 +16,7 @@ export interface PodGroup extends PodOwner {
 const FORMS = ['images', 'names', 'squares', 'count'] as const;
 type Form = (typeof FORMS)[number];
 
-/** The part of a group that is on one line. */
+/** The pods of one group that are drawn on the same line. */
 export interface PodRun {
   readonly group: PodGroup;
   readonly form: Form;
@@ -24,7 +24,6 @@ export interface PodRun {
   readonly pods: PodObject[];
 }
 
-/** A machine's lines of pods, and the learner's pods that didn't fit. */
 interface PodLines {
   readonly lines: readonly (readonly PodRun[])[];
   readonly omitted: readonly PodObject[];
@@ -99,7 +98,6 @@ export function linesNeeded(groups: readonly PodGroup[], linePx: number, { syste
   return flow(new Map(shown.map((group) => [group, 'names'])), linePx).length;
 }
 
-/** Counts the lines of a node's pods. */
 export type LineCounter = (node: string, linePx: number, detail: Detail) => number;
 
 /** Creates a memoized line counter. The layout calls it for each level of detail, and again whenever a machine changes. */
@@ -112,7 +110,7 @@ export function createLineCounter(groups: ReadonlyMap<string, readonly PodGroup[
   };
 }
 
-/** Draws the widest group in its next narrower form. Returns false if none has one. */
+/** Switches the widest group to its next narrower form. Returns false if no group can get narrower. */
 function narrowWidest(forms: Map<PodGroup, Form>): boolean {
   const options = [...forms].flatMap(([group, form]) => {
     const px = widthOf(group, form);

@@ -1,4 +1,4 @@
-<!-- Draws a machine's pods after their owner's name, as name suffixes, squares or a count. -->
+<!-- Draws a machine's pods grouped by owner, as name suffixes, squares or a count. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { mapTexts } from '../../../i18n/en/map.ts';

@@ -15,7 +15,7 @@
     layout: MapLayout;
     width: number;
     hasNotes: boolean;
-    /** Whether the machine's header leaves room for a line through its middle. */
+    /** Whether the machine's header has room for a connection line to pass through its middle. */
     isHeadFree: boolean;
   }
   const { machine, names, boxes, layout, width, hasNotes, isHeadFree }: Props = $props();

@@ -27,7 +27,7 @@
   import SceneButton from '../scenes/scene-button.svelte';
   import { COMPONENT_SCENES } from '../scenes/lazy-scenes.ts';
 
-  /** These facts appear elsewhere in the panel, or are of no use to a reader. */
+  /** These facts appear elsewhere in the panel, or are of no use to a user. */
   const HIDDEN_FACTS = [
     'version',
     'leader',

@@ -6,7 +6,7 @@
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import Facts from '../../../components/facts.svelte';
 
-  /** Lab milliseconds. */
+  /** The polling interval, in lab time. */
   const POLL_INTERVAL_MS = 10_000;
   const MIB = 1_048_576;
 
@@ -20,7 +20,7 @@
     if (turn < 0 || lab.phase !== 'ready' || !lab.lab) return;
     statusOf(lab.lab).then(
       (result) => (statuses = result),
-      // The command fails without a quorum, so nothing is shown.
+      // Show nothing if the command fails, as it does without a quorum.
       () => (statuses = []),
     );
   });

@@ -38,7 +38,10 @@
   const even = $derived(isBlank ? undefined : evenNotice(wanted));
   const costs = $derived(machineCosts({ ...wanted, hosts }));
   let isConfirming = $state(false);
-  /** Reports only why a new cluster couldn't be started. If it starts but doesn't become ready, the top of the page says why. */
+  /**
+   * The task that creates the cluster. It shows only a failure to start: if the cluster starts but doesn't become ready, the top of the
+   * page says why.
+   */
   const task = new Task();
 
   function confirm(event: SubmitEvent): void {

@@ -28,7 +28,7 @@
 {/if}
 
 <style>
-  /* One line each: the buttons below must not move with every entry. */
+  /* Keep each entry on one line, so that the buttons below don't move whenever an entry arrives. */
   li {
     align-items: baseline;
     gap: var(--s1h);

@@ -51,7 +51,7 @@
       {#if view.undo.loaded}<span class="fine-print">{texts.means}</span>{/if}
     </p>
     {#if isConfirming}<Confirm question={texts.irreversible} action={texts.anyway} onAnswer={(isSure) => answer(lab, isSure)} />{/if}
-    <!-- The page already reports a failed boot. -->
+    <!-- Hide the task's error after a failed boot, which the page already reports. -->
     {#if view.phase !== 'failed'}<TaskOutcome {task} />{/if}
   </div>
 {/if}

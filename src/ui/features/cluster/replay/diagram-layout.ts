@@ -15,7 +15,6 @@ const LOST_SHORT = 16;
 /** Bold text is this much wider. */
 const BOLD = 1.14;
 
-/** The lanes and rows on display. */
 export interface Diagram {
   readonly width: number;
   readonly gutter: number;

@@ -81,7 +81,7 @@ function silenceDrafts({ heartbeats, events }: Election, { story }: ElectionCont
     ...(role === 'leader' ? [] : [{ at: member(leader), text: texts.roles[role], isFault: true }]),
   ];
   const words = texts.silence(leader, role, count(first, 'election.timeout_ms'));
-  // Keep the time of the leader's loss between the last heartbeat and the election's first event, because the page notices a loss slightly
+  // Clamp the time of the leader's loss between the last heartbeat and the election's first event, because the page notices a loss slightly
   // late.
   const wallMs = Math.min(Math.max(known?.lostAtMs ?? lastMs, lastMs), events[0]!.wallMs);
   return [
@@ -144,7 +144,7 @@ function statesOf(roles: ReadonlyMap<string, Role>): Record<string, LaneState> {
 
 function clientOf(write: Span, { machineAt }: ElectionContext): Place {
   const { apiServer, client } = replayTexts().lanes;
-  // A loopback address maps to no machine. It means that the client runs on the member's own machine.
+  // Fall back to the member's own machine, because a loopback address maps to no machine.
   const machine = machineAt(text(write, 'client.address')) ?? write.machine;
   return { lane: CLIENT_LANE, machine, part: text(write, 'tls.client.subject').startsWith('kube-apiserver') ? apiServer : client };
 }

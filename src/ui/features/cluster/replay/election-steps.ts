@@ -110,7 +110,7 @@ export class ElectionNarrator {
   #stored(span: Span): StepText {
     if (span.attributes['raft.success'] !== true) return this.#texts.appendRefused(senderOf(span));
     const index = Math.min(count(span, 'raft.index'), this.#firstIndex + 1);
-    // A member that has the write also has the empty entry before it.
+    // Count this member for the new leader's empty entry too, because that entry comes before the write.
     if (index > this.#firstIndex) this.#count(`stored ${this.#firstIndex}`, span);
     return this.#texts.stored(senderOf(span), index, this.#count(`stored ${index}`, span));
   }

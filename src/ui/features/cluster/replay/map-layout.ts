@@ -60,8 +60,8 @@ function rowsOf(machines: readonly Pick<MachineInfo, 'name' | 'roles'>[], involv
 }
 
 /**
- * Lays out the map for the step at `index`. A machine shows the components involved in the current phase, or all of them in an election.
- * Its size is the same in every phase.
+ * Lays out the map for the step at `index`. Each machine's box shows the components involved in the current phase, or all of them in an
+ * election. The boxes have room for the fullest phase, so they don't change size during the replay.
  */
 export function layOutMap({ steps }: Recording, index: number, machines: readonly Pick<MachineInfo, 'name' | 'roles'>[]): MapLayout {
   const everywhere = steps.flatMap(placesOf);

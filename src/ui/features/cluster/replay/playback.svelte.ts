@@ -1,6 +1,6 @@
 /** The player's position in a recording, and its keyboard shortcuts. */
 
-/** The speeds to choose from. */
+/** The playback speeds to choose from. */
 export const SECONDS_PER_STEP = [1, 3, 6, 10] as const;
 
 /** The position in a recording of `length` steps. */
@@ -31,12 +31,12 @@ export class Playback {
   schedule(): (() => void) | undefined {
     if (!this.isPlaying) return undefined;
     const next = Math.min(this.index + 1, this.length - 1);
-    // eslint-disable-next-line no-restricted-globals -- The lab's clock is paused, so the replay uses the reader's.
+    // eslint-disable-next-line no-restricted-globals -- The lab's clock is paused, so the replay uses the user's.
     const timer = setTimeout(() => {
       this.index = next;
       this.isPlaying = !this.isAtEnd;
     }, this.seconds * 1_000);
-    // eslint-disable-next-line no-restricted-globals -- This is the reader's clock too.
+    // eslint-disable-next-line no-restricted-globals -- This is the user's clock too.
     return () => clearTimeout(timer);
   }
 

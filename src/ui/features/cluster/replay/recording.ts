@@ -6,7 +6,7 @@ export interface Lane {
   readonly name: string;
 }
 
-/** A lane, and the component that it stands for in one step. */
+/** A component that takes part in a step, with its lane and its machine. */
 export interface Place {
   readonly lane: string;
   readonly machine: string;
@@ -14,7 +14,6 @@ export interface Place {
   readonly part: string;
 }
 
-/** A message from one component to another. */
 export interface Arrow {
   readonly from: Place;
   readonly to: Place;

@@ -28,9 +28,7 @@ async function exampleCommand(lab: Lab): Promise<string> {
 export class ReplaySearch {
   status = $state<'waiting' | 'found' | 'none'>('waiting');
   found = $state.raw<Found>();
-  /** The example's command, once it's running. */
   example = $state<string>();
-  /** Why the example couldn't run. */
   problem = $state<string>();
   readonly #choice: ReplayChoice;
   readonly #views: Views;

@@ -29,7 +29,6 @@ function placeOf(lane: LaneId, machine: string): Place {
   return { lane, machine, part: isWhole ? '' : replayTexts().lanes[lane === 'followers' ? 'etcd' : lane] };
 }
 
-/** Collects the steps of one request. */
 class RequestSteps {
   readonly steps: Step[] = [];
   readonly #texts = replayTexts().request;

@@ -10,8 +10,8 @@
   const { lifecycle, delay }: { lifecycle: Lifecycle; delay: NonNullable<Lifecycle['delay']> } = $props();
   const texts = $derived(chartTexts().countdown);
   const title = $derived((texts.titles as Readonly<Record<string, typeof texts.other>>)[lifecycle.state] ?? texts.other);
-  // Prefer the back-off's full delay to the timer's. The back-off counts from the container's exit, but the kubelet starts the timer a
-  // moment later.
+  // Use the back-off's full delay if it's longer than the timer's. The back-off counts from the container's exit, but the kubelet starts
+  // the timer a moment later.
   const totalMs = $derived(Math.max(delay.ms, Number(lifecycle.transitions.at(-1)?.detail?.['delayMs'] ?? 0)));
   const progress = $derived(texts.progress(Math.floor((totalMs - delay.remainingMs) / 1_000), Math.ceil(totalMs / 1_000)));
   const step = $derived(BACK_OFFS_MS.find((ms) => ms >= totalMs));

@@ -26,7 +26,7 @@ export interface Edge {
   readonly events: readonly string[];
 }
 
-/** A machine as a chart needs it. States have dotted names, as in `lab.machines.lifecycles`. */
+/** A state machine's states and transitions. States have dotted names, as in `lab.machines.lifecycles`. */
 export interface StateGraph {
   /** The states without children, in the order of the definition. */
   readonly states: readonly string[];

@@ -9,7 +9,6 @@ import { DELAY_EVENT, isWithin, parentOf, type Edge, type StateGraph } from './g
 import { areNeighbors, distance, placeStates, type Placement } from './placement.ts';
 import { Router, type Point } from './router.ts';
 
-/** A line from one box to another. */
 export interface Arrow {
   readonly from: string;
   readonly to: string;
@@ -24,12 +23,15 @@ export interface Layout extends Placement {
   readonly marked: ReadonlySet<string>;
 }
 
-/** `possible` leaves the current state, `next` is taken when the delay ends, and `last` led to the current state. */
+/**
+ * How an arrow is highlighted. A `possible` arrow leaves the current state, `next` is taken when the delay ends, and `last` led to the
+ * current state.
+ */
 export type Emphasis = 'plain' | 'possible' | 'next' | 'last';
 
 /** A state with transitions from this many states gets a mark instead of all their arrows. */
 const MANY_SOURCES = 4;
-/** Transitions from one state to this many children of a parent become one arrow to its frame. */
+/** Transitions from one state to this many children of a parent are drawn as one arrow to the frame around those children. */
 const MANY_CHILDREN = 3;
 
 function bundle(edges: readonly Edge[]): Edge[] {

@@ -1,4 +1,4 @@
-/** The definition behind each kind of lifecycle. */
+/** The XState machine definition for each kind of lifecycle. */
 import type { Lifecycle } from '#lab';
 import { componentMachine, containerMachine, etcdMemberMachine, leaderElectionMachine, machineMachine, podMachine } from '#lifecycle';
 import type { MachineDefinition } from './graph.ts';

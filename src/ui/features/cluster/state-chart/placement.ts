@@ -1,7 +1,6 @@
 /** Places the states of a chart on a grid. All measures are in grid cells, which the chart stretches to the width that it has. */
 import { parentOf, type StateGraph } from './graph.ts';
 
-/** A rectangle, including its edges. */
 export interface Rect {
   readonly x: number;
   readonly y: number;
@@ -9,7 +8,6 @@ export interface Rect {
   readonly height: number;
 }
 
-/** The positions of a chart's boxes and titles. */
 export interface Placement {
   readonly width: number;
   readonly height: number;
@@ -68,7 +66,6 @@ export function distance(a: Rect, b: Rect): number {
   return Math.max(0, a.x - b.x - b.width, b.x - a.x - a.width) + Math.max(0, a.y - b.y - b.height, b.y - a.y - a.height);
 }
 
-/** Returns whether only one gap separates two rectangles. */
 export const areNeighbors = (a: Rect, b: Rect): boolean => distance(a, b) <= GAP;
 
 /** Places the states in the order of their definition, and mirrors a row if that shortens the arrows. */

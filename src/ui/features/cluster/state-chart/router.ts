@@ -2,7 +2,6 @@
 import { isWithin } from './graph.ts';
 import type { Placement, Rect } from './placement.ts';
 
-/** A grid point. */
 export type Point = readonly [x: number, y: number];
 
 /** The four directions. Even indexes are horizontal. */

@@ -18,7 +18,6 @@ export type Caveat = 'unscheduled' | 'noMachine' | 'off' | 'booting' | 'stuck' |
 /** Maps a pod's app label to the component that it runs, for components that have their own lifecycle. */
 const COMPONENT_BY_APP: Readonly<Record<string, string>> = { 'kube-dns': 'coredns', 'kube-proxy': 'kube-proxy' };
 
-/** Returns the machine that runs the subject. An unscheduled pod has none. */
 export const machineOf = (subject: Subject): string | undefined => (subject.kind === 'pod' ? subject.pod.spec.nodeName : subject.machine);
 
 /** Returns the name of a container without its pod. */

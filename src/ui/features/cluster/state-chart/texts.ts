@@ -5,12 +5,10 @@ import { parentOf } from './graph.ts';
 
 type Kind = Lifecycle['kind'];
 
-/** Returns a state's label, caption and explanation. */
 export function stateText(kind: Kind, state: string): StateText {
   return (chartTexts().states[kind] as Readonly<Record<string, StateText>>)[state] ?? [state, '', ''];
 }
 
-/** Returns the label of a state that has children. */
 export function parentLabel(parent: string): string {
   return (chartTexts().parents as Readonly<Record<string, string>>)[parent] ?? parent;
 }
@@ -22,7 +20,6 @@ export function fullLabel(kind: Kind, state: string, parents: readonly string[] 
   return parentOf(state) ? `${parentLabel(parentOf(state))}: ${label}` : label;
 }
 
-/** Returns what an event means. */
 export function eventText(event: string): string {
   return (chartTexts().events as Readonly<Record<string, string>>)[event] ?? event;
 }

@@ -1,4 +1,4 @@
-<!-- "Go back to here" and "Compare from here" for one step. -->
+<!-- The "Go back to here" and "Compare from here" buttons for one step of the undo history. -->
 <script lang="ts">
   import { compareFrom, mayCompare } from '../../../state/fork.ts';
   import { getViews } from '../../../state/context.ts';

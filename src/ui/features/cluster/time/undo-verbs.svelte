@@ -23,9 +23,9 @@
 
   $effect(() => {
     if (!undo?.outcome) return;
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     const timer = setTimeout(() => undo.dismissOutcome(), undo.outcome.isWarning ? SHOWN_MS.warning : SHOWN_MS.result);
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     return () => clearTimeout(timer);
   });
 </script>

@@ -1,5 +1,6 @@
 <!--
-  The exam screens that need no cluster, at `#practice/exam`: the test, the grading and the result. `exam/START` is an earlier result.
+  The exam screens that need no cluster, at `#practice/exam`: the multiple-choice test, the grading and the result. `exam/<start time>`
+  shows an earlier exam's result.
 -->
 <script lang="ts">
   import '../styles/learn.css';

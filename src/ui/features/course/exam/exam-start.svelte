@@ -18,7 +18,7 @@
   const view = new ExamView(views);
   const { kinds, start: texts, result } = $derived(examTexts());
   const about = $derived({ ...texts, architecture: texts.architecture(TEST_QUESTIONS.length, EXAM_MINUTES.architecture) });
-  // eslint-disable-next-line no-restricted-globals -- an exam's date is the reader's, not the lab's
+  // eslint-disable-next-line no-restricted-globals -- an exam's date is the user's, not the lab's
   const dates = $derived(new Intl.DateTimeFormat(activeLanguage(), { dateStyle: 'medium', timeStyle: 'short' }));
   const id = $props.id();
   let isDiscarding = $state(false);

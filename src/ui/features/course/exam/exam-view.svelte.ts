@@ -8,7 +8,7 @@ import { reasonOf } from '../../../i18n/reason-of.ts';
 import { mayLeaveTask, mayStop } from '../../../state/course/leave-task.ts';
 import { QUESTIONS, type Question, type QuizPart } from '../quiz/questions.ts';
 
-/** The architecture test asks the questions of all quizzes. */
+/** The questions of the architecture test, which are those of all quizzes. */
 export const TEST_QUESTIONS: readonly (Question & { readonly group: QuizPart })[] = Object.entries(QUESTIONS).flatMap(([part, questions]) =>
   questions.map((question) => ({ ...question, group: part as QuizPart })),
 );

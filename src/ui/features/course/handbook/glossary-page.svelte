@@ -13,7 +13,7 @@
   const entries = $derived(
     Object.entries(activeGlossary())
       .map(([id, definition]) => ({ id, name: headingOf(definition), says: definition[1], ...TERMS[id as TermId] }))
-      // eslint-disable-next-line no-restricted-syntax -- the order is for the reader, and no cluster depends on it
+      // eslint-disable-next-line no-restricted-syntax -- the order is for the user, and no cluster depends on it
       .sort((a, b) => a.name.localeCompare(b.name, activeLanguage())),
   );
 </script>

@@ -1,4 +1,4 @@
-<!-- The first card of the Learn home, or of one track's page: the lesson to start or to continue. -->
+<!-- The first card on the Learn page, or on a track's page: the lesson to start or continue. -->
 <script lang="ts">
   import { trackOf, type Track, latestOf } from '#lessons';
   import { getViews } from '../../../state/context.ts';

@@ -8,8 +8,8 @@ import { isView } from '../../../state/named-panels.ts';
 import { stepScene } from './step-scene.ts';
 
 /**
- * A step gets the time bar if it waits for a condition with a longer timeout than this, or waits a fixed time of at least half of this. The
- * first threshold is higher because a condition usually becomes true long before its timeout.
+ * The threshold for showing the time bar in a step. The step must wait for a condition with a longer timeout than this, or wait a fixed
+ * time of at least half of it. A timeout must be longer because the condition usually becomes true well before it.
  */
 const LONG_WAIT_MS = 60_000;
 
@@ -23,7 +23,7 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
     scene?.[field] ? [[field, view.wholeText(scene[field], view.at)]] : [],
   );
   untrack(() => {
-    // After a reload, leave a scene that the learner chose as it is. The step's own scene is applied again, because the object names in the
+    // After a reload, keep the scene if the learner chose it. If it's the step's own scene, apply it again, because the object names in the
     // restored URL belong to the previous cluster.
     if (keepsView && router.scene.show !== show) return;
     if (show !== 'dashboard' && show !== 'etcd')
@@ -39,7 +39,7 @@ function showScene({ router, layout, parameters }: Views, view: LessonView, keep
 
 /** Opens the step's replay once the learner has passed the step and run its commands. */
 function followReplay({ router, layout }: Views, view: LessonView): void {
-  // A replay pauses the cluster, so it opens only for a person. A script that plays the lesson would hang.
+  // Open a replay only if a person is using the page. It pauses the cluster, so a script that plays the lesson would hang.
   let isLearnerHere = false;
   let awaitedAt = -1;
   const onActivity = (): void => {
@@ -56,7 +56,7 @@ function followReplay({ router, layout }: Views, view: LessonView): void {
     if (!view.isPassed) awaitedAt = view.at;
     else if (of && awaitedAt === view.at && view.tasksLeft.length === 0 && !view.commands.some(({ key }) => view.runs.isBusy(key))) {
       awaitedAt = -1;
-      // The replay must not take the place of the step's result, or of output that the learner is about to read.
+      // Don't open the replay if it would cover the step's result, or output that the learner is about to read.
       if (!isLearnerHere || !router.reaches('map') || layout.isCompact || layout.isReadingStep) return;
       untrack(() => router.openReplay({ of }));
       // Don't add a browser history entry, because the learner didn't ask for this replay.

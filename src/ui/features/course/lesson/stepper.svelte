@@ -12,7 +12,7 @@
   const reached = $derived(view.isPrepared ? now.step : view.at);
   const endName = $derived(lesson.yourTurn ? texts.yourTurn.title : texts.end.summary);
   const isEndPassed = $derived(lesson.yourTurn ? now.yourTurn === 'passed' : now.phase === 'finished');
-  /** Whether the learner may jump straight to "Your turn", having passed all guided steps before, such as before a reload. */
+  /** Whether the learner may jump straight to "Your turn", because they passed all guided steps earlier, such as before a reload. */
   const mayJump = $derived(
     now.step === 0 &&
       !!lesson.yourTurn &&

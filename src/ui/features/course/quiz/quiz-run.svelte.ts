@@ -11,7 +11,6 @@ interface QuestionTexts {
   readonly why: string;
 }
 
-/** Returns a question's texts in the page's language. */
 export const textsOf = ({ id }: Question): QuestionTexts => inActiveLanguage({ en: english, de: german }, 'quizQuestions')[id];
 
 /** Returns a question's choices, rotated by `places` positions. */

@@ -1,4 +1,4 @@
-<!-- The step's own button, which injects a fault or lets time pass, and what it's doing. -->
+<!-- The step's action button, which injects a fault or lets time pass, with its progress. -->
 <script lang="ts">
   import type { Inline } from '#lessons';
   import { getViews } from '../../../state/context.ts';

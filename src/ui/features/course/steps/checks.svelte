@@ -30,8 +30,8 @@
   const again = (): Promise<void> => view.attempt(() => view.session.again());
   const diagnoses = followDiagnoses(getViews());
   /**
-   * The first check that hasn't passed. It's the only one that can get a diagnosis, and gets none if its Found and Expected values already
-   * name the wrong field.
+   * The first check that hasn't passed. Only this check gets a diagnosis, and only if its Found and Expected values don't already show the
+   * wrong field.
    */
   const firstOpen = $derived(step.checks[standings.indexOf('open')]);
   const why = $derived.by(() => {

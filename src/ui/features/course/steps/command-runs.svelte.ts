@@ -73,7 +73,6 @@ export class CommandRuns {
     });
   }
 
-  /** The latest run of a command. */
   runOf(key: string | undefined): ShellCommand | undefined {
     return this.#runs.get(key ?? '')?.command;
   }

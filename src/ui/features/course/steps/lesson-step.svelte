@@ -1,4 +1,7 @@
-<!-- One step, in the order of its file: text, prediction, commands and button. Then its checks, the coach, and its result or its hints. -->
+<!--
+  One lesson step: its text, prediction, commands and button in the file's order, followed by its checks, the coach, and its result or
+  hints.
+-->
 <script lang="ts">
   import { tick, type Snippet, untrack } from 'svelte';
   import { readsGuess, type Step } from '#lessons';
@@ -29,7 +32,8 @@
     const first = Math.min(before.act, ...text.flatMap(({ kind }, index) => (kind === 'commands' ? index : [])));
     const lead = text[first - 1];
     const last = lead?.kind === 'paragraph' ? lead.parts.at(-1) : undefined;
-    // If the preceding sentence ends in a colon, put the button before it, so that it stays with the command that it introduces.
+    // If the preceding paragraph ends in a colon, put the button above it, so that the paragraph stays next to the command that it
+    // introduces.
     return first > 1 && last?.kind === 'text' && String(last.text.at(-1)).endsWith(':') ? first - 1 : first;
   });
   const isJudged = $derived(step.checks.some(({ when, never }, index) => [when, never].some(readsGuess) && !now.checks[index]?.passed));

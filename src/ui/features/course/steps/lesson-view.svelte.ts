@@ -86,7 +86,7 @@ export class LessonView {
     $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
     $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
     $effect(() => void (this.isPrepared && (this.#passedEarlier = Math.min(this.#passedEarlier, this.now.step))));
-    // After an undo or a restart, forget the later step, so that the view doesn't jump ahead again.
+    // After an undo or a restart, reset the chosen step, so that the view doesn't jump ahead to it again.
     $effect(() => void (this.#chosen = this.at));
     $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase !== 'working'));
     $effect(() => {
@@ -156,7 +156,7 @@ export class LessonView {
     ];
     // Nothing is left to do if the learner has passed the step without any of its commands.
     if (isPassed && !tasks.some((key) => this.runs.runOf(key))) return [];
-    // Whether a command is a watch right before the step's button. It keeps running while the learner presses that button.
+    // Whether a command is a watch that comes right before the step's button, and so keeps running while the learner clicks that button.
     const staysOpen = (key: string): boolean =>
       this.commands.some(({ key: each, block }) => each === key && block.output?.runsUntilStopped) &&
       this.keysIn(text.slice(0, before.act)).at(-1) === key &&
@@ -173,7 +173,6 @@ export class LessonView {
     return this.now.phase === 'working' || this.now.phase === 'finished';
   }
 
-  /** Whether the view is past the last guided step. */
   get isAtEnd(): boolean {
     return this.at >= this.lesson.steps.length;
   }
@@ -257,7 +256,10 @@ export class LessonView {
     return !readonly && panels.includes('terminal');
   }
 
-  /** Whether the lesson may have the screen's one primary button. A paused or rewound time bar, Compare and the coach take priority. */
+  /**
+   * Whether the lesson's button may be styled as primary. A screen has only one, and a paused or rewound time bar, Compare and the coach
+   * take priority.
+   */
   get mayLead(): boolean {
     const { lab, router } = this.#views;
     return (
@@ -291,7 +293,7 @@ export class LessonView {
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
     const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.isOffText || this.now.advice?.kind === 'mismatch');
-    // After a `slip`, a slightly wrong command, the coach already shows the cause.
+    // Skip the explanation after a `slip` (a slightly wrong command), because the coach already shows the cause.
     return isDue && this.now.advice?.kind !== 'slip' ? this.session.explain(check, activeLanguage()) : undefined;
   }
 
@@ -433,7 +435,6 @@ export class LessonView {
     terminals.makeRoom();
   }
 
-  /** Brings the terminal into view and focuses it. */
   showTerminal(): void {
     this.#views.router.showTerminal();
     this.#views.terminals.focus();
@@ -449,5 +450,4 @@ export class LessonView {
   }
 }
 
-/** Reads and sets the lesson that a component is part of. */
 export const [getLesson, setLesson] = createContext<LessonView>();

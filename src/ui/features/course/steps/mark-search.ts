@@ -9,7 +9,7 @@ const FOUND_MAX = 500;
 export class MarkSearch {
   readonly #mark: Mark;
   #values: string | undefined;
-  /** `#seen` is the output's length at the last search, and `#read` its length up to the end of the last complete line. */
+  /** The output's length at the last search. `#read` is its length up to the end of the last complete line. */
   #seen = 0;
   #read = 0;
   #lines = 0;

@@ -18,7 +18,6 @@ export interface StepMark extends TerminalMark {
   readonly sentence: readonly Inline[];
 }
 
-/** The part of LessonView that marks use. */
 interface ShownStep {
   readonly lesson: Lesson;
   readonly step: Step | undefined;
@@ -67,7 +66,6 @@ export class StepMarks {
     });
   }
 
-  /** Returns the marks that have been found for one command. */
   of(key: string | undefined): StepMark[] {
     return this.found.filter((mark) => mark.key === key);
   }
@@ -78,8 +76,8 @@ export class StepMarks {
   }
 
   /**
-   * Whether to hide a command's marks because their explanations may be false: it ran too early, or after the learner had left the step's
-   * instructions. A watch that is still running can catch up.
+   * Whether to hide a command's marks because their explanations may be false. That's the case if the command ran too early, or while the
+   * learner wasn't following the step's instructions. A watch that started too early gets its marks if it's still running when it's due.
    */
   isWithheld(key: string): boolean {
     const view = this.#view;

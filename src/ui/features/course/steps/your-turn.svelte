@@ -1,4 +1,4 @@
-<!-- The state of the lesson's last task: its checks, which become a card when it has passed. -->
+<!-- The checks of "Your turn", the lesson's final exercise. They turn into a result card when they have passed. -->
 <script lang="ts">
   import type { Step } from '#lessons';
   import { getViews } from '../../../state/context.ts';

@@ -1,4 +1,4 @@
-/** Decides what a grade says about its failed checks: the first cause, and only those of the author's texts that can apply. Pure. */
+/** Decides what to say about a task's failed checks: the cause of the first one, and those of the author's texts that apply. Pure. */
 import type { Grade, Task } from '#lessons';
 import { diagnoseCheck } from '../../../model/failures/check.ts';
 import type { Diagnosis, Facts } from '../../../model/failures/diagnosis.ts';
@@ -8,7 +8,7 @@ type Check = Task['checks'][number];
 export const firstFailure = (task: Task, grade: Grade): Check | undefined =>
   task.checks.find(({ id, points }) => points > 0 && grade.checks.some((each) => each.id === id && !each.passed));
 
-/** Diagnoses the first failed check. If a field has a wrong value, Found and Expected already name the cause. */
+/** Diagnoses the first failed check. It returns undefined if a field has a wrong value, because Found and Expected already show that. */
 export function diagnoseGrade(task: Task, grade: Grade, facts: Facts): Diagnosis | undefined {
   const check = firstFailure(task, grade);
   if (!check || grade.details?.[check.id]?.isWrongSetting) return undefined;

@@ -1,4 +1,4 @@
-<!-- The stage beside a task: the editor, above the terminal. Until a file is open, the terminal gets nearly all the height. -->
+<!-- The main area beside a task: the editor, above the terminal. Until a file is open, the terminal gets nearly all the height. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import Workspace from '../../workbench/workspace/workspace.svelte';

@@ -35,8 +35,7 @@
     void grade;
     const body = heading.closest<HTMLElement>('.lesson-body')!;
     scrollTo(heading);
-    // Take the focus only from this column or from the body. The body has it once the Grade button is removed, which happens with full
-    // points.
+    // Take the focus only from this column or from the body, which gets it when full points remove the Grade button.
     const isFree = document.activeElement === document.body || body.parentElement!.contains(document.activeElement);
     if (document.hasFocus() && isFree) heading.focus({ preventScroll: true });
   }

@@ -1,4 +1,4 @@
-<!-- A printed step. The worksheet leaves room to write, where the answer key has the hints, the solution and the explanation. -->
+<!-- A printed step. A worksheet leaves room to write, and the answer key shows the hints, the solution and the explanation there. -->
 <script lang="ts">
   import type { Step } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';

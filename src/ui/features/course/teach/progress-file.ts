@@ -12,7 +12,6 @@ import {
 import { PROGRESS_KIND, readSavedFile, refusal } from './saved-file.ts';
 import { isAmount, isFlag, isText, listOf, objectWith, recordOf, type Shape } from './shapes.ts';
 
-/** The parts of a course that hold progress. */
 export type Learner = Pick<Course, 'progress' | 'present' | 'close'>;
 
 /** Like `optional`, but rejects null, which the lab's own types never contain. */
@@ -56,7 +55,6 @@ const isProgressFile = objectWith({
   exams: listOf(isExamRecord),
 });
 
-/** The text of a progress file. */
 export function exportProgress({ progress }: Learner): string {
   progress.refresh();
   const { lessons, quizzes, tasks, faults, cards: review, exams } = progress.all;
@@ -82,7 +80,7 @@ export async function importProgress(learner: Learner, bytes: Uint8Array): Promi
   if (lessons.some((entry) => entry[0] === learner.present?.lesson.id && isFurther(entry))) await learner.close();
   const before = exportProgress(learner);
   progress.merge({
-    // The attempt with the later timestamp wins the merge, so give the imported one a later time only if it got further.
+    // The later timestamp wins the merge, so give an imported attempt a later one only if it got further than the local attempt.
     lessons: lessons.map(([id, imported]) => {
       const here = progress.all.lessons.get(id);
       return [id, { ...imported, atMs: isFurther([id, imported]) ? timeAfter(here, imported.atMs) : 0 }];

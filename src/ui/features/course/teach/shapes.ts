@@ -1,7 +1,6 @@
 /** Type guards for data that was read from a file. They allow unknown fields, because later versions add some. */
 import { isObject } from '#stdlib';
 
-/** A type guard. */
 export type Shape<T> = (value: unknown) => value is T;
 /** The type that a type guard checks for. */
 export type Shaped<S> = S extends Shape<infer T> ? T : never;

@@ -87,5 +87,4 @@ export async function exchange(lab: Lab, request: BrowserRequest, way: Way, sign
   };
 }
 
-/** The first value of a header. */
 export const headerOf = ({ headers }: Answer, name: string): string | undefined => headers.find(([key]) => key === name)?.[1];

@@ -12,7 +12,7 @@ export function frameSandbox(): string {
   frame.setAttribute('sandbox', WITHOUT_SCRIPTS);
   frame.hidden = true;
   document.body.append(frame);
-  // This is null if the lab itself is sandboxed. No permission would help then, so the strict sandbox is used.
+  // `contentDocument` is null if the lab itself is sandboxed. No permission would help then, so the strict sandbox is used.
   const content = frame.contentDocument;
   let callsListeners = false;
   content?.addEventListener('probe', () => (callsListeners = true));

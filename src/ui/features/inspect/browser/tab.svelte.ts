@@ -27,7 +27,6 @@ export class Tab {
   #cookies: { host: string; pair: string }[] = [];
   #running: AbortController | undefined;
 
-  /** Aborts the current page load. */
   stop(): void {
     this.#running?.abort();
     this.isLoading = false;

@@ -22,7 +22,6 @@ export interface Access {
   readonly name?: string;
 }
 
-/** A write request. */
 export interface Send {
   readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;

@@ -6,7 +6,6 @@ import type { Resource } from './resources.ts';
 import type { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
 import type { Task } from '../../../components/task.svelte.ts';
 
-/** The object on a details page, with its resource, namespace and name. */
 export interface ShownObject {
   readonly resource: Resource;
   readonly namespace: string;

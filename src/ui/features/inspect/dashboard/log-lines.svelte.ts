@@ -16,9 +16,11 @@ export interface LogLine {
 export interface LogSource {
   readonly namespace: string;
   readonly pod: string;
-  /** Optional if the pod has only one container. */
+  /** The container's name. It's optional if the pod has only one. */
   readonly container?: string;
-  /** Changes with the container's state and restart count, because a log stream ends when its container exits. */
+  /**
+   * A key for the container's current run. It changes with the state and restart count, because a log stream ends when its container exits.
+   */
   readonly run?: string;
 }
 

@@ -2,7 +2,6 @@
 import type { dashboardTexts } from '../../../i18n/en/dashboard.ts';
 import type { KubeObject } from '../../../model/objects.ts';
 
-/** A kind of object and its place in the API. */
 export interface Resource {
   readonly kind: string;
   /** The plural name, as used in API paths and by kubectl. */
@@ -12,7 +11,6 @@ export interface Resource {
   readonly isNamespaced: boolean;
 }
 
-/** Kinds under one heading. */
 export interface ResourceGroup {
   readonly name: keyof ReturnType<typeof dashboardTexts>['groups'];
   readonly resources: readonly Resource[];
@@ -30,7 +28,6 @@ const networking = of('/apis/networking.k8s.io/v1');
 const rbac = of('/apis/rbac.authorization.k8s.io/v1');
 const rbacOfCluster = of('/apis/rbac.authorization.k8s.io/v1', false);
 
-/** The page that installs and removes add-ons. */
 export const ADDONS_PAGE = 'addons';
 /** The overview page. Like the other page names, it takes the place of a kind in the URL. */
 export const OVERVIEW = 'overview';
@@ -38,7 +35,6 @@ export const OVERVIEW = 'overview';
 /** The Monitoring page. Its URL may hold a query in place of an object name. */
 export const MONITORING = 'monitoring';
 
-/** The page with the logs of a namespace. */
 export const LOGS = 'logs';
 
 /** All groups, in the order of the navigation. */

@@ -2,7 +2,6 @@
 import { tick, untrack } from 'svelte';
 import { idOf, type TableRow } from './table-rows.ts';
 
-/** The fixed height of a row. */
 export const ROW_PX = 30;
 const AROUND = 8;
 

@@ -12,7 +12,6 @@ import {
 import type { AnyObject, ShownObject } from './context.ts';
 import { namespaceFlag } from './resources.ts';
 
-/** A rollout's pod counts. */
 export interface Rollout {
   readonly wanted: number;
   /** Pods with the new template. */

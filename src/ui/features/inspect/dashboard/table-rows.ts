@@ -6,7 +6,6 @@ import { stateTexts } from '../../../i18n/en/states.ts';
 import { podTone, type KubeObject, type PodObject } from '../../../model/objects.ts';
 import type { IconName } from '../../../components/icons.ts';
 
-/** A column as the server defines it. */
 export interface Column {
   readonly name: string;
   readonly type: string;

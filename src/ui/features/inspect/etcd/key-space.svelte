@@ -28,7 +28,10 @@
   const url = $derived(endpoint?.url);
   const isHandBuilt = $derived(lab.spec?.controlPlanes === 0);
   const term = $derived(etcdLeader(lab.machines.values())?.term ?? 0);
-  /** Each new source reloads the keys. That happens on request, and when the cluster, endpoint, quorum or leader changes. */
+  /**
+   * The connection for reading keys. It's recreated, which reloads the keys, on request and when the cluster, endpoint, quorum or leader
+   * changes.
+   */
   const source: Source | undefined = $derived(
     lab.lab && lab.spec && turn + term >= 0 ? { lab: lab.lab, url, isSerializable: !hasQuorum && isCopyWanted } : undefined,
   );

@@ -1,6 +1,5 @@
 /** Arranges etcd keys as a tree by splitting them at slashes. */
 
-/** A part of a path: a folder, or a key. */
 export interface KeyBranch {
   readonly name: string;
   /** The whole path up to here. */

@@ -9,12 +9,10 @@ async function inspect(lab: Lab, machines: readonly string[], question: etcdInsi
 
 const noMembers = (): Insides => new Map();
 
-/** The latest state of all members. */
 export class MemberInsides {
   members = $state.raw<Insides>(noMembers());
   /** The indexes of the fetched log entries, newest first. */
   indexes = $state.raw<readonly number[]>([]);
-  /** Why the last refresh failed. */
   failure = $state.raw<unknown>();
   #begun = 0;
   #shown = 0;

@@ -37,7 +37,6 @@ export function asOneMoment(first: Insides, second: Insides): Insides {
   );
 }
 
-/** Returns a member's log entry at `index`, or undefined if it didn't report one. */
 export const entryAt = (member: etcdInside.Member, index: number): etcdInside.Entry | undefined =>
   member.entries.find((entry) => entry.index === index);
 

@@ -1,4 +1,6 @@
-<!-- The card of a glossary term: its definition, and links to the handbook and the docs. It stays in the column of its text. -->
+<!--
+  The popup for a glossary term: its definition, and links to the handbook and the docs. It stays within the column that the term is in.
+-->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';

@@ -77,7 +77,7 @@ export function markTerms(passages: readonly (readonly Block[])[], glossary: Glo
         const accepts = (term: TermId): boolean => {
           if (seen.has(term) || (TERMS[term].isCommon && !isBold)) return false;
           seen.add(term);
-          // Bold marks the term that the step teaches, so the limits don't apply to it.
+          // Always underline a bold term, because that's the one that the step teaches.
           if (!isBold && (inLine >= MARKS_MAX.line || inPassage >= MARKS_MAX.passage)) return false;
           inLine++;
           inPassage++;

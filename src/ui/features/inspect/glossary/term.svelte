@@ -15,9 +15,9 @@
 
   $effect(() => {
     if (isHovered ? openedBy !== undefined : openedBy !== 'hover') return;
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     const timer = setTimeout(() => (openedBy = isHovered ? 'hover' : undefined), HOVER_DELAY_MS);
-    // eslint-disable-next-line no-restricted-globals -- the reader's clock
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
     return () => clearTimeout(timer);
   });
   $effect(() => {

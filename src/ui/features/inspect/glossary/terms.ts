@@ -8,7 +8,7 @@ export interface TermLinks {
   readonly topic?: string;
   /** A path in the Kubernetes docs, or a URL. */
   readonly docs: string;
-  /** The word is in nearly every step or has an everyday meaning, so it's underlined only where the author set it in bold. */
+  /** Whether the term is underlined only where it's bold, because it's in nearly every step or has an everyday meaning. */
   readonly isCommon?: true;
 }
 

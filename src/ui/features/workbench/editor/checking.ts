@@ -101,7 +101,7 @@ export class Checking {
       return;
     }
     const notes = new Set(documents.map(({ note }) => note?.[0]));
-    // An API server that is starting refuses requests until it has read its RBAC rules, so a refusal is worth a retry too.
+    // Also retry after a refusal, because an API server that is starting refuses requests until it has read its RBAC rules.
     const lacksSchema = notes.has('unknown') || notes.has('unavailable') || notes.has('refused');
     this.#wantsSchema = lacksSchema || notes.has('found') || notes.has('loading');
     this.#onResult(documents);

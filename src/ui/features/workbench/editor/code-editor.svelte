@@ -35,7 +35,6 @@
     editor?.focus();
   }
 
-  /** Moves the cursor to the next error, as F8 does. */
   export function showNextProblem(): void {
     editor?.showNextProblem();
   }

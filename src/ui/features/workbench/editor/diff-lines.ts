@@ -1,7 +1,7 @@
 /** Compares two texts line by line. */
 import { diffLines as changedRuns, structuredPatch } from 'diff';
 
-/** With more changed lines than this, finding them would block the page, so the whole text counts as replaced. */
+/** The most changed lines to look for. Finding more would block the page, so the whole text then counts as replaced. */
 const EDITS_MAX = 400;
 
 /** Returns the lines of a unified diff, which start with `+`, `-` or a space. A line with " …" stands for unchanged lines between hunks. */

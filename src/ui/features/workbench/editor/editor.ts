@@ -17,13 +17,11 @@ import { adoptStyles, tokenClasses } from './theme.ts';
 
 const MARKS_MAX = 200;
 
-/** The settings that can change while an editor is open. */
 export interface EditorSettings extends CheckSettings {
   readonly isReadOnly: boolean;
   readonly texts: EditorTexts;
 }
 
-/** The callbacks through which an editor talks to the page around it. */
 export interface EditorHost {
   readonly fetch: Lab['fetch'];
   onChange(text: string): void;

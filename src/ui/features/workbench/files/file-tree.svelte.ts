@@ -9,7 +9,6 @@ export const HOME = '~';
 /** A folder shows this many entries at first, and this many more on request. */
 const PAGE_ROWS = 200;
 
-/** A line of the tree. */
 export interface Row extends Pick<FileEntry, 'name' | 'size'> {
   readonly path: string;
   readonly depth: number;
@@ -56,7 +55,7 @@ export class FileTree {
     return () => stops.forEach((stop) => stop());
   }
 
-  /** Resolves when the rows are up to date. Calls during a listing share the next one. */
+  /** Resolves when the rows are up to date. Calls that arrive during a listing are all served by one further listing. */
   refresh(): Promise<void> {
     if (!this.#isQueued) this.#listing = this.#listing.then(() => this.#list());
     this.#isQueued = true;
@@ -94,7 +93,7 @@ export class FileTree {
 
   async #rowsOf(folder: string, depth: number): Promise<Row[]> {
     const entries = await this.#lab.files.list(folder).catch((error: unknown) => {
-      // The folder was removed after its parent was listed. That change triggers another listing.
+      // Ignore a folder that was removed after its parent was listed. The removal triggers another listing.
       if (depth > 0 && isRefusal(error)) return [];
       throw error;
     });

@@ -1,4 +1,4 @@
-<!-- Says that the browser's storage is full, and offers ways to save the reader's work. -->
+<!-- Says that the browser's storage is full, and offers ways to save the user's work. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { keepTexts } from '../../../i18n/en/keep.ts';

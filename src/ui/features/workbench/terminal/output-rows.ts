@@ -101,7 +101,7 @@ export class OutputRows {
     }
     let row = this.#lines.length > 0 ? readUpTo : this.firstRow;
     const shift = (this.#shift = row - (this.#lines.at(-1)?.to ?? 0));
-    // There's no end marker on the alternate screen, where `watch` draws, so read to the last row.
+    // Read to the last row if there's no end marker, as on the alternate screen, where `watch` draws.
     const endRow = this.#end?.line ?? rows - 1;
     while (row <= endRow) {
       const from = row++;

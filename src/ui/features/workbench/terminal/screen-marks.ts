@@ -61,8 +61,8 @@ export class ScreenMarks {
   }
 
   /**
-   * Stops keeping a mark in view, and scrolls back to the prompt. After Ctrl+C, `#followed` stays set, so that a stopped watch's marks can
-   * still be revealed.
+   * Stops keeping a mark in view, and scrolls back to the prompt. If `keys` is Ctrl+C, it keeps following the command, so that a stopped
+   * watch's marks can still be scrolled to.
    */
   release(keys = ''): void {
     if (this.#held) this.#terminal.scrollToBottom();
@@ -86,7 +86,8 @@ export class ScreenMarks {
   }
 
   /**
-   * Scrolls to a mark, and returns whether it still exists. Unless the learner chose the mark, it doesn't scroll once they've typed again.
+   * Scrolls to a mark, and returns whether it still exists. An automatic scroll (`isChosen` is false) is skipped once the learner has typed
+   * again.
    */
   reveal(mark: TerminalMark, isChosen: boolean): boolean {
     if (this.#linesOf(mark).length === 0) return false;
@@ -103,7 +104,7 @@ export class ScreenMarks {
     this.#terminal.scrollToLine(Math.max(0, (this.#outputs.get(command)?.rows.firstRow ?? 0) - 1));
   }
 
-  /** Returns what the transcript adds to marked lines, by their last row. */
+  /** Returns the notes that the transcript appends to marked lines, keyed by each line's last row. */
   notes(): ReadonlyMap<number, string> {
     const notes = new Map<number, string>();
     for (const mark of this.#marks)
@@ -133,7 +134,7 @@ export class ScreenMarks {
     if (!cells) return;
     const { baseY, viewportY } = terminal.buffer.active;
     const commandRow = this.#outputs.get(mark.command)!.rows.firstRow - 1;
-    // Show the prompt if the mark fits on screen with it. Otherwise, start at the command if that fits, so that its table's headings are
+    // Scroll to the bottom if the mark is visible there. Otherwise, start at the command if that fits, so that its table's headings are
     // visible.
     const fitsWithCommand = line!.to - commandRow <= Math.ceil((terminal.rows * 2) / 3);
     const top = cells.row > baseY ? baseY : Math.max(0, fitsWithCommand ? commandRow : cells.row - Math.floor(terminal.rows / 3));

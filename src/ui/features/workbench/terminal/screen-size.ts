@@ -8,7 +8,7 @@ import { TableWidth } from './table-width.ts';
 
 const SCROLLBAR_PX = 14;
 const MARGIN_COLUMNS = 2;
-/** The echo of typed-ahead keys is laid out for the old width, so a resize waits until output has paused this long. */
+/** How long output must pause before a resize, because the echo of typed-ahead keys is laid out for the old width. */
 const SETTLED_MS = 250;
 /** Shells and database clients turn one of these modes on at their prompt, and off when they have read a line. */
 const PROMPT_MODES = ['\x1b[?2004', '\x1b[?1034'];

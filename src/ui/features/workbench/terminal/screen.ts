@@ -18,14 +18,16 @@ import { scrollByTouch } from './touch-scroll.ts';
 import { splitAtBoundaries } from '../../../state/terminals/command-tracker.svelte.ts';
 
 const SCROLLBACK_LINES = 5_000;
-/** Below this width, 120 columns only fit beside a lesson in the small font. Both font sizes have the same row height. */
+/**
+ * The minimum window width for the large font. Below it, 120 columns fit beside a lesson only in the small font, which has the same row
+ * height.
+ */
 const LARGE_TYPE_FROM_PX = 1360;
 const TYPE = { small: { px: 12, lineHeight: 1.3 }, large: { px: 13, lineHeight: 1.25 } } as const;
-/** The number of lines that the transcript shows. */
 const TRANSCRIPT_LINES = 500;
 /**
- * The escape sequences that leave the alternate screen and do a soft reset. They save the cursor first, because leaving restores it even on
- * the normal screen.
+ * The escape sequences that leave the alternate screen and do a soft reset. They save the cursor first, because the sequence for leaving
+ * restores the saved cursor even if the alternate screen wasn't on.
  */
 const RESET_MODES = '\x1b7\x1b[?1049l\x1b[!p';
 
@@ -50,7 +52,6 @@ export interface Screen {
   close(): void;
 }
 
-/** The events that a screen emits. */
 interface ScreenListener extends PromptListener {
   onInput(data: string): void;
   onResize(columns: number, rows: number): void;

@@ -84,7 +84,7 @@
     session.focus();
   }
 
-  /** Stays true until the page shows this shell's cluster again, and the workstation has resumed. */
+  /** Whether another cluster is shown. It stays true after this shell's cluster is back, until the workstation has resumed. */
   let isAway = false;
   let otherSpec: unknown;
   $effect(() => {

@@ -34,7 +34,6 @@ export class ShellSession implements Shell {
   lines = $state.raw<readonly string[]>([]);
   /** Whether the on-screen Ctrl key applies to the next letter. */
   isControlHeld = $state(false);
-  /** Whether a full-screen program such as vim is running. */
   isFullScreen = $state(false);
   /** True until a shell has written to the screen. */
   isBlank = $state(true);
@@ -54,7 +53,7 @@ export class ShellSession implements Shell {
   #isClosed = false;
   #isTranscriptShown = false;
   #typedAhead = '';
-  /** Whether the page, and not the learner, sent any of the keys that are waiting for the shell. If so, none of them count as typed. */
+  /** Whether the page sent any of the keys that are waiting for the shell. If so, none of them count as typed by the learner. */
   #hasSentAhead = false;
   #isEnterPending = false;
   #waitingLines: string[] = [];
@@ -69,7 +68,6 @@ export class ShellSession implements Shell {
     this.#undo = undo;
   }
 
-  /** Loads xterm.js, and creates the screen in `element`. */
   async load(
     element: HTMLElement,
     isReadonly: boolean,
@@ -111,7 +109,6 @@ export class ShellSession implements Shell {
     }
   }
 
-  /** Opens a shell on the loaded screen. */
   async open(lab: Lab, chooseShell?: (saved: readonly TerminalTab[]) => TerminalTab, copyOf?: number): Promise<void> {
     const screen = this.#screen;
     if (!screen || this.state === 'open') return;

@@ -1,6 +1,6 @@
 /**
- * While xterm considers itself hidden, it defers resizing and scrolls by the old size, which makes the last lines unreachable. xterm
- * detects visibility with an IntersectionObserver, so resizes wait for the same notification.
+ * Delays terminal resizes until xterm knows whether it's visible. While xterm considers itself hidden, it scrolls by the old size, which
+ * makes the last lines unreachable. It detects visibility with an IntersectionObserver, so this waits for the same notification.
  */
 
 /**

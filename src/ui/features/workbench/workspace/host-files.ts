@@ -1,4 +1,4 @@
-/** Opens a file from a host page or a lesson in the editor, and saves the reader's edits before that page's or lesson's commands run. */
+/** Opens a file from a host page or a lesson in the editor, and saves the user's edits before that page's or lesson's commands run. */
 import { openFilesOf } from './open-files.svelte.ts';
 import { HOME, type Tab } from './tab.svelte.ts';
 import { dockTexts } from '../../../i18n/en/dock.ts';
@@ -41,7 +41,7 @@ function offerVersion(views: Views, { name, path }: Tab, text: string): void {
   withdrawOffer = () => lab.notices.dismiss(message());
   async function replace(): Promise<void> {
     withdrawOffer?.();
-    // Open the file again, because the reader may have closed its tab in the meantime.
+    // Open the file again, because the user may have closed its tab in the meantime.
     await editor.open(path);
     const tab = editor.active!;
     await recovered.add([{ path: tab.path.replace(`${HOME}/`, ''), data: tab.bytes, modifiedMs: lab.nowMs }], parameters.cluster);

@@ -1,6 +1,5 @@
 /** Reads the output of `kubectl diff`. */
 
-/** The pending changes to one object. */
 export interface ObjectDiff {
   /** As in "Deployment default/web". */
   readonly title: string;

@@ -60,7 +60,7 @@ export class OpenFiles {
     });
   }
 
-  /** The current cluster's tabs. This isn't `$derived`, which would be destroyed with the component that created it. */
+  /** The current cluster's tabs. It's a getter because a `$derived` would be destroyed with the component that created it. */
   get tabs(): readonly Tab[] {
     return this.#all.filter(({ place }) => place.key === placeOf(this.#views).key);
   }
@@ -156,7 +156,6 @@ export class OpenFiles {
     };
   }
 
-  /** Saves a file of the workstation if its tab has unsaved changes. */
   async saveIfDirty(path: string): Promise<void> {
     const tab = this.#tabAt(absolutePath(path));
     if (tab?.isDirty) await tab.save();
@@ -200,7 +199,6 @@ export class OpenFiles {
     if (hasNothingToSave || (await tab.save())) this.close(tab);
   }
 
-  /** Closes a tab without asking. */
   discard(tab: Tab): void {
     const { layout, terminals } = this.#views;
     const { tabs, active } = this;

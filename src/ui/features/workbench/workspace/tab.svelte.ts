@@ -9,7 +9,6 @@ import { baseName } from './restore-files.ts';
 
 export const HOME = '/home/student';
 
-/** Reads and writes a tab's file. */
 export interface FileSource {
   /** Resolves to undefined if the file doesn't exist. */
   read(): Promise<Uint8Array | undefined>;
@@ -39,12 +38,11 @@ export class Tab {
   isClosing = $state(false);
   /** Whether the file was deleted while the tab was open. */
   isDeleted = $state(false);
-  /** Why the last read failed. */
   readError = $state.raw<unknown>();
   readonly task = new Task();
   #base = $state.raw(versionOf(undefined));
   #disk = $state.raw(this.#base);
-  /** The bytes of the last save, so that they aren't mistaken for a conflict if the user has kept typing. */
+  /** The bytes of the last save. If the user has kept typing, they would otherwise look like a conflicting change on disk. */
   #written: Uint8Array | undefined;
 
   /** `machine` is set if a program on that machine opened the file. */

@@ -9,7 +9,6 @@ const BYTE_ORDER_MARKS: readonly (readonly [Encoding, readonly number[]])[] = [
   ['utf-16be', [0xfe, 0xff]],
 ];
 
-/** A file as the editor sees it. */
 export interface TextFile {
   /** Only `text` can be saved. An `unknown-encoding` file shows replacement characters, and a `binary` one shows nothing. */
   readonly kind: 'text' | 'unknown-encoding' | 'binary';

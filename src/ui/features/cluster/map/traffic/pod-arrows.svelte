@@ -1,4 +1,6 @@
-<!-- Overlays the map with pod-to-pod calls, or with a traced request's hop numbers. Pods are measured when they or the map change. -->
+<!--
+  Overlays the map with pod-to-pod calls, or with a traced request's hop numbers. It measures the pods again when they or the map change.
+-->
 <script lang="ts">
   import { getViews } from '../../../../state/context.ts';
   import type { Boxes } from '../boxes.svelte.ts';

@@ -31,7 +31,7 @@
 
   const { lab, trace, router, learning } = getViews();
   const texts = $derived(controlPlaneSceneTexts());
-  /** The latest span, which is polled. The span list isn't reactive, so that it costs nothing while no scene is open. */
+  /** The latest span. It's polled because the span list isn't reactive, which keeps that list cheap while no scene is open. */
   let newest = $state.raw<Span | undefined>(trace.spans.at(-1));
   $effect(() => startTicker(new UpdateScheduler(), () => (newest = trace.spans.at(-1)), LOOK_MS));
   let chosen = $state.raw<ApiCall>();
@@ -40,7 +40,7 @@
   const calls = $derived.by(() => {
     void lab.traffic?.fetchChanges;
     const all = newest ? apiCallsIn(trace.spans, lab.traffic?.fetches.roots ?? [], trace.setupEndMs) : [];
-    // List only commands that reached the API server, and failed kubectl commands. Others sent nothing, or called an application.
+    // List only commands that reached the API server, and failed kubectl commands. The rest sent nothing, or called an application.
     return listedCalls(all.filter(({ root, request }) => request || (root.name === 'kubectl' && text(root, 'process.exit.code') !== '0')));
   });
   /** Returns a call's list key. Other clients' calls are keyed by label, so that a repeated request keeps its place in the list. */

@@ -14,8 +14,8 @@ export function floodingClient(rows: readonly LevelRow[]): Client | undefined {
   const top = largest(clients, demandOf);
   if (!top || demandOf(top) < demandOf(addedRates(clients)) / 3) return undefined;
   if (top.isBuiltIn) return top.requests >= FLOOD_RATE.builtIn ? top : undefined;
-  // Also count a client that keeps several requests running. If it waits for its responses, its request rate drops as the server slows
-  // down.
+  // Also count a client that keeps several requests running, even at a low rate. A client that waits for its responses sends fewer requests
+  // as the server slows down.
   return top.requests >= FLOOD_RATE.other || top.executedMs > 2_000 ? top : undefined;
 }
 

@@ -6,7 +6,7 @@ const formats = new Map<string, Intl.NumberFormat>();
 /** Formats a number. Smaller numbers get more decimals. */
 export function numberText(value: number): string {
   const language = activeLanguage();
-  // eslint-disable-next-line no-restricted-globals -- the number is for the reader, and no cluster depends on it
+  // eslint-disable-next-line no-restricted-globals -- the number is for the user, and no cluster depends on it
   if (!formats.has(language)) formats.set(language, new Intl.NumberFormat(language));
   return formats.get(language)!.format(Number(value.toFixed(value < 0.05 ? 2 : value < 10 ? 1 : 0)));
 }

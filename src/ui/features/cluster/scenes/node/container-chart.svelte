@@ -8,7 +8,7 @@
 
   const { node, pod, scene }: { node: string; pod: PodView; scene: HTMLElement | undefined } = $props();
   const { router, layout, learning, parameters } = getViews();
-  /** The first container that fails stays selected, so that the chart doesn't switch back and forth during a crash loop. */
+  /** The first container that failed. It stays selected, so that the chart doesn't switch back and forth during a crash loop. */
   let failed = $state<string>();
   const key = $derived(pod.key);
   const selected = $derived(

@@ -32,7 +32,7 @@
   const texts = $derived(nodeSceneTexts());
   const node = $derived(machine.name);
   const canAnswer = $derived(machine.state === 'running' || machine.state === 'frozen');
-  // Each node and each boot gets a new feed, so that an old reading is never drawn.
+  // Create a new feed for each node and each boot, so that an old reading is never drawn.
   const feed = $derived((void node, void lab.spec, canAnswer ? new MachineFeed(readNode) : undefined));
   const isVisible = $derived(heightPx > 0);
   const reading = $derived(feed?.value);

@@ -14,7 +14,6 @@ export interface ProbeView {
   readonly failures: number;
 }
 
-/** A container, across its restarts. */
 export interface ContainerView {
   readonly name: string;
   readonly image: string;
@@ -30,7 +29,6 @@ export interface ContainerView {
   readonly probes: readonly ProbeView[];
 }
 
-/** A volume, and where containers mount it. */
 export interface VolumeView {
   readonly name: string;
   /** The volume's type, as the name of its source field, such as `emptyDir`. */

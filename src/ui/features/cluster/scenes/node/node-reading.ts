@@ -30,7 +30,7 @@ export interface NodeReading {
   readonly lifecycles: readonly Lifecycle[];
 }
 
-/** The machine must be running or frozen. */
+/** Reads a node's sandboxes, runtime, kubelet and lifecycles. The machine must be running or frozen. */
 export async function readNode({ machines }: Pick<Lab, 'machines'>, node: string): Promise<NodeReading> {
   const [sandboxes = [], runtime, kubelet, lifecycles] = await Promise.all([
     machines.inspect(node, 'containerd/detached'),

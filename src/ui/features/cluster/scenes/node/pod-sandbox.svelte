@@ -1,4 +1,4 @@
-<!-- A pod's sandbox with its containers and volumes, and the arrows that say who does what to it. -->
+<!-- A pod's sandbox with its containers and volumes, and labeled arrows from the components that act on it. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../../state/context.ts';

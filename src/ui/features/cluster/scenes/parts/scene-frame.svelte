@@ -1,4 +1,4 @@
-<!-- Frames one of the control plane's scenes with its headline and the choice of its subject. -->
+<!-- The layout of a control plane scene: its headline, and a picker for the object or request to show. -->
 <script lang="ts">
   import './scene-frame.css';
   import type { Snippet } from 'svelte';

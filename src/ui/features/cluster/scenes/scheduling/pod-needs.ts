@@ -87,8 +87,8 @@ export function labelKeysOf(pod: PodObject): Readonly<Record<string, readonly st
 }
 
 /**
- * Whether the pod was created with `spec.nodeName` already set. A Binding sets that field without a field manager, so this looks for a
- * manager.
+ * Whether the pod was created with `spec.nodeName` already set. Only then does the field have a field manager, because the scheduler's
+ * Binding records none.
  */
 export const isPreassigned = ({ metadata }: PodObject): boolean =>
   'managedFields' in metadata && JSON.stringify(metadata.managedFields).includes('"f:nodeName"');

@@ -1,4 +1,4 @@
-<!-- Chooses the Service, the node and, if there are several, the Service's address. The legend shares its line where there's room. -->
+<!-- The pickers for the Service, the node and, if there are several, the Service's address. The legend is on the same line if it fits. -->
 <script lang="ts">
   import { getViews } from '../../../../state/context.ts';
   import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';

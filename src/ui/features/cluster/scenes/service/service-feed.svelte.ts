@@ -1,6 +1,6 @@
 /**
- * The live state behind the Service scene. It watches the API as the page, and reads the node's rules over the management channel. So it
- * takes no lab time, changes nothing, and doesn't count as the learner's work in a lesson.
+ * The live state behind the Service scene. It watches the API with the page's own user agent, and reads the node's rules directly from the
+ * machine. So it takes no lab time, changes nothing, and doesn't count as the learner's work in a lesson.
  */
 import { untrack } from 'svelte';
 import type { Lab } from '#lab';
@@ -23,7 +23,6 @@ export class ServiceFeed {
   readonly slices: WatchedList<EndpointSlice>;
   /** The node's Service rules. Undefined while the node is down and before the first reading. */
   rules = $state.raw<readonly KernelRule[]>();
-  /** Why the last reading failed. */
   error = $state.raw<unknown>();
   readonly #view: LabView;
   /** The name of the pod that last had each IP address. */

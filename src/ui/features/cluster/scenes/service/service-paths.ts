@@ -20,14 +20,13 @@ export interface ServiceFacts {
   readonly formerPodAt: (address: string) => string | undefined;
 }
 
-/** An endpoint that the control plane lists. */
 export interface Endpoint {
   readonly address: string;
   readonly port: number | undefined;
   readonly podName: string | undefined;
   readonly node: string | undefined;
   readonly isReady: boolean;
-  /** `wanted` means that this node should have a rule for it, and `optional` that this depends on zones. */
+  /** Whether this node should have a rule for the endpoint. It's `optional` if that depends on zones. */
   readonly rule: 'wanted' | 'optional' | 'unwanted';
 }
 

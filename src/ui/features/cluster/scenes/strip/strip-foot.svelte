@@ -1,4 +1,4 @@
-<!-- The strip's last line: "Why?" or the cluster's headline, and the button that opens the step's scene. -->
+<!-- The last line of the compact cluster view: a diagnosis or the cluster's headline, and the button that opens the step's scene. -->
 <script lang="ts">
   import Button from '../../../../components/button.svelte';
   import Icon from '../../../../components/icon.svelte';

@@ -1,4 +1,7 @@
-<!-- A machine in the strip, with its state, its etcd role, its version during an upgrade, and its pods. With `isLine`, it takes one line. -->
+<!--
+  A machine in the compact cluster view, with its state, its etcd role, its version during an upgrade, and its pods. With `isLine`, it takes
+  one line.
+-->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import Icon from '../../../../components/icon.svelte';
@@ -42,7 +45,7 @@
   const taints = $derived((node?.spec?.taints ?? []).filter(({ key }) => !key.startsWith('node.kubernetes.io/')).map(taintText));
   const versioned = $derived(['kube-apiserver', 'kubelet'].filter((component) => lab.drawn.versions.labels?.[`${name}/${component}`]));
   const addresses = $derived(machine.components.filter((each) => FRONTS.includes(each.name)).flatMap(virtualIpsOf));
-  /** A host that isn't a node has no pods, so its card lists its running components. */
+  /** The components running on a host that isn't a node. Its card lists them instead of pods. */
   const running = $derived(
     isHost(machine) && !node ? machine.components.filter((each) => !each.raft && isServing(machine, each.name)) : [],
   );

@@ -1,4 +1,6 @@
-<!-- The pods in a strip card, grouped by owner, with failing groups first. Detail decreases as the pod count grows. -->
+<!--
+  The pods on a card in the compact cluster view, grouped by owner, with failing groups first. Detail decreases as the pod count grows.
+-->
 <script lang="ts">
   import { clusterSceneTexts } from '../../../../i18n/en/cluster-scene.ts';
   import { isTroubled } from '../../../../model/failures/pod.ts';

@@ -1,4 +1,7 @@
-/** Chooses the diagnosis that the strip shows: that of the object that the step names, or else the learner's latest problem. Pure. */
+/**
+ * Chooses the diagnosis for the compact cluster view. It's about the object that the step names, or else the learner's latest problem.
+ * Pure.
+ */
 import { firstProblem, latestProblem, type KindedObject } from '../../../../model/failures/diagnose.ts';
 import type { Diagnosis, Facts, Kind } from '../../../../model/failures/diagnosis.ts';
 import { keyOf, type KubeObject } from '../../../../model/objects.ts';

@@ -85,7 +85,6 @@ function testColumns(students: readonly Student[]): Column[] {
   return [...quizColumns, ...examColumns];
 }
 
-/** Returns the columns of each tab of the class view. */
 export function columnsOf(students: readonly Student[], lessons: Heads, tasks: Heads): Record<'overview' | 'lessons' | 'tasks', Column[]> {
   const { units, steps } = teachTexts().class;
   const lessonEntries = students.flatMap((student) => [...student.lessons.values()]);

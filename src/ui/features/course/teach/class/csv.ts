@@ -24,7 +24,7 @@ function fieldOf(value: string | number | undefined): string {
  */
 export function csvOf(students: readonly Student[], columns: readonly Column[], locale: string): string {
   const texts = teachTexts().class;
-  // eslint-disable-next-line no-restricted-syntax -- the file is for the reader's own spreadsheet
+  // eslint-disable-next-line no-restricted-syntax -- the file is for the user's own spreadsheet
   const separator = (0.5).toLocaleString(locale).includes(',') ? ';' : ',';
   const header = [
     texts.name,

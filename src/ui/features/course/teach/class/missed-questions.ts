@@ -11,7 +11,6 @@ import type { Student } from './students.ts';
 type Taken = Results['lessons'][number];
 type Outcomes = Taken['steps'][number]['guesses'];
 
-/** Where the texts come from. */
 export interface QuestionSources {
   /** Resolves to undefined for a lesson that isn't the lab's own. */
   lesson(id: string, seed: number): Promise<Lesson | undefined>;

@@ -48,13 +48,11 @@ const isResults = objectWith({
 /** The fields of a results file that the class view reads. */
 export type Results = Shaped<typeof isResults>;
 
-/** A file that could be read. */
 export interface ResultFile {
   readonly file: string;
   readonly results: Results;
 }
 
-/** A file that couldn't be read, and why. */
 export interface RefusedFile {
   readonly file: string;
   readonly problem: string;

@@ -69,7 +69,7 @@ export function studentsOf(files: readonly ResultFile[], combinesNames: boolean)
       group.push(each);
     groups.set(key, group);
   }
-  // eslint-disable-next-line no-restricted-globals -- people's names are sorted as in the reader's language
+  // eslint-disable-next-line no-restricted-globals -- people's names are sorted as in the user's language
   const { compare } = new Intl.Collator(undefined, { numeric: true });
   return [...groups.values()].map(studentOf).sort((a, b) => compare(a.name, b.name));
 }

@@ -19,7 +19,6 @@ export interface ActionInput {
 }
 
 export interface Action {
-  /** The translated button label. */
   title(): string;
   readonly kinds: readonly string[] | 'all';
   readonly isDestructive?: boolean;
@@ -33,7 +32,6 @@ export interface Action {
   act?(shown: ShownObject, input: ActionInput, api: Client): Send | Promise<string>;
   /** The request to display for an action that runs kubectl. */
   request?(shown: ShownObject): string;
-  /** The required permission. */
   needs(shown: ShownObject): Partial<Access> & { readonly verb: string };
 }
 

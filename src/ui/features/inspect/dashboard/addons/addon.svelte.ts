@@ -36,8 +36,8 @@ export class Addon {
 
   /** Runs kubectl as the dashboard's user. It runs on the workstation, so the learner's edits to the manifest apply. */
   run(verb: 'apply' | 'delete'): Promise<void> {
-    // Stop impersonating the dashboard add-on's own account before removing that add-on. It would delete its own permissions partway
-    // through.
+    // If the dashboard is impersonating this add-on's own ServiceAccount, stop before removing the add-on. That account would delete its
+    // own permissions partway through.
     if (verb === 'delete' && this.name === 'dashboard' && this.#api.user === 'system:serviceaccount:dashboard:admin') this.#api.user = '';
     return runApiTask(this.task, this.#api, this.line(verb), async () => {
       const { lab } = this.#lab;

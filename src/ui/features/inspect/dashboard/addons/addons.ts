@@ -2,7 +2,7 @@
 import type { AnyObject } from '../context.ts';
 
 /**
- * The object that indicates each add-on's status. It's never a per-node agent, so that one dead node doesn't hide the other nodes' data.
+ * The object whose status stands for each add-on. It's never a per-node agent, so that one dead node doesn't hide the other nodes' data.
  */
 export const ADDONS = {
   'metrics-server': { plural: 'deployments', namespace: 'kube-system', name: 'metrics-server' },

@@ -3,13 +3,12 @@ import type { Component } from 'svelte';
 import type { ShownObject } from '../context.ts';
 
 export interface DetailPart {
-  /** The translated heading. */
   title(): string;
   readonly place: 'main' | 'side';
   readonly kinds: readonly string[] | 'all';
   load(): Promise<{ default: Component<{ shown: ShownObject }> }>;
   /** Whether the section applies to this object. */
   isFor?(shown: ShownObject): boolean;
-  /** A few words beside the title. */
+  /** A short note that is shown beside the title. */
   note?(shown: ShownObject): string;
 }

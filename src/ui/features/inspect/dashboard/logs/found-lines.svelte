@@ -16,8 +16,7 @@
     const isVisible = api.user === '' || ['', namespace].includes(router.dashboard.namespace);
     if (!isVisible || pods().state === 'waiting') return false;
     const metadata = pods().items.get(`${namespace}/${pod}`)?.metadata;
-    // For a static pod, compare the UID in the mirror annotation. The log has the pod's UID on the node, which differs from the mirror
-    // pod's.
+    // For a static pod, compare the UID in the mirror annotation, because the log has the UID from the node and not the mirror pod's.
     return (metadata?.annotations?.['kubernetes.io/config.mirror'] ?? metadata?.uid) !== uid;
   }
 </script>

@@ -10,13 +10,11 @@ const LINES_MAX = 200;
 /** The labels that identify a container. Each filter narrows the choices for the later ones. */
 export const LABELS = ['namespace', 'pod', 'container', 'node'] as const;
 
-/** The container that wrote a line. */
 export type Source = Readonly<Record<(typeof LABELS)[number] | 'uid', string>>;
 
 /** The store's query parameters. An empty value matches everything. */
 type Filters = Record<(typeof LABELS)[number] | 'text' | 'level' | 'since', string>;
 
-/** The store's response. */
 export interface Found {
   readonly lines: readonly {
     readonly id: number;

@@ -20,7 +20,10 @@
     isChosen?: boolean;
     onChoose?: () => void;
   }
-  /** A peak is mentioned if it exceeds the current value by this factor, and is within this factor of the scale's top. */
+  /**
+   * The factor for mentioning a peak. The peak must be this many times the current value, and the scale's top at most this many times the
+   * peak.
+   */
   const PEAK_TIMES = 3;
   const { title, note, chart, monitor, clock, marks, result, cells, isChosen, onChoose }: Props = $props();
   const texts = $derived(monitoringTexts());

@@ -8,7 +8,7 @@ export interface Chart {
   readonly query: string;
   readonly unit: Unit;
   readonly topMin: number;
-  /** Each of this job's targets gets a chart, even if it has never responded. Without a job, each pod phase gets one. */
+  /** The Prometheus job. Each of its targets gets a chart, even if it has never responded. Without a job, each pod phase gets a chart. */
   readonly job?: string;
 }
 

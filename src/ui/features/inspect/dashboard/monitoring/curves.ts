@@ -4,7 +4,7 @@
 export const SCRAPE_MS = 15_000;
 const STEPS_MAX = 120;
 
-/** The time axis of all charts. */
+/** The time axis that all charts share. */
 export interface Clock {
   readonly fromMs: number;
   readonly toMs: number;
@@ -17,7 +17,6 @@ export interface Curve {
   readonly values: readonly (number | undefined)[];
 }
 
-/** The values at the lower and upper edge of a chart. */
 export interface Scale {
   readonly bottom: number;
   readonly top: number;

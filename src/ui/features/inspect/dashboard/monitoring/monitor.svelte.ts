@@ -59,7 +59,6 @@ export class Monitor {
     this.stop();
   }
 
-  /** Aborts the pending request. */
   stop(): void {
     this.#pending?.controller.abort();
     this.#pending = undefined;

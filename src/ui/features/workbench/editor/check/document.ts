@@ -94,7 +94,7 @@ export function checkDocument(text: string, { isJson, isPatch, schemas }: CheckO
   const { problems, note }: DocumentResult = outline.root && schemas ? checkObject(outline.root, schemas, isPartial) : { problems: [] };
   const found = [...(outline.root ? duplicateKeys(outline.root) : []), ...problems].sort((a, b) => a.from - b.from);
   if (!syntax) return { problems: found, note };
-  // The tree is reliable only up to the line of the first parse error.
+  // Report only the problems above the line of the first parse error, because the tree isn't reliable after it.
   const reliableEnd = text.lastIndexOf('\n', Math.min(syntax.from, ...outline.errors.slice(0, 1).map(({ from }) => from)));
   return { problems: [...found.filter(({ to, message }) => to < reliableEnd && message[0] !== 'needsList'), syntax], note };
 }

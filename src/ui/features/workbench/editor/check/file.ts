@@ -11,7 +11,7 @@ export interface CheckedDocument extends DocumentResult {
   readonly from: number;
 }
 
-/** Kubernetes splits a file at these lines before it parses anything. */
+/** Matches the `---` lines at which Kubernetes splits a file before parsing it. */
 const DOCUMENT_SEPARATOR = /^---(?:[ \t].*|\r)?$/gm;
 
 /**

@@ -1,4 +1,4 @@
-/** Finds out where a line is in its object. It goes by indentation alone, because the YAML around the cursor is usually half typed. */
+/** Finds a YAML line's position in its object. It uses only indentation, because the YAML around the cursor is usually half typed. */
 import type { Text } from '@codemirror/state';
 import type { KindName, Schemas } from './catalog.ts';
 import type { Schema } from './schema.ts';

@@ -1,7 +1,6 @@
 /** A node of an OpenAPI v3 schema, with its references resolved on demand. */
 import type { ValueType } from '../../../../i18n/en/editor.ts';
 
-/** The part of OpenAPI that the editor reads. */
 export interface RawSchema {
   readonly $ref?: string;
   readonly allOf?: readonly RawSchema[];
