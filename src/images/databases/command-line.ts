@@ -1,6 +1,7 @@
 /** Helpers for the database clients: option parsing, the password prompt and the statement loop. */
 import type { Process } from '#host';
 import { promptedLines, readOptions, readPassword, resolvePath, UsageError, type GivenOptions, type OptionSpec } from '#shell';
+import { withDashes } from '#stdlib';
 import { Refusal } from './wire.ts';
 
 /** Splits a list of long option names. */
@@ -19,7 +20,7 @@ export function readCommandLine({ name, argv }: Pick<Process, 'name' | 'argv'>, 
 export async function reportIgnored({ stderr }: Process, { sequence }: GivenOptions, honored: string): Promise<void> {
   const known = optionNames(honored);
   const ignored = sequence.flatMap(({ name }) => (name && !known.includes(name) && !/^(no|skip|disable)-/.test(name) ? name : []));
-  const spelled = [...new Set(ignored)].map((name) => (name.length > 1 ? `--${name}` : `-${name}`));
+  const spelled = [...new Set(ignored)].map(withDashes);
   if (spelled.length > 0) await stderr.write(`SIMULATED: the lab ignores ${spelled.join(', ')}.\n`);
 }
 

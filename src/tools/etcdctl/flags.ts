@@ -32,7 +32,13 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = Object.freeze([
   },
   { name: 'endpoints', initial: '127.0.0.1:2379', type: 'list', usage: 'client URLs of the members to contact, separated by commas' },
   { name: 'hex', initial: 'false', type: 'bool', usage: 'show keys and values in hexadecimal' },
-  { name: 'insecure-discovery', initial: 'true', type: 'bool', usage: 'also use discovered endpoints that have no TLS' },
+  {
+    name: 'insecure-discovery',
+    initial: 'true',
+    type: 'bool',
+    usage: 'also use discovered endpoints that have no TLS',
+    isIneffective: true,
+  },
   {
     name: 'insecure-skip-tls-verify',
     initial: 'false',

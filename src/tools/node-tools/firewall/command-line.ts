@@ -1,4 +1,5 @@
 /** Parses an iptables command line. Plain getopt parsing isn't enough, because of `!` and the commands' optional operands. */
+import { withDashes } from '#stdlib';
 import { BASIC_OPTIONS, misuse, MODULES, type RuleOption } from './rule-options.ts';
 
 export interface Command {
@@ -22,8 +23,6 @@ const FLAGS: readonly string[] = ['n', 'v', 'x', '4', 'line-numbers'];
 const RULE_OPTIONS: readonly string[] = [...BASIC_OPTIONS, 'j', 'm', 'reject-with', 'tcp-flags', ...new Set([...MODULES.values()].flat())];
 const OTHER_TARGETS = /^(LOG|NFLOG|NFQUEUE|MARK|CONNMARK|DNAT|SNAT|MASQUERADE|REDIRECT|TCPMSS|TRACE|NOTRACK|CT)$/;
 
-const dashed = (name: string): string => (name.length > 1 ? `--${name}` : `-${name}`);
-
 /** Removes the next option from `words` and returns its name. Anything attached to it, as in `-nvL` or `--dport=22`, is left in `words`. */
 function takeName(words: string[]): string {
   const word = words.shift() ?? '!';
@@ -39,11 +38,11 @@ function takeName(words: string[]): string {
   return LONG_NAMES[name] ?? name;
 }
 
-const takeValue = (words: string[], name: string): string => words.shift() ?? misuse(`option "${dashed(name)}" requires an argument`);
+const takeValue = (words: string[], name: string): string => words.shift() ?? misuse(`option "${withDashes(name)}" requires an argument`);
 
 function takeRuleOption(words: string[], name: string, isNegated: boolean): RuleOption {
   if (['g', 'f', 'c'].includes(name)) misuse(`the lab doesn't support -${name}`);
-  if (!RULE_OPTIONS.includes(name)) misuse(`unknown option "${dashed(name)}"`);
+  if (!RULE_OPTIONS.includes(name)) misuse(`unknown option "${withDashes(name)}"`);
   if (name === 'tcp-flags' && words.splice(0, 2).join(' ') !== 'FIN,SYN,RST,ACK SYN')
     misuse('the lab supports no other TCP flags than --syn');
   if (name === 'syn' || name === 'tcp-flags') return { name: 'syn', value: '', isNegated };
@@ -65,7 +64,7 @@ export function readCommand(argv: readonly string[], table = 'filter'): Command 
     if (isNegated) words.shift();
     const name = takeName(words);
     if (isNegated && (!RULE_OPTIONS.includes(name) || ['j', 'm', 'comment', 'reject-with'].includes(name)))
-      misuse(`unexpected ! flag before ${dashed(name)}`);
+      misuse(`unexpected ! flag before ${withDashes(name)}`);
     if (name in OPERANDS_MAX) {
       verb = verb ? misuse(`Cannot use -${name} with -${verb}`) : name;
       while (operands.length < OPERANDS_MAX[name]! && !/^[-!]/.test(words[0] ?? '-')) operands.push(words.shift()!);
@@ -73,13 +72,13 @@ export function readCommand(argv: readonly string[], table = 'filter'): Command 
     else if (name === 't') table = takeValue(words, name);
     // Ignore -w and its optional timeout. Changes are atomic, so there's no lock to wait for.
     else if (name === 'w') words.splice(0, /^\d+$/.test(words[0] ?? '') ? 1 : 0);
-    else if (name !== 'm' && options.some((option) => option.name === name)) misuse(`multiple ${dashed(name)} flags not allowed`);
+    else if (name !== 'm' && options.some((option) => option.name === name)) misuse(`multiple ${withDashes(name)} flags not allowed`);
     else options.push(takeRuleOption(words, name, isNegated));
   }
   if (!verb) misuse('no command specified');
   if ('ACDIRPNE'.includes(verb) && operands.length === 0) misuse(`option "-${verb}" requires an argument`);
   const takesRule = 'ACIR'.includes(verb) || (verb === 'D' && operands.length === 1);
-  if (!takesRule && options[0]) misuse(`Illegal option \`${dashed(options[0].name)}' with this command`);
+  if (!takesRule && options[0]) misuse(`Illegal option \`${withDashes(options[0].name)}' with this command`);
   if (!'PE'.includes(verb) && !/^[1-9]\d*$/.test(operands[1] ?? '1')) misuse(`Invalid rule number \`${operands[1]}'`);
   return { verb, table, operands, flags, options };
 }
