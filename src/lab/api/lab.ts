@@ -254,7 +254,7 @@ export interface Lab {
     latency(machine: string, ms: number): Promise<void>;
   };
   readonly faults: {
-    /** Returns the active link, disk, certificate and clock faults. All except clock faults survive a reload. */
+    /** Returns the active faults. They survive a reload, but a clock fault ends if its machine has to boot instead of resuming. */
     list(): readonly LabFault[];
     /** Injects a fault. Omit `place` if it affects the whole cluster. For an unknown name, it rejects with a list of the valid names. */
     begin<Name extends string>(name: Known<Name, FaultName>, place?: FaultPlace): Promise<void>;

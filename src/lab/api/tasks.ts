@@ -22,11 +22,21 @@ export interface TimelineEntry {
   readonly lastWallMs: number;
 }
 
+/** Something that existed or worked when a task began, and no longer does. */
+export interface Damage {
+  readonly what: 'deleted' | 'unavailable' | 'stopped';
+  /**
+   * The damaged thing: `plural/namespace/name`, `plural/name`, `machines/name` or `machines/name/component`. `plural` may end in `.group`.
+   */
+  readonly name: string;
+}
+
 export interface TaskGrade {
   readonly points: number;
   readonly of: number;
   /** The result of each check. A check that only penalizes damage has `of: 0`, and negative points if it fails. */
   readonly checks: readonly (CheckResult & { readonly text: string; readonly points: number; readonly of: number })[];
+  readonly damage: readonly Damage[];
 }
 
 /** `lab.practice`. `grade` and `solve` reject without an open task, and wait for one that is being prepared. */

@@ -1,15 +1,8 @@
 /** Finds collateral damage: what existed or worked when a task began, and no longer does. Pure. */
+import type { Damage } from '#lab';
 import { compileGlob } from '#stdlib';
 import { DEFINITIONS, type Seen } from '../object-lists.ts';
 import type { MachineFacts } from '../observer.ts';
-
-export interface Damage {
-  readonly what: 'deleted' | 'unavailable' | 'stopped';
-  /**
-   * The damaged thing: `plural/namespace/name`, `plural/name`, `machines/name` or `machines/name/component`. `plural` may end in `.group`.
-   */
-  readonly name: string;
-}
 
 /** Maps each object, machine and component to whether it's healthy. */
 export type Inventory = Readonly<Record<string, boolean>>;

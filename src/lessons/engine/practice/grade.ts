@@ -1,13 +1,11 @@
 /** Turns the outcomes of a task's checks into points. Pure. */
-import type { TaskGrade } from '#lab';
+import type { Damage, TaskGrade } from '#lab';
 import { lineText, type Fill } from '../file/plain-text.ts';
 import { COLLATERAL, type Task } from '../file/task.ts';
-import type { Damage } from './damage.ts';
 import { asStrings } from '../findings/explanation.ts';
 import type { CheckDetails } from './explain-check.ts';
 
 export interface Grade extends TaskGrade {
-  readonly damage: readonly Damage[];
   /** Why each failed check failed, by check ID. Grades stored by earlier releases have no details. */
   readonly details?: Readonly<Record<string, CheckDetails>>;
 }
