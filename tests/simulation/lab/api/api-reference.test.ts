@@ -44,7 +44,7 @@ test('the reference lists exactly the members of a lab', () => {
 test('the reference lists exactly the events, the faults and the fields of the spec', () => {
   expect(firstCells(tableAfter('| Event |'))).toEqual(Object.keys(EVENTS).sort());
   expect(firstCells(tableAfter('| Fault |'))).toEqual(faults.map(({ name }) => name).sort());
-  expect(firstCells(tableAfter('### The spec'))).toEqual([...Object.keys(lab.spec), 'hosts'].sort());
+  expect(firstCells(tableAfter('### The spec'))).toEqual([...Object.keys(lab.spec), 'hosts', 'keepsRemoved'].sort());
 });
 
 test.each([...page.matchAll(/```js\n([^`]+)```/g)].map(([, code]) => code!))('example %# prints what its comments say', async (code) => {
