@@ -49,8 +49,6 @@ export interface ValidationRule {
   readonly optionalOldSelf?: boolean;
 }
 
-/** Any JSON object. */
-
 /** Returns a property's schema, falling back to `additionalProperties`. */
 export function propertyOf(schema: JsonSchema, name: string): JsonSchema | undefined {
   const own = schema.properties?.[name];
