@@ -41,7 +41,7 @@ interface BackendState extends Backend {
   finding: Finding;
   /** The number of consecutive `silent` checks. */
   silences?: number;
-  /** The backend went down while another was up, and its connections haven't been reset yet. */
+  /** Whether the backend went down while another was up, and its connections haven't been reset yet. */
   isLeaving?: boolean;
   /** The last logged reason for being down, so that each reason is logged only once. */
   logged?: string;
@@ -129,7 +129,7 @@ function endsSessions({ isHealthy, isLeaving, finding, silences }: BackendState,
  */
 export const loadBalancer: Program = async (process) => {
   const flags = parseFlags(process.argv, declareFlags({ int: 'listen', string: 'check backend backends-file ca-file' }));
-  // Snapshots and edited units from earlier versions still pass this flag.
+  // Accept --ca-file with a warning, because snapshots and edited units from earlier versions still pass it.
   if (flags.given('ca-file')) process.telemetry.log('warning', '--ca-file has no effect, because the health checks accept any CA');
   const port = flags.number('listen', 6443);
   const check = flags.get('check') === 'tcp' ? 'tcp' : 'readyz';

@@ -99,7 +99,10 @@ function startFinder(lines: readonly string[], isForced: boolean, isShell: boole
 const opensGroup = (lines: readonly string[], index: number): boolean =>
   /^[{(] *$/.test(lines[index]!) && lines.slice(index + 1, index + 5).some((line) => rate(line) === 'known');
 
-/** Output and source code can quote commands, so check that the block as a whole looks like a shell session. */
+/**
+ * Whether the block as a whole looks like a shell session. Finding commands in it isn't enough, because output and source code can quote
+ * them.
+ */
 function startsWithCommand(lines: readonly string[], commands: readonly Command[], language: string): boolean {
   const content = lines.filter((line) => !isBlankOrComment(line));
   const first = lines[commands[0]!.line]!;

@@ -15,7 +15,7 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
   function isPlaceholder(found: string, at: number): boolean {
     if (contexts[at] === '#' || NOT_PLACEHOLDERS.test(found)) return false;
     const before = command.slice(Math.max(0, at - LOOK_BEHIND), at);
-    // In `sed s/<name>/web/`, the placeholder is in the file being edited, so the reader has nothing to fill in.
+    // Skip the `<name>` in `sed s/<name>/web/`. It's text in the file being edited, so the reader has nothing to fill in.
     if (/\bsed\b.*\bs[/|#,@]$/.test(before)) return false;
     const isOperand = /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
     // A generated name, such as web-4qk96, is a placeholder only where a pod name is expected. It's then from the author's cluster.

@@ -3,7 +3,7 @@ import { unquotedPart } from './scanner.ts';
 
 const words = (list: string): ReadonlySet<string> => new Set(list.split(/\s+/));
 
-/** These programs take a subcommand. */
+/** The programs that take a subcommand. */
 const TOOLS = words(`kubectl k oc helm kubeadm minikube kind k3d k3s microk8s kustomize kompose kops docker docker-compose podman
   buildah skopeo ctr git gh gcloud gsutil az aws terraform vagrant multipass argocd argo flux linkerd cilium hubble velero skaffold tkn kn
   trivy cosign vault apt apt-get apt-mark apt-cache apt-key apk yum dnf snap brew choco winget pip pip3 npm npx yarn cargo mvn gradle dotnet openssl`);

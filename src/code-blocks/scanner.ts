@@ -3,7 +3,7 @@
  * `live.js`, and would refuse placeholders.
  */
 
-/** A token is a here-document's operator, a placeholder, an escape, an operator, a word or any other character. */
+/** Matches one token: a here-document's operator, a placeholder, an escape, an operator, a word or any other character. */
 const TOKEN =
   /<<<|<<[a-z][\w -]{0,60}>>|<<-? *(?:'[\w .-]+'|"[\w .-]+"|\\?[A-Za-z_][\w.-]*)|[<[]\w[\w ]{0,30}'[sS] [\w ]{1,30}[>\]]|\\.?|\$[({]|&&|[\w./=-]+|[^]/g;
 const CLOSERS = new Map(Object.entries({ '(': ')', '$(': ')', '${': '}', '"': '"', "'": "'", '`': '`' }));

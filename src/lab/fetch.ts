@@ -27,7 +27,7 @@ async function bodyOf(request: Request): Promise<string | Uint8Array | undefined
   return text + decoder.decode();
 }
 
-/** Browsers don't let a page set User-Agent, so this header carries the client's name to the API server. */
+/** The header that carries the client's name to the API server, because browsers don't let a page set User-Agent. */
 const AGENT_HEADER = 'x-user-agent';
 
 /**

@@ -18,7 +18,6 @@ export const plain = (status: number, body: string): HttpAnswer => ({
   body,
 });
 
-/** Writes a line of the container's log. */
 export const logError = (process: Process, error: unknown, prefix = ''): void =>
   klogTelemetry(process).log('error', prefix + errorMessage(error));
 

@@ -9,7 +9,6 @@ export const BALANCER_RANGE = '10.0.100.0/24';
 export const INSTANCES_FILE = '/var/lib/lab-cloud/instances.json';
 const TIMEOUT_MS = 5_000;
 
-/** A virtual machine in the cloud. */
 export interface Instance {
   readonly name: string;
   readonly state: 'running' | 'stopped';
@@ -55,7 +54,6 @@ export interface Cloud {
   delete(collection: keyof Collections, name: string): Promise<unknown>;
 }
 
-/** Creates a client for the cloud API at `address`. */
 export function cloudAt({ network, clock }: Process, address: string): Cloud {
   const client = createHttpClient(network, clock, { address, port: CLOUD_PORT });
   const call = async <T>(method: string, path: string, body = ''): Promise<T> => {

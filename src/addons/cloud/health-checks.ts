@@ -2,7 +2,7 @@
 import { createHttpClient, NetworkError, type Process } from '#host';
 
 const TIMEOUT_MS = 1_000;
-/** An instance gets no more connections after this many consecutive failed checks. */
+/** After this many consecutive failed checks, an instance gets no more connections. */
 const FALL = 2;
 
 /** Tracks the health of targets, each named `address:port`. */

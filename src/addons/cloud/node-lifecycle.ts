@@ -8,10 +8,10 @@ import type { Cloud } from './cloud-api.ts';
 import { hasTaint, instanceNameOf, taintsWithout } from './cloud-nodes.ts';
 
 const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';
-/** The cloud API has no watch, so it's polled. */
+/** How often to poll the cloud API, which has no watch. */
 const MONITOR_PERIOD_MS = 5_000;
 
-/** No Node is deleted while the cloud API is unreachable. */
+/** The controller. It deletes no Node while the cloud API is unreachable. */
 export const cloudNodeLifecycleController: Controller<Cloud> = {
   name: 'cloud-node-lifecycle-controller',
   workers: 1,

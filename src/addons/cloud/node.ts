@@ -8,13 +8,13 @@ import { hasTaint, instanceNameOf, providerIdOf, taintsWithout, reportRouteCondi
 const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 
 /**
- * Whether the Node still needs initializing. The taint alone isn't enough, because marking a control plane node replaces its taints, so the
- * kubelet's annotation counts too.
+ * Whether the Node still needs initializing: it has the `uninitialized` taint, or the kubelet's annotation but no providerID. The taint
+ * alone isn't enough, because marking a control plane node replaces its taints.
  */
 const waitsForCloud = (node: Node): boolean =>
   hasTaint(node, UNINITIALIZED) || (!node.spec?.providerID && 'alpha.kubernetes.io/provided-node-ip' in (node.metadata.annotations ?? {}));
 
-/** With `hasRoutes`, a new Node is NetworkUnavailable until its route exists. */
+/** Creates the controller. With `hasRoutes`, it marks a new Node as NetworkUnavailable until the Node's route exists. */
 export const cloudNodeController = (hasRoutes: boolean): Controller<Cloud> => ({
   name: 'cloud-node-controller',
   workers: 1,
@@ -45,7 +45,7 @@ export const cloudNodeController = (hasRoutes: boolean): Controller<Cloud> => ({
             spec: { providerID: node.spec?.providerID || providerIdOf(instance), taints: taintsWithout(node, UNINITIALIZED) },
           });
         } catch (error) {
-          // Conflicts are common on a new Node, and the conflicting change requeues it.
+          // Ignore a conflict. Conflicts are common on a new Node, and the conflicting change requeues the Node.
           if (isConflict(error)) return;
           throw error;
         }

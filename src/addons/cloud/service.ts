@@ -89,7 +89,7 @@ export const serviceController: Controller<Cloud> = {
       async reconcile(key) {
         const service = services.lister.get(key);
         const last = ordered.get(key);
-        // The Service was deleted without cleanup, because its finalizer was removed.
+        // Delete a leftover load balancer. Its Service was deleted without cleanup, because the finalizer was removed.
         if (last && (!service || last.name !== balancerNameOf(service))) {
           await cloud.delete('load-balancers', last.name);
           ordered.delete(key);

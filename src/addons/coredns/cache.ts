@@ -25,7 +25,7 @@ interface CacheSettings extends Readonly<Record<Kind, Rules>> {
   failureTtl: number;
 }
 
-/** Throws if the plugin's settings are invalid. */
+/** Reads the cache plugin's settings from the Corefile. Throws if they're invalid. */
 export function cacheSettingsOf({ args, properties }: CorefilePlugin): CacheSettings {
   const hasTtl = /^-?\d+$/.test(args[0] ?? '');
   if (hasTtl && Number(args[0]) <= 0) throw new Error(`plugin/cache: cache TTL can not be zero or negative: ${args[0]}`);

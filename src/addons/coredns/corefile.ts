@@ -1,7 +1,6 @@
 /** Parses the subset of the Corefile syntax that kubeadm uses. Unknown plugins fail with CoreDNS's error. */
 import type { Pattern } from '#stdlib';
 
-/** A plugin in a server block, with its name, arguments and nested lines. */
 export interface CorefilePlugin {
   readonly name: string;
   readonly args: readonly string[];

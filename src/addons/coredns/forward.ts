@@ -7,7 +7,10 @@ import { emptyAnswer, type PluginSurroundings } from './plugins.ts';
 const READ_TIMEOUT_MS = 2_000;
 /** The most upstream messages in flight. It stops a forwarding loop when the loop plugin isn't enabled. */
 const MESSAGES_MAX = 200;
-/** A batch simulates queries that arrive one after another, so they count toward `max_concurrent` only if the upstream takes this long. */
+/**
+ * If the upstream takes at least this long, the queries of a batch count toward `max_concurrent`. Otherwise they count as arriving one
+ * after another.
+ */
 const BATCH_OVERLAP_MS = 100;
 
 /** Reads the forward plugin's `max_concurrent` limit, which is Infinity by default. Throws if it's invalid. */

@@ -45,7 +45,7 @@ function serviceRecords(names: ClusterNames, { name, type }: DnsQuery, service: 
       .map((endpoint) => ({ endpoint, slice })),
   );
   const isHeadless = spec.clusterIP === 'None';
-  // The Service's own name has the SRV records of all its ports.
+  // An SRV query for the Service's own name returns the records of all its ports.
   const isAnyPort = labels.length === 0 && type === 'SRV';
   if (isAnyPort || (labels.length === 2 && labels[0]!.startsWith('_'))) {
     const [port, protocol] = labels.map((label) => label.slice(1));

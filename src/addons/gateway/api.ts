@@ -3,7 +3,7 @@ import type { Condition, KubeObject, LabelSelector } from '#apimachinery';
 import type { Resource } from '#client';
 
 export const GROUP = 'gateway.networking.k8s.io';
-/** A GatewayClass with this `controllerName` belongs to the add-on. */
+/** The `controllerName` by which a GatewayClass selects this add-on. */
 export const CONTROLLER_NAME = 'tabernetes.example/gateway-controller';
 
 export interface StatusCondition extends Condition {
@@ -128,7 +128,7 @@ export interface ParentStatus {
   readonly conditions?: readonly StatusCondition[];
 }
 
-/** An HTTPRoute, or a GRPCRoute, whose rules the controller never reads. */
+/** An HTTPRoute or a GRPCRoute. The controller never reads a GRPCRoute's rules. */
 export interface Route extends KubeObject {
   readonly spec?: {
     readonly parentRefs?: readonly ParentReference[];

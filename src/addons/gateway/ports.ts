@@ -20,7 +20,8 @@ export function portOpener(process: Process, store: Store): OpenPorts {
     const gatewayPort: GatewayPort = {
       port,
       turns,
-      // A connection can outlive a change of protocol, and plain HTTP must never reach an HTTPS listener's routes.
+      // Filter by protocol, because a connection can outlive a change of protocol, and plain HTTP must never reach an HTTPS listener's
+      // routes.
       listeners: () => listenersAt(key, port).filter(({ spec }) => spec.protocol === protocol),
       endpoints: (target) => readyEndpoints(store.slices.lister, target.service, target.port),
     };

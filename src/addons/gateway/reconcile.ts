@@ -19,7 +19,7 @@ export interface ReconcileContext {
   readonly checkExposure: ExposureCheck;
   /** The controller's own namespace, which holds the Services. */
   readonly namespace: string;
-  /** The GatewayClass to create while no class names the controller. */
+  /** The name of the GatewayClass to create if no existing class selects this controller. */
   readonly className: string | undefined;
 }
 
@@ -47,7 +47,7 @@ async function writeService({ client, namespace }: ReconcileContext, plan: Servi
   });
 }
 
-/** Rejects with the first error, after it has tried every write. */
+/** Reconciles the whole cluster once. If a write fails, it still tries the others, and then rejects with the first error. */
 export async function reconcile(context: ReconcileContext): Promise<ReconcileResult> {
   const { client, clock, store, namespace } = context;
   const plan = store.plan();

@@ -10,7 +10,6 @@ const FILTER_TYPES = ['RequestHeaderModifier', 'ResponseHeaderModifier', 'Reques
 /** The backend protocols that aren't supported. The proxy speaks only plain HTTP/1.1 to backends. */
 const OTHER_PROTOCOLS = /^(kubernetes\.io\/.*|https|grpc)$/i;
 
-/** A port of a Service. */
 export interface Target {
   readonly service: Service;
   readonly port: ServicePort;

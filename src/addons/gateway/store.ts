@@ -12,7 +12,7 @@ export interface Store {
   readonly classes: Informer<GatewayClass>;
   readonly services: Informer<Service>;
   readonly slices: Informer<EndpointSlice>;
-  /** The plan depends on these informers. */
+  /** The informers that the plan depends on. */
   readonly inputs: readonly Informer<KubeObject>[];
   /** Resolves when the plan is complete. It doesn't wait for GRPCRoutes, because the standard CRDs of v1.0 don't include them. */
   synced(): Promise<void>;
@@ -33,7 +33,7 @@ function certificateReader(crypto: Crypto, secrets: Informer<Secret>): (key: str
   };
 }
 
-/** The caller starts the informers. */
+/** Creates the store and registers its informers. The caller starts them. */
 export function createStore(crypto: Crypto, informers: InformerFactory): Store {
   const classes = informers.informer(GATEWAY_CLASSES);
   const gateways = informers.informer(GATEWAYS);

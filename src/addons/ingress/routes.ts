@@ -59,7 +59,7 @@ export interface Location extends Destination {
 
 /** An nginx server: the routes for one host. */
 export interface Server {
-  /** In the order in which they are tried. */
+  /** The locations, in the order in which they're tried. */
   locations: Location[];
   fallback?: Location;
   /** The `namespace/name` of the TLS Secret, if the host has one. */

@@ -58,7 +58,7 @@ function certificates(process: Process, secrets: Informer<Secret>): (key?: strin
   };
 }
 
-/** The caller starts the informers. */
+/** Creates the store and registers its informers. The caller starts them. */
 export function createStore(process: Process, flags: Flags, informers: InformerFactory): Store {
   const namespace = flags.get('watch-namespace');
   const scope = namespace ? { namespace } : {};

@@ -21,7 +21,7 @@ interface State {
   positions: Record<string, Position>;
   /** Gaps that haven't been sent to the store yet. */
   gaps: Gap[];
-  /** How many lines the current store has accepted. `beganMs`, the time when it started empty, identifies the store. */
+  /** How many lines the log store has accepted. `beganMs` is when that store started empty, so a different value means a new store. */
   store?: { readonly beganMs: number; lines: number };
 }
 
@@ -102,7 +102,8 @@ async function ship(process: Process, flags: Flags): Promise<void> {
       for (const { lines } of batch.chunks) state.store.lines += lines.length;
     }
     const { positions } = tail;
-    // This agent's own log is fully shipped and will be deleted with its pod, so the next agent shouldn't report it as lost.
+    // Forget the position in this agent's own log. It's fully shipped and will be deleted with the pod, so the next agent shouldn't report
+    // it as lost.
     if (isLast && beganMs !== undefined) for (const link in positions) if (link.startsWith(`${process.hostname}_`)) delete positions[link];
     files.write(STATE, JSON.stringify(Object.assign(state, { aliveMs: clock.wallMs(), positions })));
     if (isLast || (isEnding && beganMs === undefined)) return;

@@ -3,7 +3,7 @@
 /** The log levels, from least to most severe. */
 export const LEVELS = ['debug', 'info', 'warning', 'error'] as const;
 
-/** A line that names no level is `info`. */
+/** Returns a line's log level, which is `info` if the line names none. */
 export function levelOf(text: string): (typeof LEVELS)[number] {
   const head = text.slice(0, 120);
   const [, word = ''] =

@@ -18,7 +18,7 @@ export interface Chunk {
   readonly lines: readonly (readonly [timeMs: number, text: string])[];
 }
 
-/** A period in which lines are or may be missing. */
+/** A period in which log lines were lost, or may have been. */
 export interface Gap {
   readonly node: string;
   readonly fromMs: number;

@@ -20,7 +20,6 @@ export const MANUAL = `GET /search?pod=web-*&level=warning
 GET /status      memory, and when each agent was last heard
 `;
 
-/** A parsed search. */
 export interface Search {
   readonly isFollowing: boolean;
   readonly isJson: boolean;

@@ -47,7 +47,7 @@ class Store {
         return plain(200, this.#results(search, request.signal), search.isJson ? 'application/json' : undefined);
       }
     } catch (error) {
-      // kubectl only shows the reason if the error is a Status object.
+      // Respond with a Status object, because otherwise kubectl doesn't show the reason.
       return plain(
         400,
         `${JSON.stringify(badRequest(`${errorMessage(error)} (GET / explains the parameters)`).status)}\n`,

@@ -25,7 +25,7 @@ interface Log {
   readonly link: string;
   readonly source: Source;
   position: Position;
-  /** Simulates an open file descriptor, which stays readable after the file is deleted. */
+  /** The file's text. Keeping it simulates an open file descriptor, which stays readable after the file is deleted. */
   content: string;
   isRemoved: boolean;
 }

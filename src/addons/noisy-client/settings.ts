@@ -19,17 +19,17 @@ export const FLAGS: FlagNames = Object.freeze({
 
 export interface Settings {
   readonly verb: 'list' | 'update';
-  /** The path of the collection that it lists or updates. */
+  /** The API path of the collection that the client lists or updates. */
   readonly path: string;
   readonly qps: number;
   readonly concurrency: number;
   readonly timeoutMs: number;
   readonly honorsRetryAfter: boolean;
-  /** The ConfigMaps that it creates for itself. */
+  /** The ConfigMaps that the client creates for itself. */
   readonly objects: { readonly path: string; readonly count: number; readonly sizeBytes: number };
 }
 
-/** Throws if a flag is out of range, or would have no effect. */
+/** Reads the settings from the flags. Throws if a flag is out of range, or would have no effect. */
 export function readSettings(flags: Flags, ownNamespace: string): Settings {
   const within = (name: string, fallback: number, least: number, most: number): number => {
     const value = flags.number(name, fallback);

@@ -23,7 +23,7 @@ function labelsOf(head: string): Labels {
 /** Parses a scraped page, sets each series' `next` value, and returns the sample counts. Discard the reader after a failed scrape. */
 export type PageReader = (page: string) => { readonly scraped: number; readonly kept: number };
 
-/** `seriesOf` returns null for a dropped series. */
+/** Creates a PageReader. `seriesOf` looks up the series for a line's labels, and returns null if relabeling drops it. */
 export function pageReader(seriesOf: (labels: Labels) => Series | null): PageReader {
   let oldLines: string[] = [];
   let oldSlots: { readonly series: Series | null; value: number }[] = [];

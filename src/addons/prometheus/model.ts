@@ -35,7 +35,7 @@ export function unnamed(labels: Labels): Labels {
   return name ? rest : labels;
 }
 
-/** `{a="b", c="d"}`, as errors show labels. */
+/** Formats labels as `{a="b", c="d"}`, for error messages. */
 export const showLabels = (labels: Labels): string =>
   `{${Object.entries(labels)
     .map(([name, value]) => `${name}=${JSON.stringify(value)}`)

@@ -3,7 +3,7 @@ import { entryOf, fail, own, pick, Unsupported, type Labels } from './model.ts';
 import { labelPattern, expand } from './label-pattern.ts';
 import type { Section } from './section.ts';
 
-/** Returns undefined to drop the target or series. */
+/** Relabels one target or series. Returns undefined to drop it. */
 export type Relabel = (labels: Labels) => Labels | undefined;
 
 const REMEMBERED_MAX = 2_000;

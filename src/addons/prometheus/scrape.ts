@@ -36,7 +36,7 @@ async function connect(process: Process, { tls }: Job, url: URL): Promise<HttpCl
   });
 }
 
-/** Starts scraping when it's constructed. */
+/** Scrapes one target periodically, starting when it's constructed. */
 export class ScrapeLoop {
   private client: HttpClient | undefined;
   private reader: PageReader | undefined;

@@ -9,7 +9,7 @@ interface Source {
   readonly ignored: Set<string>[];
 }
 
-/** The read methods throw if a field has the wrong type. */
+/** One mapping of a configuration file. Its read methods throw if a field has the wrong type. */
 export class Section {
   private readonly fields: Readonly<Record<string, unknown>>;
   private readonly unread: Set<string>;
@@ -89,7 +89,7 @@ export class Section {
     });
   }
 
-  /** Throws for any unread field, unless `real` matches it as a field that the real Prometheus has. */
+  /** Throws for an unread field, unless its name matches `real`, the pattern of other fields that the real Prometheus accepts. */
   refuseOthers(type: string, real?: RegExp): void {
     for (const name of this.unread) if (!real?.test(name)) this.refuse(name, `field ${name} not found in type ${type}`);
   }

@@ -35,7 +35,7 @@ export interface Appender {
   /** Finds or creates a series. The reference is only safe to keep if `next` is set before every commit. Throws at the series limit. */
   series(labels: Labels, isReport?: boolean): Series;
   commit(timeMs: number): void;
-  /** Marks all its series stale. */
+  /** Marks all series of this target or rule as stale. */
   end(timeMs: number): void;
   /** Forgets the values given since the last commit. */
   rollBack(): void;
@@ -49,7 +49,7 @@ interface Writer {
 /** The estimated heap size of one series. */
 const SERIES_BYTES = 700;
 const NUMBER_BYTES = 10;
-/** Series may take this share of the memory; the rest is for their samples. */
+/** The share of the memory limit that series may take. The rest is for their samples. */
 const SERIES_SHARE = 0.6;
 
 /** Counts the timestamps up to and including `timeMs` by binary search. Every `stride`th number is a timestamp. */

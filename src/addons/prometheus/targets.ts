@@ -8,7 +8,7 @@ import { pick, type Labels, type Log } from './model.ts';
 import { ScrapeLoop, type Target } from './scrape.ts';
 import type { Storage } from './storage.ts';
 
-/** Discovery changes within this time are applied in one batch. */
+/** How long to collect discovery changes before applying them in one batch. */
 const SYNC_AFTER_MS = 2_000;
 const TARGETS_MAX = 2_000;
 const DROPPED_SHOWN_MAX = 100;

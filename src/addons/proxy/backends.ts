@@ -20,7 +20,7 @@ export const readyEndpoints = (slices: Lister<EndpointSlice>, { metadata: servic
       .map(({ addresses }) => ({ address: addresses[0]!, port }));
   });
 
-/** Throws if the Secret doesn't hold a certificate and a key. */
+/** Reads the certificate chain and the key from a TLS Secret. Throws if either is missing. */
 export function identityIn(crypto: Crypto, secret: Secret): Identity {
   const chain = crypto.certificatesFromPem(decodeBase64Text(secret.data?.['tls.crt'] ?? ''));
   if (chain.length === 0) throw new Error('no certificate PEM data found');

@@ -14,7 +14,6 @@ const FAILURES: Readonly<Record<string, string>> = {
   ETIMEDOUT: 'upstream timed out (110: Operation timed out)',
 };
 
-/** A request to a backend, with its options. */
 export interface Forwarding {
   /** The Service's `name.namespace` and port, for the trace. */
   readonly service: string;

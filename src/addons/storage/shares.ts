@@ -4,7 +4,7 @@ import type { ShareRequest } from './file-server.ts';
 
 export interface Driver {
   readonly name: string;
-  /** Rejects with a gRPC-style error message. */
+  /** Calls a method on the file server. Rejects with a gRPC-style error message. */
   call(server: string | undefined, method: 'Provide' | 'Remove', request: ShareRequest): Promise<void>;
 }
 

@@ -16,7 +16,7 @@ interface SnapshotClass extends KubeObject {
 }
 interface Content extends KubeObject {
   spec: { driver: string; deletionPolicy: string; volumeSnapshotRef: { name: string; namespace: string; uid?: string } };
-  /** The handle is `server#share`. */
+  /** `snapshotHandle` has the form `server#share`. */
   status?: { snapshotHandle?: string; restoreSize?: number };
 }
 

@@ -79,7 +79,7 @@ export async function checkLesson(lesson: Lesson, file: CheckedFile, start: Star
       const learner = await trials.restart();
       await playThrough(learner, report.add).finally(() => reportClusterGaps(learner.cluster, file));
     });
-    // The remaining trials use each step's first solution, so they can't run if one of those failed.
+    // Stop if a step's first solution failed, because the remaining trials rely on those solutions.
     if (!isSolvable) return trials.close();
     for (const { name, run } of trials.tricksAndOtherSolutions) await play(name, () => run(report.add));
   }

@@ -8,7 +8,7 @@ export const isMedia = (path: string): boolean => isImage(path) || /\.(mp[34]|m4
 
 /** Matches the target of a Markdown link, image or definition, or of an HTML `src`. */
 const LINK = /(?:\]\(|\]:|\bsrc=) ?(?:<([^>\n]{1,500})>|"([^"\n]{1,500})"|'([^'\n]{1,500})'|((?:[^\s()>]|\([^\s()]{0,50}\)){1,500}))/g;
-/** A media file up to this size is kept even if no other file mentions it, because a command may use its whole folder. */
+/** The size up to which a media file is kept even if no other file mentions it, because a command may use its whole folder. */
 const UNNAMED_BYTES_MAX = 256 * 1024;
 
 /** Returns the paths that a page links to, without links to other sites. */

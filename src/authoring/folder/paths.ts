@@ -2,7 +2,7 @@
 import { existsSync, lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 
-/** Returns '' for the folder itself, and undefined for a path outside it. */
+/** Returns `path` relative to `folder`: '' for the folder itself, and undefined for a path outside it. */
 export function pathInside(folder: string, path: string): string | undefined {
   const parts = relative(folder, path).split(sep);
   return parts[0] === '..' || isAbsolute(parts.join(sep)) ? undefined : parts.join('/');

@@ -56,7 +56,7 @@ function addLinks(root: string, links: readonly string[], { files, leftOut }: Sc
   }
 }
 
-/** `root` and the paths in `options` must be real paths. */
+/** Lists the files under `root` that may be published. `root` and the paths in `options` must be real paths, without symbolic links. */
 export function scanFolder(root: string, { top, listed, out, onFolder }: ScanOptions): Scan {
   const scan: Scan = { files: new Map(), leftOut: new Map() };
   const links: string[] = [];

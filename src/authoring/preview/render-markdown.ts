@@ -29,7 +29,7 @@ const isSafeLink = (href: string): boolean => /^(https?:|mailto:|[^:&/?#]*([/?#]
 export function renderMarkdown(text: string): string {
   const marked = new Marked({
     walkTokens(token) {
-      // After a tag such as <kbd>, marked would pass text through unescaped.
+      // Force escaping, because after a tag such as <kbd>, the marked library would pass text through unescaped.
       if (token.type === 'text') token.escaped = false;
       if (token.type === 'link' && !isSafeLink(token.href)) token.href = '#';
     },

@@ -10,7 +10,7 @@ import { siteWithCourse, type SiteFiles } from '../site/add-course.ts';
 import { readContent } from '../site/read-content.ts';
 
 const SETTLE_MS = 100;
-/** A missing folder can't be watched, so an unreadable course is polled at this interval. */
+/** How often to retry an unreadable course. It's polled, because a missing folder can't be watched. */
 const RETRY_MS = 2_000;
 
 export interface PreviewState {
@@ -38,7 +38,7 @@ async function readState(folder: string, options: ReadOptions, site: SiteFiles):
   }
 }
 
-/** Resolves after the first `onState`, to a function that stops watching. */
+/** Starts watching a course. After the first call to `onState`, it resolves to a function that stops watching. */
 export async function watchCourse(
   folder: string,
   options: ReadOptions,

@@ -72,7 +72,7 @@ function repositoryIn(written: WrittenFields['repository'], report: (message: st
 export function readCourseFile(folder: string): CourseFile {
   const source = realPath(join(folder, COURSE_FILE));
   if (pathInside(folder, source) === undefined) throw new CourseError(`${COURSE_FILE} is a link out of the course's folder.`);
-  // A misnamed course.yml would be ignored, and the files that it excludes would be published.
+  // Refuse a misnamed course.yml. Otherwise it would be ignored, and the files that it excludes would be published.
   if (!existsSync(source) && existsSync(join(folder, 'course.yml')))
     throw new CourseError(`Rename course.yml to ${COURSE_FILE}. If it belongs to another program, add an empty ${COURSE_FILE}.`);
   const { value, problems, places } = readBySchema(optionalText(source), COURSE_FILE, schema);

@@ -23,7 +23,7 @@ const PROMETHEUS: Omit<AddonImage, 'repository'> = {
   lines: '3:8.1 2:55.1 1:8.2',
   path: '/bin/prometheus',
   program: lazyPatternAddon('prometheus'),
-  // The real image gives this file to its user. The lab's image files belong to root, so it's open to everyone instead.
+  // Make this file accessible to everyone. In the real image it belongs to the container's user, but the lab's image files belong to root.
   files: {
     '/etc/prometheus/prometheus.yml': {
       content:

@@ -16,7 +16,7 @@ interface Weight {
   readonly memoryBytes: number;
 }
 
-/** `path` is the program's location in the image. */
+/** Describes the image of a cluster component. `path` is the program's location in the image. */
 export interface ComponentImage extends Weight {
   readonly repository: string;
   readonly version: string;
@@ -41,7 +41,7 @@ export const componentImage = ({
   programs: { [path]: keepingStartFiles(program) },
   component: path.slice(path.lastIndexOf('/') + 1),
   usage: { cpuMillis, memoryBytes },
-  // kubeadm pre-pulls these images (`kubeadm config images pull`).
+  // No pull time, because kubeadm pre-pulls these images (`kubeadm config images pull`).
   pullMs: 0,
 });
 

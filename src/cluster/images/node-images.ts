@@ -45,7 +45,7 @@ const coreDnsImage: CatalogImage = {
   versions: { lines: COREDNS_LINES, prefix: 'v', isExact: true, latest: '' },
 };
 
-/** Docker Hub has the same releases, but its tags lack the `v`. */
+/** CoreDNS on Docker Hub. It has the same releases, but its tags lack the `v`. */
 const hubCoreDnsImage: CatalogImage = {
   ...coreDnsImage,
   repository: 'docker.io/coredns/coredns',

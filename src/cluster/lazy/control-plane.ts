@@ -1,3 +1,3 @@
-/** A machine that didn't start as a control plane node loads these programs when it first runs one. */
+/** Lazy code: the control plane's programs. A machine that didn't start as a control plane node loads them on first use. */
 export { kubeApiserver } from '#apiserver';
 export { kubeControllerManager } from '#controllers';

@@ -1,2 +1,2 @@
-/** The workstation loads this code when a database client is first typed. */
+/** Lazy code: the database clients. The workstation loads them on first use. */
 export { databaseClient } from '#images';

@@ -1,4 +1,4 @@
-/** The control plane's components load these lists when they print their help. */
+/** Lazy code: the flag lists that the control plane's components load when they print their help. */
 export { apiServerFlags } from '#apiserver';
 export { controllerManagerFlags } from '#controllers';
 export { schedulerFlags } from '#scheduler';

@@ -1,3 +1,3 @@
-/** The workstation loads the files for its home directory when it boots. A resumed workstation already has them. */
+/** Lazy code: the files for the workstation's home directory. They load at boot, unless the workstation is resumed and already has them. */
 export { addonManifests } from '#addons';
 export { provideAddonFiles, provideSamples } from '#workstation';

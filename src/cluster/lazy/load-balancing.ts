@@ -1,2 +1,2 @@
-/** A machine loads this code when it first runs HAProxy, keepalived or kube-vip. */
+/** Lazy code: HAProxy, keepalived and kube-vip. A machine loads them on first use. */
 export { haproxy, keepalived, kubeVip } from '#load-balancing';

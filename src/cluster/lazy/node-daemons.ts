@@ -1,4 +1,4 @@
-/** A machine that didn't start as a node loads these programs when it first runs one. */
+/** Lazy code: a node's daemons. A machine that didn't start as a node loads them on first use. */
 export { kubeProxy, proxyFlags } from '#kube-proxy';
 export { kubeletFlags } from '#kubelet';
 export { nodeRuntime } from '../machines/node-runtime.ts';

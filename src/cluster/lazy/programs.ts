@@ -1,4 +1,4 @@
-/** A machine loads the code of these programs when it first starts one of them. */
+/** Wrappers for programs whose code a machine loads only when it first starts one of them. */
 import { lazyProgram, type Program } from '#host';
 
 const addonPrograms = () => import('./addon-programs.ts');

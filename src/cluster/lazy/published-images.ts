@@ -1,4 +1,4 @@
-/** A node loads these images when a pod needs one that isn't among the common ones. */
+/** Lazy code: the images that a node loads when a pod needs one that isn't among the common images. */
 import { genericImages, type CatalogImage } from '#images';
 import { addonImages } from '../images/addon-images.ts';
 import { flannelImages } from '../images/flannel-images.ts';

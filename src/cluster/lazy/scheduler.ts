@@ -1,2 +1,2 @@
-/** The scheduler loads separately from the control plane, because a worker node may run a second scheduler. */
+/** Lazy code: the scheduler. It loads separately from the control plane, because a worker node may run a second scheduler. */
 export { kubeScheduler } from '#scheduler';

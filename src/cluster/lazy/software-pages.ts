@@ -1,2 +1,2 @@
-/** curl and wget load this code when they request a software download site. */
+/** Lazy code: the simulated software download sites. curl and wget load them on the first request to such a site. */
 export { softwarePage } from '#node-tools';

@@ -1,3 +1,3 @@
-/** The workstation loads these tools when one of them is first typed. */
+/** Lazy code: the workstation's tools, which load when one of them is first run. */
 export { benchmark, etcdctl } from '#etcdctl';
 export { commonTools, ssh, sudo } from '#node-tools';

@@ -23,7 +23,7 @@ function withLog(component: string, process: Process): Process {
   };
   if (LAB_COMPONENTS.includes(component)) return { ...process, telemetry: { ...telemetry, log } };
   const write: ByteWriter['write'] = (chunk) => {
-    // etcd already logs to both stderr and the lab.
+    // Skip etcd, which already logs to both stderr and the lab.
     if (component !== 'etcd' && typeof chunk === 'string') telemetry.log('info', chunk.trimEnd());
     return print(chunk);
   };

@@ -98,7 +98,7 @@ export interface MachineKind {
   offers?(init: Process, cluster: PlannedCluster): Promise<Partial<Workstation>>;
 }
 
-/** These processes can be restarted without losing any work. */
+/** The processes that can be restarted without losing any work. */
 const IDLE_PROCESSES: readonly string[] = ['pause', 'bash', 'ssh'];
 
 /**

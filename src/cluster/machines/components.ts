@@ -7,9 +7,9 @@ import type { ComponentProcess, ComponentReport, Machine, Process, ProcessChange
 import { componentMachine, startLifecycle, thawedState, type LifecycleActor } from '#lifecycle';
 import type { Service, Systemd } from '#systemd';
 
-/** These components stay in `starting` until they report that they're ready. All others are running once they have a process. */
+/** The components that stay in `starting` until they report that they're ready. All others are running once they have a process. */
 const REPORTS_READINESS: readonly string[] = ['kube-apiserver'];
-/** A `Type=notify` unit waits for these components to report that they're ready. */
+/** The components that report when they're ready, which a `Type=notify` unit waits for. */
 const NOTIFIES: readonly string[] = ['etcd', 'haproxy', 'keepalived', ...REPORTS_READINESS];
 /** A component that doesn't report readiness counts as ready if it hasn't rejected its flags or configuration within this time. */
 const SETTLE_MS = 100;

@@ -1,4 +1,7 @@
-/** A node starts with the code of the kubelet and containerd. Any other machine loads it on first use, or to resume its containers. */
+/**
+ * Provides a machine's kubelet and containerd. A node boots with their code loaded. Any other machine loads it on first use, or to resume
+ * its containers.
+ */
 import type { management } from '#contracts';
 import { lazyProgram, type Machine, type Process, type Program } from '#host';
 import { daemonPrograms, loadNodeDaemons } from '../shells/daemons.ts';

@@ -1,4 +1,4 @@
-/** A component reports its version when it starts, so the page knows it even while no API server answers. */
+/** Makes a component report its version when it starts, so that the page knows the version even while no API server answers. */
 import type { Program } from '#host';
 import { releaseOf, type Release } from '#releases';
 

@@ -16,7 +16,7 @@ const OTHER_JOBS = ['etcd', 'kube-apiserver', 'haproxy', 'keepalived'];
 
 interface Role {
   readonly program: string;
-  /** The machine is set up while it has any of these files. */
+  /** The role's setup files. The machine counts as set up while it has any of them. */
   readonly setup: readonly string[];
   readonly components: readonly string[];
 }
@@ -37,8 +37,8 @@ const ROLES: Readonly<Partial<Record<management.BootMessage['role'], Role>>> = {
 };
 
 /**
- * Watches for the machine losing its role. The components that are then no longer expected are published as the telemetry fact `retired` of
- * the role's program.
+ * Watches for the machine losing its role. It then publishes the components that are no longer expected to run, as the telemetry fact
+ * `retired` on the role's program.
  */
 export function followRetiredRole({ files, recorder }: Machine, init: Process, boot: management.BootMessage): void {
   const role = ROLES[boot.role];

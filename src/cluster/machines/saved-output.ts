@@ -1,6 +1,6 @@
 /**
- * Delays the workstation's output until the autosave has stored its writes. That output goes straight to the page, so the machine's network
- * interface can't hold it back.
+ * Delays the workstation's output until the autosave has stored the workstation's disk writes. That output goes straight to the page, so it
+ * bypasses the network interface, which delays the machine's other output.
  */
 import type { Machine } from '#host';
 import type { Workstation } from '#workstation';

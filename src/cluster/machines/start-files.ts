@@ -1,7 +1,6 @@
 /**
- * A component reads its configuration and certificates when it starts, and doesn't notice later changes. Resuming a saved cluster starts it
- * again, so it would suddenly see an edit that should take effect only after a restart. A resumed component therefore gets the file
- * contents that it read before the save.
+ * Gives a resumed component the configuration and certificates that it read before the cluster was saved. A component reads them only at
+ * startup, but resuming starts it again, so it would otherwise see an edit that should take effect only after a restart.
  */
 import type { Files, Process, Program } from '#host';
 import { textAt } from '#systemd';
@@ -42,7 +41,7 @@ export const keepingStartFiles =
     const { clock } = process;
     let endMs = clock.monotonicMs() + START_MS;
     const isStarting = (): boolean => clock.monotonicMs() < endMs;
-    // Time spent loading lazy code doesn't count toward the startup period, because a component may need that code to read a file.
+    // Extend the startup period by the time spent loading lazy code, because a component may need that code to read a file.
     const load: Process['load'] = (importer) => {
       const leftMs = endMs - clock.monotonicMs();
       const loading = process.load(importer);

@@ -1,4 +1,4 @@
-/** Tab completion and `k` use the version of the machine's installed kubectl. */
+/** Makes Tab completion and the `k` alias use the version of the machine's installed kubectl. */
 import type { Program } from '#host';
 import { installedVersion, withVersion } from '#node-tools';
 

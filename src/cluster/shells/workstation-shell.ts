@@ -14,13 +14,12 @@ const loadTools = () => import('../lazy/workstation-tools.ts');
 const loadMinikube = () => import('../lazy/minikube.ts');
 const loadDatabaseClients = () => import('../lazy/database-clients.ts');
 
-/** These clients reach a database through `kubectl port-forward` or a node port. Each comes from the named image. */
+/** The database clients, each with the image that it comes from. They reach a database through `kubectl port-forward` or a node port. */
 const DATABASE_CLIENTS = { mongosh: 'mongo', mysql: 'mysql', psql: 'postgres', 'redis-cli': 'redis' } as const;
 
 const COMMON_TOOLS =
   'arch git groupadd groupdel lscpu openssl scp ssh-add ssh-agent ssh-copy-id ssh-keygen ssh-keyscan timedatectl useradd userdel usermod';
 
-/** Tab completion for the workstation's programs. */
 export const workstationCompleter: Completer = withHelmCompletion(kubectlCompleter(asInstalledKubectl(kubectl)));
 
 /**

@@ -72,7 +72,7 @@ export function joinUnit(boot: management.BootMessage, cluster: PlannedCluster, 
   const unitFor = (join: Program): LabUnit =>
     setupService('kubeadm-join', unlessJoined(join), { description, service: ['Type=oneshot', 'RestartSec=5'] });
   if (boot.role === 'etcd') return unitFor(joinMembers(boot, cluster));
-  // Ignoring preflight errors lets a join resume after a power cut.
+  // Ignore preflight errors, so that a join can resume after a power cut.
   const argv = [
     ...(own.joinCommand ?? '').trim().split(/\s+/).slice(1),
     ...(boot.role === 'control-plane' ? ['--control-plane'] : []),

@@ -94,7 +94,7 @@ export function installUnits(machine: Machine, units: readonly LabUnit[]): strin
     try {
       return install(machine, unit) ? [unit.name] : [];
     } catch (error) {
-      // A machine has to start even if an administrator's file is in the way.
+      // Log the failure and continue, because a machine has to start even if an administrator's file is in the way.
       if (!(error instanceof FileError || error instanceof UnitLinkError)) throw error;
       const message = `Failed to install ${unit.name}.service: ${error.message}`;
       machine.recorder.log({ component: 'systemd', level: 'error', atMs: machine.timers.nowMs, message, unit: unit.name, pid: 1 });

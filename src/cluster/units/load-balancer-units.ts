@@ -1,4 +1,4 @@
-/** The load balancer's machine runs these systemd units from power-on. */
+/** The systemd units that the load balancer's machine runs from power-on. */
 import type { management } from '#contracts';
 import { BACKENDS_FILE } from '#provisioning';
 import { lazyAddon } from '../lazy/programs.ts';

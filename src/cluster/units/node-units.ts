@@ -1,4 +1,4 @@
-/** Every node runs these systemd units from power-on. The kubelet starts the rest. */
+/** The systemd units that every node runs from power-on. The kubelet starts everything else. */
 import { nodeNetwork } from '#cni';
 import type { management } from '#contracts';
 import { discoverCluster, NODE_NETWORK_KUBECONFIG, type Provisioning } from '#provisioning';
@@ -9,7 +9,7 @@ import { componentService, setupService, type LabUnit } from './lab-unit.ts';
 /** A drop-in that runs the kubelet standalone, because an etcd host has no API server to register with. */
 const STANDALONE_DROP_IN = '[Service]\nEnvironment="KUBELET_KUBECONFIG_ARGS="\n';
 
-/** `withApi` says that the kubelet has an API server to register with, and that the node joins the pod network. */
+/** Returns a node's units. With `withApi`, the kubelet registers with an API server and the node joins the pod network. */
 export function nodeUnits(boot: management.BootMessage, withApi: boolean): LabUnit[] {
   const flag = cloudAddressOf(boot) ? '--cloud-provider=external' : `--node-labels=topology.kubernetes.io/zone=${boot.zone}`;
   const files = {

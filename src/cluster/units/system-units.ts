@@ -5,7 +5,7 @@ import { applySysctlFiles, executableText } from '#shell';
 import { asSystemProcess, AT_BOOT, labService, RELOAD, type LabUnit } from './lab-unit.ts';
 import { withLastingLogins } from './lasting-logins.ts';
 
-/** The real hostname service also exits once it has been idle for this long. */
+/** How long systemd-hostnamed runs. The real service exits once it has been idle for this long. */
 const HOSTNAMED_IDLE_MS = 30_000;
 
 const loginShell: Program = (process) => process.machineProgram(executableText('machine/bash'))!(process);
@@ -35,7 +35,7 @@ export const systemUnits = (): LabUnit[] => [
   }),
   setupUnit('systemd-modules-load', 'Load Kernel Modules', loadListedModules),
   setupUnit('systemd-sysctl', 'Apply Kernel Variables', applySysctlFiles, ['After=systemd-modules-load.service']),
-  // hostnamectl reads and writes the files itself, so this service has no requests to answer.
+  // This service only sleeps. It has no requests to answer, because the lab's hostnamectl reads and writes the files itself.
   labService('systemd-hostnamed', ({ clock }) => clock.sleep(HOSTNAMED_IDLE_MS).then(() => 0), {
     description: 'Hostname Service',
     path: '/usr/lib/systemd/systemd-hostnamed',

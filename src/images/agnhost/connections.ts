@@ -79,7 +79,9 @@ export const net: FlagProgram = async (process, flags) => {
   });
 };
 
-/** /checknosnat?ips=A,B checks that other pods see this pod's own IP address. /whoami returns the caller's address. */
+/**
+ * Serves /checknosnat?ips=A,B, which checks that other pods see this pod's own IP address, and /whoami, which returns the caller's address.
+ */
 export const noSnatTest: FlagProgram = async (process, flags) => {
   const own = process.env['POD_IP'] ?? '';
   if (own === '') return goLog(process, 'Error: env var "POD_IP" must be a valid IP address').then(() => 1);

@@ -48,7 +48,6 @@ async function register(process: Process, primary: string, port: number, store: 
   return false;
 }
 
-/** agnhost guestbook --http-port --backend-port --replicaof. */
 export const guestbook: FlagProgram = async (process, flags) => {
   const backendPort = flags.number('backend-port', 6379);
   const store: Store = {};

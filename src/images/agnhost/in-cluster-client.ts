@@ -10,7 +10,6 @@ const SECRETS = '/var/run/secrets/kubernetes.io/serviceaccount';
 
 const hashOf = ({ crypto }: Process, value: string): string => encodeBase64Url(crypto.sha256(`salt|${value}`));
 
-/** agnhost inclusterclient --poll-interval N. */
 export const inClusterClient: FlagProgram = async (process, flags) => {
   const { clock, crypto, env, files, network, stderr } = process;
   const log = (text: string, severity: 'I' | 'E' = 'I'): Promise<void> =>

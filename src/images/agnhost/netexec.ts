@@ -126,7 +126,6 @@ async function answer(surroundings: Surroundings, request: IncomingRequest, over
   const { process } = surroundings;
   const { path, query } = targetOf(override ?? request.path);
   await goLog(process, `GET ${request.path}`);
-  // Unknown paths fall back to the root handler.
   return (ENDPOINTS[path.toLowerCase()] ?? ENDPOINTS['/']!)(surroundings, request, query);
 }
 
@@ -150,7 +149,7 @@ async function serveUdp({ network, hostname, env }: Process, port: number): Prom
   }
 }
 
-/** `shell` runs the commands sent to /shell. */
+/** Creates the netexec server. `shell` runs the commands sent to /shell. */
 export const netexec =
   (shell: Program): FlagProgram =>
   async (process, flags) => {

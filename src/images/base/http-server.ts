@@ -42,7 +42,7 @@ const withDate = ({ clock }: Process, answer: HttpAnswer): HttpAnswer => ({
   headers: [...answer.headers, ['date', new Date(clock.wallMs()).toUTCString()]],
 });
 
-/** Path and query of a request. */
+/** Splits a request target into its path and query. */
 export function targetOf(path: string): { readonly path: string; readonly query: URLSearchParams } {
   const at = path.indexOf('?');
   return { path: at < 0 ? path : path.slice(0, at), query: new URLSearchParams(at < 0 ? '' : path.slice(at + 1)) };

@@ -11,7 +11,7 @@ const UNITS: Readonly<Record<string, number>> = {
   gi: 1024 ** 3,
 };
 
-/** Returns 0 if the text isn't a valid size. */
+/** Parses a size into bytes. Returns 0 if the text isn't a valid size. */
 export function quantityBytes(text: string): number {
   const [, amount = '0', unit = ''] = /^([\d.]+)([a-z]*)$/i.exec(text) ?? [];
   return Math.round(Number(amount) * (UNITS[unit.toLowerCase()] ?? 0));

@@ -27,7 +27,7 @@ const DEBIAN =
   '[ apt apt-cache apt-get apt-mark awk base64 basename cat chgrp chmod chown chroot cksum clear cmp comm cp cut date dd df diff dirname dmesg dpkg du echo egrep env expand expr factor false fgrep find fold getent grep groups gunzip gzip head hostname id install join ln logname ls md5sum mkdir mkfifo mktemp more mount mountpoint mv nice nl nohup nproc od paste printenv printf pwd readlink realpath reset rev rm rmdir sed seq setsid sha1sum sha256sum sha512sum shuf sleep sort split stat stdbuf stty su sync tac tail tar tee test timeout touch tput tr true truncate tty umount uname unexpand uniq unlink wc which whoami xargs yes zcat'.split(
     ' ',
   );
-/** Ubuntu's image also has procps. */
+/** The programs of the procps package, which Ubuntu's image has and Debian's lacks. */
 const PROCPS = 'free kill pgrep pidof pkill ps sysctl top uptime w watch'.split(' ');
 const ALPINE_ONLY = ['apk', 'getent'];
 /** The programs that Alpine has in /sbin instead of /bin. */

@@ -8,13 +8,12 @@ export interface ImageVariant {
   readonly differs: Partial<Pick<Image, 'programs' | 'sizeBytes' | 'files' | 'uid' | 'username' | 'inPodNetwork'>>;
 }
 
-/** An image with its tags. */
 export interface CatalogImage extends Image {
-  /** The newest release comes first. */
+  /** The image's releases, newest first. */
   readonly releases: readonly Release[];
   /** The tags that the publisher offers in addition to those of `releases`. */
   readonly versions?: VersionLines;
-  /** The differences of versions that match a pattern, such as those on Alpine. */
+  /** Overrides for the versions that match a pattern, such as the Alpine-based ones. */
   readonly variants?: readonly ImageVariant[];
 }
 

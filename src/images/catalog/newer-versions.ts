@@ -3,7 +3,7 @@
  * The rule doesn't depend on the date, because a seed must replay in the same way every day.
  */
 
-/** A release line, such as 1.29. `highest` holds the remaining numbers of its newest version. */
+/** A release line, such as 1.29. `highest` holds the rest of its newest version, such as `[4]` for 1.29.4. */
 export interface Line {
   readonly name: string;
   readonly highest: readonly number[];

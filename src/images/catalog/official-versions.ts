@@ -144,10 +144,10 @@ const VERSIONS: Readonly<Record<string, VersionLines>> = Object.freeze({
   'library/registry': { lines: '3.0:0 2.8:3 2.7:1 2.6:2 2.5:2 2.4:1 2.3:1' },
 });
 
-/** These repositories get no new versions. */
+/** The repositories that get no new versions. */
 const DISCONTINUED = ['library/centos', 'library/consul', 'library/jenkins', 'library/vault'];
 
-/** The versions of a repository of Docker Hub (`library/mysql`); undefined where the lab does not know them. */
+/** Returns the versions of a Docker Hub repository, such as `library/mysql`, or undefined if the lab doesn't know them. */
 export function knownVersions(path: string): VersionLines | undefined {
   return Object.hasOwn(VERSIONS, path) ? { ...VERSIONS[path]!, isMaintained: !DISCONTINUED.includes(path) } : undefined;
 }

@@ -25,7 +25,7 @@ export interface VersionLines {
   readonly prefix?: 'v' | 'v?';
   /** Whether only full versions are tags, so that `1` and `1.29` don't exist. */
   readonly isExact?: boolean;
-  /** The software is still being released, so plausible newer versions exist too. */
+  /** Whether the software is still being released, so that plausible newer versions exist too. */
   readonly isMaintained?: boolean;
 }
 

@@ -11,7 +11,7 @@ import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE
 import { named } from './tokens.ts';
 import { clientOf, isUnreachable, Refusal, serve, unknown } from './wire.ts';
 
-/** rabbitmqctl connects to Erlang's distribution port. */
+/** RabbitMQ's ports: AMQP, and Erlang's distribution port, which rabbitmqctl connects to. */
 const [AMQP_PORT, DISTRIBUTION_PORT] = DATABASES['library/rabbitmq'].ports;
 
 /** The rabbitmqctl commands that succeed without doing anything. Lifecycle hooks use them, and a failed hook kills its container. */

@@ -58,7 +58,7 @@ export interface Dialogue {
   prompt(isContinued: boolean): string;
   /** Returns the length of the first statement, or 0 if it's incomplete. */
   lengthOfFirst(text: string): number;
-  /** Returns false to stop reading statements. `line` is the statement's first line number. */
+  /** Runs a statement, and returns false to stop reading more. `line` is the statement's first line number. */
   run(statement: string, line: number): Promise<boolean>;
 }
 

@@ -1,4 +1,4 @@
-/** A server's data as one file of JSON in its data directory, and the scripts that fill it at the first start. */
+/** Stores a database server's data as one JSON file in its data directory, and runs the init scripts that fill it at the first start. */
 import { FileError, type Process } from '#host';
 import { resolvePath } from '#shell';
 import type { Executables } from '#containerd/oci';
@@ -9,7 +9,6 @@ import { Refusal } from './wire.ts';
 const DATA_MAX_BYTES = 1024 ** 2;
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 
-/** The data of one server. */
 export interface Store<Data> {
   readonly isNew: boolean;
   /** Runs `work` on a copy of the data, and saves it before resolving. If `work` throws, nothing changes. */

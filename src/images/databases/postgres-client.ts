@@ -78,7 +78,7 @@ function targetOf(process: Process, flags: GivenOptions, timeoutMs?: number) {
   return { flags, host, port, session, query: (sql: string) => client.call({ ...session, sql }) };
 }
 
-/** Returns the error message if the login fails. */
+/** Logs in, and returns the error message if that fails. */
 async function logIn(process: Process, { flags, host, port, session, query }: ReturnType<typeof targetOf>): Promise<string | undefined> {
   let entry = await query('');
   if (entry instanceof Refusal && entry.kind === 'password' && !session.password && process.terminal && !flags.has('w')) {
@@ -168,14 +168,14 @@ export const psql: Program = async (process) => {
   return code;
 };
 
-/** createdb and dropdb. */
+/** Creates the `createdb` or `dropdb` program. */
 export const databaseTool =
   (verb: 'create' | 'drop'): Program =>
   async (process) => {
     const flags = readCommandLine(process, DATABASE_TOOL_OPTIONS[verb]);
     if (flags.has('?')) return print(process, 'Usage:', `  ${process.name} [OPTION]... DBNAME`);
     if (flags.has('V')) return print(process, `${process.name} (PostgreSQL) ${process.env['PG_VERSION']}`);
-    // The second operand of createdb is a comment.
+    // Find any extra operand. createdb accepts a second one, which is a comment.
     const [name, extra] = [flags.operands[0], flags.operands[verb === 'create' ? 2 : 1]];
     if (!name) return complain(process, `${process.name}: error: missing required argument database name`);
     if (extra !== undefined) return complain(process, `${process.name}: error: too many command-line arguments (first is "${extra}")`);

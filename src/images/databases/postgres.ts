@@ -50,7 +50,7 @@ async function start(process: Process, edition: Edition, version: string, direct
     mainPortOf(edition);
   const banner = `PostgreSQL ${version} on x86_64-pc-linux-gnu, 64-bit`;
   const facts = { version: banner, pg_is_in_recovery: false, inet_server_addr: process.network.addresses[0] ?? null };
-  // `N` declines the client's initial SSLRequest.
+  // The protocol's greeting is `N`, which declines the client's initial SSLRequest.
   const protocol = {
     name: 'postgres',
     hello: (text: string) => (text.startsWith('\0\0\0\b') ? 'N' : ''),
@@ -94,7 +94,7 @@ export function postgres(edition: Edition): Software {
     ports: [mainPortOf(edition)],
     commands: ['postgres', 'run-postgresql', ...ENTRY_SCRIPTS],
     env: { PG_VERSION: version, PGDATA: directory },
-    // Bitnami's chart has a readiness probe that checks for the .initialized file.
+    // Include the .initialized file, because the readiness probe of Bitnami's chart checks for it.
     files: { [directory]: WRITABLE, ...(isBitnami && { '/opt/bitnami/postgresql/tmp/.initialized': '' }) },
     tools,
     start: (process) => start(process, edition, version, directory),

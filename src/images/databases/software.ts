@@ -24,7 +24,8 @@ export interface Software {
 }
 
 /**
- * Identifies one publisher's image of the software. With `other`, no variables are required, because the image may have built-in settings.
+ * Identifies one publisher's image of the software. If the publisher is `other`, no environment variables are required, because the image
+ * may have built-in settings.
  */
 export interface Edition {
   readonly repository: string;

@@ -17,7 +17,7 @@ export class Tokens {
     this.words = [...text.matchAll(pattern)].filter(([word]) => !/^(--|\/[*/]|#|;)/.test(word));
   }
 
-  /** Returns an empty string after the last token. */
+  /** Returns a token without consuming it, or an empty string after the last token. */
   peek(ahead = 0): string {
     return this.words[this.at + ahead]?.[0] ?? '';
   }

@@ -1,4 +1,4 @@
-/** The shape of one row in the table of well-known images. The rows say what the real image does, and never how the lab imitates it. */
+/** The type of one row in the table of well-known images. A row says what the real image does, and never how the lab imitates it. */
 
 /** A directory that the server must write in before it serves. */
 export interface WritablePath {
@@ -13,7 +13,10 @@ export interface WritablePath {
   readonly error: string;
 }
 
-/** The server exits unless one of these variables is set. A database checks them only when its data directory is new. */
+/**
+ * A required environment variable: the server exits unless one of `anyOf` is set. A database checks this only when its data directory is
+ * new.
+ */
 export interface RequiredVariable {
   readonly anyOf: readonly string[];
   readonly error: string;
@@ -61,7 +64,7 @@ export interface ImageFacts {
   readonly foreignPrograms?: string;
   /** The variables that the Dockerfile sets. */
   readonly env?: Readonly<Record<string, string>>;
-  /** The directories with more programs than `binaries` lists. */
+  /** The directories in which the real image has more programs than `binaries` lists. */
   readonly programDirectories?: readonly string[];
   /** The TCP ports on which the server listens, the main one first. If unset, the user's code or configuration chooses them. */
   readonly ports?: readonly number[];

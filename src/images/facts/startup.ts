@@ -35,7 +35,7 @@ function writeError({ files, credentials }: Process, path: string, mustOwn = fal
     // Ignore a permission error for root, because the real entrypoint would take ownership of the directory before switching users.
     return error.code === 'EACCES' && credentials.uid === 0 ? undefined : error;
   }
-  // Whether an fsGroup is enough depends on the storage, so the lab trusts a pod that has one.
+  // Check ownership, unless the pod has an fsGroup. Whether an fsGroup is enough depends on the storage, so the lab trusts it.
   const isForeign = mustOwn && credentials.uid !== 0 && credentials.groups.length === 1 && files.stat(path)?.uid !== credentials.uid;
   return isForeign && files.list(path).length === 0 ? new FileError('EPERM', path) : undefined;
 }
@@ -43,7 +43,7 @@ function writeError({ files, credentials }: Process, path: string, mustOwn = fal
 function unwritablePath(process: Process, { path: usual, setting, mustOwn, error }: WritablePath): string | undefined {
   const path = resolvePath(process.cwd, (setting && settingOf(process, setting)) ?? usual);
   const failure = writeError(process, path, mustOwn);
-  // /var/run is a link to /run in the real images, so a volume on either one will do.
+  // Also try the path under /run. /var/run links to it in the real images, so a volume on either one is enough.
   const alias = path.replace(/^\/var\/run\//, '/run/');
   if (!failure || (alias !== path && !writeError(process, alias))) return undefined;
   return error

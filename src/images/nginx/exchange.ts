@@ -49,7 +49,7 @@ export interface Exchange {
   sentHeaders: HeaderPairs;
 }
 
-/** A response. One without a body gets nginx's page for its status, unless `error_page` replaces it. */
+/** An HTTP response. If it has no body, it gets nginx's page for its status, unless `error_page` replaces that page. */
 export type Reply = HttpAnswer;
 
 /** A reply, or the target of an internal redirect. */
@@ -90,7 +90,7 @@ export const escapeUri = (uri: string): string =>
     Array.from(new TextEncoder().encode(text), (byte) => `%${byte.toString(16).toUpperCase().padStart(2, '0')}`).join(''),
   );
 
-/** Returns the directory that `root` or `alias` names, and the part of the URI that an alias replaces. */
+/** Returns the directory that `root` or `alias` names, and in `skipped` the length of the URI prefix that an alias replaces. */
 export function rootOf({ scope, location, uri }: Exchange): { readonly root: string; readonly skipped: number } {
   const holder = scope.nearest('root', 'alias');
   const alias = holder?.own('alias')[0]?.args[0];

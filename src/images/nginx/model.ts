@@ -1,4 +1,4 @@
-/** The shape of a configuration after nginx has read it. */
+/** The types of nginx's parsed configuration. */
 import type { Identity } from '#host';
 import type { Pattern } from '#stdlib';
 import type { Scope } from './scope.ts';

@@ -130,7 +130,10 @@ async function withErrorPage(exchange: Exchange, reply: Reply): Promise<Reply> {
   return { ...replaced, status, headers: [...headers, ...reply.headers] };
 }
 
-/** Lowercases a header name that has its canonical spelling, which clients restore. Any other spelling is sent as it's written. */
+/**
+ * Lowercases a header name if it's spelled canonically, such as `Content-Type`, because clients restore that spelling. Any other spelling
+ * is sent unchanged.
+ */
 const wireName = (name: string): string => (canonicalHeaderName(name.toLowerCase()) === name ? name.toLowerCase() : name);
 
 function addedHeaders(exchange: Exchange): HeaderPairs {

@@ -43,6 +43,6 @@ export function findLocation(exchange: Exchange, locations: readonly Location[])
   return matched ? (findLocation(exchange, matched.locations) ?? matched) : (nested ?? prefix);
 }
 
-/** Whether the URI is that of a proxied location without its last slash. nginx redirects such a request. */
+/** Whether the URI is a proxied location's path without the trailing slash. nginx redirects such a request. */
 export const lacksSlash = ({ path, scope, pattern }: Location, uri: string): boolean =>
   path.length === uri.length + 1 && path === `${uri}/` && !pattern && scope.own('proxy_pass').length > 0;

@@ -136,7 +136,7 @@ export async function startMaster(
       workers = startWorkers(instance);
     } catch (error) {
       if (!(error instanceof ConfigurationError)) throw error;
-      // The old configuration stays in force.
+      // Log the error, and keep the old configuration.
       log('emerg', error.message);
       if (listeners.length === 0) listeners = await bind(instance, handlerOf);
     }
@@ -145,7 +145,7 @@ export async function startMaster(
   process.onSignal('HUP', () => {
     reloads = reloads.then(reload).catch((error: unknown) => log('alert', String(error)));
   });
-  // Each write opens its log by name, so a rotated file needs no reopening.
+  // Only log the signal. A rotated file needs no reopening, because each write opens the log by name.
   process.onSignal('USR1', () => log('notice', 'reopening logs'));
   const stopWorkers = (): void => {
     for (const child of workers) child.kill('KILL');

@@ -18,7 +18,7 @@ export function textOf(files: Files, path: string): string {
   return text instanceof FileError ? '' : text;
 }
 
-/** Returns whom the workers run as. Only root can change to another user. Throws ConfigurationError. */
+/** Returns the credentials that the workers run with. Only root can change to another user. Throws ConfigurationError. */
 export function workerCredentials({ files, credentials }: Process, { main }: Configuration): Credentials {
   if (credentials.uid !== 0) return credentials;
   const [directive] = main.own('user');

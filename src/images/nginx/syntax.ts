@@ -4,7 +4,6 @@ import { compileGlob } from '#stdlib';
 import { FREE_FORM_BLOCKS, MODULE_DIRECTIVE, ruleOf, SINGLE_DIRECTIVES } from './directives.ts';
 import { attempt, ConfigurationError, systemError } from './errors.ts';
 
-/** One directive, with its block if it has one. */
 export interface Directive {
   readonly name: string;
   readonly args: readonly string[];
@@ -20,7 +19,6 @@ export interface Source {
   readonly texts: ReadonlyMap<string, string>;
 }
 
-/** The access to files that reading a configuration needs. */
 export type SourceFiles = Pick<Files, 'readText' | 'list'>;
 
 interface Statement {

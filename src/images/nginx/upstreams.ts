@@ -24,7 +24,6 @@ export interface Upstreams {
   readonly resolvers: ReadonlyMap<string, string>;
 }
 
-/** The parts of a `proxy_pass` URL. */
 export interface ProxyUrl {
   readonly scheme: string;
   readonly authority: string;

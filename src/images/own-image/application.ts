@@ -10,7 +10,7 @@ import { quantityBytes } from '../base/quantity-bytes.ts';
 import { problemsOf, settingsOf, type Settings } from './definition.ts';
 
 const LEAK_BYTES_PER_SECOND = 2 * 2 ** 20;
-/** A hung request times out after this long, so that requests don't pile up forever. */
+/** How long a hung request lasts before it times out, so that requests don't pile up forever. */
 const HANG_MS = 600_000;
 
 function handler(process: Process, settings: Settings, hasFailed: () => boolean): HttpHandler {
@@ -38,7 +38,7 @@ async function live(process: Process, settings: Settings): Promise<number> {
   let memoryBytes: number = process.checkpoint.keep('memory', () => memoryBytes) ?? quantityBytes(settings.memory);
   let hasFailed = false;
   process.declareUsage({ cpuMillis, memoryBytes });
-  // After a resume, the application continues at the age that it had.
+  // Save the start time, so that a resumed application continues where it was in its timeline.
   const savedMs = process.checkpoint.keep('started', (): number => startedMs);
   const startedMs = savedMs ?? clock.monotonicMs();
   const listensMs = startedMs + parseDuration(settings.startup);

@@ -31,7 +31,7 @@ function defaultConfig(): Map<string, string> {
   ]);
 }
 
-/** These settings change what the lab's Redis does. The others are only stored. */
+/** The settings that affect the lab's Redis. The others are only stored. */
 const EFFECTIVE = 'port bind dir dbfilename save appendonly appenddirname appendfilename requirepass masterauth replicaof'.split(' ');
 
 /** Checks a value, and returns it as CONFIG GET shows it. Throws SettingError. */
@@ -110,7 +110,6 @@ export function linesOfArguments(args: readonly string[]): string[] {
   return lines;
 }
 
-/** The settings that a server starts with. */
 export interface Configuration {
   readonly config: Map<string, string>;
   /** The given settings that have no effect in the lab. */

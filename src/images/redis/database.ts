@@ -1,6 +1,5 @@
 /** A Redis server's keys, values and expiry times. dump.rdb is JSON here instead of Redis's binary format. */
 
-/** A value of one of Redis' types. */
 export type Value =
   | { readonly type: 'string'; text: string }
   | { readonly type: 'list'; readonly items: string[] }
@@ -13,7 +12,6 @@ type ValueOf<T extends Value['type']> = Extract<Value, { readonly type: T }>;
 /** An error whose message is sent as the command's reply, such as `ERR …` or `WRONGTYPE …`. */
 export class CommandError extends Error {}
 
-/** How many numbered databases a server has. */
 export const DATABASE_COUNT = 16;
 
 /** One numbered database of a server. */

@@ -12,7 +12,7 @@ export interface ErrorReply {
 /** A bulk string, an integer, nil, a simple string, an error or an array. */
 export type Reply = string | number | null | SimpleReply | ErrorReply | readonly Reply[];
 
-/** The reply most writes give. */
+/** The `+OK` reply of most write commands. */
 export const OK: SimpleReply = Object.freeze({ simple: 'OK' });
 
 export const isError = (reply: Reply): reply is ErrorReply =>

@@ -7,7 +7,6 @@ import type { ServerState, Subscriber } from './server-state.ts';
 export interface SessionParts {
   readonly context: CommandContext;
   readonly self: Subscriber;
-  /** Address of the client. */
   readonly address: string;
   /** Called after a write command, to send it to the append-only file and the replicas. */
   readonly onWrite: (words: readonly string[]) => void;
@@ -58,7 +57,7 @@ export function execute(context: CommandContext, words: readonly string[], onWri
   }
 }
 
-/** Returns the number of subscribers that received the message. */
+/** Publishes a message, and returns the number of subscribers that received it. */
 function publish({ channels, patterns }: ServerState, channel: string, message: string): number {
   let reached = 0;
   for (const subscriber of channels.get(channel) ?? []) {

@@ -92,7 +92,7 @@ export const unknownCommand =
     const isDefault = software !== undefined && WRAPPER.test(name) && process.argv.join(' ') === facts?.cmd?.join(' ');
     const given = isDefault ? undefined : (wrapped(process, programs()) ?? (facts && launch(process, original, facts, programs)));
     if (given) return given;
-    // A database's tool works under any path, unless its file was deleted.
+    // Find a database's tool by name, so that it works under any path, unless its file was deleted.
     const [path, tool] = Object.entries(software?.tools() ?? {}).find(([each]) => baseName(each) === name) ?? [];
     if (path && tool) return files.stat(path) ? tool(process) : stderr.write(`sh: ${name}: not found\n`).then(() => 127);
     const hints = readHints(files);

@@ -25,7 +25,7 @@ export const containerSetup =
       mainEnv: fallback ? { [MAIN_VARIABLE]: '1' } : {},
       missingCommand(command, isMain) {
         const isNamed = isMain || mentions(hints?.checks ?? '', command);
-        // A file that a ConfigMap should have supplied is a mistake in the manifest, so it stays missing.
+        // Don't substitute a file that a ConfigMap should have supplied. That's a mistake in the manifest, so it stays missing.
         if (!fallback || !isNamed || isOfConfigMap(hints, command)) return undefined;
         // A command with spaces, as in `command: ["npm start"]`, fails on a real cluster, because the runtime doesn't split it.
         if (!facts && /\s/.test(command)) {

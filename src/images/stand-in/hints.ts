@@ -25,7 +25,7 @@ export function readHints(files: Files): Hints {
   return files.stat(HINTS_PATH) ? { ...none, ...(JSON.parse(files.readText(HINTS_PATH)) as Partial<Hints>) } : none;
 }
 
-/** Whether a command's name is a word of a text. */
+/** Whether a text contains the command's name as a whole word. */
 export const mentions = (text: string, command: string): boolean => text.split(/[^\w.+-]+/).includes(baseName(command));
 
 /** Returns whether the pod's `command` is this program, so that the image's entrypoint script doesn't run. */

@@ -76,7 +76,7 @@ export function standInImage(reference: ImageReference, toleratesMistakes = fals
   const row = imageFactsOf(`${repository}:${tag}`);
   const facts = row && !toleratesMistakes ? withoutForeignBinaries(row) : row;
   const ports = facts ? facts.ports : knownPorts(onHub || repository);
-  // An image that is known to have no ports is an interpreter. It starts a shell, which exits at once without a terminal.
+  // Treat an image that is known to have no ports as an interpreter. It starts a shell, which exits at once without a terminal.
   const isInterpreter = knownPorts(onHub)?.length === 0;
   const version = versionOf(tag, versions);
   const database = softwareOf(repository, version, facts);

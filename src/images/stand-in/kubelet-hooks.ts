@@ -7,7 +7,7 @@ import type { cri } from '#contracts';
 import { labLimitOf } from './lab-limits.ts';
 import { podHints, type PodHints } from './pod-hints.ts';
 
-/** Marks the images that take the place of software for which the lab has no program. Stored image records contain it. */
+/** The annotation on generic images, which replace software that the lab doesn't simulate. Stored image records contain this name. */
 export const ANNOTATION_SIMULATED = 'tabernetes.dev/simulated';
 /** Marks a generic image whose real counterpart is described in ../facts, so that manifests are checked against it. */
 export const ANNOTATION_CHECKED = 'tabernetes.dev/checked';

@@ -11,7 +11,7 @@ const RETRY_MS = 1_000;
 /** Matches a MongoDB URL with one host, but not that of a replica set, which names several. */
 const SINGLE_HOST_URL = /^mongodb:\/\/(?:([^:@/]*):([^@/]*)@)?([\w.-]+)(?::(\d+))?(?:[/?]|$)/;
 
-/** Returns the entrypoint's error if nothing accepts a connection. */
+/** Tries to connect, and returns the entrypoint script's error message if that fails. */
 async function connectionError(process: Process, host: string, port: string): Promise<string | undefined> {
   const prefix = '/docker-entrypoint.sh: line 15:';
   try {
@@ -26,7 +26,7 @@ async function connectionError(process: Process, host: string, port: string): Pr
   }
 }
 
-/** Returns whether the host responded in time. */
+/** Waits until the port accepts connections, and returns whether it did in time. */
 async function waitForPort(process: Process, host: string, port: string): Promise<boolean> {
   const { clock, stdout, stderr } = process;
   await stdout.write(`Waiting for ${host}:${port}...\n`);

@@ -5,7 +5,7 @@ import type { ImageFacts } from '../facts/index.ts';
 import { SERVER_PATH } from './commands.ts';
 import { isOfConfigMap, MAIN_VARIABLE, mentions, readHints, scriptsOf, type Hints } from './hints.ts';
 
-/** These options of `install` take a value. */
+/** Matches the options of `install` that take a value. */
 const VALUE_OPTION = /^-[a-zA-Z]*[mog]$/;
 /** Matches the options of `cp` and `install` with which the last operand isn't the target. */
 const OTHER_FORM = /^(-t|--target-directory.*|-d)$/;

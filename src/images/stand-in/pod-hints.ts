@@ -3,7 +3,6 @@ import type { Container, Pod, Probe } from '#api';
 
 /** The facts about one container of a pod. They travel in the CRI's opaque `imageData` field. */
 export interface PodHints {
-  /** The container's name. */
   readonly name: string;
   /** The TCP ports that are declared or probed. */
   readonly ports: readonly number[];

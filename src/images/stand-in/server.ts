@@ -27,7 +27,7 @@ export interface Original {
   readonly tag: string;
   /** The version of the software that the tag stands for. */
   readonly version: string;
-  /** Where such software usually listens. */
+  /** The ports on which such software usually listens. */
   readonly ports: readonly number[];
   readonly software: Software | undefined;
   readonly facts: ImageFacts | undefined;

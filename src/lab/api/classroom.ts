@@ -1,6 +1,6 @@
 /**
  * Wraps a lab so that it can run lessons. The page, the bridge and scripts keep one `Lab` object, which forwards to the active cluster.
- * That is the learner's own cluster or, while a lesson is open, the lesson's cluster. The learner's own is paused in the meantime.
+ * That is the learner's own cluster, unless a lesson is open: then it's the lesson's cluster, and the learner's cluster is paused.
  */
 import { ASYNC_DISPOSE } from './dispose.ts';
 import { createEvents } from './events.ts';
@@ -110,7 +110,10 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   let suspended: Promise<void> | undefined;
   /** Reopens the learner's own cluster. It's set only while `giveUpOwn` has that cluster closed. */
   let reopenOwn: (() => Promise<void>) | undefined;
-  /** Stops `show` from waiting for the learner's own cluster to pause. Once that cluster is closed, its pending calls never settle. */
+  /**
+   * Stops `show` from waiting for the learner's own cluster to pause. It's called when that cluster is closed, because a closed cluster's
+   * pending calls never settle.
+   */
   let onGivenUp: (() => void) | undefined;
   async function showOwn(): Promise<void> {
     while (reopenOwn) await reopenOwn();

@@ -13,7 +13,10 @@ export type UploadEntry = workstation.UploadEntry<FileData>;
 /** The error for a refused `lab.files` call. A refused call changes nothing. */
 export type FilesError = Error & workstation.FileRefusal;
 
-/** Paths are relative to the home directory, or start with `~/` or `/`. A change is on the disk when its promise resolves. */
+/**
+ * The files on the workstation. Paths are relative to the home directory, or start with `~/` or `/`. A change is on the disk when its
+ * promise resolves.
+ */
 export interface LabFiles {
   read(path: string): Promise<Uint8Array<ArrayBuffer>>;
   /** Decodes the file as UTF-8, without stripping a byte order mark. */

@@ -3,7 +3,10 @@ import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 import type { HomeFile } from '../storage/home-files.ts';
 import type { Lab } from './lab.ts';
 
-/** See the `Clusters` class for what each member does. Importing that class here would make the package's types depend on XState. */
+/**
+ * The lab's non-public operations. The `Clusters` class documents each member. It isn't imported here, because the package's types would
+ * then depend on XState.
+ */
 export interface LabInternals {
   onDiscard: ((files: readonly HomeFile[]) => Promise<void>) | undefined;
   start(): void;

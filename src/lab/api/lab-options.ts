@@ -49,7 +49,7 @@ export interface LabOptions extends DownloadOptions {
    * the real clock, so they must not see future timestamps.
    */
   readonly headStartMs?: number;
-  /** Asset name → absolute URL. */
+  /** The absolute URL of each data file that machines can download, by name. */
   readonly assets?: Readonly<Record<string, string>>;
   /** Creates `lab.fetch`. It's injected from `#lab/fetch` because it needs the platform's Request and Response. */
   readonly fetchThrough: (workstation: () => workstation.Fetcher) => Lab['fetch'];
@@ -64,9 +64,9 @@ export interface LabOptions extends DownloadOptions {
   readonly lessons?: LessonOptions;
   /** Snapshots of booted clusters. A new cluster resumes from one instead of booting, unless its spec has a seed. */
   readonly prepared?: PreparedClusters | undefined;
-  /** The lab starts from this snapshot instead of a spec. Its store has to be empty. */
+  /** A snapshot to start from, instead of a spec. The lab's store has to be empty. */
   readonly from?: ClusterSnapshot | undefined;
-  /** Delays starting the machines' workers until it resolves, so that they can reuse the workers of the lab being replaced. */
+  /** The machines' workers don't start until this promise resolves, so that they can reuse the workers of the lab being replaced. */
   readonly mayStart?: Promise<unknown> | undefined;
   /** Called with the files in the learner's home directory before a restore, load or reset discards them. */
   readonly onDiscard?: (files: readonly HomeFile[]) => Promise<void>;

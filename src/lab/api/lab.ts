@@ -64,7 +64,6 @@ export interface RunOutput {
   readonly exitCode: number;
 }
 
-/** The options of `lab.run`. */
 export interface RunOptions {
   readonly stdin?: string;
   /** The name of the shell session (default: `default`). Commands in one session share a directory, variables and history. */
@@ -90,7 +89,6 @@ export type TerminalTab = workstation.TerminalTab;
 /** Picks a terminal's tab, given the cluster's existing tabs. It's called again after each restore. */
 export type ChooseTab = (tabs: readonly TerminalTab[]) => workstation.TabChoice;
 
-/** The options of `lab.connect`. */
 export interface ConnectOptions {
   /** The HTTP method, `GET` by default. The API server authorizes `POST` as the verb `create`. */
   readonly method?: string | undefined;

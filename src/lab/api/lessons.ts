@@ -3,12 +3,11 @@
 export interface CheckResult {
   readonly id: string;
   readonly passed: boolean;
-  /** Once the learner has tried, `found` and `expected` explain why the check fails, as text in the page's language. */
+  /** Why the check fails, as text in the page's language. `found` and `expected` are set once the learner has made an attempt. */
   readonly found?: string;
   readonly expected?: string;
 }
 
-/** An entry in the lesson list. */
 interface LessonListed {
   readonly id: string;
   readonly number: number;
@@ -39,7 +38,7 @@ export interface LessonEvent {
   readonly yourTurn?: 'passed';
 }
 
-/** `lab.lessons`. Methods that need an open lesson reject without one, and wait for one that is being prepared. */
+/** The type of `lab.lessons`. Methods that need an open lesson reject if there is none, and wait if it's still being prepared. */
 export interface Lessons {
   list(): Promise<LessonListed[]>;
   /**
@@ -51,7 +50,7 @@ export interface Lessons {
   state(): Promise<LessonState>;
   /** Answers the open step's question, which completes a step without checks. Scripts can act and pass checks without answering. */
   guess(answer: string | number | readonly string[]): Promise<void>;
-  /** Presses the button of the open step. */
+  /** Presses the open step's action button. */
   act(): Promise<void>;
   /** Continues from a step that has no checks. */
   next(): Promise<void>;

@@ -39,7 +39,7 @@ export interface TaskGrade {
   readonly damage: readonly Damage[];
 }
 
-/** `lab.practice`. `grade` and `solve` reject without an open task, and wait for one that is being prepared. */
+/** The type of `lab.practice`. `grade` and `solve` reject if no task is open, and wait if the task is still being prepared. */
 export interface Tasks {
   list(): Promise<TaskListed[]>;
   /**

@@ -50,7 +50,7 @@ export function isSpdyPortForward(request: IncomingMessage): boolean {
   return /^\/api\/v1\/namespaces\/[^/?]+\/pods\/[^/?]+\/portforward(\?|$)/.test(request.url ?? '') && (isTunneled || isSpdy(request));
 }
 
-/** The message of a Status, or else the whole body. */
+/** Returns the message of a Kubernetes Status in a response body, or else the whole body. */
 const messageOf = (body: string): string =>
   body.startsWith('{"kind":"Status"') ? (JSON.parse(body) as { message: string }).message : body;
 

@@ -7,7 +7,7 @@
 /** A header as it goes over the wire; names in lower case. */
 export type HeaderPair = readonly [string, string];
 
-/** From the server to the tab. */
+/** The messages from the server to the tab. */
 export type ToTab =
   /** A request for the API server. `body` is the complete body, in base64 because it may be protobuf. */
   | {
@@ -35,7 +35,7 @@ export type ToTab =
   /** The client has disconnected. */
   | { readonly type: 'cancel'; readonly id: number };
 
-/** From the tab to the server. */
+/** The messages from the tab to the server. */
 export type FromTab =
   | { readonly type: 'head'; readonly id: number; readonly status: number; readonly headers: readonly HeaderPair[] }
   | { readonly type: 'credit'; readonly id: number; readonly bytes: number }

@@ -55,7 +55,7 @@ function pairsOf({ rawHeaders }: IncomingMessage): HeaderPair[] {
   return pairs;
 }
 
-/** Returns undefined if the body exceeds `MAX_BODY_BYTES`. */
+/** Reads a request's body. Returns undefined if it exceeds `MAX_BODY_BYTES`. */
 function readBody(request: IncomingMessage): Promise<Buffer | undefined> {
   return new Promise((resolve, reject) => {
     const parts: Buffer[] = [];
@@ -69,7 +69,7 @@ function readBody(request: IncomingMessage): Promise<Buffer | undefined> {
   });
 }
 
-/** Resolves when the payload is flushed or the client disconnects. */
+/** Writes to a response, and resolves when the payload is flushed or the client disconnects. */
 function write(response: ServerResponse, payload: Uint8Array): Promise<void> {
   return new Promise((resolve) => response.write(payload, () => resolve()));
 }
@@ -87,7 +87,10 @@ export class Bridge implements BridgeServer {
   /** The last ID given to a client connection. It starts at random, so that a restarted bridge doesn't reuse IDs that the tab has seen. */
   #lastConnection = randomInt(2 ** 40);
   readonly #hasOwnLab: boolean;
-  /** Resource versions below the floor come from an earlier page, and have expired. See src/lab/snapshots/revision-floor.ts. */
+  /**
+   * The revision floor. Lower resource versions come from before a page reload, and count as expired. See
+   * src/lab/snapshots/revision-floor.ts.
+   */
   #floor = 0;
   #nextFloor = 0;
 

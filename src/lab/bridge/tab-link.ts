@@ -31,7 +31,7 @@ export type TabRequest = ToTab extends infer Message
 /** The server's connection to the attached tab. */
 export interface TabLink {
   open(asked: TabRequest, listener: ExchangeListener): Exchange;
-  /** `code` is a WebSocket close code. The default is 1000, a normal closure. */
+  /** Closes the connection. `code` is a WebSocket close code, and defaults to 1000, a normal closure. */
   close(reason: string, code?: number): void;
   onClose(listener: () => void): void;
 }

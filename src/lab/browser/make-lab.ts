@@ -15,7 +15,6 @@ const HEAD_START_MS = 60_000;
 // eslint-disable-next-line no-restricted-syntax -- the page is where the lab's wall clock starts from
 export const realWallMs = (): number => Date.now();
 
-/** The options of `makeLab`. */
 export interface MakeLabOptions extends Pick<
   LabOptions,
   'from' | 'resume' | 'mayStart' | 'onDiscard' | 'downloads' | 'requestFile' | 'dashboardUrl' | 'course'

@@ -10,7 +10,7 @@ async function peekState(cluster: string): Promise<StoredLab | undefined> {
 
 /** A lab's store that also holds a picture of the cluster map, so that the picture is deleted with the cluster. */
 export interface ClusterStore extends LabStore {
-  /** Whether the cluster's disks have yet to be filled. */
+  /** Whether the cluster is new, so its disks haven't been written yet. */
   readonly isNew: boolean;
   /** Returns the saved map picture. There is none if the cluster has to boot instead of resuming. */
   loadPicture(): Promise<string | undefined>;
@@ -31,7 +31,7 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
   // Migrate the disk names of format 1. The stored format changes only with the next save, so an interrupted migration runs again. The
   // database version already keeps older builds out.
   if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
-  // For a new database, `load` skips the read, which would have to wait while the page renders the map.
+  // Remember whether the database is new. `load` then skips the read, which would have to wait while the page renders the map.
   let isEmpty = version === 0;
   return {
     isNew: !found || found.isUnprepared === true,

@@ -11,7 +11,7 @@ function hasRules({ sheet }: HTMLLinkElement): boolean {
   try {
     return Boolean(sheet?.cssRules.length);
   } catch {
-    // Reading the rules of a sheet that failed to load throws, as for a cross-origin sheet.
+    // The style sheet failed to load: reading its rules then throws, as for a cross-origin sheet.
     return false;
   }
 }

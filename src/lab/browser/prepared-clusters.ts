@@ -6,7 +6,8 @@ import { completeSpec, type ClusterSpec } from '#spec';
 import { download } from '#loader';
 
 /**
- * The URLs of each prepared cluster, by `shapeKey`. Each of its `files` is a delta on the previous one, and the last yields the snapshot.
+ * The URLs of each prepared (already booted) cluster, by the `shapeKey` of its spec. Each of its `files` is a delta on the previous one,
+ * and the last yields the snapshot.
  */
 export type PreparedAddresses = Readonly<Record<string, { readonly files: readonly string[]; readonly picture: string }>>;
 
@@ -21,7 +22,7 @@ async function downloadCluster(addresses: readonly string[]): Promise<ClusterSna
   return decodeSnapshot(JSON.parse(new TextDecoder().decode(json)) as unknown[]);
 }
 
-/** Returns undefined for a spec with a seed, because such a cluster always boots from scratch. */
+/** Returns the URLs of the prepared cluster for a spec. A spec with a seed has none, because such a cluster always boots from scratch. */
 export const addressesOf = (addresses: PreparedAddresses, spec: Partial<ClusterSpec>): PreparedAddresses[string] | undefined =>
   spec.seed === undefined ? addresses[shapeKey(completeSpec(spec))] : undefined;
 

@@ -1,4 +1,4 @@
-/** Machines load some code lazily (workers/lean/loader.ts). The page caches that code, so an open lab keeps working without its server. */
+/** Caches the code that machines load lazily (see workers/lean/loader.ts), so that an open lab keeps working without its server. */
 import { ignoreFailure } from '#stdlib';
 import { download } from '#loader';
 

@@ -1,10 +1,10 @@
 /** Starts the workers that machines, disks and the clock run in, for the package and the dev server. */
 import type { WorkerEntry } from '#host/browser';
 
-/** `name` labels the worker in the browser's developer tools. */
+/** Starts a worker. `name` labels it in the browser's developer tools. */
 export type StartWorker = (entry: WorkerEntry, name: string) => Worker;
 
-/** Each `new Worker(new URL(…))` is spelled out because the bundler detects workers by that pattern. */
+/** Starts the worker for an entry. Each `new Worker(new URL(…))` is spelled out, because the bundler detects workers by that pattern. */
 export function startWorker(entry: WorkerEntry, name: string): Worker {
   switch (entry) {
     case 'control-plane-host':

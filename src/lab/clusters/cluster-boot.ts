@@ -14,10 +14,9 @@ import { quorumOf } from '../facts/topology.ts';
 const ANSWER_WITHIN_MS = 3_000;
 /** The longer timeout for a cluster resumed from storage, because the page may have closed in the middle of a restart. */
 const RECOVER_WITHIN_MS = 45_000;
-/** etcd gets this many seconds to start and report its members. */
+/** How many seconds etcd gets to start and report its members. */
 const REPORT_WITHIN_SECONDS = 10;
 
-/** The source of the snapshot to resume from. */
 export interface SnapshotSource {
   /** Writes a snapshot's disks and returns the snapshot. If it returns undefined, the machines boot from their existing disks. */
   find(isCurrent: () => boolean): Promise<ClusterSnapshot | undefined>;
@@ -40,7 +39,7 @@ export class ClusterBoot {
     // Avoid an unhandled rejection. The first boot replaces this placeholder promise before any caller can see it.
     this.ready.catch(() => undefined);
     parts.power.onBooted.add(() => this.#startSavingUnlessBooting());
-    // Clearing a disk fault may let that machine save its memory again.
+    // Check again when faults change, because clearing a disk fault may let that machine save its memory again.
     parts.links.onChange.add(() => void this.#startSavingUnlessBooting());
   }
 
@@ -53,7 +52,7 @@ export class ClusterBoot {
     const { options, power, state } = this.parts;
     if (!options.resume) return;
     const { running } = power;
-    // Failures are ignored. A machine that is off or stuck has nothing to save, and `state.save` reports its own errors.
+    // Ignore failures below. A machine that is off or stuck has nothing to save, and `state.save` reports its own errors.
     const { booting = [] } = state.stored;
     await Promise.allSettled([
       ...[...running.values()].map((machine) => machine.startSaving()),
@@ -258,7 +257,7 @@ export class ClusterBoot {
       .workstation()
       .awaitAnswer(this.#whyUnready(on) ? 0 : withinMs, this.#status.startFirst ? this.#status.startFirst.aheadMs + 1 : 0);
     const [hasAnswered] = await Promise.allSettled([answer]);
-    // The call fails if the workstation was switched off, which isn't a failure of the resume.
+    // Return false instead of throwing. The call fails if the workstation was switched off, which isn't a failure of the resume.
     if (hasAnswered.status === 'rejected') return false;
     const restartedWallMs = hasAnswered.value ? await certificates.renewObjects() : undefined;
     if (restartedWallMs !== undefined) await power.workstation().awaitReady(expectedOf(on, restartedWallMs));

@@ -125,8 +125,8 @@ export class Clusters {
   }
 
   /**
-   * Passes `onDiscard` the learner's files that are about to be lost: those that the `next` workstation disk lacks or has with other
-   * content.
+   * Calls `onDiscard` with the learner's files that are about to be lost: those that are missing or different on the `next` workstation
+   * disk.
    */
   async #discardHome(next?: management.DiskContents): Promise<void> {
     if (!this.onDiscard) return;
@@ -164,7 +164,7 @@ export class Clusters {
     return this.parts.time.hold(() => until);
   }
 
-  /** Sets the clocks of a paused cluster forward to the device's time. Timers and leases count elapsed time, so they don't notice. */
+  /** Sets the wall clocks of a paused cluster forward to the device's time. Timers and leases use elapsed time, so they aren't affected. */
   async catchUp(): Promise<void> {
     const { options, time, skews } = this.parts;
     await this.#enqueue(async () => {
@@ -176,8 +176,8 @@ export class Clusters {
   }
 
   /**
-   * Snapshots the cluster and stops its machines, so that another lab can use their workers. Does nothing if `wake` would lose running
-   * work.
+   * Snapshots the cluster and stops its machines, so that another lab can use their workers. Does nothing if work is running that a
+   * snapshot can't capture.
    */
   async suspend(): Promise<void> {
     await this.#enqueue(async () => {
@@ -336,7 +336,7 @@ export class Clusters {
     const old = state.stored.plan;
     const plan = planMachines(spec);
     this.#endCluster();
-    // Incarnations (boot numbers) keep increasing, so late messages from the old cluster can't be mistaken for the new one's.
+    // Carry over the machines' incarnations (boot numbers), so that late messages from the old cluster can't be mistaken for the new one's.
     const machines = Object.fromEntries(
       Object.entries(state.stored.machines).map(([name, { incarnation }]) => [
         name,
@@ -354,7 +354,7 @@ export class Clusters {
       throw error;
     }
     this.#usePlan(plan);
-    // The clock can safely go back, because no timestamps from the old cluster remain.
+    // Reset the clock. It can safely go back, because no timestamps from the old cluster remain.
     time.setWallClock(freshWallMs(options));
     const createdWallMs = Math.ceil(time.nowMs);
     const certificates = freshCertificates(createdWallMs);

@@ -33,7 +33,6 @@ const spellings = (name: string): string[] => [name.replace(/[A-Z]/, '-$&').toLo
 const valueOf = (element: Element, name: string): string | undefined =>
   spellings(name).flatMap((each) => element.getAttribute(each) ?? [])[0];
 
-/** A call that is waiting for its response. */
 interface OpenCall {
   readonly message: object;
   resolve(result: unknown): void;
@@ -167,7 +166,7 @@ export abstract class LabElement extends HTMLElement {
     return `lab-${number}`;
   }
 
-  /** Always creates a new iframe, because changing `src` would add an entry to the page's history. */
+  /** Opens the lab in a new iframe. It never reuses the old one, because changing `src` would add an entry to the page's history. */
   #open(): void {
     const address = this.#address();
     if (!address) {

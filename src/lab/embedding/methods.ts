@@ -22,7 +22,6 @@ export interface FramedPage {
   setDock(settings: DockSettings): void;
 }
 
-/** The context that each method receives. */
 export interface Frame {
   readonly page: FramedPage;
   readonly runOrder: RunOrder;

@@ -56,7 +56,7 @@ export interface FrameEvents extends LabEvents {
     readonly points: number;
     readonly of: number;
     readonly hintsUsed: number;
-    /** The learner had seen the model solution before this grade. */
+    /** Whether the learner had seen the model solution before this grade. */
     readonly sawSolution: boolean;
   };
   readonly fault: { readonly message: string; readonly over: boolean };
@@ -75,5 +75,5 @@ export type Envelope = Readonly<
   Partial<Record<'tabernetes' | 'id' | 'method' | 'params' | 'result' | 'error' | 'event' | 'detail', unknown>>
 >;
 
-/** Filters out the messages of unrelated scripts and frames. */
+/** Whether a message belongs to this protocol, rather than to an unrelated script or frame. */
 export const isEnvelope = (data: unknown): data is Envelope => typeof data === 'object' && data !== null && 'tabernetes' in data;

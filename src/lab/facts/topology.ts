@@ -1,7 +1,6 @@
 /** Computes a topology's machine count, etcd quorum and fault tolerance. */
 import type { ClusterSpec } from '#spec';
 
-/** The cost and fault tolerance of a topology. */
 export interface TopologyFacts {
   readonly topology: ClusterSpec['topology'];
   /** The total number of machines: load balancer, control plane nodes, etcd hosts, workers and workstation. */
@@ -9,12 +8,12 @@ export interface TopologyFacts {
   /** How many more machines it needs than a cluster with one control plane node and the same worker nodes. */
   readonly machinesForAvailability: number;
   readonly etcdMembers: number;
-  /** Members that must agree before a write counts. */
+  /** The number of etcd members that must agree to commit a write. */
   readonly quorum: number;
   /** How many machines of each kind can be down at once while the API still accepts writes. */
   readonly survives: {
     readonly controlPlanes: number;
-    /** The etcd hosts. With stacked etcd, they're the same machines as the control plane nodes. */
+    /** How many etcd hosts can be down. With stacked etcd, they're the same machines as the control plane nodes. */
     readonly etcdHosts: number;
     readonly workers: number;
     /** Whether the cluster survives the loss of any one zone. */

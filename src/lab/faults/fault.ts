@@ -42,7 +42,7 @@ export interface Chance {
 }
 
 export interface Fault extends FaultAct {
-  /** Its name for `lab.faults.begin`. */
+  /** The fault's name for `lab.faults.begin`. */
   readonly name: FaultName;
   /** The kind of target. `links` means all of a machine's links, or only the one to `other`. */
   readonly of: 'machine' | 'component' | 'links' | 'disk' | 'clock' | 'cluster';

@@ -1,4 +1,4 @@
-/** Suspends one component. Its leases can expire without it noticing. */
+/** The fault that suspends one component. Its leases can expire without it noticing. */
 import type { Fault } from './fault.ts';
 import { isFrozen, isAlive } from './machine-states.ts';
 

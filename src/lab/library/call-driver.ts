@@ -45,7 +45,7 @@ export class CallDriver {
     });
   }
 
-  /** Runs the simulation at full speed until the call has ended, or until real time takes over. */
+  /** Runs the simulation at full speed until the call has ended, or until lab time starts to follow real time. */
   async #run(call: PendingCall, overridesPace = (): boolean => false): Promise<void> {
     const { simulation, time } = this.simulated;
     const isOver = (): boolean => !this.#pending.has(call) || this.#isClosed || (time.isPaced && !overridesPace());
@@ -54,7 +54,7 @@ export class CallDriver {
     if (this.#isClosed && this.#pending.has(call)) call.fail(new Error(`${call.what}: the lab was closed`));
   }
 
-  /** Makes lab time follow real time. A later failure of the simulation has no caller to go to, so it becomes an unhandled rejection. */
+  /** Makes lab time follow real time. If the simulation fails later, no caller is waiting, so the error becomes an unhandled rejection. */
   followRealTime(): void {
     const { simulation, time } = this.simulated;
     if (time.isPaced) return;

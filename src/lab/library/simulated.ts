@@ -19,7 +19,6 @@ const LIMIT_MS = 600_000;
 /** With `realDate`, the clock starts this far in the past, because a boot runs faster than real time. `listen()` then sets it forward. */
 const HEAD_START_MS = 60_000;
 
-/** The options of a simulated lab. */
 export interface SimulationOptions {
   /** The most lab time that one call may take before it rejects. The default is ten minutes. */
   readonly limitMs?: number;

@@ -1,4 +1,4 @@
-/** The types that both entries of the package give to their users. */
+/** The public types that both `tabernetes` and `tabernetes/simulated` export. */
 export type {
   ComponentInfo,
   Downloads,

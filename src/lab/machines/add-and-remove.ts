@@ -79,7 +79,7 @@ export async function addMachine(parts: ClusterParts, wanted: AddedMachine): Pro
   const startedWallMs = parts.time.nowMs;
   const voting = planned.role === 'etcd' ? untilVoting(parts.events, planned.name) : undefined;
   const machine = parts.power.machine(planned.name);
-  // Someone may have switched it on while the plan was being stored.
+  // Switch the machine on, unless a user already did while the plan was being stored.
   if (!machine.management) await parts.power.switchOn(planned.name);
   if (planned.role === 'host') return machine.info;
   const joined =

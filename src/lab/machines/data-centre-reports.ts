@@ -14,7 +14,7 @@ export function subscribeToReports(parts: MachineParts, switches: Pick<Lab['mach
     // Drop telemetry from the machine's earlier boots.
     if (state.stored.machines[batch.machine]?.incarnation !== batch.incarnation) return;
     const changes = machines.get(batch.machine)?.receive(batch) ?? [];
-    // The etcd election during a resume is an artifact of the lab, so it's hidden.
+    // Don't emit Raft events during a resume, because that etcd election is an artifact of the lab.
     if (!bootStatus.isResuming) for (const raft of changes) events.emit('raft', raft);
     const plan = [...machines.values()].map(({ planned }) => planned);
     const spans = bootStatus.isResuming ? batch.spans.filter(({ name }) => !name.startsWith('election.')) : batch.spans;

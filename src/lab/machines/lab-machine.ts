@@ -27,7 +27,7 @@ function rejectDelay(): never {
   throw new Error("the lifecycle of a machine can't have delays");
 }
 
-/** A machine's state and its worker. It starts out powered off. */
+/** A machine's state and its worker. A new machine is powered off. */
 export class LabMachine {
   readonly planned: PlannedMachine;
   readonly #environment: MachineEnvironment;

@@ -32,7 +32,10 @@ export interface WorkerEnvironment {
 /** The result of a boot, as an event for the lifecycle. */
 type BootResult = { type: 'BOOTED' } | { type: 'BOOT_FAILED'; detail: { reason: string } };
 
-/** Starts booting as soon as it's constructed. After `terminate`, the boot stops at its next step and reports no result. */
+/**
+ * The worker of one machine. It starts booting when it's constructed. After `terminate`, the boot stops at its next step and reports no
+ * result.
+ */
 export class MachineWorker {
   /** Resolves when the worker has booted. Rejects if the boot fails or the worker is terminated first. */
   readonly booted: Promise<void>;

@@ -6,7 +6,7 @@ export interface Roster extends Pick<MachineEnvironment, 'onMachineBooted' | 'on
   readonly machines: ReadonlyMap<string, LabMachine>;
   /** Replaces all machines with those in `plan`, powered off. It emits no `machine` event. */
   replace(plan: readonly PlannedMachine[]): void;
-  /** Adds a machine, which is off. */
+  /** Adds a powered-off machine. */
   add(planned: PlannedMachine): void;
   /** Cuts the machine's power and forgets it. */
   remove(name: string): void;

@@ -15,7 +15,10 @@ export interface StuckCalls {
   abandonCalls(name: string): void;
 }
 
-/** `machines` must be the lab's live map of machines by name, because their states are read at each call. */
+/**
+ * Creates the guard for calls to stuck machines. `machines` must be the lab's live map of machines by name, because their states are read
+ * at each call.
+ */
 export function createStuckCalls(machines: ReadonlyMap<string, { readonly state: string }>): StuckCalls {
   const stuckNames = (): string[] => [...machines].flatMap(([name, { state }]) => (state === 'stuck' ? name : []));
   const waits = new Set<{ readonly machine: string | undefined; readonly abandon: () => void }>();

@@ -5,10 +5,13 @@ import { DEFAULT_SPEC } from '#spec';
 import type { Lab } from '../api/lab.ts';
 import { outputOf } from './command-output.ts';
 
-/** Common web servers refuse a request line of more than 8 KiB. */
+/** The longest link, because common web servers refuse a request line of more than 8 KiB. */
 export const LINK_LENGTH_MAX = 8_000;
 
-/** The link unpacks the learner's files here and copies them home more than once, because replayed commands may overwrite later edits. */
+/**
+ * Where a shared link unpacks the learner's files. They're copied to the home directory more than once, because replayed commands may
+ * overwrite later edits.
+ */
 const STAGING_DIRECTORY = '/tmp/shared';
 const COPY_FILES_HOME = `cp -rp ${STAGING_DIRECTORY}/. ~`;
 

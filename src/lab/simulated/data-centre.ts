@@ -24,7 +24,7 @@ function trackingRejects<Calls extends object>(calls: Calls, rejects: Set<(reaso
 
 export function simulatedDataCentre(simulation: Simulation, time = new SimulatedTime(simulation)): management.DataCentre {
   let onTelemetry: (batch: management.TelemetryBatch) => void = () => undefined;
-  /** The `reject` functions of pending boots and workstation calls, which are called when the cluster is replaced. */
+  /** The `reject` functions of pending boots and workstation calls. They're called when the cluster is replaced. */
   const pendingCalls = new Set<(reason: Error) => void>();
   const switches: Pick<management.DataCentre, 'powerOn'> = {
     async powerOn(boot) {

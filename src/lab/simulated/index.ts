@@ -1,3 +1,3 @@
-/** This module runs a lab in a single Node thread, for tests and for the npm package. */
+/** Runs a lab in a single Node thread, for tests and for the npm package. */
 export { simulatedLab, type SimulatedLab } from './simulated-lab.ts';
 export { createPreparedClusters } from './prepared-clusters.ts';

@@ -1,6 +1,6 @@
 /**
- * The time keeper of a simulated lab. Normally, time passes only while a caller runs the simulation. While real clients are connected, the
- * keeper runs the simulation for the elapsed real time multiplied by the rate, then sleeps until the next timer.
+ * Controls a simulated lab's time. Normally, time passes only while a caller runs the simulation. While real clients are connected, this
+ * code runs the simulation for the elapsed real time multiplied by the rate, then sleeps until the next timer.
  */
 import type { management } from '#contracts';
 import type { Simulation } from '#host/simulated';

@@ -17,8 +17,8 @@ export class Capture {
   /** Whether a user's command was running at the latest snapshot. */
   hadCommands = false;
   /**
-   * What the last snapshot knew of each machine: an image builder if it was running, or its disk image if it was off. A reboot voids the
-   * entry.
+   * Each machine's state at the last snapshot: an image builder if it was running, or its disk image if it was off. A reboot invalidates
+   * the entry.
    */
   readonly #known = new Map<string, { readonly incarnation: number; readonly builder?: ImageBuilder; readonly image?: MachineImage }>();
 
@@ -87,8 +87,8 @@ export class Capture {
       const all = this.#machines.map((machine) => ({ machine, running: machine.management, ...this.#knownOf(machine) }));
       const incarnations = all.map(({ machine }) => this.#incarnationOf(machine.planned.name));
       const running = all.flatMap((each) => (each.running ? [{ ...each, running: each.running }] : []));
-      // Forget the builders until the machines' changes have arrived, so that a failure doesn't leave an outdated builder for the next
-      // snapshot.
+      // Drop the machines' image builders until their changes have arrived, so that a failure doesn't leave an outdated builder for the
+      // next snapshot.
       for (const { machine } of running) this.#known.delete(machine.planned.name);
       let staysHeld = false;
       try {

@@ -25,7 +25,9 @@ export class MemoryLedger {
     }
   }
 
-  /** Adds or removes one reference to `piece`. Returns true if it was the first one added or the last one removed. */
+  /**
+   * Adds or removes one reference to `piece`, a string or record. Returns true if it was the first reference added or the last one removed.
+   */
   #use(piece: unknown, length: number, step: 1 | -1): boolean {
     const before = this.#uses.get(piece) ?? 0;
     const isOnlyUse = before === 0 || before + step === 0;

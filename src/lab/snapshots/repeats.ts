@@ -23,7 +23,7 @@ const HEAD_BYTES = 8;
  */
 const INSTRUCTION_BYTES = 12;
 const MULTIPLIER = 0x9e3779b1;
-/** A byte has this weight in the rolling hash when it leaves the hashed window. */
+/** The weight that a byte has in the rolling hash when it leaves the hashed window. */
 const OLDEST_WEIGHT = Number(BigInt.asIntN(32, BigInt(MULTIPLIER) ** BigInt(HASHED)));
 
 /** Swaps the rows and columns of a table, because gzip does better with similar bytes side by side. */

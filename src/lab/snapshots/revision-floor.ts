@@ -89,7 +89,8 @@ export class RevisionFloor {
   async #send(machine: Workstation, ...[id, request, onHead, onChunk]: Parameters<Fetch>): Promise<void> {
     const carried = request.headers.find(([name]) => name === FLOOR_HEADER);
     if (carried && /^\d{1,15}$/.test(carried[1])) this.#floor = Math.max(this.#floor, Number(carried[1]));
-    // Only the administrator can make etcd jump to the floor, so send a separate request first if this one has its own token.
+    // If this request has its own token, first send a separate one as the administrator, who alone can make etcd jump to the floor
+    // revision.
     if (this.#reached < this.#floor && request.headers.some(([name]) => name === 'authorization')) {
       this.#waiting.add(id);
       await this.#skip(machine, id);

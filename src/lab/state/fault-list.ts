@@ -7,7 +7,7 @@ export class FaultList {
 
   constructor(private readonly events: Events) {}
 
-  /** Faults are listed in the order in which their sources were added. */
+  /** Adds a source of faults. Faults are listed in the order in which their sources were added. */
   addSource(source: () => LabFault[]): void {
     this.#sources.push(source);
   }

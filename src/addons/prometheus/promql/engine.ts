@@ -1,4 +1,4 @@
-/** Evaluates PromQL. Each node is computed for all steps at once, so that labels are looked at once and not at every step. */
+/** Evaluates PromQL. Each node of the expression is computed for all time steps at once, so that labels are processed only once. */
 import { fail, own, pick, readNumber, STALE, unnamed } from '../model.ts';
 import { labelPattern, expand } from '../label-pattern.ts';
 import type { Samples, Storage } from '../storage.ts';
@@ -10,7 +10,10 @@ const LOOKBACK_MS = 300_000;
 /** The most samples that a query may process. It's a tenth of Prometheus's limit, because a query blocks its machine's only thread. */
 const SAMPLES_MAX = 5_000_000;
 const ANSWER_SAMPLES_MAX = 500_000;
-/** The cost of one series' labels toward SAMPLES_MAX. REREAD_COST is the cost of rereading a sample in an overlapping window. */
+/**
+ * SERIES_COST is how many samples one series' labels count as toward SAMPLES_MAX. REREAD_COST is the same for rereading a sample in an
+ * overlapping window.
+ */
 const SERIES_COST = 20;
 const REREAD_COST = 0.1;
 
@@ -32,7 +35,7 @@ const withoutStale = ({ labels, times, values }: Samples): Samples =>
     ? { labels, times: times.filter((_, at) => values[at] !== STALE), values: values.filter((value) => value !== STALE) }
     : { labels, times, values };
 
-/** Removes `__name__`. That can only create duplicates if the rows have different metric names. */
+/** Removes the `__name__` label. If the rows had different metric names, that can create duplicates, so those rows are merged. */
 function dropNames(rows: readonly Row[]): Row[] {
   const dropped = rows.map(({ labels, values }) => ({ labels: unnamed(labels), values }));
   return rows.every(({ labels }) => labels['__name__'] === rows[0]!.labels['__name__']) ? dropped : distinct(dropped);
@@ -54,7 +57,7 @@ function samplesFor(query: Query, node: Range): Samples[] {
 function slide(query: Query, node: Range, read: (window: Window, parameter: number) => number, parameters = query.steps): Row[] {
   const { steps } = query;
   const [rangeMs, offsetMs] = [node.rangeMs || LOOKBACK_MS, node.offsetMs];
-  // rate and increase are cheaper, because most other functions copy each window.
+  // Charge less for rate and increase, because they don't copy each window as most other functions do.
   const rereadCost = read === OVER_WINDOW['rate'] || read === OVER_WINDOW['increase'] ? REREAD_COST : 1;
   return samplesFor(query, node).map((samples) => {
     const { labels, times, values } = node.rangeMs ? withoutStale(samples) : samples;

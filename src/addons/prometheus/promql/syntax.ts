@@ -7,13 +7,15 @@ import { AGGREGATIONS, OF_SAMPLE, OVER_WINDOW } from './arithmetic.ts';
 export const TYPES = { s: 'scalar', v: 'instant vector', m: 'range vector', t: 'string' } as const;
 export type Type = keyof typeof TYPES;
 
-/** `keeps` is true for `by` and `on`, which use only the named labels. `without` and `ignoring` use all other labels. */
+/**
+ * A `by`, `without`, `on` or `ignoring` clause. `keeps` is true for `by` and `on`, which use only the named labels. `without` and
+ * `ignoring` use all other labels.
+ */
 export interface Grouping {
   readonly keeps: boolean;
   readonly names: readonly string[];
 }
 
-/** An operator with its modifiers. */
 export interface Operation {
   readonly operator: string;
   readonly isBool?: boolean;
@@ -23,7 +25,7 @@ export interface Operation {
   readonly included?: readonly string[];
 }
 
-/** `at` is the expression's start position in the query. */
+/** A node of the syntax tree. `at` is its start position in the query. */
 export type Expression = { readonly type: Type; readonly at: number } & (
   | { readonly kind: 'literal'; readonly value: number | string }
   | { readonly kind: 'selector'; readonly matchers: readonly Matcher[]; readonly rangeMs: number; readonly offsetMs: number }

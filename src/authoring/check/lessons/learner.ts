@@ -1,4 +1,4 @@
-/** Takes a lesson's session through its steps on a simulated cluster. */
+/** A simulated learner, who works through a lesson's steps on a simulated cluster. */
 import type { SimulatedLab } from '#lab/simulated';
 import { LessonSession, stepAt, type Lesson } from '#lessons';
 import { Failure } from '../finding.ts';

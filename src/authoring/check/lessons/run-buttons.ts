@@ -83,7 +83,7 @@ async function finish(learner: Learner, step: Step, at: number, onFinding: OnFin
   const { session, cluster, settle } = learner;
   const [solution = []] = step.solutions;
   const place = stepLandmarks(session.lesson, at);
-  // A step without commands may ask for the learner's own code, which its button then tests.
+  // Check whether the learner has to write something first: a step without commands may ask for code, which the step's button then tests.
   const needsOwnWork = commandsIn(step.text).length === 0 && (!step.act || (solution[0]?.do === 'run' && solution.at(-1)?.do === 'act'));
   if (step.checks.length === 0 || needsOwnWork) return solveStep(learner);
   const passesAfter = async (plays: typeof solution): Promise<boolean> => {
@@ -103,7 +103,7 @@ export async function followStep(learner: Learner, at: number, options: Options)
   const step = stepAt(session.lesson, at)!;
   const before = [...(at === 0 ? session.lesson.introduction : []), ...step.text.slice(0, step.before.act)];
   const parts = [...commandsIn(before), step.act && 'act', ...commandsIn(step.text.slice(step.before.act))] as const;
-  // The text may ask for clicks in the dashboard before its commands. Simulate those clicks with the solution's dashboard requests.
+  // Send the solution's dashboard requests first, because the text may ask for clicks in the dashboard before its commands.
   const clicks = step.solutions[0]?.filter((play) => play.do === 'request' && play.agent === 'dashboard') ?? [];
   if (clicks.length > 0) await settle(session.play(clicks), `the dashboard in "${step.title}"`);
   let endWatch: (() => Promise<void>) | undefined;

@@ -4,7 +4,7 @@ import { COLLATERAL, type Grade, type Play, type Task, type TaskSession } from '
 import type { OnFinding } from '../finding.ts';
 import { blockLandmarks, checkLandmarks, located } from './landmarks.ts';
 
-/** A setup, a solution and a grading may each take this long. */
+/** The time limit for each of a task's setup, solution and grading. */
 const LIMIT_MS = 20 * 60_000;
 
 export interface Attempt {

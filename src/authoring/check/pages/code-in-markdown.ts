@@ -100,7 +100,7 @@ class PageScanner {
       return fence ? text.startsWith(fence) && /^[`~]+(?:\{\{.*)?$/.test(text) : HIGHLIGHT_END.test(text);
     });
     const text = lines.map(unquote).map((line) => line.slice(Math.min(column, indentOf(line))));
-    // Jekyll has a block's attributes on the next line.
+    // Include the next line if it holds the block's attributes, which is where Jekyll puts them.
     const below = /^ *\{:.*/.exec(this.lines[this.#index + 1] ?? '')?.[0] ?? '';
     this.#add({ text: text.join('\n'), line: start + 1, info: info.trim() }, `${info} ${below}`);
   }

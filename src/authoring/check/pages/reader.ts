@@ -118,7 +118,8 @@ export class Reader {
 
   async #run(command: PageCommand, kind: CommandKind, mayFail: boolean): Promise<Outcome> {
     const { cluster, terminal } = this.workspace;
-    // Pages often say only in prose that the reader should leave the container, or use another terminal.
+    // Detect a command that's meant for the workstation. Pages often say only in prose that the reader should leave the container, or use
+    // another terminal.
     const isForWorkstation = /^(?:kubectl|k|helm|minikube) /.test(command.text);
     const program = command.text.split(' ', 1)[0]!;
     const isMisplaced = terminal.isInClient

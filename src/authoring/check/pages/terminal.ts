@@ -23,7 +23,7 @@ const MODES: Readonly<Record<string, 'shell' | 'client' | 'full-screen'>> = { 20
  */
 const SIGNALS = /\x1b\[\?(2004|1034|1049)([hl])|\x1b\]133;([CDd]);(\d*)/g;
 const PROMPT_END = /\x1b\[\?(?:2004|1034)l/;
-/** A Run button sends this key before its command. */
+/** The key sequence that a Run button sends before its command. */
 const HOST_COMMAND = '\x1b[202~';
 const [CTRL_C, CTRL_D] = ['\x03', '\x04'];
 const NESTING_MAX = 5;

@@ -31,7 +31,7 @@ import { imageConfig, requireFacts } from '../../facts/image-config.ts';
 
 const VERSION = '2.53';
 
-/** A shell of the image's own, for netexec's /shell. */
+/** The image's shell, which netexec's /shell endpoint runs. */
 const shellOfImage: Program = (process) => programs()['/bin/sh']!(process);
 
 /** Wraps a subcommand with flag parsing. A single-dash long flag, such as `-port`, selects Go's `flag` syntax, which older images used. */

@@ -16,7 +16,7 @@ import { debian } from './userlands.ts';
 
 const E2E = 'registry.k8s.io/e2e-test-images';
 
-/** The suite's rebuild of an image. The last number in its tag is the build number. */
+/** Returns the conformance suite's copy of an image. The last number in its tag is the build number. */
 const rebuilt = (image: CatalogImage, name: string, lines: string): CatalogImage => ({
   ...image,
   repository: `${E2E}/${name}`,

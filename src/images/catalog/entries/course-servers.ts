@@ -17,7 +17,7 @@ const COLORS: readonly string[] = ['red', 'green', 'blue', 'blue2', 'darkblue', 
 
 const html = (body: string) => ({ ...text(body), headers: [['content-type', 'text/html; charset=utf-8']] as const });
 
-/** The color comes from `--color` or $APP_COLOR, or is random. The tags v1, v2 and v3 set $APP_COLOR. */
+/** KodeKloud's webapp-color. Its color comes from `--color` or $APP_COLOR, or is random. The tags v1, v2 and v3 set $APP_COLOR. */
 const webappColor: Program = withFlags({ string: 'color' }, { keepsUnknown: true }, async (process, flags) => {
   const { env, hostname, random, stdout } = process;
   const color = flags.get('color') ?? env['APP_COLOR'] ?? COLORS[random.fork('color').below(COLORS.length)]!;
@@ -123,7 +123,7 @@ const oneShot = (repository: string, path: string, program: Program): CatalogIma
   programs: userland({ system: 'alpine', own: { [path]: program } }),
 });
 
-/** An Ubuntu that sleeps: five seconds, or as long as its arguments say. */
+/** An Ubuntu image that sleeps for five seconds, or for as long as its arguments say. */
 const ubuntuSleeper: CatalogImage = {
   repository: 'docker.io/mmumshad/ubuntu-sleeper',
   releases: [{ version: 'latest', tags: ['latest'] }],

@@ -45,7 +45,7 @@ const bootcamp: Program = async (process) => {
   });
 };
 
-/** Learners read this file in the container. It was written for the lab, and describes what `bootcamp` does. */
+/** The source file that learners read in the container. It was written for the lab, and describes what `bootcamp` does. */
 const BOOTCAMP_SOURCE = String.raw`// This file shows what the simulated server does. Editing it has no effect.
 const { createServer } = require('http');
 

@@ -61,7 +61,7 @@ export const nginx: CatalogImage = {
   variants: [{ versions: ON_ALPINE, differs: { programs: programsOn('alpine'), sizeBytes: 22_631_814 } }],
 };
 
-/** The Kubernetes HTTPS example uses this image, and mounts its own configuration and certificate. */
+/** The image of the Kubernetes HTTPS example, which mounts its own configuration and certificate. */
 export const nginxHttps: CatalogImage = {
   ...nginx,
   repository: 'docker.io/bprashanth/nginxhttps',

@@ -10,7 +10,7 @@ import { checkedServer } from '../../facts/startup.ts';
 
 const REDIS = requireFacts('redis');
 
-/** Loaded lazily, because the client's line editor imports the shell. */
+/** Loads redis-cli. It's lazy, because the client's line editor imports the shell. */
 const loadCli = () => import('../../redis/cli.ts');
 
 function programsOn(system: System): CatalogImage['programs'] {
@@ -38,7 +38,7 @@ export const redis: CatalogImage = {
   envOfVersion: (version) => ({ REDIS_VERSION: version }),
   sizeBytes: 46_019_312,
   usage: { cpuMillis: 2, memoryBytes: 9_437_184 },
-  // /data is world-writable, because the lab's entrypoint doesn't switch from root to its owner as the real one does.
+  // Make /data world-writable, because the lab's entrypoint doesn't switch from root to the directory's owner as the real one does.
   files: { '/data': { directory: true, mode: 0o777 } },
   programs: programsOn('debian'),
   variants: [{ versions: ON_ALPINE, differs: { programs: programsOn('alpine'), sizeBytes: 17_252_480 } }],

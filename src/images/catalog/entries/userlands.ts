@@ -25,7 +25,7 @@ export const ubuntu: CatalogImage = {
   programs: userland({ system: 'ubuntu' }),
 };
 
-/** The entrypoint passes its arguments to curl unless the first one is a command. */
+/** The programs of the curl image. Its entrypoint passes the arguments to curl unless the first one is a command. */
 const curlPrograms: CatalogImage['programs'] = userland({
   system: 'alpine',
   with: ['curl'],

@@ -22,9 +22,9 @@ export interface Command {
 /** Commands by name in lower case. */
 export type CommandTable = Readonly<Record<string, Command>>;
 
-/** A command that changes keys. */
+/** Defines a command that changes keys. */
 export const write = (arity: number, run: Command['run']): Command => ({ arity, isWrite: true, run });
-/** A read-only command. */
+/** Defines a read-only command. */
 export const read = (arity: number, run: Command['run']): Command => ({ arity, run });
 
 /** Parses an integer argument, or throws CommandError. */

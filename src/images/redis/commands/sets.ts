@@ -59,7 +59,7 @@ const setCommandsOnly: CommandTable = {
   sunion: read(-2, (context, keys) => [...new Set(keys.flatMap((key) => [...membersOf(context, key)]))]),
 };
 
-/** Members by score, then by name. */
+/** Returns a sorted set's members, ordered by score and then by name. */
 const ranked = ({ db }: CommandContext, key: string): [string, number][] =>
   [...(db.of(key, 'zset')?.scores ?? new Map<string, number>())].sort(([a, x], [b, y]) => x - y || (a < b ? -1 : 1));
 
