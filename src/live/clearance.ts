@@ -25,7 +25,10 @@ function findMarks(element: Element, dockTop: number, isInPinned: boolean, marks
   } else if (element.querySelector('a[href]')) marks.set(element, 'overflow');
 }
 
-/** Marks the covered elements. Marks stay until the dock closes, because an element that has been fixed no longer looks covered. */
+/**
+ * Marks the elements that the dock covers. The marks stay until the dock closes, because an element that page.css has moved or resized no
+ * longer looks covered.
+ */
 export function keepClear(dockHeight: number): void {
   if (dockHeight === 0) return document.querySelectorAll(`[${MARK}]`).forEach((element) => element.removeAttribute(MARK));
   const { body } = document;

@@ -47,7 +47,7 @@ export class Control {
     this.#render();
   }
 
-  /** False once the elements have been detached, for example by a syntax highlighter that runs later. */
+  /** Whether the control's elements are still in the page. A syntax highlighter that runs later can detach them. */
   get isIntact(): boolean {
     return [this, ...this.#fields].every(({ host }) => host.isConnected);
   }

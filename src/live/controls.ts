@@ -21,7 +21,7 @@ export function trackControls(shared: Shared): () => void {
   // Observe sizes, because a block in a hidden tab gets its size only when the tab opens.
   const sizes = new ResizeObserver(shared.onResize);
   return () => {
-    // Unwrap the hosts that have lost their shadow roots, as happens when a router restores a page from a clone.
+    // Unwrap custom elements that have lost their shadow roots, as happens when a router restores a page from a clone.
     for (const host of document.querySelectorAll('tabernetes-control,tabernetes-field'))
       if (!host.shadowRoot) host.replaceWith(...host.childNodes);
     for (const [code, { text, control }] of known) {

@@ -43,7 +43,7 @@ export class Dock {
   #opener: HTMLElement | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  /** `url` points to the lab's `index.html`. */
+  /** Creates the dock. `url` points to the lab's `index.html`. */
   constructor(url: URL, texts: Texts, sheet: CSSStyleSheet) {
     this.#url = url;
     this.#texts = texts;
@@ -70,7 +70,7 @@ export class Dock {
     this.update();
   }
 
-  /** Opens the dock. When it's left, the keyboard focus returns to `opener`. */
+  /** Opens the dock. When the user leaves it, the keyboard focus returns to `opener`. */
   show(opener: HTMLElement, takesFocus: boolean): void {
     this.#opener = opener;
     if (this.#size !== 'tall') this.#resize('normal');

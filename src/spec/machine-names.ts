@@ -4,8 +4,8 @@
 const NAME = /^[a-z0-9]([-a-z0-9]{0,50}[a-z0-9])?$/;
 
 /**
- * Whether a name is valid for a machine. `data-centre` is reserved, because each machine's database has its name, and that one is the
- * lab's.
+ * Whether a name is valid for a machine. `data-centre` is reserved: each machine's database is named after the machine, and the lab's own
+ * database has that name.
  */
 export const isMachineName = (name: string): boolean => NAME.test(name) && name !== 'data-centre';
 

@@ -46,7 +46,6 @@ export function planMachines(spec: ClusterSpec): PlannedMachine[] {
   return spec.cloudProvider === 'lab' ? plan.map((machine) => ({ ...machine, isInCloud: true })) : plan;
 }
 
-/** A machine to be added. */
 export interface AddedMachine {
   readonly role: 'control-plane' | 'worker' | 'etcd' | 'host';
   readonly name?: string;
@@ -69,7 +68,10 @@ export function whyNotAdded({ role, name }: AddedMachine, plan: readonly Planned
   return name === undefined ? undefined : whyNameInvalid(name, taken);
 }
 
-/** Plans a machine with the next free name and address for its role, in the zone with the fewest peers. Generated names skip `retired`. */
+/**
+ * Plans a machine with the next free name and address for its role, in the zone with the fewest machines of that role. Generated names skip
+ * those in `retired`.
+ */
 export function planAddition(
   { role, name }: AddedMachine,
   plan: readonly PlannedMachine[],

@@ -58,7 +58,6 @@ function whyHostsInvalid({ hosts = [], ...spec }: ClusterSpec): string[] {
   return hosts.slice(0, MAX_MACHINES).flatMap((name, index) => whyNameInvalid(name, [...planned, ...hosts.slice(0, index)]) ?? []);
 }
 
-/** Thrown for an invalid spec, with one reason per problem. */
 class InvalidSpecError extends Error {
   constructor(readonly reasons: readonly string[]) {
     super(reasons.join('; '));
@@ -66,7 +65,6 @@ class InvalidSpecError extends Error {
   }
 }
 
-/** Throws an InvalidSpecError if the spec is invalid. */
 export function assertValidSpec(spec: ClusterSpec): void {
   const reasons = whySpecInvalid(spec);
   if (reasons.length > 0) throw new InvalidSpecError(reasons);

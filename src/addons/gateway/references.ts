@@ -23,7 +23,6 @@ export interface Problem {
   readonly message: string;
 }
 
-/** The `namespace/name` that a reference points to. */
 export const targetKey = (from: KubeObject, { namespace = from.metadata.namespace, name }: Reference): string => `${namespace}/${name}`;
 
 /** A kind with its group, such as `Bucket.example.com`. */

@@ -9,7 +9,6 @@ import { bySpecificity, covers } from './hostnames.ts';
 import type { ListenerPlan } from './listeners.ts';
 import type { Backend, Candidate, PlannedFilter, Target } from './rules.ts';
 
-/** One port of one Gateway. */
 export interface GatewayPort {
   readonly port: number;
   /** Returns the accepted listeners that the port has now. */

@@ -66,7 +66,6 @@ function readRule(section: Section, place: string, shared: Labels): Rule {
   }
 }
 
-/** The groups of a rule file. */
 export function readGroups(top: Section, file: string, intervalMs: number): Group[] {
   const groups = top.each('groups', (group) => {
     const name = group.text('name') || fail('Groupname must not be empty');

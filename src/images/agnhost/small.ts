@@ -48,7 +48,6 @@ export const liveness: Program = (process) => {
   });
 };
 
-/** Prints /etc/hosts. */
 export const etcHosts: Program = async ({ files, stdout }) => stdout.write(files.readText('/etc/hosts')).then(() => 0);
 
 /** Serves the host name: over HTTP, or with `--http=false` as raw text over `--tcp` and `--udp`. */

@@ -24,7 +24,7 @@ export interface CatalogOptions {
   readonly fallback?: (reference: ImageReference, toleratesMistakes?: boolean) => CatalogImage | undefined;
   /** See `Release.toleratesMistakes` in the table of releases. */
   readonly toleratesMistakes?: boolean;
-  /** More images, loaded in order until the requested one is found. Only the last part may have a fallback. */
+  /** More images, in parts that are loaded one after another until the requested image is found. Only the last part may have a fallback. */
   readonly lazy?: readonly Importer<{ readonly images: readonly CatalogImage[] } & Pick<CatalogOptions, 'fallback'>>[];
 }
 

@@ -4,7 +4,6 @@ import { promptedLines, readOptions, readPassword, resolvePath, UsageError, type
 import { withDashes } from '#stdlib';
 import { Refusal } from './wire.ts';
 
-/** Splits a list of long option names. */
 export const optionNames = (list: string): string[] => list.trim().split(/\s+/);
 
 /** Reads the command line of a client or a server. Throws Refusal for what the spec doesn't allow. */

@@ -142,7 +142,7 @@ function changeUser(session: Session, verb: string, isLenient: boolean): void {
   const user: Session['user'] = found ?? { name, password: '', grants: [] };
   data.users = [...data.users.filter((each) => each !== user), ...(verb === 'drop' ? [] : [user])];
   if (granted) user.grants.push(granted);
-  // Accounts have no host part here, so DROP USER accepts only `%` and `localhost`.
+  // Accept only the hosts `%` and `localhost` in DROP USER, because accounts have no host part here.
   if (verb === 'drop')
     return void (tokens.take('@') && tokens.need("'%'", '"%"', "'localhost'", '"localhost"', 'localhost', '`%`', '`localhost`'));
   while (tokens.peek()) {

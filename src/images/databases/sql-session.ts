@@ -50,7 +50,6 @@ function readSetting(text: string): SessionState | undefined {
   return { [SETTINGS[name as keyof typeof SETTINGS]]: isOn };
 }
 
-/** The sessions of one server. */
 export class Sessions<Data> {
   private readonly open = new Map<number, Transaction<Data>>();
   /** Recently ended transactions. A failed statement returns no new state, so its client may still send the old ID. */

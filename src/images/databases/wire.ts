@@ -88,7 +88,6 @@ export function accept(
     });
 }
 
-/** Serves a protocol on a port. */
 export function serve<Request>(process: Process, port: number, protocol: Protocol<Request>, address?: string): Promise<Listener> {
   const talk = async (connection: Connection): Promise<void> => {
     if (protocol.banner) await connection.send(protocol.banner);

@@ -40,7 +40,6 @@ export function openLogs(process: Process, { directives, main, ports, prefix }: 
   return new Map([...names].filter((name) => !/^(syslog|memory):|\$/.test(name)).map((name) => [name, openLog(process, prefix, name)]));
 }
 
-/** Formats a line of the error log. */
 export function errorLine({ clock, pid }: Process, level: string, message: string): string {
   const time = goLogTime(clock.wallMs());
   return `${time} [${level}] ${pid}#${pid}: ${message}\n`;
@@ -54,7 +53,6 @@ export function logMessage(process: Process, logs: Logs, scope: Scope, level: st
       void logs.get(name)?.(errorLine(process, level, message));
 }
 
-/** Logs an error of a request. */
 export function logError({ instance, request, server, scope, id }: Exchange, message: string, upstream?: string): void {
   const context = `client: ${request.peer.address}, server: ${server.names[0]!}, request: "${request.method} ${request.path} HTTP/1.1"`;
   const hosts = `${upstream ? `, upstream: "${upstream}"` : ''}, host: "${header(request.headers, 'host') ?? ''}"`;

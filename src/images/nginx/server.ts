@@ -117,7 +117,7 @@ export async function startMaster(
     costingCpu(process, (request) => {
       const port = instance.configuration.ports.get(number);
       if (!port) return Promise.reject(new NetworkError('ECONNRESET', 'EOF', 'eof'));
-      // Without workers, connections are accepted but requests hang.
+      // Let the request hang if there are no workers, although its connection was accepted.
       return workers.length > 0 ? handleRequest(instance, port, request) : new Promise(() => undefined);
     });
   let listeners = await bind(instance, handlerOf);

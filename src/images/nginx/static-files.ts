@@ -13,7 +13,6 @@ const BUILT_IN_TYPES: ReadonlyMap<string, string> = new Map([
 ]);
 const NAME_COLUMNS = 50;
 
-/** Returns the content type for the extension of the URI. */
 export function contentTypeOf({ scope, uri }: Exchange): string {
   const extension = /\.([^./]+)$/.exec(uri)?.[1]?.toLowerCase() ?? '';
   const blocks = scope.all('types');

@@ -94,10 +94,9 @@ function expand(files: SourceFiles, pattern: string): string[] {
   return paths;
 }
 
-/** Returns `path` as an absolute path. */
+/** Resolves `path` against `directory`, unless it's already absolute. */
 export const pathIn = (directory: string, path: string): string => cleanPath(path.startsWith('/') ? path : `${directory}/${path}`);
 
-/** Returns the directory of an absolute path. */
 export const directoryOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
 
 /** Reads the directives of the option -g, then the main file. Throws ConfigurationError. */

@@ -32,7 +32,7 @@ const KEYS = {
   errorPercent: ['100', between(0, 100)],
 } satisfies Record<string, readonly [string, Form]>;
 
-/** A definition with every key. */
+/** An image definition with the defaults filled in for missing keys. */
 export type Settings = Readonly<Record<keyof typeof KEYS, string>>;
 
 const variableOf = (key: string): string => `APP_${key.replace(/[A-Z]/g, '_$&').toUpperCase()}`;

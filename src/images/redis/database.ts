@@ -17,7 +17,6 @@ export const DATABASE_COUNT = 16;
 /** One numbered database of a server. */
 export interface Database {
   readonly index: number;
-  /** Returns the server's database with this number. */
   select(index: number): Database;
   /** All of the server's databases that have been used, by number. */
   all(): Database[];

@@ -72,7 +72,7 @@ function publish({ channels, patterns }: ServerState, channel: string, message: 
   return reached;
 }
 
-/** The subscriptions of one client. */
+/** Tracks one client's pub/sub subscriptions. */
 function subscriptions(server: ServerState, self: Subscriber) {
   const own = { subscribe: new Set<string>(), psubscribe: new Set<string>() };
   const registry = { subscribe: server.channels, psubscribe: server.patterns };

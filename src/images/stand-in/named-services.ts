@@ -3,7 +3,6 @@ import { isBeyondLab } from '#shell';
 import type { Login } from '../databases/index.ts';
 import type { BuiltInService } from './demos.ts';
 
-/** A service to call. */
 export interface NamedService {
   readonly host: string;
   readonly port: number;

@@ -128,7 +128,6 @@ export interface FaultPlace {
   readonly latencyMs?: number;
 }
 
-/** Events of the lab, by name. */
 export interface LabEvents {
   readonly machine: MachineInfo;
   /** `wallMs` is the span's start on the lab's wall clock, which ignores any machine's clock skew. */

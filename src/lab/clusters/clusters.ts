@@ -48,7 +48,6 @@ export class Clusters {
     return this.#boot.ready;
   }
 
-  /** Starts the lab's first cluster. */
   start(): void {
     const { options, state } = this.parts;
     const { from } = options;

@@ -32,7 +32,7 @@ export class ImageBuilder {
   readonly #logs = new Map<string, Batch[]>();
   readonly #records = new Map<string, StoredRecord>();
 
-  /** `base` is the image that the machine has resumed from. */
+  /** Creates a builder. `base` is the image that the machine has resumed from, if any. */
   constructor(base?: MachineImage) {
     this.#memory = entriesOf(base?.memory?.entries);
     this.#files = entriesOf(base?.files);

@@ -9,10 +9,14 @@ import type { Lab } from '../api/lab.ts';
 import type { ClockMark, LabState } from './lab-state.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 
-/** How far the stored upper bound is ahead of the clock at rates up to 1, where the time keeper reports the time every few seconds. */
+/**
+ * How far the stored upper bound on the clock is ahead of the clock itself, at rates up to 1. At those rates, the time is reported every
+ * few seconds.
+ */
 const LEAD_MS = 15_000;
 /**
- * The bound's lead at higher rates: the time keeper reports every `labMs` of lab time, and a report may take `realMs` to reach the page.
+ * Determines how far the stored upper bound on the clock is ahead at rates above 1. The time is reported every `labMs` of lab time, and a
+ * report may take `realMs` to reach the page.
  */
 const FAST_LEAD = { labMs: 10_000, realMs: 1_000 } as const;
 /** The assumed top rate during a boot, when the machines' CPU load limits the speed. */
@@ -24,7 +28,7 @@ const FAST_FORWARD_MAX_MS = 2 * 60 * 1_000;
 /** A safety margin for adjustments of the real clock, and for workers that keep running briefly after their page closes. */
 const PACE_SLACK_MS = 1_000;
 
-/** Returns how far ahead of the clock the stored bound must be. */
+/** Returns how far ahead of the lab's clock its stored upper bound must be. */
 function aheadMs(rate: number): number {
   if (rate === 0) return 0;
   return rate <= 1 ? LEAD_MS : FAST_LEAD.labMs + rate * FAST_LEAD.realMs;
@@ -64,7 +68,7 @@ export interface LabTimeOptions {
   readonly untilAnyStuck: (step: Promise<unknown>) => Promise<unknown>;
 }
 
-/** `options.wallMs` is the lab's wall clock time when the time keeper's counter is 0. */
+/** Creates the lab's time controls. `options.wallMs` is the lab's wall clock time when the time keeper's counter is 0. */
 export function createLabTime(options: LabTimeOptions): LabTime {
   const { keeper, events, state, wallMs, realWallMs, rate: firstRate, untilAnyStuck } = options;
   let baseMs = wallMs;
@@ -82,7 +86,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
   const hold = async <T>(work: () => Promise<T>): Promise<T> => {
     holds++;
     try {
-      // Pause the keeper, and wait for any `time.step` in progress. New steps wait until `work` is done.
+      // Pause the clock, and wait for any `time.step` in progress. New steps wait until `work` is done.
       await Promise.all([keeper.setHeld(true), untilAnyStuck(stepping)]);
       return await work();
     } finally {
@@ -111,7 +115,7 @@ export function createLabTime(options: LabTimeOptions): LabTime {
     rate = wanted;
     fastest = Math.max(fastest, wanted);
     if (isFaster) await store();
-    // Sends the latest rate, which another call may have changed during the save.
+    // Send the latest rate, which another call may have changed during the save.
     await syncRate();
     fastest = rate;
     if (!isFaster) void store();

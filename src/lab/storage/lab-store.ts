@@ -3,7 +3,6 @@ import type { management } from '#contracts';
 import type { ClusterSpec, PlannedMachine } from '#spec';
 import { SLOW_DISK_MS } from './disk-latency.ts';
 
-/** The faults that a disk can have. */
 export type DiskFault = 'full' | 'slow' | 'read-only' | 'corrupt-tail';
 
 /** A machine's stored state. `incarnation` is its boot number, which tells one boot's messages and writes from another's. */
@@ -42,7 +41,7 @@ export interface SnapshotInfo {
 export interface StoredLab {
   readonly format: number;
   readonly spec: ClusterSpec;
-  /** Wall clock when the cluster was created; certificates count from here. */
+  /** The wall clock time when the cluster was created, from which its certificates are dated. */
   readonly createdWallMs: number;
   /** An upper bound on the lab's wall clock, so that the clock never goes backward after a reload. */
   readonly lastWallMs: number;

@@ -5,7 +5,7 @@ import type { Events } from '../api/events.ts';
 import type { LabCourse } from '../api/lab-options.ts';
 import { factEvent } from '../facts/facts.ts';
 
-/** A notice names at most this many files. */
+/** The most files that one notice names. */
 const NAMES_MAX = 5;
 
 export const describeCourse = ({ id, filesHash, executables, repository, servicesOnLocalhost }: LabCourse): workstation.Course => ({

@@ -50,7 +50,6 @@ async function answerWorkstation(
   }
 }
 
-/** The parts of a lab that `serveWorkstation` uses. */
 interface WorkstationParts {
   readonly options: LabOptions;
   readonly events: Events;

@@ -5,7 +5,7 @@ const REPLACEMENTS: Readonly<Partial<Record<string, Replacements>>> = {
   'upgrade-a-cluster on 1.33': { "kubernetesVersion: '1.35'": "kubernetesVersion: '1.33'", '1.36.3': '1.33.14' },
 };
 
-/** Returns undefined if the lesson's files apply as they are. */
+/** Returns a lesson's text replacements for a Kubernetes release, or undefined if it needs none. */
 export const replacementsFor = (id: string, release = ''): Replacements | undefined => REPLACEMENTS[`${id} on ${release}`];
 
 export const textForRelease = (text: string, id: string, release: string | undefined): string =>

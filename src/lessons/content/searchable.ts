@@ -11,7 +11,10 @@ export interface Searchable {
   readonly text: string;
 }
 
-/** Strips the keys and search patterns from an `output` block. It doesn't select by `says`, because translations omit that key. */
+/**
+ * Keeps only the sentences of an `output` block, by stripping its keys and search patterns. It can't select them by the `says` key, because
+ * translations omit that key.
+ */
 const sentencesOf = (output: string): string =>
   output.replace(/^[ -]*(?:mark|pattern|below|every|fails|ready|runs-until-stopped):.*$|\b(?:marks|says|waiting):/gm, '');
 

@@ -12,7 +12,7 @@ export interface SeenEtcdCall {
   readonly revision: number;
   readonly serializable: boolean;
   readonly keysOnly: boolean;
-  /** Empty on success. */
+  /** The error message, or an empty string on success. */
   readonly error: string;
   /** The number of keys that a Range found. */
   readonly count: number;
@@ -29,7 +29,7 @@ export interface SeenEtcdCall {
   readonly traceId: string;
 }
 
-/** Returns undefined unless the span is an etcdctl request. */
+/** Converts a span to a record of an etcdctl request. Returns undefined for any other span. */
 export function etcdCallOf(span: LabEvents['span'], sinceMs: number): SeenEtcdCall | undefined {
   if (span.name !== 'etcdctl') return undefined;
   const text = (name: string): string => String(span.attributes[name] ?? '');

@@ -6,7 +6,7 @@ import { commandOf, fetchOf, requestOf, type SeenCommand, type SeenFetch, type S
 
 type Span = LabEvents['span'];
 
-/** How many entries each list of a step keeps. The oldest ones go first. */
+/** The most entries in each of a step's history lists. The oldest are dropped first. */
 const KEPT_MAX = 3_000;
 
 /** Appends to a bounded list. */
@@ -31,10 +31,9 @@ export class History {
    */
   traffic: Span[] = [];
 
-  /** `sinceMs` is the lab's wall clock when the step began. */
+  /** Creates an empty history. `sinceMs` is the lab's wall clock time when the step began. */
   constructor(readonly sinceMs: number) {}
 
-  /** Returns a history that continues from a stored one. */
   static from(stored: History): History {
     return Object.assign(new History(stored.sinceMs), stored).mark()(Infinity);
   }

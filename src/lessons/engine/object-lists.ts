@@ -9,7 +9,6 @@ export interface Seen {
   readonly metadata: { readonly name: string; readonly namespace?: string; readonly uid: string; readonly resourceVersion?: string };
 }
 
-/** A deleted object. */
 export interface Gone {
   readonly resource: string;
   readonly name: string;

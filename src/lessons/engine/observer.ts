@@ -11,7 +11,7 @@ import { RESOURCES } from './resources.ts';
 /** The tolerance for floating-point error in a span's end time. */
 const ROUNDING_MS = 0.01;
 
-/** A machine with its components by their names. */
+/** A machine, with its components keyed by name in `parts`. */
 type MachineFact = MachineInfo & { readonly parts: Readonly<Record<string, MachineInfo['components'][number]>> };
 
 interface MemberFact {
@@ -24,7 +24,7 @@ interface MemberFact {
 
 /** etcd's state, as its members report it. */
 interface EtcdFact {
-  /** The machine of the leader; empty while there is none. */
+  /** The leader's machine, or an empty string while there is no leader. */
   readonly leader: string;
   readonly term: number;
   readonly members: readonly MemberFact[];
@@ -108,7 +108,7 @@ export class Observer {
   /** While a snapshot is being restored, expressions see the machines as they were in it. */
   #restoring: Machines | undefined;
   #history: History;
-  /** Spans that ended before this belong to an earlier step, or to a restore. */
+  /** The time from which spans count. Those that ended earlier belong to a previous step or to a restore. */
   #spansFromMs: number;
   #led: EtcdFact['led'] = [];
   #served: EtcdFact['served'][number][] = [];
@@ -232,7 +232,7 @@ export class Observer {
     return { ...membersOf(this.#seen), led: this.#led, served: this.#served };
   }
 
-  /** Whether etcd has a leader, and every member serves. Blank machines have no etcd to wait for. */
+  /** Whether etcd has a leader and every member is serving. It's also true in a lab of blank machines, which has no etcd to wait for. */
   get isEtcdWhole(): boolean {
     const { leader, members, running } = this.#etcd();
     return members.length === 0 ? this.#lab.spec.controlPlanes === 0 : leader !== '' && running === members.length;
@@ -293,7 +293,7 @@ export class Observer {
     return this.#lists.isListed;
   }
 
-  /** The value of a name in an expression. */
+  /** Returns the value of a variable in an expression. */
   value(name: string): unknown {
     switch (name) {
       case 'machines':

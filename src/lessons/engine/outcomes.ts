@@ -6,7 +6,7 @@ export type Answer = string | number | readonly string[];
 
 /** The learner's answer (`said`) and the correct one (`truth`) for one question or row. */
 export interface Outcome {
-  /** The row's id; empty where there are no rows. */
+  /** The row's ID, or an empty string if the question has no rows. */
   readonly row: string;
   readonly said: string;
   readonly truth: string;

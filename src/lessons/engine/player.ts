@@ -12,7 +12,7 @@ interface Stage {
   readonly lab: Lab;
   readonly values: Values;
   readonly waits: Waits;
-  /** The open step, and how often the session has gone back to a snapshot. */
+  /** Returns the open step, and how many snapshot restores the session has had. */
   position(): { readonly step: number; readonly restores: number };
   /** Called if a list of actions continues after its step has passed, which makes the next step's snapshot outdated. */
   onOverrun(): void;

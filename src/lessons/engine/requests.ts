@@ -57,7 +57,7 @@ const number = ({ attributes }: Span, name: string): number => Number(attributes
 /** The user agents of the lab's own observers, whose requests checks ignore. */
 const WATCHERS = ['tabernetes-page', 'tabernetes-lesson'];
 
-/** Returns undefined unless the span is an API request that checks should see. */
+/** Converts a span to an API request record. Returns undefined unless it's a request that checks should see. */
 export function requestOf(span: Span, sinceMs: number): SeenRequest | undefined {
   if (span.component !== 'kube-apiserver' || span.attributes['http.request.method'] === undefined) return undefined;
   const agent = text(span, 'user_agent.original').split('/')[0]!;
@@ -81,7 +81,7 @@ export function requestOf(span: Span, sinceMs: number): SeenRequest | undefined 
   };
 }
 
-/** Returns undefined unless the span is a finished kubectl command. */
+/** Converts a span to a kubectl command record. Returns undefined unless it's a finished kubectl command. */
 export function commandOf(span: Span, sinceMs: number): SeenCommand | undefined {
   if (span.component !== 'kubectl' || span.name !== 'kubectl' || span.attributes['process.exit.code'] === undefined) return undefined;
   const ms = span.endMs - span.startMs;
@@ -94,7 +94,7 @@ export function commandOf(span: Span, sinceMs: number): SeenCommand | undefined 
   };
 }
 
-/** Returns undefined unless the span is an HTTP client's request. */
+/** Converts a span to an HTTP fetch record. Returns undefined unless it's an HTTP client's request. */
 export function fetchOf(span: Span, sinceMs: number): SeenFetch | undefined {
   if (span.attributes['url.full'] === undefined) return undefined;
   const ms = span.endMs - span.startMs;

@@ -1,6 +1,6 @@
 /** The kinds of objects that checks can look at, by their plural, and where the API server lists them. */
 
-/** Plural → path of the list over all namespaces. */
+/** The API path that lists each resource across all namespaces, by plural. */
 export const RESOURCES: ReadonlyMap<string, string> = new Map(
   Object.entries({
     '/api/v1': [

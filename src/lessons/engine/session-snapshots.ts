@@ -12,7 +12,10 @@ export interface Mark {
   /** The open step's answer and checks, or undefined if no step was open. */
   readonly run: RunMark | undefined;
   readonly hasActed: boolean;
-  /** A restore never removes entries from `hints` or `refused`, so undoing doesn't erase the help that the learner has had. */
+  /**
+   * The hints that were opened. A restore never removes entries from `hints` or `refused`, so undoing doesn't erase the record of help that
+   * the learner has had.
+   */
   readonly hints: readonly string[];
   readonly refused: readonly number[];
   readonly observed: ObserverMark;
@@ -34,10 +37,10 @@ export interface LessonSnapshot {
   readonly before: 'step' | 'button';
 }
 
-/** The snapshot from when each step began, up to the open one. */
+/** The snapshots taken at the start of each step, up to the open step. */
 type Starts = readonly Promise<SnapshotInfo | undefined>[];
 
-/** The session's callbacks. */
+/** The callbacks into the lesson's session. */
 interface Marked {
   mark(): Mark;
   goBack(mark: Mark, info: SnapshotInfo): void;

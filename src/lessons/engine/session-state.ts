@@ -5,7 +5,6 @@ import type { Advice } from './coach/advice.ts';
 import type { Lesson } from './file/lesson.ts';
 import type { Answer, Outcome } from './outcomes.ts';
 
-/** A step that has passed. */
 export interface PassedStep {
   readonly answer?: Answer;
   readonly outcomes: readonly Outcome[];
@@ -32,7 +31,7 @@ export interface SessionState {
   readonly phase: 'preparing' | 'working' | 'finished' | 'failed';
   /** The setup error, if `phase` is `failed`. */
   readonly problem: string;
-  /** The open step, from 0; the number of steps when all are done. */
+  /** The index of the open step, or the number of steps when all are done. */
   readonly step: number;
   readonly passed: readonly PassedStep[];
   /** The learner's answer in the open step. */

@@ -84,12 +84,13 @@ export class LessonSession {
     this.life = new SessionLife(options.lesson.id, options.lab.time);
     this.#unsubscribe = options.lab.on('change', ({ machine }) => {
       if (this.#run.isAttempted || (machine && hasBackgroundJob(this.lesson, this.#passed.length))) return;
-      // Mark the step as attempted, except while a snapshot is being taken, which flushes `change` events from before the step.
+      // Mark the step as attempted. Skip that while a snapshot is being taken, because taking one emits delayed `change` events from before
+      // the step.
       if (this.life.isStepOpen && !this.life.isRestoring && !this.#snapshots.isTaking) this.#run.isAttempted = true;
     });
   }
 
-  /** The value of a name in an expression of the lesson. */
+  /** Returns the value of a variable in the lesson's expressions. */
   readonly values: Values = (name) => sessionValue(name, this.#options, this.#passed, this.#run) ?? this.#observer.value(name);
 
   /** Fills in a template with current values or, for a `step` that has passed, its values from then. Undefined while a value is missing. */
@@ -141,7 +142,7 @@ export class LessonSession {
     return this.#from.step;
   }
 
-  /** Returns the snapshots that it has taken before steps and buttons since the last call. */
+  /** Returns the snapshots that the session has taken before steps and buttons since the last call. */
   collectSnapshots(): LessonSnapshot[] {
     return this.#snapshots.collect();
   }
@@ -216,7 +217,7 @@ export class LessonSession {
     return this.life.isStepOpen && !this.#player.isPlaying && this.state.yourTurn !== 'preparing';
   }
 
-  /** Whether it has the snapshot from when a step began. Without one, going back needs a new cluster. */
+  /** Whether the session has the snapshot from when a step began. Without one, going back needs a new cluster. */
   async canReopen(step: number): Promise<boolean> {
     return (await this.#snapshots.startOf(step)) !== undefined;
   }
@@ -336,7 +337,7 @@ export class LessonSession {
   }
 
   #scheduleEvaluation(): void {
-    // Test the waiting conditions at once, because they're cheap. The exception is a `wait` action's expression, which is tested later.
+    // Test the waiting conditions at once, because they're cheap. During a `wait` action, leave that to the scheduled evaluation.
     if (this.#player.forwardSinceMs === undefined) this.#waits.test();
     if (this.#isScheduled || this.life.isClosed) return;
     this.#isScheduled = true;
@@ -359,8 +360,7 @@ export class LessonSession {
     // Don't consult the coach for an ordinary Markdown page, which doesn't say which failures and deletions are intended.
     if (!this.life.isBeginning && !this.lesson.isPage && this.coach.consult(this.state)) this.#options.onChange();
     if (run.passedAt === undefined) return;
-    // Wait briefly for the values that the step's record needs. Machine events and watches arrive at different times, so checks can pass
-    // first.
+    // Wait briefly for the values that the passed step's record needs, because the checks can pass before those values have arrived.
     const hasWaited = seconds - run.passedAt >= VALUES_WITHIN_S * Math.max(1, this.#options.lab.time.rate);
     if (hasWaited || !lacksValues(step, this.textOf)) this.#pass(step);
   }
@@ -427,7 +427,7 @@ export class LessonSession {
     if (!this.life.now.can({ type: 'PRESS' })) return;
     const mark = this.#mark();
     const restores = this.#restores;
-    // The step may pass while the actions run. The button's state must then be left alone, because it belongs to the next step.
+    // Detect whether the step has passed while the actions ran. The button's state then belongs to the next step, and must be left alone.
     const isSameStep = (): boolean => mark.passed.length === this.#passed.length && restores === this.#restores;
     this.life.send('PRESS');
     this.#options.onChange();

@@ -3,7 +3,7 @@ import { CelError, celText, type CelProgram } from '#apimachinery';
 import type { Command, Template } from './file/lesson.ts';
 import { marksOf } from './file/marks.ts';
 
-/** The value of a name in an expression. */
+/** Looks up the value of a variable in an expression. */
 export type Values = (name: string) => unknown;
 
 /** Evaluates an expression and converts the result with `as`. A CEL error, such as a missing machine, is returned as `problem`. */

@@ -33,7 +33,6 @@ export class Waits {
     for (const [resolve, isOver] of this.#waiting) if (isOver() && this.#waiting.delete(resolve)) resolve();
   }
 
-  /** Ends the current waits. */
   abandon(): void {
     for (const resolve of this.#waiting.keys()) resolve();
     this.#waiting.clear();

@@ -33,7 +33,7 @@ interface Expectation {
   readonly timeoutMs: number;
   readonly status: (code: number) => boolean;
   readonly body?: (text: string) => boolean;
-  /** The server's certificate must be valid at this time, regardless of its issuer. */
+  /** The time at which the server's certificate must be valid. Its issuer isn't checked. */
   readonly validAtMs?: number;
 }
 
@@ -59,7 +59,7 @@ export async function checkPort(network: Network, address: Address, port: number
     return { status: usesTls ? 'L6OK' : 'L4OK' };
   } catch (error) {
     const failure = failureOf(error);
-    // A TLS port that rejects a plain connection is still open.
+    // Count the port as open if it rejected a plain connection because it expects TLS.
     return failure.status === 'L6RSP' && !usesTls ? { status: 'L4OK' } : failure;
   }
 }

@@ -1,4 +1,4 @@
-/** The statistics page. It needs no script or image, so the lab's Browser view shows all of it. */
+/** HAProxy's statistics page. It needs no script or image, so the lab's Browser view shows all of it. */
 import { header, type HeaderPairs, type HttpAnswer, type IncomingRequest } from '#host';
 import { encodeBase64, formatDuration } from '#stdlib';
 import type { StatisticsPage } from './configuration.ts';

@@ -1,4 +1,4 @@
-/** In TCP mode, HAProxy picks a server for each connection, and the kernel hands the client over to it. */
+/** HAProxy's TCP mode. It picks a server for each connection, and the kernel hands the client over to that server. */
 import type { Address, HandOver, SessionEnd } from '#host';
 import { startSession, type Arrival } from './sessions.ts';
 import { backendFor, chooseServer } from './worker.ts';

@@ -66,7 +66,7 @@ export async function createWorker(process: Process, configuration: Configuratio
     const tls = tlsOptions(process, configuration, settings);
     if (!address && !settings.mayBeUnresolved) alert(`could not resolve address '${host}'.`);
     if (!tls) alert(`'ca-file' : unable to load ${settings.caFile}`);
-    // A server is UP at first, but a single failed check marks it DOWN.
+    // Start the server as UP, but so close to the `fall` limit that a single failed check marks it DOWN.
     const health = { isHealthy: address !== '' && !settings.isDisabled, failures: settings.fall - 1, failedChecks: 0, downs: 0 };
     return {
       settings,

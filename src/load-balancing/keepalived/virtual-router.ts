@@ -77,7 +77,7 @@ export class VirtualRouter {
     else if (!this.#isActive()) this.#enter(priority === OWNER_PRIORITY ? 'MASTER' : 'BACKUP');
   }
 
-  /** A master advertises priority 0 when it resigns, so that a backup doesn't have to wait three intervals. */
+  /** Gives up the virtual IP. A master first advertises priority 0, so that a backup doesn't have to wait three intervals. */
   resign(role: 'FAULT' | 'STOP'): void {
     if (this.state.role === 'MASTER') {
       this.#advertise(0);

@@ -7,7 +7,7 @@ import { informerFactory, resources, type RestClient } from '#client';
 import type { Address, Process } from '#host';
 import { errorMessage, isIpv4 } from '#stdlib';
 
-/** A failed status update is repeated after this time. */
+/** The delay before a failed status update is retried. */
 const RESYNC_MS = 30_000;
 
 function requestedAddresses({ metadata, spec }: Service): Address[] {

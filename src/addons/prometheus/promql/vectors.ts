@@ -14,7 +14,6 @@ const groupLabels = (labels: Labels, { keeps, names }: Grouping): Labels =>
 const groupKey = (labels: Labels, grouping: Grouping): string =>
   JSON.stringify(grouping.keeps ? grouping.names.map((name) => labels[name]) : groupLabels(labels, grouping));
 
-/** Groups rows by the labels that `grouping` selects. */
 export function grouped(rows: readonly Row[], grouping: Grouping): Map<string, { labels: Labels; members: Row[] }> {
   const groups = new Map<string, { labels: Labels; members: Row[] }>();
   for (const row of rows)

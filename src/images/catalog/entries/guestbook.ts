@@ -33,7 +33,7 @@ function createStore(process: Process) {
       throw error;
     }
   };
-  // Commands share one connection, so they run one at a time.
+  // Run the commands one at a time, because they share one connection.
   return (...words: string[]): Promise<Reply> => {
     // Continue after a failure, which the previous command's caller has already received.
     last = last.then(

@@ -4,7 +4,6 @@ import type { Reply } from '../resp.ts';
 import type { ServerState } from '../server-state.ts';
 
 export interface CommandContext {
-  /** The selected database. */
   db: Database;
   readonly server: ServerState;
   readonly nowMs: () => number;

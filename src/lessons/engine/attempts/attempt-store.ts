@@ -68,7 +68,10 @@ export class AttemptStore {
   /** The error that kept the latest change from being stored. */
   problem = '';
   readonly #unstored = new Map<string, StoredAttempt>();
-  /** For each attempt key, the time of the stored save that this tab continued from. It reveals whether another tab has saved since. */
+  /**
+   * For each attempt key, the time of the stored save that this tab continued from. A different time in storage means that another tab has
+   * saved since.
+   */
   readonly #basedOn = new Map<string, number | undefined>();
   #lastTurn: Promise<void> = Promise.resolve();
 

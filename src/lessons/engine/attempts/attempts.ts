@@ -32,7 +32,7 @@ export class Attempts {
     return this.current?.problem || this.store.problem;
   }
 
-  /** Whether the open attempt's results may be saved, which they may not if the learner has reset their progress since it began. */
+  /** Whether the open attempt's results may be saved. That's false if the learner has reset their progress since the attempt began. */
   get counts(): boolean {
     return this.current?.head.resets === this.progress.resets;
   }

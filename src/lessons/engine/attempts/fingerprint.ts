@@ -9,7 +9,7 @@ import { allSteps, type Guess, type Lesson } from '../file/lesson.ts';
 import { problemText } from '../file/lesson-error.ts';
 import type { Task } from '../file/task.ts';
 
-/** Added to the 32-bit hash of a teacher's file, so that it can be told from a fingerprint in the first format. */
+/** Added to the 32-bit hash of a teacher's file, to distinguish it from fingerprints in the older format, which are all smaller. */
 const SECOND_FORMAT = 2 ** 32;
 
 const hashOf = (parts: unknown): number => fnv1a(JSON.stringify(parts));

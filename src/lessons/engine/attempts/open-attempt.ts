@@ -11,9 +11,9 @@ const FIRST_SAVE_AFTER_MS = 1_000;
 const SAVE_AGAIN_AFTER_MS = 500;
 /** The time that a long-running command, such as a port-forward, gets to start before its shell is saved again. */
 const COMMAND_STARTS_WITHIN_MS = 2_000;
-/** If the learner leaves an attempt with no unsaved work, the final write waits this long so that the next attempt opens first. */
+/** How long the final write waits if the learner leaves an attempt with no unsaved work, so that the next attempt opens first. */
 const LAST_WRITE_AFTER_MS = 3_000;
-/** The cluster's own progress, such as a rollout, is saved this often and this many times after the learner's last change. */
+/** How often, and how many times after the learner's last change, to save the cluster's own progress, such as a rollout. */
 const IDLE_SAVES = { everyMs: 30_000, count: 12 };
 
 /** The lesson or task that an attempt saves. */
@@ -27,7 +27,7 @@ export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'f
   readonly loss: 'gone' | 'changed' | 'version' | undefined;
   /** The Kubernetes version that the lesson or task was written for, if a URL has overridden it. */
   readonly neededVersion?: string | undefined;
-  /** Returns what is stored beside a snapshot of `wallMs`. */
+  /** Returns the lesson's or task's state, to store with a snapshot taken at `wallMs`. */
   state(wallMs: number): unknown;
   /** Returns a small value that changes whenever the state needs to be saved. */
   summary(): unknown;
@@ -52,8 +52,8 @@ function pictureFrom(device: Device): string | undefined {
 export class OpenAttempt {
   head: AttemptHead;
   /**
-   * Whether the attempt is being saved (`kept`). With `elsewhere` or `moved`, another tab holds the lock and this tab shows an unsaved
-   * copy.
+   * `kept` means that the attempt is being saved, and `temporary` that this page doesn't store attempts. With `elsewhere` or `moved`,
+   * another tab holds the lock and this tab shows an unsaved copy.
    */
   status: 'kept' | 'temporary' | 'elsewhere' | 'moved';
   /** The error from the latest attempt to take a snapshot. */
@@ -80,7 +80,7 @@ export class OpenAttempt {
   /** Stops waiting for the current save, whose call to the cluster would never settle if the cluster closes. */
   #giveUp: (() => void) | undefined;
 
-  /** `previous` resolves when the earlier attempt with the same key has released its lock. */
+  /** Creates the attempt. `previous` resolves when the earlier attempt with the same key has released its lock. */
   constructor(
     readonly subject: Subject,
     private readonly host: AttemptHost,

@@ -31,7 +31,7 @@ import { hasRun } from './verdict.ts';
 const IDLE_MS = 30_000;
 /** The minimum interval between searches for why a check fails, which cost more than evaluating the check. */
 const MISMATCH_EVERY_MS = 1_000;
-/** The coach offers to fast-forward if the step's solution has a wait of at least this length. */
+/** The shortest wait in a step's solution for which the coach offers to fast-forward. */
 const LONG_WAIT_MS = 20_000;
 
 /** The part of the open step's state that the coach reads. */
@@ -42,7 +42,7 @@ export interface Situation {
   readonly hasActed: boolean;
 }
 
-/** The coach state that is saved and restored with a snapshot. */
+/** The coach's state, which is saved and restored with a snapshot. */
 export interface CoachMark {
   readonly path: PathMark;
   readonly ran: ReadonlySet<string>;
@@ -94,7 +94,9 @@ export class Coach {
   /** The steps whose snapshots turned out to hold an earlier step's mistake. */
   readonly #tainted = new Set<number>();
 
-  /** `wake` asks the session to recompute the advice soon. While the cluster is paused, nothing else would trigger that. */
+  /**
+   * Creates the coach. `wake` asks the session to recompute the advice soon, which nothing else would trigger while the cluster is paused.
+   */
   constructor(
     { lab, lesson, realNowMs, onChange }: SessionOptions,
     private readonly values: Values,
@@ -135,7 +137,10 @@ export class Coach {
     return this.#typed.changedIn(this.#index);
   }
 
-  /** Whether the open step's command at `position` makes a change that the learner has yet to make, with that command or their own. */
+  /**
+   * Whether the open step's command at `position` makes a change that is still missing, because the learner has run neither that command
+   * nor an equivalent.
+   */
   isChangeMissing(position: number): boolean {
     const at = this.#index;
     if (!stepAt(this.#lesson, at) || this.#typed.hasOwnWayIn(at)) return false;
@@ -185,9 +190,10 @@ export class Coach {
   }
 
   /**
-   * Whether the step can be reset just by restoring this mark's snapshot. That isn't enough if the snapshot contains an earlier mistake, or
-   * if the lesson has a background job. Mistakes can go undetected, so a second reset in a row also distrusts any snapshot that was taken
-   * after the learner ran commands of their own.
+   * Whether the step can be reset just by restoring the snapshot that was saved with this coach state. It can't if the snapshot contains an
+   * earlier mistake, or if the lesson has a background job.
+   *
+   * Mistakes can go undetected, so a second reset in a row also rejects any snapshot taken after the learner ran commands of their own.
    */
   trusts({ path, beganOffPath, improvised }: CoachMark): boolean {
     const isRepeated = this.#resetStep === path.step;
@@ -289,7 +295,7 @@ export class Coach {
     this.wake();
   }
 
-  /** Hides the current advice until there is something else to say. */
+  /** Hides the current advice until the coach has different advice. */
   dismiss(): void {
     const isTyped = JSON.stringify(this.advice) === JSON.stringify(this.#typed.adviceIn(this.#shown)) && this.advice?.kind !== 'blocked';
     if (this.advice?.kind === 'early') this.#early.forget();

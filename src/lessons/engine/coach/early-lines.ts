@@ -6,7 +6,7 @@ import { effectsOf, type TypedLine } from './command-advice.ts';
 import { fixFor } from './fixes.ts';
 import type { GivenCall } from './plan.ts';
 
-/** How much lab time the checks get to pass anyway, before the coach mentions a command that ran too early but succeeded. */
+/** How long to wait, in lab time, before mentioning a command that ran too early but succeeded. The checks may pass anyway. */
 const SETTLE_MS = 4_000;
 
 interface EarlyLine {
@@ -18,7 +18,9 @@ interface EarlyLine {
 
 export class EarlyLines {
   #lines: EarlyLine[] = [];
-  /** For each of the step's commands, the command if it wasn't ready when the running line started, and otherwise undefined. */
+  /**
+   * The step's commands that weren't ready when the running line started, at their positions in the step. The other entries are undefined.
+   */
   #unready: (Command | undefined)[] = [];
 
   constructor(private readonly isReady: (command: Command) => boolean) {}

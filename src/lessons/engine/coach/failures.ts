@@ -111,7 +111,7 @@ const SYNONYMS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ 'etcdctl set': 'put', 'etcdctl delete': 'del', 'etcdctl rm': 'del', 'etcdctl compact': 'compaction' }),
   ...['undo', 'restart', 'history', 'pause', 'resume'].map((verb) => [verb, `rollout ${verb}`] as const),
 ]);
-/** Only this many characters at the end of the output are searched, and at most `QUOTED_MAX` of the error are quoted. */
+/** READ_MAX is how many characters at the end of the output are searched. QUOTED_MAX is how many characters of the error are quoted. */
 const READ_MAX = 4_000;
 const QUOTED_MAX = 240;
 
@@ -252,7 +252,7 @@ export function failureOf(
   if (reason === 'unreachable' && isOtherPort && !plan.known.some(({ line }) => line.includes(port)))
     return { kind: 'failed', reason: 'refused', name: port, namespace: '', error, fix: { do: 'nothing' } };
   const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
-  // Give no advice on a probable test: a connection test may be meant to fail, as may any read with a program that the lesson expects to
+  // Give no advice if the failure is probably a deliberate test: a connection test, or a read with a program that the lesson expects to
   // fail.
   const isTest = !call?.verb || call.verb === 'exec' || plan.meantToFail.some(({ program }) => program === call.program);
   if (isAnswer && (!error || (isLook && isTest && general !== 'other' && !error.startsWith('error:')))) return undefined;

@@ -91,7 +91,8 @@ const joined = (lines: readonly string[]): string => lines.reduce((all, line) =>
 export function fixFor(calls: readonly GivenCall[], leftovers: Leftovers): PasteFix {
   const lines = calls.flatMap((call) => [...preparationsFor(call, leftovers), wholeLine(call, leftovers)]);
   const { host } = calls[0]!;
-  // Offer a version for an open ssh session only without input, pipes or substitutions, which have to run on the workstation.
+  // Also offer a version to paste into an open ssh session, unless the commands have input, pipes or substitutions, which must run on the
+  // workstation.
   const isForLogin = calls.every((call) => call.host === host && !call.isPiped && !/<|"\$| \| /.test(call.line));
   const there = host !== WORKSTATION && isForLogin ? { [host]: joined(calls.map((call) => sourceOf(call, call))) } : {};
   return { do: 'paste', line: joined([...new Set(lines)]), inLogin: there };

@@ -39,7 +39,7 @@ export const tokensOf = (texts: readonly string[]): Set<string> =>
 
 export const checkTexts = ({ checks }: Step): string[] => checks.flatMap(({ when, probe = [] }) => [when.text, filled(probe, unfilled)]);
 
-/** The words in the commands and checks of the steps from `from` on. */
+/** Returns the words in the commands and checks of step number `from` and all later steps. */
 export const tokensFrom = (lesson: Lesson, from: number): Set<string> =>
   tokensOf(
     allSteps(lesson)

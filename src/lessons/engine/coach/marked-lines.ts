@@ -14,7 +14,7 @@ const WHOLE_MAX = 32;
 /** A command with more lines than this is shortened around its marked parts. */
 const LINES_MAX = 4;
 
-/** Differences that span at most this many words, counting both lines, are shown as one mistake. */
+/** The most words, counting both lines, that several differences may span and still be shown as one mistake. */
 const MERGED_MAX = 4;
 
 /** Returns a difference if the typed line equals the expected one except for a missing pair of quotes. */

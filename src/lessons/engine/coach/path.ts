@@ -14,7 +14,7 @@ import { intends, intentOf, isDown, isOn, machineDeparture, mayBeShuttingDown, o
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 import { failingLines } from './plan.ts';
 
-/** If a different machine goes down than in the solution, the checks get this much lab time to pass before the coach objects. */
+/** How much lab time the checks get to pass before the coach objects that a different machine went down than in the solution. */
 const GRACE_MS = 3_000;
 /** How much lab time etcd gets to elect a leader before it counts as having no quorum. */
 const ELECTION_MS = 15_000;
@@ -181,7 +181,10 @@ export class Path {
     this.mark = { ...this.mark, accepted: [...kept.filter((each) => !isTooMany || !chosen.includes(each)), machine] };
   }
 
-  /** Called when a check passes. The outages that the learner just caused evidently work, so it accepts them, up to the step's limit. */
+  /**
+   * Called when a check passes. It accepts the outages that the learner just caused, because they evidently work, up to the number of
+   * machines that the step takes down.
+   */
   noteProgress(): void {
     const { components, downMax } = this.mark.intent;
     // Accept a stopped unit such as the kubelet in place of a powered-off machine.

@@ -7,7 +7,10 @@ import { checkTexts, commandsOf, linesOf, waysOf, type TextOf } from './footprin
 
 /** A command that the step's text shows to the learner. */
 export interface GivenCall extends Call {
-  /** Its position in the step, such as `#2.0` for the third line's first command. It stays the same when values in the line change. */
+  /**
+   * The command's position in the step, such as `#2.0` for the third line's first command. It stays the same when values in the line
+   * change.
+   */
   readonly id: string;
   /** The machine whose shell the learner is in when typing this line, according to the step's earlier `ssh` commands. */
   readonly typedOn: string;

@@ -20,7 +20,8 @@ function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { h
   if (!typed) return hasFailed || key[0] === '$' || (!onlyReads(own) && key !== '--');
   const isAlike = isTypo === true || areAlike(typed.value, expected.value);
   if (isFruitless) return isAlike || key === 'host' || (isFlag({ key }) && key === typed.key);
-  // A similar network request is probably a try at the step's test. Any other successful read may just be exploring.
+  // Count a successful read only if it's a similar network request, which is probably an attempt at the step's test. Any other read may
+  // just be exploring.
   if (onlyReads(own)) return isAlike && own.terms.some(({ key, value }) => key === 'program' && /^(?:curl|wget|nslookup)$/.test(value));
   return key === 'host' || (/^(?:mv|cp|scp|sed)$/.test(own.program) ? isTypo === true : isAlike || own.program === 'sh');
 }

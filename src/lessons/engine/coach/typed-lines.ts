@@ -107,7 +107,10 @@ export class TypedLines {
     this.forget();
   }
 
-  /** Drops the advice, but remembers what has run. Advice on the step `passed` is kept if `outlastsStep` says so. */
+  /**
+   * Drops the current advice, but remembers which commands have run. Advice on the step `passed` is kept if it still explains the result
+   * (see `outlastsStep`).
+   */
   forget(passed?: number): void {
     const kept = this.#recent.filter((line) => line.step === passed && outlastsStep(line));
     [this.#recent, this.#restart] = [kept.map((line) => ({ ...line, hasPassed: true })), undefined];

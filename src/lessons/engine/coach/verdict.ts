@@ -18,7 +18,7 @@ export interface Progress {
   readonly ran: ReadonlySet<string>;
   /** Whether the learner has made a change with a command of their own, which may have replaced one of the step's commands. */
   readonly hasOwnWay: boolean;
-  /** The calls that have created an object of the learner's own, or changed another object than the step's. */
+  /** The learner's calls that created an extra object, or changed a different object than the step's command does. */
   readonly strayCalls: readonly Call[];
   /** The recent calls that have succeeded in changing something, in any step. */
   readonly earlier: readonly Call[];
@@ -47,7 +47,7 @@ export interface Verdict {
   readonly undoesUndo: boolean;
 }
 
-/** Exit codes above this mean that a signal ended the command, usually Ctrl+C. The exception is 255, which is ssh's own error. */
+/** The exit code above which a signal ended the command, usually Ctrl+C. The exception is 255, which is ssh's own error. */
 const SIGNALED = 128;
 const UNIT_INACTIVE = 3;
 /** The maximum number of calls compared per line. */
@@ -81,7 +81,10 @@ function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: 
   return isBack && strayCalls.some((stray) => namesOf(stray).some((name) => namesOf(typed).includes(name)));
 }
 
-/** Whether both the subcommand and the cluster machine differ, in which case the line wasn't an attempt at the step's command. */
+/**
+ * Whether the typed and the expected call differ in both their subcommand and the node that they run on. The line then wasn't an attempt at
+ * the step's command.
+ */
 const isUnrelated = ({ typed, expected }: Slip): boolean =>
   typed.verb !== expected.verb && new Set([typed.host, expected.host, WORKSTATION]).size === 3;
 
@@ -153,7 +156,7 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [tokensOnlyIn(expected.value, own?.value ?? ''), tokensOnlyIn(own?.value ?? '', expected.value)];
     const isPlace = key === 'host' || key === '--namespace' || (key === 'name' && /^(?:taint|drain|cordon)$/.test(typed.verb));
-    // `kubectl run` with another name probably starts a test pod, which the solution doesn't need.
+    // Don't flag `kubectl run` with another name. It probably starts a test pod, which the solution doesn't need.
     if (key === 'name' && !isTypo && typed.verb === 'run') return false;
     // Don't flag a different name in a successful command: it may be a valid choice, and a check that needs the name reports that itself.
     if (!ending.hasFailed && (key.endsWith('.name') || typed.verb === 'certificate approve')) return false;
@@ -212,7 +215,7 @@ function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
 function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
   if (onlyReads(call)) {
     const isTest = call.program === 'curl' || call.verb === 'exec' || call.verb === 'auth can-i';
-    // A test depends on any skipped change except a deletion, which the learner may have done in a form that isn't recognized.
+    // Assume that a test depends on any skipped change except a deletion, which the learner may have done in a form that isn't recognized.
     return (
       (isTest && earlier.verb !== 'delete') ||
       (foundNothing && namesOf(call).some((name) => earlier.terms.some(({ value }) => value === name)))

@@ -15,7 +15,7 @@ export interface Call {
   readonly end: number;
   readonly host: string;
   readonly program: string;
-  /** Its subcommands, such as `rollout undo`. */
+  /** The command's subcommands, such as `rollout undo`. */
   readonly verb: string;
   readonly terms: readonly Term[];
   /** Whether its input is piped from the previous command. */

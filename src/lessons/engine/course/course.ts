@@ -31,7 +31,8 @@ function isSameAttempt(one: Attempt, other: Attempt): boolean {
 }
 
 /**
- * How a lesson gets its cluster: `new` starts one, `reopen` may restore a snapshot, and `reset` may only if the coach trusts that snapshot.
+ * How a lesson gets its cluster. `new` starts one. `reopen` restores a snapshot if there is one. `reset` does too, but only if the coach
+ * considers that snapshot free of mistakes.
  */
 type ClusterUse = 'new' | 'reopen' | 'reset';
 

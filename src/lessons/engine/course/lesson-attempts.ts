@@ -17,7 +17,9 @@ export interface Opening extends Attempt {
   readonly loss?: Subject['loss'];
 }
 
-/** How far an attempt must have gotten for the lesson to start over instead of resuming. */
+/**
+ * When a lesson starts over instead of resuming: once its guided steps are done, once its final "Your turn" exercise is done too, or never.
+ */
 export type StartsOver = 'after-steps' | 'after-your-turn' | 'never';
 
 interface LessonSource {

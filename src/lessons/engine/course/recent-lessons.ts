@@ -6,7 +6,7 @@ import type { Lesson } from '../file/lesson.ts';
 /** How many lessons to cache: the open one, the next one, and the one that the Learn view offers to continue. */
 const KEPT = 3;
 
-/** Returns a function that works like `lessonOf`. The seed matters only to a lesson with variants. */
+/** Returns a caching version of `lessonOf`. The seed matters only to a lesson with variants. */
 export function recentLessons(): (id: string, language: string, seed: number, release?: string) => Promise<Lesson | undefined> {
   let recent: readonly { lesson: Lesson; language: string; seed: number }[] = [];
   return async (id, language, seed, release) => {

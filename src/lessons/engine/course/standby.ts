@@ -17,7 +17,10 @@ const BEGIN_AFTER_MS = 1_000;
  * its clock catches up.
  */
 const KEPT_FOR_MS = 30 * 60_000;
-/** Prepare a cluster only within half of the tab's machine limit, which leaves room for machines that the learner adds or compares. */
+/**
+ * The most machines that may be on, including those of the prepared cluster. It's half of the tab's limit, which leaves room for machines
+ * that the learner adds or compares.
+ */
 const MACHINES_MAX = MAX_MACHINES / 2;
 
 export interface StandbyOptions {
@@ -30,13 +33,12 @@ export interface StandbyOptions {
   after(ms: number, callback: () => void): () => void;
 }
 
-/** One attempt at a lesson. */
 export interface Attempt {
   readonly lesson: Lesson;
   readonly seed: number;
 }
 
-/** A lesson's cluster and its session, which hasn't begun. */
+/** A lesson's cluster, and its session before the first step has opened. */
 export interface StartedLesson {
   readonly lab: Lab;
   readonly session: LessonSession;

@@ -14,7 +14,7 @@ const DOMAINS = Object.keys(WEIGHTS);
 
 type Random = () => number;
 
-/** Returns numbers from 0 up to 1. Neighboring seeds give unrelated sequences. */
+/** Creates a seeded generator of random numbers from 0 up to 1. Neighboring seeds give unrelated sequences. */
 export function randomFrom(seed: number): Random {
   let state = seed % 2 ** 32;
   return () => {
@@ -104,7 +104,7 @@ export async function taskItems(
   return weighTasks(await Promise.all(items));
 }
 
-/** A quiz question: its quiz is the `group`, and `answer` is its right choice. */
+/** A quiz question. `group` is the quiz that it comes from, and `answer` is the right choice. */
 export type ExamQuestion = Required<Pick<ExamItem, 'id' | 'group' | 'answer'>>;
 
 /** Builds the multiple-choice test: every question once, in random order and with equal weight. */

@@ -14,7 +14,7 @@ export interface ExamItem {
   readonly id: string;
   /** A task's domain, or the quiz that a question comes from. */
   readonly group: string;
-  /** Its share of the score, in percent. */
+  /** The item's share of the exam's score, in percent. */
   readonly weight: number;
   readonly of: number;
   /** The points earned, or undefined until the item is graded. */

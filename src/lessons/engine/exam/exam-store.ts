@@ -19,7 +19,10 @@ const oldKeyOf = ({ startedMs }: ExamRecord, at: number): string => `${startedMs
 /** The attempt key of the exam's task with the index `at`. */
 export const taskKeyOf = (exam: ExamRecord, at: number): string => `exam/${oldKeyOf(exam, at)}`;
 
-/** Gives a task from an old record the version that it ran on. `keepsRemoved` keeps it as lenient as the same task is outside an exam. */
+/**
+ * Adds the Kubernetes version to a task from an old record that lacks it. `keepsRemoved` makes the cluster as lenient about removed
+ * features as it is outside an exam.
+ */
 const migrateTask = (task: ExamItem): ExamItem =>
   task.kubernetesVersion === undefined ? { ...task, kubernetesVersion: UNVERSIONED, keepsRemoved: task.keepsRemoved ?? true } : task;
 

@@ -66,7 +66,7 @@ export class Exam {
     return this.#claim !== undefined;
   }
 
-  /** Says why the record can't be read or saved. */
+  /** The reason why the exam's record can't be read or saved. */
   get problem(): string {
     return this.#recordProblem;
   }
@@ -88,7 +88,9 @@ export class Exam {
     this.#options.onChange();
   }
 
-  /** Adopts the offered exam if it's this student's. Otherwise it stays in storage for its owner. */
+  /**
+   * Answers whether the `offered` exam is this student's. If so, it becomes the running exam. Otherwise it stays in storage for its owner.
+   */
   answerOffer(isOwn: boolean): void {
     this.#read();
     if (this.offered) this.#save(isOwn ? this.offered : undefined);

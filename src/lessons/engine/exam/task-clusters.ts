@@ -141,7 +141,7 @@ export class TaskClusters {
     for (const at of indexes) {
       const session = parked.get(at)!;
       parked.delete(at);
-      // Don't close the cluster that is being shown. That happens when another one replaces it.
+      // Don't close the cluster that is being shown. It's closed when another cluster replaces it.
       if (session === present?.session) continue;
       session.close();
       session.lab.close({ isReplaced: true });

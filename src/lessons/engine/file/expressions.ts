@@ -79,7 +79,7 @@ export function readTemplate(text: string, place: Place): Template {
   return template;
 }
 
-/** Like `readTemplate`, but lenient about `{{ … }}` outside of real lessons, where it may be another tool's syntax. */
+/** Like `readTemplate`, but lenient about `{{ … }}` in a file without checks or questions, where it may be another tool's syntax. */
 export function readShownText(text: string, place: Place, dialect = place.reading?.dialect): Template {
   if (dialect === 'page') return [text];
   if (dialect !== 'walk-through') return readTemplate(text, place);

@@ -146,7 +146,7 @@ function parsed(text: string, place: Place, lineCounter: LineCounter): Document 
   try {
     return parseDocument(text, { lineCounter, logLevel: 'silent', uniqueKeys: false, prettyErrors: false });
   } catch (error) {
-    // The parser collects syntax errors in the document, but throws on a stack overflow.
+    // Report a stack overflow, which the parser throws. It collects ordinary syntax errors in the document instead.
     throw new LessonError(place, `these fields cannot be read: ${String(error)}`);
   }
 }

@@ -11,7 +11,7 @@ const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){40}/;
 /** Removes embedded `data:` images, so that they don't count toward the size limits. */
 export const withoutImages = (text: string): string => text.replace(/\(data:image\/[a-z+]+;base64,[A-Za-z0-9+/=]+\)/g, '()');
 
-/** The line on which a text ends. */
+/** Returns the number of a text's last line. */
 const lastLine = (text: string): number => text.split('\n').length;
 
 /** A piece of the file, and where it begins. */
@@ -45,14 +45,14 @@ export function splitFile(saved: string, file: string): { readonly head: Piece; 
   // `+++` encloses Hugo's TOML front matter, from which only the title is read.
   if (marker === '+++' && last > 0)
     return { head: { ...head, text: /^title *= *(["']).*\1/m.exec(head.text)?.[0].replace('=', ': ') ?? '' }, body: piece(last + 1) };
-  // Check for fields, because a leading `---` can also be a horizontal rule.
+  // Treat the block as front matter only if it has fields, because a leading `---` can also be a horizontal rule.
   const hasFields = /^[ {"']*[\w-]+["']? *:/m.test(head.text) || last === first + 1;
   if (marker !== '---' || !hasFields) return { head: piece(0, 0), body: piece(0) };
   if (last < 0) throw new LessonError({ file, line: first + 1 }, 'the front matter has no end: close it with a line of ---');
   return { head, body: piece(last + 1) };
 }
 
-/** Refuses text that would keep the parser busy for long. */
+/** Throws for text that would take the Markdown parser too long. */
 export function demandReadable({ text, place }: Piece): void {
   const fail = (at: number, reason: string): never => {
     throw new LessonError({ file: place.file, line: place.line + at }, reason);

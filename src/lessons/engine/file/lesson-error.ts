@@ -25,12 +25,11 @@ export interface Place {
   readonly reading?: Reading | undefined;
 }
 
-/** A long error message, such as one that quotes the file, is shortened to this many characters from each end. */
+/** How many characters from each end of a long error message are kept, such as one that quotes the file. */
 const END_LETTERS = 200;
 const shortened = (text: string): string =>
   text.length > 2 * END_LETTERS ? `${text.slice(0, END_LETTERS)} … ${text.slice(-END_LETTERS)}` : text;
 
-/** A mistake or a warning. */
 export interface Problem {
   readonly file: string;
   readonly line: number;

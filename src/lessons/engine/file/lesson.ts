@@ -37,7 +37,7 @@ export interface Output {
   readonly marks?: readonly Mark[];
   /** The short form for a single highlight. Use `marksOf` to read both forms. */
   readonly mark?: { readonly by: 'text' | 'pattern'; readonly text: Template; readonly says: string };
-  /** The command is meant to fail. */
+  /** Whether the command is meant to fail. */
   readonly fails: boolean;
   readonly runsUntilStopped: boolean;
   /** The Run button waits until `when` is true, and shows `says` in the meantime. */
@@ -117,7 +117,7 @@ export type Play =
   /** Presses the step's button. */
   | { readonly do: 'act' };
 
-/** A choice, or a row of a table, by its id. */
+/** A choice, or a table row, in a prediction question. */
 export interface Choice {
   readonly id: string;
   readonly says: readonly Inline[];
@@ -251,7 +251,7 @@ export interface LessonHead {
   readonly part: Part;
   /** The author's own name for the course section, such as `week-1`. The `part` field always holds a built-in section. */
   readonly ownPart?: string;
-  /** The language tag of its text. */
+  /** The language tag of the lesson's text. */
   readonly lang?: string;
   /** The lesson's position among the core lessons of its section, from 1. It's undefined for an advanced lesson. */
   readonly core?: number;
@@ -273,7 +273,6 @@ export interface Lesson extends LessonHead, Frame {
   readonly setup: readonly Play[];
   /** The IDs of the statements in the handbook that this lesson demonstrates. */
   readonly covers: readonly string[];
-  /** The guided steps. */
   readonly steps: readonly Step[];
   readonly yourTurn?: YourTurn;
   /** The plurals of the custom resources that its expressions may name. */

@@ -7,14 +7,14 @@ import type { Mark, Output, Template } from './lesson.ts';
 import { readLine } from './markdown/inlines.ts';
 import type { Fill } from './plain-text.ts';
 
-/** Marked words: the index of their line, and their offsets in it. */
+/** A highlighted range in a command's output: the index of its line, and its offsets in that line. */
 export interface MarkRange {
   readonly line: number;
   readonly start: number;
   readonly end: number;
 }
 
-/** Reads what to search for, from a field with a text or one with a pattern. */
+/** Reads what a highlight searches for, from either its `mark` field (literal text) or its `pattern` field. */
 export function readSearch(text: Field | undefined, pattern: Field | undefined): Pick<Mark, 'by' | 'text'> | undefined {
   if (!pattern) return text && { by: 'text', text: readTemplate(text.text(), text.place) };
   if (text) pattern.fail('use either "mark" or "pattern"');

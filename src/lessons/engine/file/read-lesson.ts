@@ -148,7 +148,7 @@ export function readLessonCluster(text: string, file: string): Lesson['cluster']
   return cluster ? readCluster(cluster) : {};
 }
 
-/** Returns the whole lesson, as it is for this seed. Throws a LessonError that lists all mistakes. */
+/** Parses a whole lesson, in the variant that `seed` selects. Throws a LessonError that lists all mistakes. */
 export function readLesson(text: string, file: string, seed = 0): Lesson {
   const {
     value: lesson,

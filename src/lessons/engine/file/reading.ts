@@ -23,7 +23,7 @@ export function recover<T>(place: Place, read: () => T, as: 'errors' | 'warnings
   }
 }
 
-/** Reads a field that may be missing or wrong. */
+/** Reads an optional field. Returns undefined if it's missing, or if it has a mistake, which is recorded. */
 export const readOptional = <Item extends { readonly place: Place }, T>(field: Item | undefined, read: (field: Item) => T): T | undefined =>
   field && recover(field.place, () => read(field));
 

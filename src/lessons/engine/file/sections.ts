@@ -46,7 +46,7 @@ interface Sections {
 }
 
 interface Options {
-  /** Reads the file as a task, which has a single section whatever its headings are. */
+  /** Whether to read the file as a task, which has a single section whatever its headings are. */
   readonly isTask?: boolean;
   /** Reads the `output` block of a command. */
   readonly outputOf?: (field: Field) => Output;
@@ -114,7 +114,8 @@ function readSection(title: string | undefined, start: Place, nodes: readonly Tr
 }
 
 /**
- * Returns the indexes of the headings that start steps: levels 1 and 2. A file without checks may use a deeper level if that's its top one.
+ * Returns the indexes of the headings that start steps, normally those of levels 1 and 2. In a file without checks that has only deeper
+ * headings, the highest level among them starts steps.
  */
 function stepStarts(nodes: readonly TreeNode[], { reading }: Place): number[] {
   const depths = nodes.map((node) => (headingDepth(node) !== 2 && isHintOrWhy(node) ? 0 : headingDepth(node)));

@@ -1,6 +1,6 @@
 /** The path to a field of an object, as `kubectl get -o jsonpath` accepts it. */
 
-/** Names of fields, and indexes of lists. `*` stands for an item that the list lacks. */
+/** A path of field names and list indexes. `*` stands for an item that the list lacks. */
 export type FieldPath = readonly (string | number)[];
 
 export const ANY_ITEM = '*';

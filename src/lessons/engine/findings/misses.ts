@@ -25,7 +25,10 @@ export interface Miss extends Place {
   readonly keys?: readonly Miss[];
 }
 
-/** An item of a list, and why it doesn't pass. */
+/**
+ * A list item that may be the one that a check looks for. `keys` are its failed comparisons on identifying fields, such as the name, and
+ * `others` are the rest.
+ */
 export interface Candidate extends Place {
   readonly keys: readonly Miss[];
   readonly others: readonly Miss[];
@@ -49,7 +52,7 @@ const SELECTS = /(?:^|\.)(?:name|uid|labels)\b/;
 /** The longest list of strings to display. Longer ones, such as a component's flags, are left out. */
 const LISTED_MAX = 8;
 const KEY_COST = 100;
-/** Limits the work on a long list: only this many of its newest items are ranked, and only the best are then compared in full. */
+/** How many of a list's newest items are ranked, which limits the work on a long list. Only the best of those are then compared in full. */
 const ITEMS_MAX = 600;
 const COMPARED_MAX = 12;
 /** The variables that are internal to lessons, whose values would mean nothing to a learner. */
@@ -101,7 +104,7 @@ function mostPromising(scopes: readonly Scope[], test: CelExpression): Scope[] {
   return scopes.filter((scope) => best.has(scope));
 }
 
-/** If the nearest string in a list doesn't resemble the expected one, this reports the whole list instead. */
+/** Returns a failed comparison that reports the whole list, if even the list's nearest string doesn't resemble the expected one. */
 function inWholeList(miss: Miss, list: Place | undefined, items: unknown): Miss {
   const { field, found, relation, isNegated } = miss;
   if (!list?.item || field !== list.field || typeof found !== 'string' || isNegated || !Array.isArray(items) || distanceOf(miss) < 0.3)
@@ -137,8 +140,8 @@ export class MissFinder {
       if ((operator === '&&') === wanted) return sides.flat();
       // In `!(a && b)` and `!a || b`, `a` only selects the items, so report `b`, which is the real requirement.
       if (!wanted) return sides.at(-1) ?? [];
-      // Report the alternative that is closest to passing. Avoid one about another kind of object, which is usually a way that the step
-      // doesn't teach.
+      // Report the `||` alternative that is closest to passing. Avoid one about another kind of object, which is usually a solution that
+      // the step doesn't teach.
       const cost = ([miss]: Miss[]): number =>
         distanceOf(miss!) + (miss!.isNegated ? KEY_COST : 0) + Number(miss!.source !== sides[0]![0]!.source);
       return cheapest(sides, cost) ?? [];
@@ -211,8 +214,7 @@ export class MissFinder {
     if (scopes.length === 0 && filter && !list?.item) return this.#nearest(filter, scope, true);
     const judged = scopes.map((each) => this.#judge(search, each, wanted)).filter(({ keys, others }) => keys.length + others.length > 0);
     const { keys, others } = this.#judge(search, scope.with(search.name, search.list, {}, 0), wanted);
-    // If the wanted name comes from a reference in another object, blame that reference. The learner wrote it, so it's not an expected
-    // value.
+    // If the expected name comes from a reference in another object, report that reference as the mistake, because the learner wrote it.
     const isName = ({ field }: Miss): boolean => field === 'metadata.name';
     const { origin, expected: found } = keys.find(isName) ?? {};
     if (isTop && origin && REFERENCE.test(origin.field) && judged.every((each) => each.keys.some(isName)))

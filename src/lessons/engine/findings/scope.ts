@@ -3,7 +3,7 @@ import { CelError, deepEqual, type CelExpression, type CelProgram } from '#apima
 import type { Values } from '../values.ts';
 import { ANY_ITEM, fieldAt, type FieldPath } from './field-path.ts';
 
-/** The origin of a value. */
+/** Where a value comes from: its variable, object and field. */
 export interface Place {
   /** The variable that the expression starts from, such as `pods` or `printed`. */
   readonly source: string;
@@ -25,7 +25,7 @@ export class Scope {
     private readonly places: ReadonlyMap<string, Place | undefined> = new Map(),
   ) {}
 
-  /** Returns undefined for a part that has no value, such as a field that isn't set. */
+  /** Evaluates part of the expression. Returns undefined if it has no value, such as a field that isn't set. */
   value(node: CelExpression): unknown {
     try {
       // For `quantity(x)`, evaluate only `x`, so that the value is displayed as it was written.

@@ -1,4 +1,7 @@
-/** A check often reads a pod or a ReplicaSet, but the learner edits the workload whose template it was made from. */
+/**
+ * Traces a failed check on a pod or ReplicaSet back to the workload whose template it was made from, because the learner edits that
+ * workload.
+ */
 import { deepEqual } from '#apimachinery';
 import type { Values } from '../values.ts';
 import { ANY_ITEM, fieldAt } from './field-path.ts';

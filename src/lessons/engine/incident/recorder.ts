@@ -11,7 +11,7 @@ import { changeIn, crashesOf, machineFacts, type Fact, type IncidentEvent } from
 import type { EventName } from './sentences.ts';
 
 const SAMPLE_EVERY_MS = 15_000;
-/** Above this count, events are dropped from the middle of the timeline. */
+/** The most events to keep. Beyond that, events are dropped from the middle of the timeline. */
 const EVENTS_MAX = 2_000;
 
 export interface Sample {

@@ -12,13 +12,13 @@ export type Lists = Readonly<Record<string, readonly Seen[]>>;
 
 type Machines = MachineFacts['machines'];
 
-/** Objects of these kinds disappear in a healthy cluster, although they have no owner. */
+/** The kinds whose objects can disappear in a healthy cluster, although they have no owner. */
 const TRANSIENT: readonly string[] = [
   // Events and CSRs expire.
   ...['events', 'events.events.k8s.io', 'certificatesigningrequests'],
   // A deleted Lease is recreated by its holder.
   'leases',
-  // These come and go with their Service, so only the Service is tracked.
+  // Endpoints and IPAddresses come and go with their Service, so only the Service is tracked.
   ...['endpoints', 'ipaddresses.networking.k8s.io'],
   // A volume is detached when its pod moves.
   'volumeattachments',

@@ -27,7 +27,6 @@ export interface OpenTask {
   readonly phase: 'preparing' | 'working' | 'grading' | 'solving' | 'failed';
   /** The error from the task's setup, or an empty string. */
   readonly problem: string;
-  /** The latest grade. */
   readonly grade?: Grade | undefined;
   /** Set if the grade was computed since the task was opened, rather than loaded with a resumed attempt. */
   readonly hasNewGrade?: true;
@@ -49,7 +48,7 @@ export type StoredTask = Omit<StoredAttempt<TaskState>, 'head'> & Partial<Pick<S
 interface TaskBeginning {
   /** The attempt key of an exam task. The exam saves its own results. */
   readonly examKey?: string;
-  /** Continues earlier work instead of running the setup. */
+  /** A stored attempt to continue instead of running the setup. */
   readonly from?: StoredTask | undefined;
   readonly loss?: Subject['loss'];
   /** A session that is still in memory, to continue instead of the stored cluster. */

@@ -68,7 +68,7 @@ export class TaskSession {
   #isClosed = false;
   #isTestDue = false;
 
-  /** Pass a `baseline` if the cluster is resumed from a snapshot, and so has already been set up. */
+  /** Creates a session. Pass a `baseline` if the cluster is resumed from a snapshot, and so has already been set up. */
   constructor(
     readonly lab: Lab,
     readonly task: Task,

@@ -11,7 +11,7 @@ export interface QuestionTexts {
   readonly lesson: string;
 }
 
-/** The schedule of one question. Times are the real wall clock. */
+/** The review schedule of one question. Its times are real wall clock times. */
 export interface ReviewCard {
   readonly dueMs: number;
   /** When the question was missed or last reviewed. */

@@ -19,7 +19,7 @@ export interface LessonProgress extends AttemptSteps {
   readonly latest?: AttemptSteps;
   /** Whether the learner has finished the lesson in any attempt. */
   readonly isDone: boolean;
-  /** The best pass of "Your turn" in any attempt. */
+  /** The best result of the final "Your turn" exercise in any attempt. */
   readonly yourTurn?: YourTurnResult;
   /** The real time spent on all attempts together. */
   readonly spentMs: number;

@@ -1,7 +1,6 @@
 /** The stored records of each quiz: the first answer to each question, the best score, and the current sitting. */
 import { isRecord, newer, type RecordKind } from './records.ts';
 
-/** An answer to one question. */
 export interface QuizAnswer {
   readonly choice: string;
   readonly isRight: boolean;

@@ -10,12 +10,12 @@ export interface TextStore {
 }
 
 export interface RecordKind<T> {
-  /** The records are stored as one text under this key. */
+  /** The storage key under which all records of this kind are stored, as one string. */
   readonly key: string;
   readonly isValid: (value: unknown) => value is T;
   /** Merges two records without losing an achievement. A tie goes to `stored`, or two tabs would overwrite each other forever. */
   readonly combine: (stored: T, other: T) => T;
-  /** Only this many of the newest records are kept. */
+  /** How many of the newest records to keep, and how to read a record's time. */
   readonly limit?: { readonly count: number; readonly timeOf: (record: T) => number };
 }
 

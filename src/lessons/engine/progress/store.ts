@@ -104,7 +104,7 @@ export class ProgressStore {
   /** The records that tabs of older releases have stored. A kind is missing if its store has no `readOld`. */
   readonly #old = new Map<Name, Stored>();
 
-  /** `onChange` gets true if the change is a progress reset in another tab. */
+  /** Creates the store. `onChange` gets true if the change is a progress reset in another tab. */
   constructor(
     private readonly storeOf: (key: string) => TextStore,
     private readonly onChange: (wasReset: boolean) => void = () => undefined,
@@ -148,7 +148,7 @@ export class ProgressStore {
   #transact(change: () => void): void {
     const { all, resets, problem } = this;
     this.#read();
-    // If another tab has just reset the progress, this change predates the reset and is dropped.
+    // Drop this change if another tab has just reset the progress, because the change predates that reset.
     const wasReset = this.resets > resets;
     if (!wasReset) change();
     for (const name of NAMES) this.#trying(() => this.#write(name));
@@ -175,8 +175,8 @@ export class ProgressStore {
   }
 
   /**
-   * Imports the format 1 records. Not all of them have a timestamp, so a record counts as made after the latest reset if it has changed
-   * since.
+   * Imports the records that older releases stored in format 1. Not all have a timestamp, so a record counts as newer than the latest
+   * progress reset if its content has changed since that reset.
    */
   #mergeOld(name: Name): void {
     // Ignore errors, so that an older release's damaged data can't keep this release from saving.

@@ -14,7 +14,7 @@ export interface TaskResult {
   /** The first grade of the first attempt. */
   readonly first: Score;
   readonly best: Score;
-  /** How many hints the best grade took. */
+  /** How many hints the learner had opened for the best grade. */
   readonly hints: number;
   /** The real time of the latest grade. */
   readonly atMs: number;

@@ -29,7 +29,7 @@ const withoutLinks = (parts: readonly Inline[]): Inline[] => parts.flatMap((part
 const codeOf = (parts: readonly Inline[]): Inline[] =>
   parts.flatMap((part) => ('parts' in part ? codeOf(part.parts) : part.isBreak ? part : { kind: 'code', text: part.text }));
 
-/** Returns undefined for an element that the lab doesn't know. */
+/** Converts an inline HTML element. Returns undefined for one that the lab doesn't know. */
 function elementOf({ name, attributes: { href, src } }: Tag, parts: Inline[], place: Place): Inline[] | undefined {
   const kind = STYLES.find(([names]) => names.test(name))?.[1];
   if (kind) return [{ kind, parts }];

@@ -39,7 +39,7 @@ const DEPTH_MAX = 100;
  * How many lines ahead to search for a token's position. The parser drops some lines, such as repeated link definitions, so counts drift.
  */
 const DRIFT_LINES_MAX = 20;
-/** These elements only group or style their content. */
+/** Matches the elements that only group or style their content. */
 const WRAPPER = /^(?:div|p|section|article|center|figure|figcaption|d[ltd]|thead|tbody|tfoot)$/;
 /** Maps a start tag to the open elements that it implicitly closes, as `<li>` closes the previous `<li>`. */
 const IMPLIED_ENDS: Readonly<Partial<Record<string, RegExp>>> = { p: /^p$/, li: /^li$/, td: /^t[dh]$/, th: /^t[dh]$/, tr: /^t[rdh]$/ };
@@ -72,7 +72,7 @@ class TreeBuilder {
   readonly #start: Place;
   /** The elements that are open, from the root. */
   readonly #open: Element[] = [];
-  /** The index in `#open` at which the current list item or quote begins. Elements below it belong to the enclosing content. */
+  /** The index in `#open` at which the current list item or quote begins. The elements before it belong to the enclosing content. */
   #floor = 0;
   /** End tags found inside a list or quote that close an element outside of it. They're applied after that list or quote. */
   readonly #lateEnds: string[] = [];
