@@ -110,10 +110,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   let suspended: Promise<void> | undefined;
   /** Reopens the learner's own cluster. It's set only while `giveUpOwn` has that cluster closed. */
   let reopenOwn: (() => Promise<void>) | undefined;
-  /**
-   * Stops `show` from waiting for the learner's own cluster to pause. It's called when that cluster is closed, because a closed cluster's
-   * pending calls never settle.
-   */
+  /** Stops `show` from waiting for the learner's own cluster to pause, which would never happen once that cluster is closed. */
   let onGivenUp: (() => void) | undefined;
   async function showOwn(): Promise<void> {
     while (reopenOwn) await reopenOwn();
