@@ -17,6 +17,7 @@ import { lessonsOf } from './lessons.ts';
 
 declare global {
   interface Window {
+    /** The page's lab, set once its machines start to boot. */
     lab: Lab;
   }
 }

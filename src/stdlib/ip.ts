@@ -71,6 +71,7 @@ export function ipv4Range(cidr: string): Ipv4Range {
   return { base: Math.floor(ipv4ToNumber(address) / size) * size, size };
 }
 
+/** Returns whether an IPv4 CIDR contains the address. */
 export function cidrContains(cidr: string, address: string): boolean {
   const slash = cidr.indexOf('/');
   const size = 2 ** (32 - Number(cidr.slice(slash + 1)));

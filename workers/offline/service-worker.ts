@@ -10,7 +10,7 @@ import { isOnSite, keepImages, keepOwnFile, keptOwnFile, remember, withoutQuery 
 declare const self: ServiceWorkerGlobalScope;
 
 /**
- * The most older builds to keep cached. They're only all deleted when a single lab is open and runs this build, so they could otherwise
+ * The most older builds to keep cached. Older builds are cleared only when the one open lab runs this build, so without a limit they could
  * pile up.
  */
 const OLDER_BUILDS_MAX = 8;

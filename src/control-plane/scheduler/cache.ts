@@ -11,6 +11,7 @@ export function isTerminal(pod: Pod): boolean {
   return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 }
 
+/** The cache's interface. Informer handlers and the scheduling cycle both write to it. */
 export interface SchedulerCache {
   setNode(node: Node): void;
   removeNode(name: string): void;

@@ -9,6 +9,7 @@
 /** The loopback port that the lab uses in place of the runtime's Unix socket. */
 export type Port = 10010;
 
+/** A sandbox is ready as long as its pause container runs. */
 export type PodSandboxState = 'SANDBOX_READY' | 'SANDBOX_NOTREADY';
 
 export type ContainerState = 'CONTAINER_CREATED' | 'CONTAINER_RUNNING' | 'CONTAINER_EXITED' | 'CONTAINER_UNKNOWN';

@@ -73,8 +73,8 @@ export const etcdMemberMachine = member.createMachine({
     recovering: { on: { RECOVERED: 'joining', CORRUPT: 'corrupt', EXITED: 'stopped' } },
     joining: { on: { JOINED: 'serving.follower', ADDED_AS_LEARNER: 'serving.learner', ...exits } },
     serving: { ...roleStates(''), on: { NO_SPACE: keepRole('serving.', 'no-space._'), ...exits } },
-    // While the NOSPACE alarm is raised, the member refuses writes. Elections still work, so this state has its own copy of the role
-    // states, which the `_` prefix hides from charts.
+    // While the NOSPACE alarm is raised, the member refuses writes. Reads, deletes and elections still work, so this state has its own copy
+    // of the role states, which the `_` prefix hides from charts.
     'no-space': { ...roleStates('_'), on: { ALARM_DISARMED: keepRole('no-space._', 'serving.'), ...exits } },
     removed: { on: { RESTARTED: 'recovering' } },
     corrupt: { on: { RESTARTED: 'recovering' } },

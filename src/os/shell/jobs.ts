@@ -31,6 +31,7 @@ export interface Job {
   signal: Signal | undefined;
   state: 'running' | 'stopped' | 'done';
   exitCode: number | undefined;
+  /** Settles when the job has ended, with its exit code. */
   done: Promise<number>;
   /** Settles when its first process has started or it has ended. */
   readonly started: Promise<void>;

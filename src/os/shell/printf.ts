@@ -94,6 +94,7 @@ class Formatter implements PrintfResult {
   text = '';
   status = 0;
   readonly errors: string[] = [];
+  /** How many arguments the conversions have taken. */
   used = 0;
   private isStopped = false;
   private readonly dialect: Dialect;

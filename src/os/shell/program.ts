@@ -10,6 +10,7 @@ export interface Programs extends ReadonlyMap<string, Program> {
   readonly ofFile?: (text: string) => Program | undefined;
   /** Runs in place of a missing command, like bash's command_not_found_handle. */
   readonly unknownCommand?: Program;
+  /** A line that a terminal adds when a command isn't found. */
   readonly hintFor?: (name: string) => string | undefined;
 }
 

@@ -5,6 +5,7 @@ import { messageFor, type Dialect, type DialectMessage } from './dialect.ts';
 import type { Origin, Surroundings } from './running-shell.ts';
 
 export interface SyntaxFault {
+  /** The error's offset in the script. */
   readonly position: number;
   readonly messages: DialectMessage;
   /** Whether the error is an unexpected token, for which bash also prints the line. */

@@ -1,6 +1,7 @@
 /** The limits on regular expressions. They keep any pattern from blocking a machine for more than a few seconds. */
 import { PatternError } from '../pattern-error.ts';
 
+/** The maximum length of a pattern. */
 export const LENGTH_MAX = 100_000;
 /** The maximum total length of a list of fixed strings, as with `grep -F -f`. */
 export const LITERALS_LENGTH_MAX = 1_000_000;

@@ -14,7 +14,7 @@ const PASSES_MAX = 16;
 /** The number of groups whose offsets take as long to copy as one instruction takes to run. */
 const GROUPS_PER_INSTRUCTION = 16;
 const UNANCHORED = 0;
-/** The cost of building a large Unicode class, in compiled instructions. */
+/** The cost of building a large Unicode class, in compiled instructions. Folding its case takes much longer. */
 const UNICODE_CLASS_COST = 20;
 const FOLDED_RANGE_COST = 200;
 const FOLDED_WIDE_RANGE_COST = 800;

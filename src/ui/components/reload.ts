@@ -13,6 +13,7 @@ export async function canReload(): Promise<boolean> {
   return (await ignoreFailure(fetching, 'the answer is no'))?.ok ?? false;
 }
 
+/** Reloads the page, or resolves to false if it can't be loaded again. */
 export async function reloadIfPossible(): Promise<boolean> {
   const isPossible = await canReload();
   if (isPossible) location.reload();

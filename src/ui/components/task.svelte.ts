@@ -11,7 +11,7 @@ export class Task {
   /** The pending message while the work runs, and afterward the message that it returned. */
   message = $state.raw<Message>();
   error = $state.raw<Error>();
-  /** The equivalent kubectl command, which the dashboard shows next to the result. */
+  /** The equivalent kubectl command. The dashboard shows it and the API `requests` (`PATCH /apis/…`) next to the result. */
   command = $state('');
   requests = $state.raw<readonly string[]>([]);
   isBusy = $state(false);

@@ -48,6 +48,7 @@ export function componentOf(machine: MachineInfo | undefined, name: string): Com
   return machine?.components.find((component) => component.name === name);
 }
 
+/** Whether a machine is booting or running. */
 export function isUp(machine: MachineInfo): boolean {
   return machine.power === 'on' && (machine.state === 'running' || machine.state === 'booting');
 }

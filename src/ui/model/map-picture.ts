@@ -1,8 +1,7 @@
 /**
- * Encodes a map picture: the saved drawing of a cluster's map, which is shown while that cluster resumes.
- *
- * Format 1 is a header line with the format and a checksum, followed by JSON. It holds only what the map reads, so none of a pod's
- * environment variables, arguments, annotations or messages are stored.
+ * Encodes a map picture: the saved data from which the map draws a cluster while that cluster resumes. Format 1 is a header line with the
+ * format and a checksum, followed by JSON. It holds only what the map reads, so none of a pod's environment variables, arguments,
+ * annotations or messages are stored.
  */
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
 import type { ClusterSpec } from '#spec';

@@ -4,6 +4,7 @@ import { changedBy } from './policy.ts';
 
 const rule = (verbs: string[], apiGroups: string[], resources: string[]): PolicyRule => ({ verbs, apiGroups, resources });
 
+/** The rules, in the order of the real role. */
 export const nodeRules: readonly PolicyRule[] = Object.freeze([
   rule(['create'], ['authentication.k8s.io'], ['tokenreviews']),
   rule(['create'], ['authorization.k8s.io'], ['localsubjectaccessreviews', 'subjectaccessreviews']),

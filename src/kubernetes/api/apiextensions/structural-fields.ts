@@ -24,7 +24,7 @@ function structOf(schema: JsonSchema, extra: readonly (readonly [string, FieldSc
 }
 
 function fieldsOfSchema(schema: JsonSchema): FieldSchema {
-  // Use a loose type for an int-or-string or a string with a format, so that validation rejects a wrong value instead of apply.
+  // Use a loose type for an int-or-string or a string with a format. Apply then lets a wrong value through, and validation rejects it.
   if (schema['x-kubernetes-int-or-string']) return base(schema);
   if (schema.type === 'string' && schema.format && schema.format !== 'byte') return { ...base(schema), type: 'scalar' };
   if (schema.type === 'array') {

@@ -50,7 +50,7 @@ function validateBackend({ service, resource }: IngressBackend, at: FieldPath, r
   return errors;
 }
 
-/** The sequences that Exact and Prefix paths must not contain. */
+/** The sequences that Exact and Prefix paths must not contain, and the endings that they must not have. */
 const badSequences = ['//', '/./', '/../', '%2f', '%2F'];
 const badEnds = ['/..', '/.'];
 

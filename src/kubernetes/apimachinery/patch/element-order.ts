@@ -12,6 +12,7 @@ function sameElement(a: unknown, b: unknown, mergeKey: string): boolean {
   return deepEqual((a as JsonObject | null)?.[mergeKey], (b as JsonObject | null)?.[mergeKey]);
 }
 
+/** Returns the element's index, or -1. */
 export function positionOf(list: readonly unknown[], element: unknown, mergeKey: string): number {
   return list.findIndex((item) => sameElement(item, element, mergeKey));
 }

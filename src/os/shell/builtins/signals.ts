@@ -1,6 +1,7 @@
 /** The names and numbers of Linux's signals, as `trap` and `kill` read and list them. The lab delivers only some of them. */
 import type { Dialect } from '../dialect.ts';
 
+/** The signal names, indexed by signal number. */
 export const SIGNALS: readonly string[] = [
   ...`EXIT HUP INT QUIT ILL TRAP ABRT BUS FPE KILL USR1 SEGV USR2 PIPE ALRM TERM STKFLT CHLD CONT STOP TSTP TTIN TTOU URG XCPU XFSZ VTALRM
     PROF WINCH IO PWR SYS 32 33 RTMIN`.split(/\s+/),

@@ -29,8 +29,7 @@ class Dock {
     if (!SIZES.includes(size)) throw new Error(`"size" must be one of ${SIZES.join(', ')}`);
     if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new Error('"isNarrow" and "focus" must be true or false');
     checkAppearance(appearance);
-    // Forget the size to return to only if the host collapses or closes the dock. Any other size may be a late echo of the dock's own
-    // request.
+    // Cancel a temporary size only if the host collapses or closes the dock. Any other size may be a late echo of the dock's own request.
     if (size === 'collapsed' || size === 'closed') this.#sizeBefore = undefined;
     [this.size, this.isNarrow, this.appearance] = [size, isNarrow, appearance];
     this.isFocusWanted ||= focus;

@@ -22,7 +22,7 @@
   /** The combined height of the title, the caption, the button and the line below it. */
   const AROUND_DIAGRAM_PX = 170;
   const PADDING_PX = 16;
-  /** The default cluster spec. The fields that the lesson, task or URL sets override it. */
+  /** The default cluster spec. The lesson, task or URL can override each field. */
   const SMALLEST: Partial<ClusterSpec> = { controlPlanes: 1, workers: 1 };
 
   const { parameters, startup } = getViews();

@@ -73,7 +73,10 @@ export function withStored(record: LearnerRecord, key: string, text: string, cou
   return withBest({ ...record, [key === KEYS.progress ? 'progress' : 'practice']: JSON.parse(text) as unknown }, counted);
 }
 
-/** Merges into `record` what another window changed in the platform's copy, which went from `before` to `after`. The score never drops. */
+/**
+ * Merges another window's changes into `record`. That window changed the platform's copy from `before` to `after`. Each changed store is
+ * copied over, and the score never drops.
+ */
 export function withChanges(record: LearnerRecord, before: LearnerRecord, after: LearnerRecord, counted: Counted): LearnerRecord {
   return [...Object.values(KEYS), ...Object.keys(after.others ?? {})].reduce(
     (merged, key) => {

@@ -19,7 +19,7 @@
 </script>
 
 {#snippet start()}
-  <!-- Make Start the primary button only if there's no other: Resume while time is paused, or the recovery button during a failover. -->
+  <!-- A screen has one primary button. Start isn't primary while Resume or the button that recovers from a failover is shown. -->
   {@const isNext = lab.clock.status.rate > 0 && !lab.failover.story}
   <Button variant={isNext && 'primary'} isLarge={hasWelcome} disabled={!lab.lab} data-next onclick={() => openLesson(views, FIRST_LESSON)}
     >{texts.start}</Button

@@ -33,8 +33,8 @@
   /** Whether Learn, Practice or the handbook is showing. These views have no terminal. */
   const isOnPath = $derived(!layout.isEditorInFront && (router.isOnList || (router.stage === 'handbook' && !hasLesson)));
   /**
-   * Whether the panels are tabs in the terminal's bar instead of a side column. They are in a lesson, on the map while no panel is open,
-   * and if the column would squeeze the scene. They never are on a compact page.
+   * Whether the panels are tabs in the terminal's bar instead of a side column. That's the case during a lesson, on the map while no panel
+   * is open, and if the column would squeeze the scene. It's never the case on a compact page.
    */
   const isDocked = $derived.by(() => {
     if (layout.isCompact || learning.isExam || comparing.pair) return false;

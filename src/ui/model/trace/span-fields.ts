@@ -7,6 +7,7 @@ export const text = ({ attributes }: Span, name: string): string => String(attri
 /** An attribute as a number; 0 where there is none. */
 export const count = ({ attributes }: Span, name: string): number => Number(attributes[name] ?? 0);
 
+/** When a span ended, on the lab's wall clock. */
 export const endMsOf = ({ wallMs, startMs, endMs }: Span): number => wallMs + endMs - startMs;
 
 export const codeOf = (span: Span): number => count(span, 'http.response.status_code');

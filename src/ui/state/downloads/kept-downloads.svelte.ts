@@ -42,6 +42,7 @@ export class KeptDownloads {
     return bytes as Uint8Array | undefined;
   }
 
+  /** Lists the saved files, newest first. */
   async files(): Promise<KeptFile[]> {
     return (await this.#list<KeptFile>(FILE)).sort((a, b) => b.sequence - a.sequence);
   }

@@ -7,6 +7,7 @@ import { UntilNext } from './until-next.svelte.ts';
 
 type TimeStatus = LabEvents['time'];
 
+/** This many ticks make one second of real time. */
 const TICKS_PER_SECOND = 2;
 
 export class LabClock {

@@ -6,6 +6,7 @@ import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 
 type Span = LabEvents['span'];
 
+/** The most spans to keep per component. */
 const SPANS_MAX = 6;
 /** The number of pods whose scheduling decisions are kept. The oldest is evicted first. */
 const DECISIONS_MAX = 200;

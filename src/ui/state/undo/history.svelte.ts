@@ -27,7 +27,7 @@ export interface Step {
   readonly isBorrowed?: boolean;
 }
 
-/** The state that an Undo left behind: a snapshot for Redo, and the steps that were undone. */
+/** The cluster as it was before an Undo: a snapshot for Redo, and the steps that were undone. */
 interface Undone {
   readonly snapshot: SnapshotInfo;
   readonly steps: readonly Step[];

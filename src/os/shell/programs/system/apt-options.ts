@@ -4,6 +4,7 @@ import type { Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
 import { OptionError, readOptions, UsageError, type GivenOptions, type OptionSpec } from '../../options.ts';
 
+/** The exit code of apt's errors. */
 const FAILED = 100;
 
 const SPEC: OptionSpec = {

@@ -16,7 +16,7 @@
   const isRunning = $derived(comparison.phase === 'running');
   const disabledReason = $derived.by(() => {
     if (parameters.readonly || !openLab) return choice.readonly;
-    // Disable the comparison while the user's own cluster is booting, because it can't be paused then.
+    // Disable the comparison while the user's own cluster is booting. A booting cluster ignores the clock rate, so it can't be paused.
     return lab.phase === 'starting' || lab.phase === 'booting' ? choice.ownBoots : undefined;
   });
 

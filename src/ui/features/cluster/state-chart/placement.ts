@@ -1,6 +1,7 @@
 /** Places the states of a chart on a grid. All measures are in grid cells, which the chart stretches to the width that it has. */
 import { parentOf, type StateGraph } from './graph.ts';
 
+/** A rectangle, including its edges. */
 export interface Rect {
   readonly x: number;
   readonly y: number;

@@ -8,8 +8,8 @@ import { isView } from '../../../state/named-panels.ts';
 import { stepScene } from './step-scene.ts';
 
 /**
- * The threshold for showing the time bar in a step. The step must wait for a condition with a longer timeout than this, or wait a fixed
- * time of at least half of it. A timeout must be longer because the condition usually becomes true well before it.
+ * A step shows the time bar if it waits for a condition with a timeout longer than this, or for a fixed time of at least half of this. The
+ * threshold for a timeout is higher because a condition usually becomes true long before it times out.
  */
 const LONG_WAIT_MS = 60_000;
 

@@ -16,6 +16,7 @@ export interface Revision {
 
 const REVISION = 'deployment.kubernetes.io/revision';
 
+/** Returns a Deployment's revisions, newest first. */
 export function revisionsOf(name: string, sets: Iterable<AnyObject>): readonly Revision[] {
   return [...sets]
     .filter(({ metadata }) => metadata.ownerReferences?.some((owner) => owner.kind === 'Deployment' && owner.name === name))

@@ -199,6 +199,7 @@ export class OpenFiles {
     if (hasNothingToSave || (await tab.save())) this.close(tab);
   }
 
+  /** Closes a tab without asking. */
   discard(tab: Tab): void {
     const { layout, terminals } = this.#views;
     const { tabs, active } = this;

@@ -11,6 +11,7 @@
   import Button from '../../../../components/button.svelte';
   import Icon from '../../../../components/icon.svelte';
 
+  /** The maximum number of pods to follow at once. */
   const PODS_MAX = 12;
   const ALL = '';
   const sinces = [

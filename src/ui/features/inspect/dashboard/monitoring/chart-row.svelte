@@ -20,10 +20,7 @@
     isChosen?: boolean;
     onChoose?: () => void;
   }
-  /**
-   * The factor for mentioning a peak. The peak must be this many times the current value, and the scale's top at most this many times the
-   * peak.
-   */
+  /** A peak is mentioned only if it's more than this many times the current value, and within this factor of the scale's top. */
   const PEAK_TIMES = 3;
   const { title, note, chart, monitor, clock, marks, result, cells, isChosen, onChoose }: Props = $props();
   const texts = $derived(monitoringTexts());

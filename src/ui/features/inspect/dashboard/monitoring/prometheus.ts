@@ -5,6 +5,7 @@ import { CHARTS } from './charts.ts';
 import { valuesOf, type Clock, type Curve } from './curves.ts';
 
 const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
+/** The maximum number of series per query. */
 const CURVES_MAX = 24;
 
 type Labels = Curve['labels'];
