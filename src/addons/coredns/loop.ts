@@ -4,7 +4,7 @@ import { ignoreFailure } from '#stdlib';
 import { hasPlugin, type ServerBlock } from './corefile.ts';
 import { upstreamsOf, type PluginSurroundings } from './plugins.ts';
 
-/** How often the probe query may arrive before that proves a loop. Even without a loop, it arrives twice if no upstream responds. */
+/** How many times the probe query may arrive before that proves a loop. Even without a loop, it arrives twice if no upstream responds. */
 const ARRIVALS_MAX = 2;
 
 export interface LoopDetector {

@@ -6,6 +6,7 @@ export interface NodeScrape {
   readonly figures: ReadonlyMap<string, Figures>;
 }
 
+/** Cumulative CPU time and current memory. */
 export interface Figures {
   readonly cpuSeconds: number;
   readonly memoryBytes: number;

@@ -3,8 +3,8 @@ import type { management } from '#contracts';
 import type { LabOptions } from '../api/lab-options.ts';
 
 /**
- * The components that kubectl needs, which start `aheadMs` before the rest so that they don't compete for CPU. That head start is long
- * enough for etcd to elect its leader, which takes two of the slices in which lab time advances.
+ * The components that kubectl needs, which start `aheadMs` before the rest so that they don't compete for CPU. Lab time advances in slices,
+ * each once every machine is idle. This head start covers the two slices in which etcd elects its leader.
  */
 export const START_FIRST = { components: ['etcd', 'kube-apiserver', 'load-balancer'], aheadMs: 120 } as const;
 

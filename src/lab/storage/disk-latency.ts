@@ -1,5 +1,6 @@
 /** The default and the limit for the write latency of a slow disk. */
 
+/** The default latency of a `slow` disk. */
 export const SLOW_DISK_MS = 400;
 export const DISK_LATENCY_MAX_MS = 60_000;
 

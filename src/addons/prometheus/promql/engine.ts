@@ -11,8 +11,8 @@ const LOOKBACK_MS = 300_000;
 const SAMPLES_MAX = 5_000_000;
 const ANSWER_SAMPLES_MAX = 500_000;
 /**
- * SERIES_COST is how many samples one series' labels count as toward SAMPLES_MAX. REREAD_COST is the same for rereading a sample in an
- * overlapping window.
+ * The labels of one series count as SERIES_COST samples toward SAMPLES_MAX. A sample that's read again in an overlapping window counts as
+ * REREAD_COST.
  */
 const SERIES_COST = 20;
 const REREAD_COST = 0.1;

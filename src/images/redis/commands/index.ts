@@ -10,6 +10,7 @@ import { stringCommands } from './strings.ts';
 export type { CommandContext } from './command.ts';
 export { globMatcher } from './keys.ts';
 
+/** Commands by name in lower case. */
 export const commands: CommandTable = Object.freeze({
   ...serverCommands,
   ...keyCommands,

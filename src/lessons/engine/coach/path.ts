@@ -14,7 +14,7 @@ import { intends, intentOf, isDown, isOn, machineDeparture, mayBeShuttingDown, o
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 import { failingLines } from './plan.ts';
 
-/** How much lab time the checks get to pass before the coach objects that a different machine went down than in the solution. */
+/** The lab time that the checks get to pass if a different machine goes down than in the solution. After that, the coach objects. */
 const GRACE_MS = 3_000;
 /** How much lab time etcd gets to elect a leader before it counts as having no quorum. */
 const ELECTION_MS = 15_000;

@@ -94,7 +94,7 @@ export const PROGRAM_ALIASES: ReadonlyMap<string, string> = new Map(
   Object.entries({ k: 'kubectl', apt: 'apt-get', '.': 'source', bash: 'sh' }),
 );
 
-/** The programs, and below them the subcommands, that change nothing. */
+/** The programs that change nothing. READING_VERBS lists the subcommands that change nothing. */
 export const READING_PROGRAMS = namesIn(`cat ls pwd cd clear man less more head tail grep awk cut sort uniq wc tr column jq yq base64 echo
   printf find diff which history sleep date hostname whoami id env printenv ps ss ip df free nslookup dig ping wget journalctl iptables-save
   apt-cache dpkg watch seq test [ true exit logout ssh alias stat tree du uname uptime dmesg lsmod netstat getent strings hexdump xxd nl type jobs

@@ -273,6 +273,7 @@ export interface Lesson extends LessonHead, Frame {
   readonly setup: readonly Play[];
   /** The IDs of the statements in the handbook that this lesson demonstrates. */
   readonly covers: readonly string[];
+  /** The guided steps. */
   readonly steps: readonly Step[];
   readonly yourTurn?: YourTurn;
   /** The plurals of the custom resources that its expressions may name. */
