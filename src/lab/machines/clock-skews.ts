@@ -1,4 +1,4 @@
-/** Tracks the machines whose clocks are skewed. A skew ends when the machine loses power, so it isn't stored. */
+/** Tracks the machines whose clocks are skewed. A skew ends when the machine loses power, but a resumed machine keeps it. */
 import { ignoreFailure } from '#stdlib';
 import type { Certificates } from './certificates.ts';
 import type { MachineParts } from './machine-parts.ts';
