@@ -12,6 +12,7 @@ import { registryProblems } from './gates/registries.ts';
 import { sizeProblems, waiverProblems, type Waiver } from './gates/size.ts';
 import { readSources, readText } from './gates/source.ts';
 import { stateProblems } from './gates/state.ts';
+import { testLayoutProblems } from './gates/test-layout.ts';
 import { textProblems } from './gates/texts.ts';
 import { exportProblems, rightProblems } from './gates/unused.ts';
 
@@ -61,6 +62,10 @@ describe('the architecture', () => {
 
   test('exported names and file names use no vague words', () => {
     expect(product.flatMap((file) => nameProblems(file))).toEqual([]);
+  });
+
+  test("a test's path names its subject", () => {
+    expect(testLayoutProblems([...product, ...around].map(({ path }) => path))).toEqual([]);
   });
 
   test('every source file opens with what it is', () => {
