@@ -7,7 +7,8 @@ import { join } from 'node:path';
 import { kindByResource } from '#api';
 import type { KubeletConnector } from '../../src/control-plane/apiserver/core.ts';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { settle, startLab, type Ask, type Lab } from '../unit/control-plane/apiserver/lab/server.ts';
+import { releaseNamed } from '#releases';
+import { settle, startLab, type ApiRequest, type Lab } from '../unit/control-plane/apiserver/lab/server.ts';
 import { createManualClock } from '../unit/control-plane/apiserver/lab/manual-clock.ts';
 import { createMemoryEtcd } from '../unit/control-plane/apiserver/lab/memory-etcd.ts';
 import { difference } from './http-compare.ts';
@@ -48,7 +49,7 @@ const recordings = readdirSync(folder)
   .sort()
   .map((name) => JSON.parse(readFileSync(join(folder, name), 'utf8')) as Recording);
 
-const users: Readonly<Record<string, Ask['as']>> = {
+const users: Readonly<Record<string, ApiRequest['as']>> = {
   admin: { name: 'kubernetes-admin', groups: ['kubeadm:cluster-admins'] },
   student: { name: 'student', groups: ['students'] },
   nobody: null,
@@ -95,7 +96,7 @@ class Replay {
     if (told.status >= 400) throw new Error(`setup ${step.method} ${step.path}: ${told.text}`);
   }
 
-  askOf(recording: Recording): Ask {
+  askOf(recording: Recording): ApiRequest {
     const { request } = recording;
     const listed = this.seen.get('list-page-1-all')?.metadata?.continue ?? '';
     const from = recording.id === 'watch-selector-leaves' ? 'list-page-2' : 'list-page-1';
@@ -149,7 +150,7 @@ class Replay {
     return difference(free(recording.body), free(shown), 'body');
   }
 
-  async compareWatch(recording: Recording, ask: Ask): Promise<string | undefined> {
+  async compareWatch(recording: Recording, ask: ApiRequest): Promise<string | undefined> {
     const watch = await this.lab.watch(ask);
     for (const step of duringWatch[recording.id] ?? []) await this.step(step);
     await this.lab.clock.advance(5_000);
@@ -179,7 +180,7 @@ describe('recorded answers of a real API server', () => {
   beforeAll(async () => {
     const clock = createManualClock();
     const etcd = createMemoryEtcd(clock, 200);
-    const lab = await startLab({ clock, etcd, kubelets, config: { advertiseAddress: '172.18.0.2' } });
+    const lab = await startLab({ clock, etcd, kubelets, config: { advertiseAddress: '172.18.0.2', release: releaseNamed('1.33') } });
     const replay = new Replay(lab);
     for (const recording of recordings) {
       for (const step of setupSteps.filter((each) => each.before === recording.id)) await replay.step(step);

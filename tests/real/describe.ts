@@ -71,7 +71,7 @@ export async function describeOnReal(real: RealServer): Promise<Descriptions> {
 }
 
 export async function describeInLab({ version, wallMs, resources, objects, outputs }: Descriptions): Promise<Map<string, string>> {
-  const bench = await createWorkbench({ kubectl }, version ? { [RELEASE_VARIABLE]: version } : {}, wallMs);
+  const bench = await createWorkbench({ kubectl }, { [RELEASE_VARIABLE]: version ?? '1.33' }, wallMs);
   bench.machine.spawn(readOnlyApi(PORT, resources, objects), { name: 'kube-apiserver' });
   bench.machine.files.makeDirectory('/home/student/.kube');
   bench.machine.files.write('/home/student/.kube/config', fakeKubeconfig(PORT));

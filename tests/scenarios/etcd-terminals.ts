@@ -30,7 +30,7 @@ function programs(): ReturnType<typeof genericPrograms> {
 
 /** A cluster of `members` etcd members with terminals on the first one's machine. */
 export async function etcdTerminals(seed: string, members: number, flags: readonly string[]): Promise<Terminals> {
-  const cluster = await createEtcdCluster(members, seed, flags);
+  const cluster = await createEtcdCluster(members, seed, flags, '1.33');
   const { simulation } = cluster;
   await cluster.leader();
   // A member counts as healthy for changes of the membership once it has been heard of for five seconds.

@@ -1,9 +1,9 @@
 /** Bare machines for the tests of the load balancers. A machine's name is the last number of its address. */
 import type { Child, Program } from '#host';
-import { createSimulation } from '#host/simulated';
+import { createTestSimulation } from '../create-test-simulation.ts';
 
 export async function bareMachines(...names: string[]) {
-  const simulation = createSimulation({ seed: 'load balancing', turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation('load balancing');
   for (const name of names) await simulation.powerOn({ name, address: `10.0.0.${name}`, zone: 'a' });
   const start = (name: string, program: Program, ...argv: string[]): { child: Child; output: () => string } => {
     let text = '';

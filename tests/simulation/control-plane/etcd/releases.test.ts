@@ -47,7 +47,7 @@ async function restart(cluster: EtcdCluster, at: number, minor: Minor): Promise<
 }
 
 async function clusterWithKeys(size: number, flags: readonly string[] = []): Promise<EtcdCluster> {
-  const cluster = await createEtcdCluster(size, 'releases', flags);
+  const cluster = await createEtcdCluster(size, 'releases', flags, '1.33');
   await cluster.leader();
   for (const pair of ['a 1', 'a 2', 'b 3']) await run(cluster, '1.33', `etcdctl put ${pair}`);
   return cluster;

@@ -1,13 +1,13 @@
 /** What somebody with a root shell on a machine finds there: files of the system, kernel parameters and modules, who has which port. */
 import { createPipe } from '#host';
-import { createSimulation } from '#host/simulated';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { containerdCommand, providePrograms } from '#node-tools';
 import { CURRENT, releaseNamed } from '#releases';
 import type { NodeServices } from '#systemd';
 import { provideMachineFiles } from '../../../../src/tools/provisioning/machine-files.ts';
 import { nodePrograms } from '../../../../src/cluster/shells/node-shell.ts';
 import { rootShell as lateShell, TOOL_NAMES } from '../../../../src/cluster/shells/root-shell.ts';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const services: NodeServices = {
   services: {
@@ -24,7 +24,7 @@ const services: NodeServices = {
 };
 
 async function rootShell() {
-  const simulation = createSimulation({ seed: 'root shell', turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation('root shell');
   const machine = await simulation.powerOn({ name: 'worker-1', address: '10.0.0.41', zone: 'a' });
   providePrograms(machine.files, releaseNamed(CURRENT), 'worker', TOOL_NAMES);
   provideMachineFiles(machine.files, 'worker', machine.facts);
@@ -54,7 +54,7 @@ async function rootShell() {
 
 describe('a root shell on a node', () => {
   let site: Awaited<ReturnType<typeof rootShell>>;
-  beforeAll(async () => {
+  beforeEach(async () => {
     site = await rootShell();
   });
 

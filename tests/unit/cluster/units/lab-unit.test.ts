@@ -1,11 +1,11 @@
 /** A newer version of the lab keeps what an administrator has done to its units. */
 import { expect, it } from 'vitest';
-import { createSimulation } from '#host/simulated';
 import { UnitLinks, VENDOR_UNITS } from '#systemd';
 import { installUnits, labService } from '../../../../src/cluster/units/lab-unit.ts';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 it('updates only untouched files, and enables a unit only once', async () => {
-  const simulation = createSimulation({ seed: 'units', turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation('units');
   const machine = await simulation.powerOn({ name: 'node', address: '10.0.0.1', zone: 'a' });
   const { files, facts } = machine;
   const names = ['untouched', 'disabled', 'edited'];

@@ -1,5 +1,5 @@
 /** Each case sends one request to the API server of the release that changed its answer, and to the one before. */
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { MINORS, releaseNamed, type Minor } from '#releases';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';
 import { settle, startLab, type Lab } from './lab/server.ts';
@@ -17,6 +17,7 @@ async function prepared(minor: Minor, keepsRemoved = false): Promise<Lab> {
   return lab;
 }
 
+/** Tests share these servers, so none may store an object that another one sends. */
 const labs: Partial<Record<Minor, Promise<Lab>>> = {};
 const labOf = (minor: Minor): Promise<Lab> => (labs[minor] ??= prepared(minor));
 const beside = ({ etcd, clock }: Lab, minor: Minor): Promise<Lab> =>
@@ -53,7 +54,7 @@ it("only warns of a probe's host if the cluster names no version", async () => {
 
 describe('in a cluster that names no version', () => {
   let lab: Lab;
-  beforeAll(async () => void (lab = await prepared('1.35', true)));
+  beforeEach(async () => void (lab = await prepared('1.35', true)));
 
   it('every object that only a later release finds invalid is accepted with a warning, and all others are still refused', async () => {
     let accepted = 0;
@@ -130,7 +131,7 @@ it('needs the verb create for exec from 1.35, unless the cluster names no versio
 
 describe('during an upgrade', () => {
   it.each(['deployments', 'daemonsets', 'statefulsets'])('%s keep their generation and revision', async (plural) => {
-    const older = await labOf('1.33');
+    const older = await prepared('1.33');
     const request = workload(plural);
     const stored = (await older.ask(request)).json;
     expect(stored.spec.template.metadata.creationTimestamp).toBeNull();
@@ -145,7 +146,7 @@ describe('during an upgrade', () => {
   });
 
   it('an older API server keeps the gated fields that an object already has', async () => {
-    const newer = await labOf('1.35');
+    const newer = await prepared('1.35');
     await newer.ask(pod({ hostnameOverride: 'shop' }, { restartPolicy: 'Never' }));
     const { json } = await (await beside(newer, '1.34')).ask(patch(`${PODS}/web`, { metadata: { labels: { a: 'b' } } }));
     expect(json).toMatchObject({

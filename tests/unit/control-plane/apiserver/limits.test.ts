@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { NESTING_MAX } from '#stdlib';
-import { startLab, type Lab, type Told } from './lab/server.ts';
+import { startLab, type Lab, type ApiResponse } from './lab/server.ts';
 
 describe('nesting in a request', () => {
   const PATH = '/apis/apps/v1/namespaces/default/controllerrevisions';
@@ -8,7 +8,7 @@ describe('nesting in a request', () => {
   const revision = (name: string, depth: number): string =>
     `{"apiVersion":"apps/v1","kind":"ControllerRevision","metadata":{"name":"${name}"},"revision":1,"data":${nested(depth)}}`;
   let lab: Lab;
-  const patch = (type: string, body: unknown): Promise<Told> =>
+  const patch = (type: string, body: unknown): Promise<ApiResponse> =>
     lab.ask({ method: 'PATCH', path: `${PATH}/deep?fieldManager=me`, headers: { 'content-type': `application/${type}` }, body });
 
   beforeAll(async () => {

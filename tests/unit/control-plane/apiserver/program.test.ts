@@ -10,8 +10,9 @@ import {
   type PrivateKey,
   type Process,
 } from '#host';
-import { createSimulation, type Simulation } from '#host/simulated';
+import type { Simulation } from '#host/simulated';
 import { describe, expect, it } from 'vitest';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const turn = (run: () => void): void => void setImmediate(run);
 const pki = '/etc/kubernetes/pki';
@@ -121,7 +122,7 @@ const apiserverFlags = [
 ];
 
 async function start(flags: readonly string[] = [], without: readonly string[] = []): Promise<ControlPlane> {
-  const simulation = createSimulation({ seed: 'apiserver', turn });
+  const simulation = createTestSimulation('apiserver');
   const host = await simulation.powerOn({ name: 'control-plane-1', address: '10.0.0.11', zone: 'a' });
   const ready = new Promise<{ process: Process; admin: Identity; ca: Identity }>((resolve) => {
     host.spawn(

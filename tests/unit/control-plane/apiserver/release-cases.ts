@@ -1,5 +1,5 @@
 /** These requests get a different answer from a release on. An answer is its status code, its message or object, and its warning. */
-import type { Ask } from './lab/server.ts';
+import type { ApiRequest } from './lab/server.ts';
 
 const inNamespace = (plural: string, namespace = 'plain', root = '/api/v1'): string => `${root}/namespaces/${namespace}/${plural}`;
 export const PODS = inNamespace('pods');
@@ -9,45 +9,45 @@ const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
 const labels = { app: 'web' };
 
-export const create = (path: string, name: string, fields: object = {}, own: object = labels): Ask => ({
+export const create = (path: string, name: string, fields: object = {}, own: object = labels): ApiRequest => ({
   method: 'POST',
   path,
   body: { metadata: { name, labels: own }, ...fields },
 });
-export const patch = (path: string, body: object): Ask => ({
+export const patch = (path: string, body: object): ApiRequest => ({
   method: 'PATCH',
   path,
   body,
   headers: { 'content-type': 'application/strategic-merge-patch+json' },
 });
 const podSpec = (spec = {}, container = {}): object => ({ containers: [{ name: 'web', image: 'nginx', ...container }], ...spec });
-export const pod = (spec = {}, container = {}, namespace?: string): Ask =>
+export const pod = (spec = {}, container = {}, namespace?: string): ApiRequest =>
   create(inNamespace('pods', namespace), 'web', { spec: podSpec(spec, container) });
-export const workload = (plural: string, container = {}, matchLabels = labels): Ask =>
+export const workload = (plural: string, container = {}, matchLabels = labels): ApiRequest =>
   create(inNamespace(plural, 'plain', '/apis/apps/v1'), 'web', {
     spec: { selector: { matchLabels }, template: { metadata: { labels }, spec: podSpec({}, container) } },
   });
-const service = (spec: object): Ask => create(inNamespace('services'), 'web', { spec: { ports: [{ port: 80 }], ...spec } });
-const autoscaler = (apiVersion: string, behavior?: object): Ask =>
+const service = (spec: object): ApiRequest => create(inNamespace('services'), 'web', { spec: { ports: [{ port: 80 }], ...spec } });
+const autoscaler = (apiVersion: string, behavior?: object): ApiRequest =>
   create(inNamespace('horizontalpodautoscalers', 'plain', '/apis/autoscaling/v2'), 'web', {
     spec: { maxReplicas: 2, scaleTargetRef: { apiVersion, kind: 'Deployment', name: 'web' }, behavior },
   });
 const limits = (memory: string): object => ({ resources: { limits: { cpu: '1', memory } } });
-const claim = (volumeAttributesClassName: string): Ask =>
+const claim = (volumeAttributesClassName: string): ApiRequest =>
   create(inNamespace('persistentvolumeclaims'), 'data', {
     spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } }, volumeAttributesClassName },
   });
-const quota = (namespace: string, name: string, amount: string, scopeSelector?: object): Ask[] => [
+const quota = (namespace: string, name: string, amount: string, scopeSelector?: object): ApiRequest[] => [
   create(inNamespace('resourcequotas', namespace), 'all', { spec: { hard: { [name]: amount }, scopeSelector } }),
   patch(inNamespace('resourcequotas/all/status', namespace), { status: { hard: { [name]: amount }, used: { [name]: '0' } } }),
 ];
-const suspendedJob = (name: string, active: number): Ask[] => [
+const suspendedJob = (name: string, active: number): ApiRequest[] => [
   create(JOBS, name, { spec: { suspend: true, template: { spec: podSpec({ restartPolicy: 'Never' }) } } }),
   patch(`${JOBS}/${name}/status`, {
     status: { active, startTime: '2025-01-01T00:00:00Z', conditions: [{ type: 'Suspended', status: 'True' }] },
   }),
 ];
-function definition(plural: string, kind: string, size: object): Ask {
+function definition(plural: string, kind: string, size: object): ApiRequest {
   const schema = { openAPIV3Schema: { type: 'object', properties: { size } } };
   const versions = [{ name: 'v1', served: true, storage: true, schema }];
   return create(DEFINITIONS, `${plural}.example.com`, {
@@ -63,7 +63,7 @@ const NAMESPACES = {
   pinned: { [ENFORCE]: 'baseline', [`${ENFORCE}-version`]: 'v1.33' },
 };
 
-export const SETUP: readonly Ask[] = [
+export const SETUP: readonly ApiRequest[] = [
   definition('shirts', 'Shirt', { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self < 5' }] }),
   definition('socks', 'Sock', { type: 'integer', format: 'int32' }),
   ...Object.entries(NAMESPACES).flatMap(([name, own]) => [
@@ -106,7 +106,7 @@ const ingress = create(inNamespace('ingresses', 'plain', '/apis/networking.k8s.i
 const sock = create('/apis/example.com/v1/socks', 'a', { apiVersion: 'example.com/v1', kind: 'Sock', size: 2 ** 31 });
 const shirt = create('/apis/example.com/v1/shirts', 'a', { apiVersion: 'example.com/v1', kind: 'Shirt', size: 7 });
 
-export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36', [name: string, request: Ask, answer: string | RegExp][]> = {
+export const CHANGED_ANSWERS: Record<'1.34' | '1.35' | '1.36', [name: string, request: ApiRequest, answer: string | RegExp][]> = {
   '1.34': [
     ['values as JSON', workload('deployments', {}, { app: 'other' }), 'Invalid value: {"app":"web"}'],
     ['differences as JSON', patch(`${PODS}/sized`, { spec: { hostname: 'a' } }), '- "Hostname": "",\n+ "Hostname": "a",'],

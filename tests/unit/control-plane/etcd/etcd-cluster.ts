@@ -3,7 +3,9 @@ import { createEtcdClient, type EtcdClient } from '#etcd/client';
 import { etcd } from '#etcd';
 import type { etcd as etcdWire } from '#contracts';
 import type { Child, Process } from '#host';
-import { createSimulation, type Simulation } from '#host/simulated';
+import type { Simulation } from '#host/simulated';
+import type { Minor } from '#releases';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 export const addressOf = (at: number): string => `10.0.0.${10 + at}`;
 export const memberName = (at: number): string => `etcd-${at}`;
@@ -27,10 +29,13 @@ export interface EtcdCluster {
 const isStatus = (answer: unknown): answer is etcdWire.StatusResponse =>
   typeof answer === 'object' && answer !== null && 'leader' in answer;
 
-const turn = (run: () => void): void => void setImmediate(run);
-
-export async function createEtcdCluster(size: number, seed: string, extraFlags: readonly string[] = []): Promise<EtcdCluster> {
-  const simulation = createSimulation({ seed, turn });
+export async function createEtcdCluster(
+  size: number,
+  seed: string,
+  extraFlags: readonly string[] = [],
+  version?: Minor,
+): Promise<EtcdCluster> {
+  const simulation = createTestSimulation(seed, version);
   const initial = Array.from({ length: size }, (_, at) => at + 1);
   const children = new Map<number, Child>();
   const machine = await simulation.powerOn({ name: 'workstation', address: '10.0.0.9', zone: 'a' });

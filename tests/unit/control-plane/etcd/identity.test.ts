@@ -2,14 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { createEtcdClient, type EtcdClient } from '#etcd/client';
 import { etcd } from '#etcd';
 import type { Certificate, Child, Identity, Process } from '#host';
-import { createSimulation } from '#host/simulated';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const NAMES = [1, 2, 3];
 const address = (at: number): string => `10.0.0.${10 + at}`;
 
 /** Three members with kubeadm's flags and certificates, and a machine that holds whatever identity a test gives it. */
 async function secureCluster(seed: string) {
-  const simulation = createSimulation({ seed, turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation(seed);
   const host = await simulation.powerOn({ name: 'workstation', address: '10.0.0.9', zone: 'a' });
   const process = await new Promise<Process>((resolve) => {
     host.spawn(

@@ -49,7 +49,7 @@ describe('kube-scheduler', () => {
       status: 'False',
       reason: 'Unschedulable',
       message:
-        '0/3 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }, 2 Insufficient cpu. preemption: 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.',
+        '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. no new claims to deallocate, preemption: 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.',
     });
     await simulation.run(30_000);
     expect(bound(api.get('pods', 'default/web'))).toBeUndefined();

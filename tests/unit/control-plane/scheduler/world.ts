@@ -1,7 +1,7 @@
 /** Pods and nodes as the scheduler sees them, and a profile of all plugins over them. */
 import type { Namespace, Node, Pod } from '#api';
 import { createStore } from '#client';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { plugins } from '../../../../src/control-plane/scheduler/plugins/index.ts';
 import type { Handle } from '../../../../src/control-plane/scheduler/framework.ts';
 import { nodeInfoOf, type NodeInfo } from '../../../../src/control-plane/scheduler/node-info.ts';
@@ -19,7 +19,7 @@ export const profileOf = (
   nodes: readonly NodeInfo[],
   claims: object = createStore(),
   nominated: Readonly<Record<string, readonly Pod[]>> = {},
-  release = releaseNamed(),
+  release = releaseNamed(CURRENT),
 ): Profile => {
   const handle = {
     release,

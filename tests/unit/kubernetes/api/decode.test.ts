@@ -27,9 +27,9 @@ describe('decoding', () => {
       { containers: [{}] },
     ],
     ['PersistentVolumeClaim', { volumeAttributesClassName: 'gold', dataSourceRef: { name: 'a', namespace: 'b' } }, {}],
-  ])('drops the gated fields of a %s', (name, spec, expected) => {
+  ])('drops the fields of a %s that 1.33 gates', (name, spec, expected) => {
     const { object } = decodeObject(kindNamed(name), { spec });
-    dropDisabledFields(name, object, releaseNamed());
+    dropDisabledFields(name, object, releaseNamed('1.33'));
     expect(object).toHaveProperty('spec', expected);
   });
 

@@ -13,14 +13,14 @@ import {
 } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import basesText from '../../../real/bases.yaml?raw';
 import { edited, formatPath, type Edit, type Path } from '../../../real/json.ts';
 
 const context = {
-  release: releaseNamed(),
+  release: releaseNamed(CURRENT),
   nowMs: 0,
   newUid: () => 'uid',
   randomSuffix: () => 'abcde',
@@ -58,7 +58,7 @@ function serve(kind: Kind, body: object, old: KubeObject): void {
   for (const write of [(object: KubeObject) => beforeCreate(kind, object, context), ...writes]) {
     const object = structuredClone(decoded);
     if (write(object).length > 0) continue;
-    warningsFor(kind, object, releaseNamed());
+    warningsFor(kind, object, releaseNamed(CURRENT));
     tableOf(kind, [object], {}, 0);
   }
 }

@@ -1,15 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { beforeUpdate } from '#api';
 import { applyMergePatch } from '#apimachinery';
+import { releaseNamed } from '#releases';
 import { context, create, decoded, kindNamed, pod, workload } from './pod-fixtures.ts';
 
 /** Creates an object, patches it, and returns the fields of the errors. */
-function update(name: string, spec: object, patch: object, subresource?: string): string[] {
+function update(name: string, spec: object, patch: object, subresource?: string, release = context.release): string[] {
   const kind = kindNamed(name);
   const old = create(name, spec).object;
   const object = decoded(kind, applyMergePatch(old, patch));
   const through = kind.subresources.find((each) => each.name === subresource);
-  return beforeUpdate(kind, object, old, context, through).map(({ field }) => field);
+  return beforeUpdate(kind, object, old, { ...context, release }, through).map(({ field }) => field);
 }
 const job = { template: { spec: pod({ restartPolicy: 'Never' }) } };
 
@@ -29,14 +30,7 @@ describe('an update', () => {
       ['spec.containers[0].readinessProbe', 'spec'],
     ],
     ['raises a memory limit', 'Pod', sized({ memory: '2Mi' }), { spec: sized({ memory: '3Mi' }) }, 'resize', []],
-    [
-      'lowers a memory limit',
-      'Pod',
-      sized({ memory: '3Mi' }),
-      { spec: sized({ memory: '2Mi' }) },
-      'resize',
-      ['spec.containers[0].resources.limits[memory]'],
-    ],
+    ['lowers a memory limit', 'Pod', sized({ memory: '3Mi' }), { spec: sized({ memory: '2Mi' }) }, 'resize', []],
     ['changes the QoS class', 'Pod', pod(), { spec: sized({}) }, 'resize', ['spec']],
     ['gives a pod a bad address', 'Pod', pod(), { status: { podIP: 'web' } }, 'status', ['status.podIPs[0]']],
     [
@@ -51,6 +45,11 @@ describe('an update', () => {
     ['has more ready pods than active ones', 'Job', job, { status: { ready: 1 } }, 'status', ['status.ready']],
   ])('that %s', (_, kind, spec, patch, subresource, fields) => {
     expect(update(kind, spec, patch, subresource)).toEqual(fields);
+  });
+
+  it('that lowers a memory limit is refused before 1.34', () => {
+    const fields = update('Pod', sized({ memory: '3Mi' }), { spec: sized({ memory: '2Mi' }) }, 'resize', releaseNamed('1.33'));
+    expect(fields).toEqual(['spec.containers[0].resources.limits[memory]']);
   });
 });
 

@@ -1,10 +1,10 @@
 import { applyDefaults, beforeCreate, decodeObject, kinds, type Kind, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 
-export const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'uid-1' } as StrategyContext;
+export const context = { release: releaseNamed(CURRENT), nowMs: 0, newUid: () => 'uid-1' } as StrategyContext;
 export const kindNamed = (name: string): Kind => kinds.find(({ kind }) => kind === name)!;
-export const decoded = (kind: Kind, body: unknown): KubeObject => applyDefaults(kind, decodeObject(kind, body).object);
+export const decoded = (kind: Kind, body: unknown): KubeObject => applyDefaults(kind, decodeObject(kind, body).object, context.release);
 
 export function create(name: string, spec: object): { object: KubeObject; fields: string[] } {
   const kind = kindNamed(name);

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { applyDefaults, beforeUpdate, decodeObject, kinds, type Kind, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 
 const kindNamed = (name: string): Kind => kinds.find(({ kind }) => kind === name)!;
 
 describe('an object that an earlier version stored', () => {
-  const context = { release: releaseNamed(), nowMs: 0 } as StrategyContext;
+  const context = { release: releaseNamed(CURRENT), nowMs: 0 } as StrategyContext;
   const metadata = { name: 'web', namespace: 'default', uid: '1', resourceVersion: '1', generation: 1 };
   const container = { name: 'web', image: 'nginx', ports: [{ containerPort: 80, hostPort: 0 }] };
   const podSpec = { containers: [container], resources: { limits: { cpu: '1' } } };

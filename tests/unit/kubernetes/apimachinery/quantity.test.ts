@@ -71,6 +71,7 @@ describe('quantities', () => {
   });
 });
 
+// With quadratic time, this would run past the test's time limit.
 test('a long number with a bad suffix is no quantity', () => {
   expect(maybeParseQuantity(`${'0'.repeat(1_000_000)}!`)).toBeUndefined();
 });

@@ -3,8 +3,7 @@ import { kubeApiserver } from '#apiserver';
 import { COMPONENT_FLAGS, LEADER_FLAGS, SERVING_FLAGS } from '#client';
 import { etcd } from '#etcd';
 import type { Program } from '#host';
-import { createSimulation } from '#host/simulated';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { kubeScheduler, schedulerFlags } from '#scheduler';
 import { declareFlags, type FlagNames } from '#stdlib';
 import { describe, expect, it } from 'vitest';
@@ -27,6 +26,7 @@ import { executablesOf } from '#containerd/oci';
 import { agnhost } from '../../../../src/images/catalog/entries/agnhost.ts';
 import { httpEchoImage } from '../../../../src/images/catalog/entries/http-echo.ts';
 import { SCHEDULER_FLAGS } from '../../../../src/control-plane/scheduler/flag-types.ts';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const component = (program: Program, printsUsage = false): Program =>
   withManual(
@@ -50,7 +50,7 @@ const PROGRAMS: Readonly<Record<string, Program>> = {
 
 async function run(line: string): Promise<{ code: number | undefined; output: string }> {
   const [name = '', ...argv] = line.split(' ');
-  const simulation = createSimulation({ seed: 'flags', turn: (next) => void setImmediate(next) });
+  const simulation = createTestSimulation('flags');
   const host = await simulation.powerOn({ name: 'host', address: '10.0.0.11', zone: 'a' });
   let output = '';
   const stderr = { write: (text: Uint8Array | string) => Promise.resolve(void (output += String(text))), close: () => undefined };
@@ -81,7 +81,7 @@ describe('the command line of a Go program', () => {
     ['etcd --force-new-cluster=ture', 2, 'invalid boolean value "ture" for -force-new-cluster: parse error\nUsage:'],
     ['etcd --experimental-typo', 2, 'flag provided but not defined: -experimental-typo\n'],
     ['etcd --force-new-cluster false', 1, "'false' is not a valid flag"],
-    ['etcd -version', 0, 'etcd Version: 3.5.21\n'],
+    ['etcd -version', 0, 'etcd Version: 3.6.6\n'],
     ['coredns -cnof x', 2, 'flag provided but not defined: -cnof\n'],
     ['coredns -conf x y', 1, 'extra command line arguments: [y]\n'],
     ['metrics-server --kubelet-insecure-tls=ture', 1, notBoolean('kubelet-insecure-tls')],
@@ -97,7 +97,10 @@ describe('the command line of a Go program', () => {
   });
 
   it("gives etcd every spelling of Go's booleans, after one dash or two", () => {
-    const config = configOf(parseEtcdFlags(['-name', 'a', '--client-cert-auth=True', '-pre-vote=0'], releaseNamed()), releaseNamed());
+    const config = configOf(
+      parseEtcdFlags(['-name', 'a', '--client-cert-auth=True', '-pre-vote=0'], releaseNamed(CURRENT)),
+      releaseNamed(CURRENT),
+    );
     expect(config).toMatchObject({ name: 'a', clientTls: { clientCertAuth: true }, preVote: false });
   });
 

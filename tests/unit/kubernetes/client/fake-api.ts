@@ -11,7 +11,8 @@ import {
   type KubeObject,
 } from '#apimachinery';
 import { header, listenHttp, type HttpAnswer, type IncomingRequest, type Program } from '#host';
-import { createSimulation, type Simulation } from '#host/simulated';
+import type { Simulation } from '#host/simulated';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 type Loose = KubeObject & { spec?: Record<string, unknown>; status?: Record<string, unknown> };
 interface Change {
@@ -324,7 +325,7 @@ export const kubeconfigOf = (address: string, port = 8080): string =>
 
 /** A simulation with the fake API on machine `api` (10.0.0.1) and a machine `m` (10.0.0.2) that has /kubeconfig. */
 export async function fakeCluster(seed: string) {
-  const simulation: Simulation = createSimulation({ seed, turn: (callback) => void setImmediate(callback) });
+  const simulation: Simulation = createTestSimulation(seed);
   const server = await simulation.powerOn({ name: 'api', address: '10.0.0.1', zone: 'a' });
   const machine = await simulation.powerOn({ name: 'm', address: '10.0.0.2', zone: 'a' });
   const api = fakeApi();

@@ -37,7 +37,7 @@ describe('the REST client', () => {
   });
 });
 
-describe('paths, affinity and tolerations', () => {
+describe('paths', () => {
   it('address objects and subresources with their queries', () => {
     expect(resourcePath(resources.pods as never, 'team', 'x', 'log', { follow: true, container: undefined, tailLines: 0 })).toBe(
       '/api/v1/namespaces/team/pods/x/log?follow=true&tailLines=0',

@@ -3,7 +3,7 @@ import type { Pod } from '#api';
 import { findUntoleratedTaint, matchesNodeAffinity, toleratesTaint } from '#client';
 import { nodeOf, podOf } from './fake-api.ts';
 
-describe('paths, affinity and tolerations', () => {
+describe('affinity and tolerations', () => {
   it.each([
     [{ nodeSelector: { disk: 'ssd' } }, true],
     [{ nodeSelector: { disk: 'hdd' } }, false],

@@ -3,11 +3,12 @@ import { setImmediate } from 'node:timers';
 import type { cri } from '../../../../src/kubernetes/contracts/index.ts';
 import { createRpcClient, type Process, type RpcClient } from '../../../../src/os/host/index.ts';
 import type { Machine } from '../../../../src/os/host/machine/machine.ts';
-import { createSimulation, type Simulation } from '../../../../src/os/host/simulated/index.ts';
+import type { Simulation } from '../../../../src/os/host/simulated/index.ts';
 import { bridgeNetwork } from '../../../../src/node/cni/bridge.ts';
 import { configurationListOf } from '../../../../src/node/cni/configuration.ts';
 import { containerd } from '#containerd';
 import { createCatalog, genericImages, standInImage, type CatalogImage } from '#images';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 /** A machine whose CRI a test calls from a process of its own. */
 export interface Bench {
@@ -24,7 +25,7 @@ export interface Bench {
 export const address = '10.0.0.20';
 
 export async function createBench(images: readonly CatalogImage[] = genericImages, seed = 'runtime'): Promise<Bench> {
-  const simulation = createSimulation({ seed, turn: (callback) => void setImmediate(callback) });
+  const simulation = createTestSimulation(seed);
   const bench: Bench = {
     simulation,
     machine: undefined as never,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { RELEASE_VARIABLE } from '#releases';
+import { CURRENT, RELEASE_VARIABLE } from '#releases';
 import { kubelet } from '../../../../src/node/kubelet/kubelet.ts';
 import { createBench, type Bench } from '../containerd/machine.ts';
 import { fakeApi, type FakeApi, type Loose } from './api-server.ts';
@@ -27,7 +27,7 @@ const startKubelet = ({ machine }: Bench, version: string) =>
     argv: ['--config=/var/lib/kubelet/config.yaml', '--kubeconfig=/etc/kubernetes/kubelet.conf'],
   });
 
-async function setUp(version = '1.33'): Promise<{ bench: Bench; api: FakeApi }> {
+async function setUp(version: string = CURRENT): Promise<{ bench: Bench; api: FakeApi }> {
   const bench = await createBench();
   const api = fakeApi();
   const { files } = bench.machine;
@@ -148,8 +148,8 @@ describe('a kubelet with an API server', () => {
       'Starting: Starting kubelet.',
       'Pulling: Pulling image "nginx"',
       'Pulled: Successfully pulled image "nginx" in 254ms (254ms including waiting). Image size: 72406859 bytes.',
-      'Created: Created container: nginx',
-      'Started: Started container nginx',
+      'Created: Container created',
+      'Started: Container started',
     ]);
   });
 

@@ -1,14 +1,5 @@
-import { beforeAll, describe, expect, it } from 'vitest';
-import { curlWith, readOptions, wgetWith } from '#shell';
-import { apt } from '../../../../src/os/shell/programs/system/apt.ts';
-import { createWorkbench, type Workbench } from './workbench.ts';
-
-let bench: Workbench;
-
-beforeAll(async () => {
-  const pages = (_process: unknown, url: URL): Promise<string> => Promise.resolve(`${url.pathname}${url.search}\n`);
-  bench = await createWorkbench({ curl: curlWith(pages), wget: wgetWith(pages), 'apt-get': apt });
-});
+import { describe, expect, it } from 'vitest';
+import { readOptions } from '#shell';
 
 describe('the option reader', () => {
   const spec = { flags: 'fi', values: 'n', long: { force: 'f', format: 'n' }, longOptionalValues: ['backup'] };

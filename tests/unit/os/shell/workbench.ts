@@ -13,6 +13,7 @@ import {
 } from '#host';
 import { busyboxPrograms, createShellSession, genericPrograms, runInteractive, shell, type ShellSession } from '#shell';
 import { loadRegexps } from '#stdlib';
+import { CURRENT } from '#releases';
 import { PROGRAM_GROUPS } from '../../../../src/os/shell/programs/index.ts';
 
 const emptyDisk = (): Disk => ({
@@ -84,6 +85,7 @@ export async function createWorkbench(
     },
   );
   await machine.load();
+  machine.facts.installation.kubernetesVersion = CURRENT;
   machine.files.makeDirectory('/home/student', { recursive: true });
   machine.files.makeDirectory('/tmp', { recursive: true });
   let tellProcess: (process: Process) => void = () => undefined;

@@ -1,8 +1,9 @@
 /** A machine with the files of a control plane, where nothing runs but kubeadm. */
 import { createCrypto, createPipe, seededRandom, type Files } from '#host';
-import { createSimulation } from '#host/simulated';
 import { defaultClusterConfiguration, kubeadm, provisionControlPlane, writeFiles } from '#kubeadm';
+import { CURRENT, releaseNamed, type Minor } from '#releases';
 import { derivedClusterPki } from '../../../../src/tools/kubeadm/pki.ts';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const NODE = { name: 'control-plane', address: '10.0.0.11' };
 export const PKI = '/etc/kubernetes/pki';
@@ -16,13 +17,14 @@ export function everyFile(files: Files, directory = '/'): string[] {
 }
 
 /** The machine, and a way to run a line of kubeadm on it. */
-export async function controlPlane() {
-  const simulation = createSimulation({ seed: 'kubeadm commands', turn: (run) => void setImmediate(run) });
+export async function controlPlane(version: Minor = CURRENT) {
+  const simulation = createTestSimulation('kubeadm commands', version);
   const machine = await simulation.powerOn({ ...NODE, zone: 'a' });
   const crypto = createCrypto(seededRandom('kubeadm commands'));
   const nowMs = machine.facts.bootedWallMs;
   const pki = derivedClusterPki(() => crypto, nowMs);
-  const input = { crypto, nowMs, pki, cluster: defaultClusterConfiguration, node: NODE };
+  const cluster = { ...defaultClusterConfiguration, kubernetesVersion: releaseNamed(version).version };
+  const input = { crypto, nowMs, pki, cluster, node: NODE };
   writeFiles(machine.files, provisionControlPlane(input, { members: [NODE], isJoining: false }));
   const run = async (line: string, typed = ''): Promise<{ code: number; text: string }> => {
     let text = '';

@@ -100,6 +100,7 @@ describe('the other machines', () => {
       '/var/lib/kubelet/pki/kubelet-client-current.pem',
       '/etc/kubernetes/kubelet.conf',
       '/var/lib/kubelet/config.yaml',
+      '/var/lib/kubelet/instance-config.yaml',
       '/var/lib/kubelet/kubeadm-flags.env',
     ]);
     expect(parse(files[3]!.content).clusters[0].cluster.server).toBe('https://10.0.0.10:6443');

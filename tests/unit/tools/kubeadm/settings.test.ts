@@ -44,10 +44,14 @@ describe('kubeadm', () => {
 
   // Without its timeout, each command would outlast the minute that `run` allows.
   it.each([
-    ['init phase kubelet-start', document('InitConfiguration\ntimeouts: { kubeletHealthCheck: 3s }'), 'up to 3s\nerror execution phase'],
+    [
+      'init phase kubelet-start',
+      document('InitConfiguration\ntimeouts: { kubeletHealthCheck: 3s }'),
+      'up to 3s\nerror: error execution phase',
+    ],
     ['init phase mark-control-plane', document('InitConfiguration\ntimeouts: { kubernetesAPICall: 2s }'), 'error execution phase'],
     [
-      'join --skip-phases=preflight,control-plane-prepare,check-etcd,kubelet-start,control-plane-join',
+      'join --skip-phases=preflight,control-plane-prepare,check-etcd,kubelet-start,etcd-join,kubelet-wait-bootstrap,control-plane-join',
       document(
         'JoinConfiguration\ncontrolPlane: { localAPIEndpoint: {} }\ntimeouts: { controlPlaneComponentHealthCheck: 5s }\ndiscovery: { bootstrapToken: { apiServerEndpoint: "10.0.0.11:6443", token: abcdef.0123456789abcdef, unsafeSkipCAVerification: true } }',
       ),

@@ -54,8 +54,9 @@ describe('kubeadm', () => {
   };
 
   it('has the phases and the flags that the help of kubeadm 1.33.4 lists', async () => {
+    const recorded = await controlPlane('1.33');
     for (const [command, real] of Object.entries<{ flags: string; phases?: string }>(realHelp)) {
-      const { text } = await site.run(`${command} --help`);
+      const { text } = await recorded.run(`${command} --help`);
       const flags = text.split('\nFlags:')[1]!.match(/(?<=^ +(-\w, )?--)[\w-]+/gm)!;
       const phases = text
         .split('```')[1]
@@ -76,7 +77,7 @@ describe('kubeadm', () => {
     ['reset -f --help', 'remove-etcd-member'],
     ['reset -f --skip-phases remove-etcd-member,cleanup-node', 'The reset process does not'],
     ['init --config /dry-init.yaml', '[dryrun] Finished'],
-    ['init phase control-plane all --dry-run --kubernetes-version 1.33.5', 'kube-scheduler:v1.33.5'],
+    ['init phase control-plane all --dry-run --kubernetes-version 1.34.1', 'kube-scheduler:v1.34.1'],
     ['init phase addon coredns --print-manifest', 'kind: Deployment'],
     ['init --dry-run --skip-phases preflight --token-ttl 0 --skip-token-print', 'token-secret'],
     ['join phase control-plane-prepare', 'Available Commands:'],
@@ -127,7 +128,7 @@ describe('kubeadm', () => {
     ['init --control-plane-endpoint=lb:99999', 'hostport lb:99999: port 99999 must be a valid number between 1 and 65535'],
     ['init --apiserver-cert-extra-sans=*.a.b,a_b', 'apiServer.certSANs: Invalid value: "a_b": altname is not a valid IP address'],
     ['init --node-name=A_b', 'nodeRegistration.name: Invalid value: "a_b"'],
-    ['init --kubernetes-version=1.31.0', 'control plane version >= 1.32.0. Current version: v1.31.0'],
+    ['init --kubernetes-version=1.31.0', 'control plane version >= 1.34.0. Current version: v1.31.0'],
     ['init --certificate-key=abcd', 'invalid certificate key size 2, the key must be an AES key of size 32'],
     ['init --ignore-preflight-errors=all,Swap', "don't specify individual checks if 'all' is used"],
     ['init --config /argument-map.yaml', 'apiServer.extraArgs of type []v1beta4.Arg'],

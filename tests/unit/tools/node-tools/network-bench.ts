@@ -1,16 +1,16 @@
 /** Three bare machines with ip, ping and iptables. */
 import { readerOf, type Connection, type NetworkError, type Process, type Program } from '#host';
-import { createSimulation } from '#host/simulated';
 import { ip } from '../../../../src/os/shell/programs/net/ip.ts';
 import { ping } from '../../../../src/os/shell/programs/net/ping.ts';
 import { iptables, iptablesRestore, iptablesSave } from '../../../../src/tools/node-tools/iptables.ts';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 export const [A, B, C, VIP] = ['10.0.0.11', '10.0.0.12', '10.0.0.13', '10.0.0.200'];
 const PROGRAMS: Record<string, Program> = { ip, ping, iptables, 'iptables-save': iptablesSave, 'iptables-restore': iptablesRestore };
 
 /** Each machine and pod replies with its own address on the ports 80 and 81. */
 export async function machines() {
-  const simulation = createSimulation({ seed: 'firewall', turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation('firewall');
   const on: Record<string, Process> = {};
   const serve = async (machine: string, address: string, namespace: string): Promise<void> => {
     on[address] = await new Promise<Process>((resolve) =>

@@ -1,8 +1,9 @@
 /** Requests that the workstation sends for others: whose connection each one goes over, and when a connection ends. */
 import { describe, expect, it } from 'vitest';
 import { listenHttp, type HttpHandler, type Process, type Program } from '#host';
-import { createSimulation, type Simulation } from '#host/simulated';
+import type { Simulation } from '#host/simulated';
 import { createFetches, createRequestClients } from '../../../../src/tools/workstation/requests.ts';
+import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const PORT = 8080;
 const SERVER = '10.0.0.11';
@@ -18,7 +19,7 @@ interface Site {
 }
 
 async function site(): Promise<Site> {
-  const simulation = createSimulation({ seed: 'requests', turn });
+  const simulation = createTestSimulation('requests');
   const server = await simulation.powerOn({ name: 'server', address: SERVER, zone: 'a' });
   const held: (() => void)[] = [];
   const program: Program = async (process) => {

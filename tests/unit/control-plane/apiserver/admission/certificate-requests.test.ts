@@ -61,7 +61,7 @@ describe('signing requests', () => {
     const lab = await startLab();
     const wrong = { ...body([]), spec: { ...body([]).spec, request: btoa('no') } };
     expect((await lab.ask({ method: 'POST', path, body: wrong })).json.message).toBe(
-      'CertificateSigningRequest.certificates.k8s.io "jane" is invalid: spec.request: Invalid value: []byte{0x6e, 0x6f}: PEM block type must be CERTIFICATE REQUEST',
+      'CertificateSigningRequest.certificates.k8s.io "jane" is invalid: spec.request: Invalid value: "bm8=": PEM block type must be CERTIFICATE REQUEST',
     );
     await lab.ask({ method: 'POST', path, body: body([]) });
     const issue = async (certificate: string): Promise<string | undefined> => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { startLab, type Told } from '../lab/server.ts';
+import { startLab, type ApiResponse } from '../lab/server.ts';
 import { post } from './requests.ts';
 
 describe('plugins that are on by default', () => {
@@ -13,7 +13,7 @@ describe('plugins that are on by default', () => {
       spec: { accessModes: ['ReadWriteOnce'], storageClassName: 'slow', resources: { requests: { storage } } },
     });
     await post(lab, path, claim('1Gi'));
-    const grow = (): Promise<Told> =>
+    const grow = (): Promise<ApiResponse> =>
       lab.ask({
         method: 'PATCH',
         path: `${path}/c`,

@@ -1,6 +1,6 @@
 /** Pod security: namespaces ask for a standard by labels; pods are refused, workloads warned of, existing pods told. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { startLab, type Lab, type Told } from '../lab/server.ts';
+import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
 
 const namespaces = '/api/v1/namespaces';
 const label = (mode: string): string => `pod-security.kubernetes.io/${mode}`;
@@ -19,15 +19,15 @@ const hardened = {
   },
 };
 
-async function inNamespace(lab: Lab, labels: Record<string, string>): Promise<Told> {
+async function inNamespace(lab: Lab, labels: Record<string, string>): Promise<ApiResponse> {
   const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'safe', labels } };
-  const told = await lab.ask({ method: 'POST', path: namespaces, body });
+  const response = await lab.ask({ method: 'POST', path: namespaces, body });
   const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default' } };
   await lab.ask({ method: 'POST', path: `${namespaces}/safe/serviceaccounts`, body: account });
-  return told;
+  return response;
 }
-const create = (lab: Lab, body: object): Promise<Told> => lab.ask({ method: 'POST', path: `${namespaces}/safe/pods`, body });
-const warningsOf = ({ headers }: Told): string[] => headers.filter(([name]) => name === 'warning').map(([, text]) => text);
+const create = (lab: Lab, body: object): Promise<ApiResponse> => lab.ask({ method: 'POST', path: `${namespaces}/safe/pods`, body });
+const warningsOf = ({ headers }: ApiResponse): string[] => headers.filter(([name]) => name === 'warning').map(([, text]) => text);
 
 describe('pod security', () => {
   let lab: Lab;
@@ -72,15 +72,15 @@ describe('pod security', () => {
       metadata: { name: 'web' },
       spec: { selector: { matchLabels: { app: 'web' } }, template },
     };
-    const told = await lab.ask({ method: 'POST', path: '/apis/apps/v1/namespaces/safe/deployments', body: deployment });
-    expect(told.status).toBe(201);
-    expect(warningsOf(told)).toEqual(['299 - "would violate PodSecurity \\"baseline:v1.33\\": host namespaces (hostPID=true)"']);
+    const response = await lab.ask({ method: 'POST', path: '/apis/apps/v1/namespaces/safe/deployments', body: deployment });
+    expect(response.status).toBe(201);
+    expect(warningsOf(response)).toEqual(['299 - "would violate PodSecurity \\"baseline:v1.33\\": host namespaces (hostPID=true)"']);
   });
 
   it('tells of existing pods that a stricter standard would refuse, and refuses standards there are none of', async () => {
     await inNamespace(lab, {});
     await create(lab, pod({ hostIPC: true }));
-    const patch = (value: string): Promise<Told> =>
+    const patch = (value: string): Promise<ApiResponse> =>
       lab.ask({
         method: 'PATCH',
         path: `${namespaces}/safe`,

@@ -1,3 +1,3 @@
-import type { Lab, Told } from '../lab/server.ts';
+import type { Lab, ApiResponse } from '../lab/server.ts';
 
-export const post = (lab: Lab, path: string, body: object): Promise<Told> => lab.ask({ method: 'POST', path, body });
+export const post = (lab: Lab, path: string, body: object): Promise<ApiResponse> => lab.ask({ method: 'POST', path, body });

@@ -28,8 +28,13 @@ describe('a ResourceQuota', () => {
     const lab = await labWith('resourcequotas', quota);
     const status = { hard: quota.spec.hard, used: { pods: '0', 'requests.cpu': '0' } };
     const path = `${at('resourcequotas')}/q/status`;
-    const told = await lab.ask({ method: 'PATCH', path, body: { status }, headers: { 'content-type': 'application/merge-patch+json' } });
-    expect(told.status).toBe(200);
+    const response = await lab.ask({
+      method: 'PATCH',
+      path,
+      body: { status },
+      headers: { 'content-type': 'application/merge-patch+json' },
+    });
+    expect(response.status).toBe(200);
     return lab;
   }
   it('books what it lets through and refuses what would pass it', async () => {

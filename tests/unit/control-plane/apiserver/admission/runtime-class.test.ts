@@ -1,7 +1,7 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import { startLabWithAccount, type Lab, type Told } from '../lab/server.ts';
+import { startLabWithAccount, type Lab, type ApiResponse } from '../lab/server.ts';
 
-const post = (lab: Lab, path: string, body: object): Promise<Told> => lab.ask({ method: 'POST', path, body });
+const post = (lab: Lab, path: string, body: object): Promise<ApiResponse> => lab.ask({ method: 'POST', path, body });
 const pods = '/api/v1/namespaces/default/pods';
 const pod = (spec: object) => ({
   apiVersion: 'v1',

@@ -1,6 +1,6 @@
 /** ValidatingAdmissionPolicies at the API server: bound rules refuse, warn, and let the rest through. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startLab, type Lab, type Told } from '../lab/server.ts';
+import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
 
 const base = '/apis/admissionregistration.k8s.io/v1';
 const apiVersion = 'admissionregistration.k8s.io/v1';
@@ -8,22 +8,22 @@ const rules = [{ apiGroups: ['apps'], apiVersions: ['v1'], operations: ['CREATE'
 
 describe('a ValidatingAdmissionPolicy', () => {
   let lab: Lab;
-  const post = (path: string, body: object): Promise<Told> => lab.ask({ method: 'POST', path, body });
-  const policy = (name: string, spec: object): Promise<Told> =>
+  const post = (path: string, body: object): Promise<ApiResponse> => lab.ask({ method: 'POST', path, body });
+  const policy = (name: string, spec: object): Promise<ApiResponse> =>
     post(`${base}/validatingadmissionpolicies`, {
       apiVersion,
       kind: 'ValidatingAdmissionPolicy',
       metadata: { name },
       spec: { matchConstraints: { resourceRules: rules }, ...spec },
     });
-  const bind = (name: string, spec: object): Promise<Told> =>
+  const bind = (name: string, spec: object): Promise<ApiResponse> =>
     post(`${base}/validatingadmissionpolicybindings`, {
       apiVersion,
       kind: 'ValidatingAdmissionPolicyBinding',
       metadata: { name },
       spec: { policyName: name, validationActions: ['Deny'], ...spec },
     });
-  const deploy = (namespace: string, replicas: number, labels: object = {}): Promise<Told> =>
+  const deploy = (namespace: string, replicas: number, labels: object = {}): Promise<ApiResponse> =>
     post(`/apis/apps/v1/namespaces/${namespace}/deployments?dryRun=All`, {
       apiVersion: 'apps/v1',
       kind: 'Deployment',

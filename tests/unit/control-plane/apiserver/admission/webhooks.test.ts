@@ -1,7 +1,7 @@
 /** Admission webhooks at the API server: what they are asked, what their answers do, and what is said when they give none. */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { NetworkError, type HttpClient, type HttpResponse } from '#host';
-import { startLab, type Lab, type Told } from '../lab/server.ts';
+import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
 
 const apiVersion = 'admissionregistration.k8s.io/v1';
 const service = { name: 'guard', namespace: 'hooks', path: '/check' };
@@ -39,7 +39,7 @@ describe('an admission webhook', () => {
     close: () => undefined,
   });
   const patchOf = (...operations: object[]): object => ({ allowed: true, patchType: 'JSONPatch', patch: btoa(JSON.stringify(operations)) });
-  const write = (name: string, more: object = {}, query = ''): Promise<Told> =>
+  const write = (name: string, more: object = {}, query = ''): Promise<ApiResponse> =>
     lab.ask({
       method: 'POST',
       path: `/api/v1/namespaces/default/configmaps${query}`,
@@ -132,7 +132,7 @@ describe('an admission webhook', () => {
     });
     answer = () =>
       asked.length > 1 ? { allowed: true } : patchOf({ op: 'add', path: '/spec/containers/-', value: { name: 'side', image: 'x' } });
-    const post = (path: string, kind: string, more = {}): Promise<Told> =>
+    const post = (path: string, kind: string, more = {}): Promise<ApiResponse> =>
       lab.ask({
         method: 'POST',
         path: `/api/v1/namespaces/hooks/${path}`,

@@ -1,6 +1,6 @@
 /** Custom resources: definitions get their names, their objects are served, checked, changed, shown, and go with them. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { settle, startLab, type Ask, type Lab, type Told } from '../lab/server.ts';
+import { settle, startLab, type ApiRequest, type Lab, type ApiResponse } from '../lab/server.ts';
 
 const spec = {
   group: 'stable.example.com',
@@ -65,13 +65,13 @@ const operator = (name: string, fields: object = { email: 'a@example.com', age: 
   spec: fields,
 });
 
-async function waitedAsk(lab: Lab, ask: Ask): Promise<Told> {
+async function waitedAsk(lab: Lab, ask: ApiRequest): Promise<ApiResponse> {
   const told = lab.ask(ask);
   await lab.clock.advance(3_000);
   return told;
 }
-const post = (lab: Lab, path: string, body: unknown): Promise<Told> => waitedAsk(lab, { method: 'POST', path, body });
-const patch = (lab: Lab, path: string, type: string, body: unknown): Promise<Told> =>
+const post = (lab: Lab, path: string, body: unknown): Promise<ApiResponse> => waitedAsk(lab, { method: 'POST', path, body });
+const patch = (lab: Lab, path: string, type: string, body: unknown): Promise<ApiResponse> =>
   waitedAsk(lab, { method: 'PATCH', path, headers: { 'content-type': `application/${type}` }, body });
 
 describe('a definition', () => {
@@ -137,7 +137,7 @@ describe('a definition', () => {
     };
     const { json } = await post(lab, definitions, wrong);
     expect(json.message).toBe(
-      'CustomResourceDefinition.apiextensions.k8s.io "wrongname" is invalid: [metadata.name: Invalid value: "wrongname": must be spec.names.plural+"."+spec.group, spec.versions[0].schema.openAPIV3Schema: Required value: schemas are required]',
+      'CustomResourceDefinition.apiextensions.k8s.io "wrongname" is invalid: [metadata.name: Invalid value: "wrongname": must be spec.names.plural+"."+spec.group, spec.versions[0].schema.openAPIV3Schema: Required value]',
     );
     const schema = { type: 'object', properties: { spec: { properties: { a: { type: 'text' } } } } };
     const untyped = { ...definition, spec: { ...spec, versions: [{ ...spec.versions[0], schema: { openAPIV3Schema: schema } }] } };
@@ -178,7 +178,7 @@ describe('a custom resource', () => {
     const wrongType = await post(lab, operators, operator('bad', { email: 5 }));
     expect(wrongType.json.message).toContain('spec.email: Invalid value: "integer": spec.email in body must be of type string: "integer"');
     const twice = await post(lab, operators, operator('bad', { email: 'a', ports: [{ port: 1 }, { port: 1 }] }));
-    expect(twice.json.message).toContain('spec.ports[1]: Duplicate value: map[string]interface {}{"port":1}');
+    expect(twice.json.message).toContain('spec.ports[1]: Duplicate value: {"port":1}');
   });
 
   it('is patched and applied, but not strategically', async () => {

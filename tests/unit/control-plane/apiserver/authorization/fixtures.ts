@@ -6,7 +6,7 @@ export const student = { name: 'student', groups: ['students'] };
 export const pods = '/api/v1/namespaces/default/pods';
 
 export async function must(lab: Lab, path: string, body: object): Promise<{ metadata: { uid: string } }> {
-  const told = await lab.ask({ method: 'POST', path, body });
-  if (told.status !== 201) throw new Error(told.text);
-  return told.json;
+  const response = await lab.ask({ method: 'POST', path, body });
+  if (response.status !== 201) throw new Error(response.text);
+  return response.json;
 }

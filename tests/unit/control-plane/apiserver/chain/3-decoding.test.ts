@@ -1,6 +1,6 @@
 /** What strict decoding says, in the words and the order of the real server. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startLab, type Lab, type Told } from '../lab/server.ts';
+import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const container = '"name":"a","image":"a","unknownNested":1,"imagePullPolicy":"Always","imagePullPolicy":"Never"';
@@ -76,7 +76,7 @@ describe('strict decoding', () => {
     ['a JSON patch', 'PATCH', 'application/json-patch+json', operations, 422, ofOperations.join(', '), ofOperations],
   ])('of %s', async (_, method, type, text, status, strict, warnings) => {
     const path = method === 'POST' ? deployments : `${deployments}/d`;
-    const ask = (validation: string): Promise<Told> =>
+    const ask = (validation: string): Promise<ApiResponse> =>
       lab.ask({ method, path: `${path}?dryRun=All&fieldValidation=${validation}`, headers: { 'content-type': type }, body: text });
     const refused = await ask('Strict');
     expect(refused.status).toBe(status);

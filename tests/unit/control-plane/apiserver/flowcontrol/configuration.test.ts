@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { startLab, type Told } from '../lab/server.ts';
+import { startLab, type ApiResponse } from '../lab/server.ts';
 
 const flow = '/apis/flowcontrol.apiserver.k8s.io/v1';
-const flowOf = (told: Told): string | undefined => told.header('x-kubernetes-pf-flowschema-uid');
+const flowOf = (response: ApiResponse): string | undefined => response.header('x-kubernetes-pf-flowschema-uid');
 
 describe('flow schemas', () => {
   it('are there from the start, and answers name the one of the request', async () => {
     const lab = await startLab();
     const { json } = await lab.ask({ path: `${flow}/flowschemas` });
-    expect(json.items).toHaveLength(13);
+    expect(json.items).toHaveLength(11);
     const uidOf = (name: string): string =>
       json.items.find(({ metadata }: { metadata: { name: string } }) => metadata.name === name).metadata.uid;
     expect(flowOf(await lab.ask({ path: '/version' }))).toBe(uidOf('exempt'));
@@ -18,9 +18,9 @@ describe('flow schemas', () => {
     const scheduler = { name: 'system:kube-scheduler', groups: ['system:authenticated'] };
     expect(flowOf(await lab.ask({ path: '/api/v1/pods', as: scheduler }))).toBe(uidOf('kube-scheduler'));
     expect(flowOf(await lab.ask({ path: '/readyz', as: null }))).toBe(uidOf('probes'));
-    const told = await lab.ask({ path: '/api/v1/pods', as: { name: 'student', groups: ['students', 'system:authenticated'] } });
-    expect(flowOf(told)).toBe(uidOf('global-default'));
+    const response = await lab.ask({ path: '/api/v1/pods', as: { name: 'student', groups: ['students', 'system:authenticated'] } });
+    expect(flowOf(response)).toBe(uidOf('global-default'));
     const level = await lab.ask({ path: `${flow}/prioritylevelconfigurations/global-default` });
-    expect(told.header('x-kubernetes-pf-prioritylevel-uid')).toBe(level.json.metadata.uid);
+    expect(response.header('x-kubernetes-pf-prioritylevel-uid')).toBe(level.json.metadata.uid);
   });
 });

@@ -1,6 +1,5 @@
 /** What happens to waiting requests when their level changes. tests/real/flow-control.test.ts has the comparison with a real server. */
 import { beforeEach, expect, it } from 'vitest';
-import { releaseNamed } from '#releases';
 import { LEVELS, schemaRequest } from '../../../../real/flow-control-cases.ts';
 import { settle, startLab, type Lab } from '../lab/server.ts';
 
@@ -13,7 +12,7 @@ const dump = async (name: string): Promise<string> =>
   (await lab.ask({ path: `/debug/api_priority_and_fairness/dump_${name}` })).text.replace(/ +/g, ' ');
 
 beforeEach(async () => {
-  lab = await startLab({ config: { release: releaseNamed('1.35') } });
+  lab = await startLab();
   const limited = {
     nominalConcurrencyShares: 0,
     borrowingLimitPercent: 0,

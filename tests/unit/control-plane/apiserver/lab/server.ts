@@ -11,6 +11,7 @@ import {
   type Process,
 } from '#host';
 import { loadRegexps } from '#stdlib';
+import { CURRENT, releaseNamed } from '#releases';
 import { createApiServer, type ApiServer } from '../../../../../src/control-plane/apiserver/server.ts';
 import { defaultConfig, type ApiServerConfig } from '../../../../../src/control-plane/apiserver/config.ts';
 import type { ApiServerOptions, KubeletConnector } from '../../../../../src/control-plane/apiserver/core.ts';
@@ -21,7 +22,7 @@ import { loadChecks } from '../../../../../src/control-plane/apiserver/load-chec
 import { loadEndpoints } from '../../../../../src/control-plane/apiserver/subresources/index.ts';
 import { loadProtobuf } from '../../../../../src/control-plane/apiserver/media-types.ts';
 
-export interface Ask {
+export interface ApiRequest {
   method?: string;
   path: string;
   headers?: Record<string, string | string[]>;
@@ -29,7 +30,7 @@ export interface Ask {
   /** Common name and groups of a client certificate; null for none. */
   as?: { name: string; groups: string[] } | null;
 }
-export interface Told {
+export interface ApiResponse {
   status: number;
   headers: [string, string][];
   text: string;
@@ -48,9 +49,9 @@ export interface Lab {
   etcd: MemoryEtcd;
   clock: ManualClock;
   logs: string[];
-  ask(ask: Ask): Promise<Told>;
-  answer(ask: Ask): Promise<HttpAnswer>;
-  watch(ask: Ask): Promise<Watching>;
+  ask(ask: ApiRequest): Promise<ApiResponse>;
+  answer(ask: ApiRequest): Promise<HttpAnswer>;
+  watch(ask: ApiRequest): Promise<Watching>;
 }
 
 const load = loadingOnce((importer) => importer());
@@ -73,7 +74,7 @@ function certificateOf(as: { name: string; groups: string[] }): Certificate {
   };
 }
 
-export function requestOf(ask: Ask, signal: AbortSignal): IncomingRequest {
+export function requestOf(ask: ApiRequest, signal: AbortSignal): IncomingRequest {
   const as = ask.as === undefined ? admin : ask.as;
   const bytes = ask.body instanceof Uint8Array ? ask.body : undefined;
   const body = ask.body === undefined || bytes ? '' : typeof ask.body === 'string' ? ask.body : JSON.stringify(ask.body);
@@ -131,7 +132,14 @@ export async function startLab(
   // The manual clock doesn't wait for code, so all of it is loaded first.
   await Promise.all([load(loadChecks), load(loadEndpoints), load(loadProtobuf), load(loadRegexps)]);
   const server = createApiServer({
-    config: { ...defaultConfig, advertiseAddress: '10.0.0.11', signingKey: key, verificationKeys: [key.publicKey], ...options.config },
+    config: {
+      ...defaultConfig,
+      release: releaseNamed(CURRENT),
+      advertiseAddress: '10.0.0.11',
+      signingKey: key,
+      verificationKeys: [key.publicKey],
+      ...options.config,
+    },
     etcd,
     clock,
     random,
@@ -145,7 +153,7 @@ export async function startLab(
     log: (level, message) => logs.push(`${level} ${message}`),
   });
   if (options.started !== false) await server.start();
-  const answer = (ask: Ask): Promise<HttpAnswer> => server.handler(requestOf(ask, new AbortController().signal));
+  const answer = (ask: ApiRequest): Promise<HttpAnswer> => server.handler(requestOf(ask, new AbortController().signal));
   return {
     server,
     etcd,

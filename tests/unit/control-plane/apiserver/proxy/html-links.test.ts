@@ -19,6 +19,7 @@ describe('links of a proxied page', () => {
   });
 });
 
+// With quadratic time, this would run past the test's time limit.
 test.each(['a<', '<!--', '<script ', '<a b="'])('a proxied page of unclosed %s stays as it is', (piece) => {
   const page = piece.repeat(100_000);
   expect(rewriteLinks(page, (link) => `/proxy${link}`)).toBe(page);

@@ -1,6 +1,6 @@
 /** What every kind of workload, budget and limit can be asked: each verb, over one object and over many, its status and its scale. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { settle, startLab, type Ask, type Lab, type Told } from '../lab/server.ts';
+import { settle, startLab, type ApiRequest, type Lab, type ApiResponse } from '../lab/server.ts';
 
 const merge = { 'content-type': 'application/merge-patch+json' };
 const labels = { app: 'a' };
@@ -54,12 +54,12 @@ describe.each(KINDS)('$kind', ({ kind, apiVersion, plural, body, status }) => {
   let lab: Lab;
   const root = apiVersion === 'v1' ? '/api/v1' : `/apis/${apiVersion}`;
   const at = (namespace: string, rest = ''): string => `${root}/namespaces/${namespace}/${plural}${rest}`;
-  const ask = async (request: Ask, expected = 200): Promise<Told> => {
-    const told = await lab.ask(request);
-    expect(told.status, told.text).toBe(expected);
-    return told;
+  const ask = async (request: ApiRequest, expected = 200): Promise<ApiResponse> => {
+    const response = await lab.ask(request);
+    expect(response.status, response.text).toBe(expected);
+    return response;
   };
-  const create = (namespace: string, name: string, group: string): Promise<Told> =>
+  const create = (namespace: string, name: string, group: string): Promise<ApiResponse> =>
     ask({ method: 'POST', path: at(namespace), body: { apiVersion, kind, metadata: { name, labels: { group } }, ...body } }, 201);
   const namesIn = async (path: string): Promise<string[]> =>
     (await ask({ path })).json.items.map(({ metadata }: { metadata: { name: string } }) => metadata.name);
@@ -137,7 +137,7 @@ it('a PriorityClass changes in its description, not in its value', async () => {
     path,
     body: { apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: 'high' }, value: 10 },
   });
-  const patch = (body: object): Promise<Told> => lab.ask({ method: 'PATCH', path: `${path}/high`, headers: merge, body });
+  const patch = (body: object): Promise<ApiResponse> => lab.ask({ method: 'PATCH', path: `${path}/high`, headers: merge, body });
   expect((await patch({ description: 'patched' })).json).toMatchObject({ value: 10, description: 'patched' });
   const put = await lab.ask({
     method: 'PUT',

@@ -1,10 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { releaseNamed } from '#releases';
 import { startLab, startLabWithAccount, type Lab } from '../lab/server.ts';
 import { configMap, expectCachesUnchanged, maps } from './fixtures.ts';
 
 it("releases a Service's IP and node port with its last finalizer", async () => {
-  const lab = await startLab({ config: { release: releaseNamed('1.35') } });
+  const lab = await startLab();
   const path = '/api/v1/namespaces/default/services';
   const spec = { type: 'NodePort', clusterIP: '10.96.0.50', ports: [{ port: 80, nodePort: 30080 }] };
   const create = async (name: string): Promise<number> =>

@@ -16,8 +16,8 @@ describe('access', () => {
         resourceAttributes: { verb: 'create', resource: 'pods', subresource: 'binding', namespace: 'default' },
       },
     };
-    const told = await lab.ask({ method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body: review });
-    expect(told.json.status).toEqual({
+    const response = await lab.ask({ method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body: review });
+    expect(response.json.status).toEqual({
       allowed: true,
       reason:
         'RBAC: allowed by ClusterRoleBinding "system:kube-scheduler" of ClusterRole "system:kube-scheduler" to User "system:kube-scheduler"',

@@ -31,9 +31,9 @@ it('an update whose transaction timed out is answered with the timeout, and not 
   await settle();
   const before = txns();
   failNext(new Error('etcdserver: request timed out'));
-  const told = await lab.ask({ method: 'PUT', path: `${path}/register`, body: configMap('1') });
-  expect(told.status).toBe(500);
-  expect(told.json.message).toContain('etcdserver: request timed out');
+  const response = await lab.ask({ method: 'PUT', path: `${path}/register`, body: configMap('1') });
+  expect(response.status).toBe(500);
+  expect(response.json.message).toContain('etcdserver: request timed out');
   expect(txns()).toBe(before + 1);
   expect((await lab.ask({ path: `${path}/register` })).json.data.value).toBe('0');
 });

@@ -1,7 +1,7 @@
 /** Versions in the watch cache are etcd's text: what is made from it is what decoding and encoding would give. */
 import { expect, it } from 'vitest';
 import { kindOf } from '#api';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { decodeStored, encodeStored, servedText } from '../../../../../src/control-plane/apiserver/store/codec.ts';
 import { StoredVersion } from '../../../../../src/control-plane/apiserver/watch-cache/version.ts';
 
@@ -9,7 +9,7 @@ const kind = kindOf('coordination.k8s.io/v1', 'Lease')!;
 const metadata = { name: 'a', generateName: 'a', namespace: 'n', uid: 'u', creationTimestamp: '2025-01-01T00:00:00Z' };
 const text = encodeStored(kind, { kind: 'Lease', apiVersion: 'coordination.k8s.io/v1', metadata });
 const version = (value: string, isLate = false): StoredVersion =>
-  new StoredVersion(kind, { key: 'k', value, modRevision: 7 }, isLate, releaseNamed());
+  new StoredVersion(kind, { key: 'k', value, modRevision: 7 }, isLate, releaseNamed(CURRENT));
 const whole = JSON.stringify(decodeStored(kind, text, 7));
 
 it('puts the version into the stored text', () => {

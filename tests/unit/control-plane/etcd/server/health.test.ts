@@ -27,7 +27,7 @@ describe('the metrics port', () => {
     expect(status).toBe(200);
     expect(text).toMatch(/^etcd_server_has_leader 1$/m);
     expect(text).toMatch(/^etcd_server_is_learner 0$/m);
-    expect(text).toMatch(/^etcd_server_version\{server_version="3\.5\.\d+"\} 1$/m);
+    expect(text).toMatch(/^etcd_server_version\{server_version="3\.6\.\d+"\} 1$/m);
     for (const [what, count] of Object.entries({ put: 2, delete: 1, range: 1, txn: 1 }))
       expect(text).toMatch(new RegExp(`^etcd_mvcc_${what}_total ${count}$`, 'm'));
     expect(text).toMatch(/^etcd_disk_wal_fsync_duration_seconds_count \d+$/m);

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
+import { releaseNamed } from '#releases';
+import { fitMessage } from '../../../../../src/control-plane/scheduler/fit-message.ts';
 import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
-import { info, pod } from '../world.ts';
+import { info, pod, profileOf } from '../world.ts';
 import { rejection, scoresOf } from './fixtures.ts';
 
 describe('filters', () => {
@@ -9,10 +11,16 @@ describe('filters', () => {
       'TaintToleration',
       pod(),
       [info(nodeOf('a', { taints: [{ key: 'k', value: 'v', effect: 'NoExecute' }] }))],
-      '0/1 nodes are available: 1 node(s) had untolerated taint {k: v}.',
+      '0/1 nodes are available: 1 node(s) had untolerated taint(s).',
     ],
     ['a soft taint', pod(), [info(nodeOf('a', { taints: [{ key: 'k', effect: 'PreferNoSchedule' }] }))], undefined],
   ])('%s', (_name, given, nodes, expected) => expect(rejection(given, ...nodes)).toBe(expected));
+});
+
+it('names the taint before 1.34', () => {
+  const nodes = [info(nodeOf('a', { taints: [{ key: 'k', value: 'v', effect: 'NoExecute' }] }))];
+  const { rejected } = profileOf(nodes, undefined, {}, releaseNamed('1.33')).filter(new Map(), pod(), nodes);
+  expect(fitMessage(1, rejected, undefined)).toBe('0/1 nodes are available: 1 node(s) had untolerated taint {k: v}.');
 });
 
 describe('scores', () => {

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { beforeUpdate, kindOf, type StrategyContext } from '#api';
 import { formatFieldError, type KubeObject } from '#apimachinery';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { createRegexps } from '#stdlib/regexp';
 import { defaulted, errorsOf } from '../errors-of.ts';
 
@@ -44,7 +44,7 @@ describe('a webhook', () => {
     const kind = kindOf(ADMISSION, 'ValidatingWebhookConfiguration')!;
     const decoded = (body: object): KubeObject => defaulted(ADMISSION, kind.kind, body);
     const errors = beforeUpdate(kind, decoded(changed), decoded(configuration(stored)), {
-      release: releaseNamed(),
+      release: releaseNamed(CURRENT),
       regexps: createRegexps(),
     } as StrategyContext);
     expect(errors.map(formatFieldError)).toEqual(only('timeoutSeconds'));

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { beforeUpdate, kindOf, type StrategyContext } from '#api';
 import { formatFieldError, path, type KubeObject } from '#apimachinery';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { createRegexps } from '#stdlib/regexp';
 import { validateSchema } from '../../../../../src/kubernetes/api/apiextensions/schema-rules.ts';
 import { pruneBySchema } from '../../../../../src/kubernetes/api/apiextensions/structural-values.ts';
@@ -44,7 +44,7 @@ describe("a definition's schema", () => {
       const spec = { group: 'example.com', scope: 'Cluster', names: { kind: 'Sock', plural: 'socks' }, versions };
       return defaulted('apiextensions.k8s.io/v1', kind.kind, { spec });
     };
-    const context = { release: releaseNamed(), regexps: createRegexps() } as StrategyContext;
+    const context = { release: releaseNamed(CURRENT), regexps: createRegexps() } as StrategyContext;
     const errorsWith = (b: object): string[] => beforeUpdate(kind, definition({ b }), definition({}), context).map(formatFieldError);
     expect(errorsWith({ type: 'string' })).toEqual([]);
     expect(errorsWith(costly)).toEqual(only('properties[b].x-kubernetes-validations[0].rule: Forbidden'));

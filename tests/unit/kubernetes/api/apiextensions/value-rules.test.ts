@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { path } from '#apimachinery';
 import { createRegexps } from '#stdlib/regexp';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import type { JsonSchema } from '../../../../../src/kubernetes/api/apiextensions/json-schema.ts';
 import { validateSchema } from '../../../../../src/kubernetes/api/apiextensions/schema-rules.ts';
 import { validateByRules } from '../../../../../src/kubernetes/api/apiextensions/value-rules.ts';
@@ -47,17 +47,14 @@ const schema = {
 } as unknown as JsonSchema;
 const resource = (spec: object, name = 'a'): object => ({ metadata: { name }, spec: { min: 1, max: 2, ...spec } });
 const shown = (value: object, old?: object): string[] =>
-  validateByRules(value, schema, [], { release: releaseNamed(), regexps: createRegexps() }, old).map(
+  validateByRules(value, schema, [], { release: releaseNamed(CURRENT), regexps: createRegexps() }, old).map(
     ({ field, message }) => `${field}: ${message}`,
   );
 
 describe('rules of a definition', () => {
   test('hold new objects against what they say of them', () => {
     expect(shown(resource({}))).toEqual([]);
-    expect(shown(resource({ min: 3 }, 'bad'))).toEqual([
-      '<nil>: Invalid value: "object": no bad names',
-      'spec: Invalid value: "object": min 3 is above 2',
-    ]);
+    expect(shown(resource({ min: 3 }, 'bad'))).toEqual(['<nil>: Invalid value: no bad names', 'spec: Invalid value: min 3 is above 2']);
     expect(shown({ metadata: { name: 'a' }, spec: { min: 1 } })).toEqual([
       'spec: Invalid value: "object": no such key: max evaluating rule: min above max',
     ]);
@@ -68,14 +65,16 @@ describe('rules of a definition', () => {
     const old = resource({ class: 'x', ports: [port('a', 5), port('b', 5)] });
     expect(shown(resource({ class: 'y', ports: [port('b', 4), port('a', 6), port('c', 1)] }), old)).toEqual([
       'spec.class: Forbidden: class is immutable',
-      'spec.ports[0]: Invalid value: "object": failed rule: self.port >= oldSelf.port',
+      'spec.ports[0]: Invalid value: failed rule: self.port >= oldSelf.port',
     ]);
     expect(shown(old, old)).toEqual([]);
   });
 
   test('wait until the schema itself is met', () => {
     const others = [{ reason: 'FieldValueRequired', field: 'spec.min', message: 'Required value' }] as const;
-    expect(validateByRules(resource({ min: 3 }), schema, others, { release: releaseNamed(), regexps: createRegexps() })).toMatchObject([
+    expect(
+      validateByRules(resource({ min: 3 }), schema, others, { release: releaseNamed(CURRENT), regexps: createRegexps() }),
+    ).toMatchObject([
       { field: '<nil>', message: expect.stringMatching(/^Invalid value: "null": some validation rules were not checked/) as string },
     ]);
   });
@@ -138,7 +137,7 @@ test.each([
 test('rules calculate with dates and durations', () => {
   const [from, stay, until] = ['date', 'duration', 'date-time'].map((format) => ({ ...text, format }));
   const booking = { ...objectOf({ from, stay, until }), ...rules({ rule: 'self.from + self.stay <= self.until' }) };
-  const context = { release: releaseNamed(), regexps: createRegexps() };
+  const context = { release: releaseNamed(CURRENT), regexps: createRegexps() };
   const faults = ['24h', '25h'].map(
     (stay) => validateByRules({ from: '2030-01-01', stay, until: '2030-01-02T00:00:00Z' }, booking, [], context).length,
   );

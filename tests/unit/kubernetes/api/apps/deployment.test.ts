@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { errorsOf } from '../errors-of.ts';
-import { cells, change, create } from '../kind-steps.ts';
+import { stepsOf } from '../kind-steps.ts';
 import { text, workload } from '../workload-fixtures.ts';
+
+// The expected values were recorded from this release.
+const { cells, change, create } = stepsOf('1.33');
 
 describe('deployments', () => {
   const body = (spec: object = {}) => ({

@@ -3,7 +3,7 @@ import { errorsOf } from '../errors-of.ts';
 import { change } from '../kind-steps.ts';
 import { template, workload } from '../workload-fixtures.ts';
 
-describe('workloads of other kinds', () => {
+describe('StatefulSet', () => {
   const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'c', image: 'busybox' }] } };
   test('a StatefulSet changes in the fields it may change in', () => {
     const set = { metadata: { name: 'db' }, spec: { serviceName: 'db', selector: { matchLabels: { app: 'a' } }, template } };
@@ -24,9 +24,9 @@ describe('workloads are refused in the words of Kubernetes', () => {
         "spec.updateStrategy.rollingUpdate: Invalid value: apps.RollingUpdateStatefulSetStrategy{Partition:1, MaxUnavailable:(*intstr.IntOrString)(nil)}: only allowed for updateStrategy 'RollingUpdate'",
       ],
     ],
-    // What a StatefulSet's pods are is judged when they are made.
+    // Before 1.34, a template is validated only when its pods are created.
     ['StatefulSet', { template: template({ containers: [{ name: 'Bad Name' }] }) }, []],
   ])('%s %j', (kind, spec, errors) => {
-    expect(errorsOf('apps/v1', kind, workload(spec))).toEqual(errors);
+    expect(errorsOf('apps/v1', kind, workload(spec), undefined, '1.33')).toEqual(errors);
   });
 });

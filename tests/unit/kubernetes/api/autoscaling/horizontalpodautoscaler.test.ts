@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { defaulted, errorsOf } from '../errors-of.ts';
 import { cells, create } from '../kind-steps.ts';
 
-describe('workloads of other kinds', () => {
+describe('HorizontalPodAutoscaler', () => {
   test('an autoscaler counts from one, and what version 1 says of the processor is a metric of version 2', () => {
     const target = { kind: 'Deployment', name: 'web', apiVersion: 'apps/v1' };
     expect(
@@ -19,7 +19,9 @@ describe('workloads of other kinds', () => {
   });
 });
 
-const autoscaler = (spec: object) => ({ spec: { maxReplicas: 3, scaleTargetRef: { kind: 'Deployment', name: 'web' }, ...spec } });
+const autoscaler = (spec: object) => ({
+  spec: { maxReplicas: 3, scaleTargetRef: { apiVersion: 'apps/v1', kind: 'Deployment', name: 'web' }, ...spec },
+});
 
 describe('autoscalers', () => {
   test('get the parts of a behavior that are left open', () => {

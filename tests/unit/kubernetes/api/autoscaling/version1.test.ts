@@ -1,6 +1,6 @@
 /** A client of autoscaling/v1 sees what its version lacks as annotations, and loses none of it. */
 import { beforeUpdate, kindOf, type StrategyContext } from '#api';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { expect, it } from 'vitest';
 import { defaulted } from '../errors-of.ts';
 
@@ -19,7 +19,7 @@ it('keeps metrics and behavior through an update of version 1', () => {
   expect(object.metadata.annotations?.['autoscaling.alpha.kubernetes.io/metrics']).toBe(
     '[{"type":"Pods","pods":{"metricName":"packets","targetAverageValue":"1k"}}]',
   );
-  expect(beforeUpdate(kind, object, old, { release: releaseNamed(), nowMs: 0 } as StrategyContext)).toEqual([]);
+  expect(beforeUpdate(kind, object, old, { release: releaseNamed(CURRENT), nowMs: 0 } as StrategyContext)).toEqual([]);
   expect(form.toStored(object)).toHaveProperty('spec', (stored as { spec?: object }).spec);
   expect(form.toStored(object).metadata.annotations).toBeUndefined();
 });

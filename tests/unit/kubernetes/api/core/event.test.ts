@@ -3,7 +3,7 @@ import { selectableFieldOf } from '#api';
 import type { KubeObject } from '#apimachinery';
 import { kindNamed } from '../kind-steps.ts';
 
-describe('nodes, events and roles', () => {
+describe('Event', () => {
   test('an event of the newer group is stored as the older one and read back', () => {
     const kind = kindNamed('events.k8s.io/v1', 'Event');
     const event = {

@@ -14,7 +14,7 @@ describe('limits of a namespace', () => {
   });
 });
 
-describe('budgets and limits', () => {
+describe('validation', () => {
   test.each([
     [
       'v1',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { cells } from '../kind-steps.ts';
 
-describe('nodes, events and roles', () => {
+describe('Node', () => {
   test('nodes are shown with roles, version and addresses as recorded', () => {
     const nodeInfo = { kubeletVersion: 'v1.33.0', osImage: 'Debian', kernelVersion: '6.8', containerRuntimeVersion: 'containerd://2.1.1' };
     const object = {

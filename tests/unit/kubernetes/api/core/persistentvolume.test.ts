@@ -1,9 +1,12 @@
 import { describe, expect, it, test } from 'vitest';
 import { beforeCreate, beforeUpdate, kindOf } from '#api';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { defaulted } from '../errors-of.ts';
-import { change, create } from '../kind-steps.ts';
+import { stepsOf } from '../kind-steps.ts';
 import { write } from '../submit.ts';
+
+// The expected values were recorded from this release.
+const { change, create } = stepsOf('1.33');
 
 const volume = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'] };
 
@@ -22,7 +25,7 @@ describe('a new object', () => {
   });
 });
 
-describe('volumes and claims', () => {
+describe('PersistentVolume', () => {
   const volume = {
     metadata: { name: 'pv' },
     spec: { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/data' } },
@@ -50,7 +53,7 @@ describe('volumes and claims', () => {
 test('a volume says when its phase changed', () => {
   const kind = kindOf('v1', 'PersistentVolume')!;
   const context = (seconds: number) => ({
-    release: releaseNamed(),
+    release: releaseNamed(CURRENT),
     nowMs: seconds * 1000,
     newUid: () => 'u',
     randomSuffix: () => 'r',

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { change } from '../kind-steps.ts';
 
-describe('volumes and claims', () => {
+describe('PersistentVolumeClaim', () => {
   const claim = { metadata: { name: 'pvc' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
   test('a bound claim may grow and not shrink', () => {
     const bound = { phase: 'Bound', capacity: { storage: '1Gi' } };

@@ -1,4 +1,4 @@
-/** Differences as recorded from a real server: changed fields, their neighbors, and how many more there are. */
+/** Differences as recorded from kube-apiserver 1.33: changed fields, their neighbors, and how many more there are. */
 import { describe, expect, it } from 'vitest';
 import type { PodSpec } from '#api';
 import { releaseNamed } from '#releases';
@@ -9,8 +9,8 @@ import {
 
 /** The blanks of these texts are of the kind that does not break. */
 const plain = (text: string): string => text.replaceAll('\u00a0', ' ');
-const podSpecDifference = (before: PodSpec, now: PodSpec): string => plain(podDifference(before, now, releaseNamed()));
-const claimSpecDifference = (before: object, now: object): string => plain(claimDifference(before, now, releaseNamed()));
+const podSpecDifference = (before: PodSpec, now: PodSpec): string => plain(podDifference(before, now, releaseNamed('1.33')));
+const claimSpecDifference = (before: object, now: object): string => plain(claimDifference(before, now, releaseNamed('1.33')));
 
 const volume = {
   name: 'kube-api-access-lc5fp',

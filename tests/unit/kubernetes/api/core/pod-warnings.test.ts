@@ -1,11 +1,11 @@
 import { describe, expect, it, test } from 'vitest';
 import { warningsFor } from '#api';
 import type { KubeObject } from '#apimachinery';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { kindNamed } from '../kind-steps.ts';
 import { warned } from '../warned.ts';
 
-describe('nodes, events and roles', () => {
+describe('warnings', () => {
   test('pods with hidden variables and old node labels are warned about', () => {
     const pod = {
       apiVersion: 'v1',
@@ -13,7 +13,7 @@ describe('nodes, events and roles', () => {
       metadata: { name: 'p' },
       spec: { nodeSelector: { 'beta.kubernetes.io/os': 'linux' }, containers: [{ name: 'c', env: [{ name: 'A' }, { name: 'A' }] }] },
     } as KubeObject;
-    expect(warningsFor(kindNamed('v1', 'Pod'), pod, releaseNamed())).toEqual([
+    expect(warningsFor(kindNamed('v1', 'Pod'), pod, releaseNamed(CURRENT))).toEqual([
       'spec.nodeSelector[beta.kubernetes.io/os]: deprecated since v1.14; use "kubernetes.io/os" instead',
       'spec.containers[0].env[1]: hides previous definition of "A", which may be dropped when using apply',
     ]);

@@ -1,3 +1,4 @@
+/** The defaults, errors and tables are those of kube-apiserver 1.33. */
 import { describe, expect, test } from 'vitest';
 import { formatFieldErrors, invalidObject, type StatusError } from '#apimachinery';
 import { applyDefaults, beforeCreate, beforeUpdate, decodeObject, kindOf, tableOf, type Kind, type Pod, type StrategyContext } from '#api';
@@ -5,14 +6,14 @@ import { releaseNamed } from '#releases';
 
 const pods = kindOf('v1', 'Pod') as unknown as Kind<Pod>;
 const context: StrategyContext = {
-  release: releaseNamed(),
+  release: releaseNamed('1.33'),
   nowMs: Date.parse('2026-01-02T03:04:05Z'),
   newUid: () => 'uid-1',
   randomSuffix: (length) => 'x'.repeat(length),
 };
 
 function decoded(body: object): Pod {
-  return applyDefaults(pods, decodeObject(pods, { apiVersion: 'v1', kind: 'Pod', ...body }).object);
+  return applyDefaults(pods, decodeObject(pods, { apiVersion: 'v1', kind: 'Pod', ...body }).object, releaseNamed('1.33'));
 }
 function problems(body: object): string[] {
   const pod = decoded(body);
@@ -245,7 +246,7 @@ describe('the table of pods', () => {
       spec: { containers: [{ name: 'c' }], ...spec },
       status,
     } as unknown as Pod;
-    return tableOf(pods, [pod], {}, now).rows[0]?.cells.slice(1, 5) ?? [];
+    return tableOf(pods, [pod], {}, now, 'Metadata', releaseNamed('1.33')).rows[0]?.cells.slice(1, 5) ?? [];
   };
   const running = { name: 'c', ready: true, restartCount: 0, image: '', imageID: '', state: { running: {} } };
   test.each([

@@ -16,7 +16,7 @@ describe('limits of a namespace', () => {
   });
 });
 
-describe('budgets and limits', () => {
+describe('validation', () => {
   test.each([
     [
       'v1',

@@ -1,6 +1,9 @@
 import { describe, expect, it, test } from 'vitest';
-import { cells, change, create } from '../kind-steps.ts';
+import { stepsOf } from '../kind-steps.ts';
 import { write } from '../submit.ts';
+
+// The expected values were recorded from this release.
+const { cells, change, create } = stepsOf('1.33');
 
 const ports = [{ port: 80 }];
 

@@ -5,7 +5,7 @@ const net = 'networking.k8s.io/v1';
 const backend = { service: { name: 'web', port: { number: 80 } } };
 const rules = (path: object) => ({ spec: { rules: [{ http: { paths: [{ path: '/', pathType: 'Prefix', backend, ...path }] } }] } });
 
-describe('ingresses and network policies', () => {
+describe('Ingress', () => {
   test.each([
     ['Ingress', { spec: {} }, ['spec: Invalid value: []networking.IngressRule(nil): either `defaultBackend` or `rules` must be specified']],
     ['Ingress', rules({ path: 'a' }), ['spec.rules[0].http.paths[0].path: Invalid value: "a": must be an absolute path']],

@@ -4,7 +4,7 @@ import { errorsOf } from '../errors-of.ts';
 
 const net = 'networking.k8s.io/v1';
 
-describe('ingresses and network policies', () => {
+describe('NetworkPolicy', () => {
   test.each([
     [
       'NetworkPolicy',

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { errorsOf } from '../errors-of.ts';
 import { text } from '../workload-fixtures.ts';
 
-describe('budgets and limits', () => {
+describe('validation', () => {
   test.each([
     [
       'policy/v1',

@@ -1,7 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { cells, change, create } from '../kind-steps.ts';
+import { stepsOf } from '../kind-steps.ts';
 
-describe('nodes, events and roles', () => {
+// The expected values were recorded from this release.
+const { cells, change, create } = stepsOf('1.33');
+
+describe('RoleBinding', () => {
   test('bindings get API groups, show their subjects and never change their role', () => {
     const body = {
       metadata: { name: 'b', namespace: 'default' },

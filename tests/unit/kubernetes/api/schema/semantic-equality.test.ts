@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { beforeUpdate, kindOf } from '#api';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { defaulted, errorsOf } from '../errors-of.ts';
 
-const context = { release: releaseNamed(), nowMs: 0, newUid: () => 'u', randomSuffix: () => 'r' };
+const context = { release: releaseNamed(CURRENT), nowMs: 0, newUid: () => 'u', randomSuffix: () => 'r' };
 const claim = (storage: string) => ({ spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } } });
 const deployment = (memory: string, annotations = {}) => {
   const labels = { app: 'x' };

@@ -15,6 +15,7 @@ function tree(): Files {
   files.write('/readable', 'x', { mode: 0o644 });
   files.write('/group', 'x', { mode: 0o640, owner: { uid: 0, gid: 2000 } });
   files.write('/tmp/of-root', 'x');
+  files.write('/tmp/of-ann', 'x', { owner: ANN });
   return files;
 }
 
@@ -40,7 +41,7 @@ describe('a user of a file tree', () => {
     ['makes nothing in a directory of root', () => files.write('/new', 'y'), 'EACCES'],
     ['makes no directory there', () => files.makeDirectory('/a/b', { recursive: true }), 'EACCES'],
     ['makes a file in /tmp', () => files.write('/tmp/mine', 'y'), 'done'],
-    ['and removes it', () => files.remove('/tmp/mine'), 'done'],
+    ['removes a file of their own', () => files.remove('/tmp/of-ann'), 'done'],
     ['but no other’s', () => files.remove('/tmp/of-root'), 'EPERM'],
     ['changes no mode of another’s file', () => files.changeMode('/readable', 0o777), 'EPERM'],
     ['gives no file away', () => files.changeOwner('/readable', ANN), 'EPERM'],

@@ -1,6 +1,6 @@
 /** The little language of etcdctl txn. */
 import { describe, expect, it } from 'vitest';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { argify, parseCompare, parseRequest } from '../../../../../src/tools/etcdctl/commands/txn.ts';
 
 describe('a comparison of etcdctl txn', () => {
@@ -30,9 +30,9 @@ describe('a request of etcdctl txn', () => {
   });
 
   it('takes the flags of the command it names', async () => {
-    expect(await parseRequest('get --prefix foo', releaseNamed())).toEqual({ range: { key: 'foo', rangeEnd: 'fop' } });
-    expect(await parseRequest('put foo bar --lease=1f', releaseNamed())).toEqual({ put: { key: 'foo', value: 'bar', lease: '1f' } });
-    expect(await parseRequest('del foo fop', releaseNamed())).toEqual({ deleteRange: { key: 'foo', rangeEnd: 'fop' } });
+    expect(await parseRequest('get --prefix foo', releaseNamed(CURRENT))).toEqual({ range: { key: 'foo', rangeEnd: 'fop' } });
+    expect(await parseRequest('put foo bar --lease=1f', releaseNamed(CURRENT))).toEqual({ put: { key: 'foo', value: 'bar', lease: '1f' } });
+    expect(await parseRequest('del foo fop', releaseNamed(CURRENT))).toEqual({ deleteRange: { key: 'foo', rangeEnd: 'fop' } });
   });
 
   it.each([
@@ -40,6 +40,6 @@ describe('a request of etcdctl txn', () => {
     ['watch foo', 'invalid txn request: watch foo'],
     ['put foo', 'put command needs 1 argument and input from stdin or 2 arguments'],
   ])('%s is refused', async (line, text) => {
-    await expect(parseRequest(line, releaseNamed())).rejects.toThrow(text);
+    await expect(parseRequest(line, releaseNamed(CURRENT))).rejects.toThrow(text);
   });
 });

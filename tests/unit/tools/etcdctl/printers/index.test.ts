@@ -1,7 +1,7 @@
 /** What etcdctl prints for the same answer in each of its formats. */
 import type { etcd } from '#contracts';
 import { describe, expect, it } from 'vitest';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { humanBytes, printerOf } from '../../../../../src/tools/etcdctl/printers/index.ts';
 
 const header: etcd.ResponseHeader = { clusterId: 'cdf818194e3a8c32', memberId: '8e9e05c52164694d', revision: 2, raftTerm: 2 };
@@ -22,12 +22,12 @@ const members: etcd.MemberListResponse = {
 };
 
 describe('simple output', () => {
-  const simple = printerOf('simple', false, releaseNamed());
+  const simple = printerOf('simple', false, releaseNamed(CURRENT));
 
   it('shows keys and values line by line', () => {
     expect(simple.get(range)).toBe('foo\nbar\n');
     expect(simple.get(range, true)).toBe('bar\n');
-    expect(printerOf('simple', true, releaseNamed()).get(range)).toBe('\\x66\\x6f\\x6f\n\\x62\\x61\\x72\n');
+    expect(printerOf('simple', true, releaseNamed(CURRENT)).get(range)).toBe('\\x66\\x6f\\x6f\n\\x62\\x61\\x72\n');
     expect(simple.put({ header, prevKv: kv })).toBe('OK\nfoo\nbar\n');
     expect(simple.del({ header, deleted: 1, prevKvs: [kv] })).toBe('1\nfoo\nbar\n');
     expect(simple.txn({ header, succeeded: true, responses: [{ put: { header } }, { range }] })).toBe('SUCCESS\n\nOK\n\nfoo\nbar\n');
@@ -60,7 +60,7 @@ describe('simple output', () => {
 });
 
 describe('json output', () => {
-  const json = printerOf('json', false, releaseNamed());
+  const json = printerOf('json', false, releaseNamed(CURRENT));
 
   it('has ids as decimal numbers beyond what doubles hold, and leaves empty fields out', () => {
     expect(json.get(range)).toBe(
@@ -77,7 +77,7 @@ describe('json output', () => {
 
 describe('fields output', () => {
   it('has one field a line, counts included', () => {
-    expect(printerOf('fields', false, releaseNamed()).get(range)).toBe(
+    expect(printerOf('fields', false, releaseNamed(CURRENT)).get(range)).toBe(
       '"ClusterID" : 14841639068965178418\n"MemberID" : 10276657743932975437\n"Revision" : 2\n"RaftTerm" : 2\n"Key" : "foo"\n"CreateRevision" : 2\n"ModRevision" : 2\n"Version" : 1\n"Value" : "bar"\n"Lease" : 0\n"More" : false\n"Count" : 1\n',
     );
   });
@@ -86,7 +86,7 @@ describe('fields output', () => {
 describe('table output', () => {
   it('draws headings in the middle and cells to the right', () => {
     expect(
-      printerOf('table', false, releaseNamed()).endpointHash([
+      printerOf('table', false, releaseNamed('1.33')).endpointHash([
         { endpoint: '127.0.0.1:2379', hash: { header, hash: 7, compactRevision: 1, hashRevision: 2 } },
       ]),
     ).toBe(
@@ -95,8 +95,8 @@ describe('table output', () => {
   });
 
   it('does not exist for what has no table', () => {
-    expect(() => printerOf('table', false, releaseNamed()).get(range)).toThrow('table not supported as output format');
-    expect(() => printerOf('yaml', false, releaseNamed())).toThrow('unsupported output format');
+    expect(() => printerOf('table', false, releaseNamed(CURRENT)).get(range)).toThrow('table not supported as output format');
+    expect(() => printerOf('yaml', false, releaseNamed(CURRENT))).toThrow('unsupported output format');
   });
 });
 

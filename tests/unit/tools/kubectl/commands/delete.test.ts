@@ -5,7 +5,7 @@ import { createKubectlBench } from '../kubectl-bench.ts';
 import { pod } from '../pod.ts';
 import { createNodeBench } from './node-bench.ts';
 
-describe('kubectl delete, label, scale, run, config', () => {
+describe('kubectl delete', () => {
   let bench: Workbench;
   let api: FakeApi;
   beforeEach(async () => {
@@ -17,7 +17,11 @@ describe('kubectl delete, label, scale, run, config', () => {
 
   it('deletes and waits until nothing is left', async () => {
     put('a', 'b');
-    expect(await bench.run('kubectl delete pod a b')).toEqual({ stdout: 'pod "a" deleted\npod "b" deleted\n', stderr: '', code: 0 });
+    expect(await bench.run('kubectl delete pod a b')).toEqual({
+      stdout: 'pod "a" deleted from default namespace\npod "b" deleted from default namespace\n',
+      stderr: '',
+      code: 0,
+    });
     expect(JSON.parse(api.seen.find(({ method }) => method === 'DELETE')!.body)).toEqual({ propagationPolicy: 'Background' });
     expect((await bench.run('kubectl delete pod nope')).stderr).toBe('Error from server (NotFound): pods "nope" not found\n');
     expect(await bench.run('kubectl delete pod nope --ignore-not-found')).toEqual({ stdout: '', stderr: '', code: 0 });
@@ -42,7 +46,7 @@ describe('delete -i', () => {
   });
 
   it('deletes after a y', async () => {
-    expect((await bench.run('echo y | kubectl delete cm w -i')).stdout).toBe(`${question}configmap "w" deleted\n`);
+    expect((await bench.run('echo y | kubectl delete cm w -i')).stdout).toBe(`${question}configmap "w" deleted from default namespace\n`);
     expect(api.objects.has('configmaps/default/w')).toBe(false);
   });
 });

@@ -9,7 +9,7 @@ beforeEach(async () => {
   ({ bench, api } = await createVerbBench());
 });
 
-describe('kubectl replace and diff', () => {
+describe('kubectl diff', () => {
   const write = (text: string): void => bench.machine.files.write('/home/student/cm.yaml', text);
 
   it('shows what apply would change and says so by its exit code', async () => {

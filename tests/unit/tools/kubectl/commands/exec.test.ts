@@ -10,7 +10,7 @@ beforeEach(async () => {
   ({ bench, api } = await createKubectlBench());
 });
 
-describe('kubectl logs and exec', () => {
+describe('kubectl exec', () => {
   beforeEach(() => {
     api.objects.set('pods/default/a', {
       ...pod('a'),

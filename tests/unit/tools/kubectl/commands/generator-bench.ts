@@ -1,8 +1,8 @@
 import { createKubectlBench } from '../kubectl-bench.ts';
 
 /** Has two files to generate from, the ConfigMap `conf` and the Deployment `web`. */
-export async function createGeneratorBench() {
-  const { bench, api } = await createKubectlBench();
+export async function createGeneratorBench(env?: Readonly<Record<string, string>>) {
+  const { bench, api } = await createKubectlBench(env);
   bench.machine.files.write('/home/student/env.txt', 'K=v\n');
   bench.machine.files.write('/home/student/app.conf', 'a: b\n');
   api.objects.set('configmaps/default/conf', {

@@ -98,7 +98,7 @@ const verbCases: readonly Case[] = [
     'error: The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0\n',
     1,
   ],
-  ['kubectl scale deploy nope --replicas=2', '', 'error: no objects passed to scale deployments.apps "nope" not found\n', 1],
+  ['kubectl scale deploy nope --replicas=2', '', 'Error from server (NotFound): deployments.apps "nope" not found\n', 1],
   ['kubectl scale deploy web --current-replicas=3 --replicas=2', '', 'error: Expected replicas to be 3, was 1\n', 1],
   ['kubectl scale deploy web --resource-version=7 --replicas=2', '', 'error: Expected resource version to be 7, was 1\n', 1],
   // The hashes are those of a real kubectl.

@@ -10,7 +10,7 @@ beforeEach(async () => {
   ({ bench, api } = await createKubectlBench());
 });
 
-describe('kubectl logs and exec', () => {
+describe('kubectl logs', () => {
   beforeEach(() => {
     api.objects.set('pods/default/a', {
       ...pod('a'),

@@ -4,7 +4,7 @@ import type { FakeApi } from '../fake-api.ts';
 import { createKubectlBench } from '../kubectl-bench.ts';
 import { pod } from '../pod.ts';
 
-describe('kubectl delete, label, scale, run, config', () => {
+describe('kubectl label', () => {
   let bench: Workbench;
   let api: FakeApi;
   beforeEach(async () => {

@@ -9,7 +9,7 @@ beforeEach(async () => {
   ({ bench, api } = await createVerbBench());
 });
 
-describe('kubectl replace and diff', () => {
+describe('kubectl replace', () => {
   const write = (text: string): void => bench.machine.files.write('/home/student/cm.yaml', text);
 
   it('puts the object with the version it read', async () => {
@@ -21,7 +21,9 @@ describe('kubectl replace and diff', () => {
 
   it('deletes and makes anew by force', async () => {
     write('apiVersion: v1\nkind: ConfigMap\nmetadata: {name: conf}\n');
-    expect((await bench.run('kubectl replace --force -f cm.yaml')).stdout).toBe('configmap "conf" deleted\nconfigmap/conf replaced\n');
+    expect((await bench.run('kubectl replace --force -f cm.yaml')).stdout).toBe(
+      'configmap "conf" deleted from default namespace\nconfigmap/conf replaced\n',
+    );
     expect(api.objects.get('configmaps/default/conf')!['data']).toBeUndefined();
   });
 });

@@ -27,7 +27,7 @@ describe('kubectl run --expose', () => {
   });
 });
 
-describe('kubectl delete, label, scale, run, config', () => {
+describe('kubectl run', () => {
   let bench: Workbench;
   let api: FakeApi;
   beforeEach(async () => {

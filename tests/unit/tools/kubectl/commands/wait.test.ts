@@ -10,7 +10,7 @@ beforeEach(async () => {
   ({ bench, api } = await createKubectlBench());
 });
 
-describe('kubectl delete, label, scale, run, config', () => {
+describe('kubectl wait', () => {
   it('waits for a condition and gives up in time', async () => {
     api.objects.set('pods/default/a', { ...pod('a'), status: { conditions: [{ type: 'Ready', status: 'True' }] } } as never);
     expect((await bench.run('kubectl wait pod/a --for=condition=Ready --timeout=5s')).stdout).toBe('pod/a condition met\n');

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { decodeObject, kindOf, type StrategyContext } from '#api';
 import type { KubeObject } from '#apimachinery';
 import type { Process } from '#host';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { readFacts } from '../../../../../src/tools/kubectl/documentation/facts.ts';
 import { examplePage, examplePath } from '../../../../../src/tools/kubectl/documentation/pages.ts';
 import { parseManifest } from '../../../../../src/tools/kubectl/documents.ts';
@@ -34,7 +34,7 @@ describe('the examples', () => {
       expect(metadata.name).toMatch(/^[a-z][a-z\d.:-]+$/);
       expect(decodeObject(kindOf(apiVersion, kind)!, object).unknownFields).toEqual([]);
       const created = defaulted(apiVersion, kind, { ...object, metadata: { ...metadata, uid: 'uid' } });
-      kindOf(apiVersion, kind)!.strategy.prepareForCreate?.(created, { release: releaseNamed(), nowMs: 0 } as StrategyContext);
+      kindOf(apiVersion, kind)!.strategy.prepareForCreate?.(created, { release: releaseNamed(CURRENT), nowMs: 0 } as StrategyContext);
       expect(errorsOf(apiVersion, kind, created)).toEqual([]);
     }
   });

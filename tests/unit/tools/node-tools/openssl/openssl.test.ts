@@ -1,10 +1,10 @@
 /** openssl at a prompt: what the files of one command are to the next. */
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
 import { createCrypto, createPipe, seededRandom } from '#host';
-import { createSimulation } from '#host/simulated';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { openssl } from '../../../../../src/tools/node-tools/openssl/openssl.ts';
 import { parseSubject } from '../../../../../src/tools/node-tools/openssl/configuration.ts';
+import { createTestSimulation } from '../../../create-test-simulation.ts';
 
 let site: {
   run(line: string, typed?: string): Promise<{ code: number; stdout: string; stderr: string }>;
@@ -12,7 +12,7 @@ let site: {
 };
 
 beforeAll(async () => {
-  const simulation = createSimulation({ seed: 'openssl', turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation('openssl');
   const machine = await simulation.powerOn({ name: 'node', address: '10.0.0.1', zone: 'a' });
   const sink = (take: (text: string) => void) => ({
     write: (chunk: Uint8Array | string) => Promise.resolve(take(typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk))),
@@ -46,6 +46,18 @@ beforeAll(async () => {
 }, 30_000);
 
 describe('openssl', () => {
+  // An authority, and a request and a certificate from a configuration file. No test changes these files.
+  beforeAll(async () => {
+    await site.run('req -x509 -newkey rsa:1024 -nodes -keyout /ca.key -out /ca.crt -subj /CN=ca -days 10');
+    site.write(
+      '/csr.conf',
+      '[ req ]\nprompt = no\ndistinguished_name = dn\nreq_extensions = ext\n[ dn ]\nC = DE\nCN = web\n[ ext ]\nsubjectAltName = @names\n[ names ]\nDNS.1 = web\nDNS.2 = web.default.svc\nIP.1 = 10.96.0.5\n[ v3 ]\nextendedKeyUsage = serverAuth\nsubjectAltName = @names\n',
+    );
+    await site.run('genrsa -out /web.key 1024');
+    await site.run('req -new -key /web.key -config /csr.conf -out /web.csr');
+    await site.run('x509 -req -in /web.csr -CA /ca.crt -CAkey /ca.key -out /web.crt -extensions v3 -extfile /csr.conf');
+  }, 30_000);
+
   it('hashes passwords as OpenSSL 3.0 does', async () => {
     expect((await site.run('passwd -apr1 -salt abc -stdin', 'a\n')).stdout).toBe('$apr1$abc$RUt4qVhwNewYFWnPyK2Vf/\n');
     expect((await site.run('passwd -salt abc a b')).stdout).toBe('$1$abc$uAXS.Zj1ZDNcW9iX1TVH2/\n$1$abc$OKZwo9vs3mn0DxmQJiThC/\n');
@@ -67,7 +79,6 @@ describe('openssl', () => {
   });
 
   it('makes a key, a request and a certificate that an authority signed', async () => {
-    await site.run('req -x509 -newkey rsa:1024 -nodes -keyout /ca.key -out /ca.crt -subj /CN=ca -days 10');
     await site.run('genrsa -out /jane.key 1024');
     await site.run('req -new -key /jane.key -subj /CN=jane/O=dev -out /jane.csr');
     const signed = await site.run('x509 -req -in /jane.csr -CA /ca.crt -CAkey /ca.key -CAcreateserial -out /jane.crt -days 5');
@@ -81,14 +92,7 @@ describe('openssl', () => {
   });
 
   it('takes names and usages from a configuration file', async () => {
-    site.write(
-      '/csr.conf',
-      '[ req ]\nprompt = no\ndistinguished_name = dn\nreq_extensions = ext\n[ dn ]\nC = DE\nCN = web\n[ ext ]\nsubjectAltName = @names\n[ names ]\nDNS.1 = web\nDNS.2 = web.default.svc\nIP.1 = 10.96.0.5\n[ v3 ]\nextendedKeyUsage = serverAuth\nsubjectAltName = @names\n',
-    );
-    await site.run('genrsa -out /web.key 1024');
-    await site.run('req -new -key /web.key -config /csr.conf -out /web.csr');
     expect((await site.run('req -in /web.csr -noout -text')).stdout).toContain('DNS:web, DNS:web.default.svc, IP Address:10.96.0.5');
-    await site.run('x509 -req -in /web.csr -CA /ca.crt -CAkey /ca.key -out /web.crt -extensions v3 -extfile /csr.conf');
     const text = (await site.run('x509 -in /web.crt -noout -text')).stdout;
     expect(text).toContain('Subject: C = DE, CN = web');
     expect(text).toContain('TLS Web Server Authentication');

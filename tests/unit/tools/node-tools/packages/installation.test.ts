@@ -1,15 +1,15 @@
 /** What a machine is given when it starts, also if an earlier version of the lab stored it. */
 import type { Files } from '#host';
-import { createSimulation } from '#host/simulated';
 import { installedVersion, providePrograms } from '#node-tools';
 import { releaseNamed } from '#releases';
 import { expect, test } from 'vitest';
 import { unpackFile } from '../../../../../src/tools/node-tools/packages/contents.ts';
 import { installedPackages } from '../../../../../src/tools/node-tools/packages/database.ts';
 import { nearestEtcd, nearestKubernetes } from '../../../../../src/tools/node-tools/packages/nearest.ts';
+import { createTestSimulation } from '../../../create-test-simulation.ts';
 
 async function diskWith(texts: Record<string, string>): Promise<Files> {
-  const simulation = createSimulation({ seed: 'packages', turn: (run) => void setImmediate(run) });
+  const simulation = createTestSimulation('packages');
   const { files } = await simulation.powerOn({ name: 'worker-1', address: '10.0.0.41', zone: 'a' });
   for (const [path, text] of Object.entries(texts)) unpackFile(files, { path, text });
   return files;

@@ -1,10 +1,11 @@
 /** kubectl config, with the output of kubectl 1.33. */
 import { beforeEach, describe, expect, it } from 'vitest';
+import { RELEASE_VARIABLE } from '#releases';
 import type { Workbench } from '../../../../os/shell/workbench.ts';
 import type { FakeApi } from '../../fake-api.ts';
 import { createKubectlBench } from '../../kubectl-bench.ts';
 
-describe('kubectl delete, label, scale, run, config', () => {
+describe('kubectl config', () => {
   let bench: Workbench;
   let api: FakeApi;
   beforeEach(async () => {
@@ -35,7 +36,7 @@ describe('kubectl config', () => {
   let bench: Workbench;
   let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createKubectlBench());
+    ({ bench, api } = await createKubectlBench({ [RELEASE_VARIABLE]: '1.33' }));
     bench.machine.files.write('/home/student/ca.crt', 'cert\n');
   });
 

@@ -12,7 +12,7 @@ beforeEach(async () => {
 describe('kubectl create', () => {
   it('makes objects from generators, on the client and on the server', async () => {
     expect((await bench.run('kubectl create deployment gen --image=busybox --dry-run=client -o yaml -- sleep 3600')).stdout).toBe(
-      'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  creationTimestamp: null\n  labels:\n    app: gen\n  name: gen\nspec:\n  replicas: 1\n  selector:\n    matchLabels:\n      app: gen\n  strategy: {}\n  template:\n    metadata:\n      creationTimestamp: null\n      labels:\n        app: gen\n    spec:\n      containers:\n      - command:\n        - sleep\n        - "3600"\n        image: busybox\n        name: busybox\n        resources: {}\nstatus: {}\n',
+      'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  labels:\n    app: gen\n  name: gen\nspec:\n  replicas: 1\n  selector:\n    matchLabels:\n      app: gen\n  strategy: {}\n  template:\n    metadata:\n      labels:\n        app: gen\n    spec:\n      containers:\n      - command:\n        - sleep\n        - "3600"\n        image: busybox\n        name: busybox\n        resources: {}\nstatus: {}\n',
     );
     expect((await bench.run('kubectl create cm one --from-literal=a=1; kubectl create cm one --from-literal=a=1')).stdout).toBe(
       'configmap/one created\n',

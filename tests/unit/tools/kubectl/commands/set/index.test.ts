@@ -1,5 +1,6 @@
 /** kubectl set, with the output of kubectl 1.33. */
 import { beforeEach, describe, expect, it } from 'vitest';
+import { RELEASE_VARIABLE } from '#releases';
 import type { Workbench } from '../../../../os/shell/workbench.ts';
 import type { FakeApi } from '../../fake-api.ts';
 import { createGeneratorBench } from '../generator-bench.ts';
@@ -7,7 +8,7 @@ import { createGeneratorBench } from '../generator-bench.ts';
 let bench: Workbench;
 let api: FakeApi;
 beforeEach(async () => {
-  ({ bench, api } = await createGeneratorBench());
+  ({ bench, api } = await createGeneratorBench({ [RELEASE_VARIABLE]: '1.33' }));
 });
 
 describe('kubectl set', () => {

@@ -1,0 +1,14 @@
+import { createSimulation, type Simulation } from '#host/simulated';
+import { CURRENT, type Minor } from '#releases';
+
+/** A simulation whose machines have a Kubernetes release installed. Without one, their programs would behave like `UNVERSIONED`. */
+export function createTestSimulation(seed: string, version: Minor = CURRENT): Simulation {
+  const simulation = createSimulation({ seed, turn: (run) => void setImmediate(run) });
+  const powerOn = simulation.powerOn.bind(simulation);
+  simulation.powerOn = async (options) => {
+    const machine = await powerOn(options);
+    machine.facts.installation.kubernetesVersion = version;
+    return machine;
+  };
+  return simulation;
+}
