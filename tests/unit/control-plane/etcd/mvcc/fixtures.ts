@@ -1,5 +1,5 @@
 import type { etcd } from '#contracts';
-import { Store } from '../../../../../src/control-plane/etcd/mvcc/store.ts';
+import { type Store } from '../../../../../src/control-plane/etcd/mvcc/store.ts';
 
 export function write(store: Store, change: (store: Store) => void): void {
   store.beginWrite();

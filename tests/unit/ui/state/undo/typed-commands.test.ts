@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { History } from '../../../../../src/ui/state/undo/history.svelte.ts';
+import { type History } from '../../../../../src/ui/state/undo/history.svelte.ts';
 import { TypedCommands } from '../../../../../src/ui/state/undo/typed-commands.svelte.ts';
 import { setUp } from './fixtures.ts';
 
