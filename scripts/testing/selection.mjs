@@ -29,7 +29,7 @@ export const END_TO_END = named('simulation', 'cluster/one-pod node/kube-proxy/s
 
 /** The smoke run has the cheapest broad tests of each subsystem. A new file runs only in the full suite until it's listed here. */
 export const SMOKE = Object.values({
-  endToEnd: [...END_TO_END, ...named('simulation', 'edge-cases')],
+  endToEnd: END_TO_END,
   etcd: [
     ...named('simulation/control-plane/raft', 'raft-cluster'),
     ...named('simulation/control-plane/etcd', 'linearizability auth member-loss restore'),
@@ -40,13 +40,16 @@ export const SMOKE = Object.values({
     ...named('simulation/load-balancing', 'load-balancer-loss'),
     ...named('simulation/tools/kubectl', 'broken-watches'),
   ],
-  apiServer: [...named('real', 'sample bootstrap options'), ...named('conformance', 'http behaviours document')],
+  apiServer: [
+    ...named('real', 'sample bootstrap options'),
+    ...named('conformance', 'http behaviours document'),
+    ...named('simulation/control-plane/apiserver', 'objects authorization/rbac'),
+  ],
   controllers: [
     ...named('real', 'controllers'),
-    ...named('simulation/control-plane/controllers', 'controllers'),
-    ...named('simulation/control-plane/controllers/job', 'jobs'),
+    ...named('simulation/control-plane/controllers', 'retries related-objects disruption/budgets job/jobs'),
     ...named('simulation/addons/storage', 'storage'),
-    ...named('simulation/control-plane/scheduler', 'scheduling'),
+    ...named('simulation/control-plane/scheduler', 'scheduling topology-spread'),
     ...named('simulation/addons/cloud', 'cloud'),
   ],
   nodes: [

@@ -9,10 +9,11 @@ import { agreeing, differencesOf, loadFloors, loadScenarios, oneLine } from './s
 import { workstationShell, type LabRun } from './shells.ts';
 
 const BOOT_LIMIT_MS = 180_000;
+const RECORDED_CLUSTER = { kubernetesVersion: '1.33', topology: 'stacked', controlPlanes: 1, workers: 2 } as const;
 
 describe.each(loadScenarios((process.env['SCENARIOS'] ?? '').split(',').filter(Boolean)))('$name', ({ name, scenario, steps, text }) => {
   it('agrees with a real cluster except in the listed steps', { timeout: 600_000 }, async () => {
-    const { lab, simulation, settle } = await simulatedLab(`conformance ${name}`, { topology: 'stacked', controlPlanes: 1, workers: 2 });
+    const { lab, simulation, settle } = await simulatedLab(`conformance ${name}`, RECORDED_CLUSTER);
     await settle(lab.ready, BOOT_LIMIT_MS, 'the cluster is ready');
     const run: LabRun = async (line, { stdin, session, timeoutMs }) => {
       const aborter = new AbortController();

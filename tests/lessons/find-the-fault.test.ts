@@ -75,6 +75,8 @@ it.for(ids)(`${ID}: %s shows, wants evidence and the right answers, and can be r
   await expectOpen(session, REPAIR_STEP, isClusterHealthy ? ['healthy'] : []);
   await student.settle(session.solve(), LIMIT_MS, 'it is repaired');
   expect(session.state.phase).toBe('finished');
+  // The lesson's own commands must not give the fault away.
+  for (const where of ['', 'ssh worker-1', 'ssh control-plane']) expect(await student.sh(`${where} ls -a`)).not.toContain('.bash_history');
 });
 
 it('accepts the process list as evidence of a stopped kubelet', async () => {
@@ -89,8 +91,4 @@ it('accepts a toleration as the repair for a taint', async () => {
   const patch = { spec: { template: { spec: { tolerations: [{ key: 'dedicated', operator: 'Exists' }] } } } };
   await student.sh(`kubectl patch deployment shop -p '${JSON.stringify(patch)}'`);
   await student.eventually('it is repaired', LIMIT_MS, () => session.state.phase === 'finished');
-});
-
-it('leaves no line in the history of any shell', async () => {
-  for (const where of ['', 'ssh worker-1', 'ssh control-plane']) expect(await student.sh(`${where} ls -a`)).not.toContain('.bash_history');
 });

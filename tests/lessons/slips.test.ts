@@ -11,7 +11,11 @@ import { visit, type Visit } from './visit.ts';
 
 const { SEED = 'suite', EVERY_LESSON } = process.env;
 const SETTLE_MS = 40_000;
-const results: { isNamed: boolean; report: string }[] = [];
+
+interface Result {
+  readonly isNamed: boolean;
+  readonly report: string;
+}
 
 const sessionOf = ({ course }: Visit) => course().present!.session;
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]{2,}|\d+(?:\.\d+)*/g) ?? [];
@@ -75,7 +79,8 @@ async function tryFix(learner: Visit): Promise<void> {
   expect(['mismatch', 'deleted', advice.kind], JSON.stringify(advice)).not.toContain(session.state.advice?.kind);
 }
 
-async function slipIn({ id, steps, yourTurn }: Lesson): Promise<void> {
+async function slipIn({ id, steps, yourTurn }: Lesson): Promise<Result[]> {
+  const results: Result[] = [];
   const learner = await visit({ nowMs: 0 }, undefined, false);
   const { lab, settle, advance } = learner;
   onTestFinished(() => lab.close());
@@ -101,15 +106,24 @@ async function slipIn({ id, steps, yourTurn }: Lesson): Promise<void> {
     await settle(lab.lessons.resetStep());
     expect(sessionOf(learner).state.advice).toBeUndefined();
   }
+  return results;
 }
 
+/** Each lesson is played once, by the first test that asks for its results. */
+const plays: (() => Promise<Result[]>)[] = [];
 for (const { id } of (await lessonHeads()).filter(({ part }) => EVERY_LESSON || part === 'basics')) {
   const lesson = (await lessonOf(id))!;
   const lines = lesson.yourTurn?.solutions[0]!.map((action) => (action.do === 'run' ? action.line.join('') : '')) ?? [];
-  if (mutationsOf(lines, SEED).length > 0) test(`in ${id}, the coach's fixes work after a slip`, () => slipIn(lesson));
+  if (mutationsOf(lines, SEED).length === 0) continue;
+  let played: Promise<Result[]> | undefined;
+  const results = () => (played ??= slipIn(lesson));
+  plays.push(results);
+  test(`in ${id}, the coach's fixes work after a slip`, async () => void (await results()));
 }
 
-test('at least 90 % of the slips are named', () => {
+test('at least 90 % of the slips are named', { timeout: plays.length * 120_000 }, async () => {
+  const results: Result[] = [];
+  for (const resultsOfLesson of plays) results.push(...(await resultsOfLesson()));
   const report = results.map((each) => each.report).join('\n');
   mkdirSync('test-results', { recursive: true });
   writeFileSync('test-results/slips.txt', `${report}\n`);

@@ -3,7 +3,7 @@ import { setImmediate } from 'node:timers/promises';
 import { catchUpClock, type ClusterSnapshot, type LessonOptions } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { Course, type Device } from '#lessons';
-import { simulatedLab, type SimulatedLab } from '../simulation/simulated-lab.ts';
+import { simulatedLab, type SimulatedLab } from '#lab/simulated';
 import { openFake } from '../unit/lab/fake-data-centre.ts';
 import { prepared } from '../simulation/student.ts';
 import { FakeDevice } from './fake-device.ts';

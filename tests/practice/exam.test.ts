@@ -3,8 +3,8 @@ import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import type { Classroom, Lab } from '#lab';
 import { CURRENT } from '#releases';
-import { simulatedLab, type SimulatedLab } from '../simulation/simulated-lab.ts';
 import { Course, examScore } from '#lessons';
+import { simulatedLab, type SimulatedLab } from '#lab/simulated';
 import { prepared } from '../simulation/student.ts';
 import { EMPTY_CLASSROOM, FakeDevice } from '../lessons/fake-device.ts';
 

@@ -5,6 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Lab } from '#lab';
+import { CURRENT } from '#releases';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import { RenderedScreen } from '../terminal/rendered-screen.ts';
 import { openTypist, type Step } from '../terminal/typist.ts';
@@ -71,7 +72,7 @@ async function typeAllInBash(cases: readonly (readonly Step[])[]): Promise<strin
 
 /** Starts a cluster with a Debian pod named `shell`. */
 export async function startShellLab(): Promise<Lab> {
-  const lab = await createLab({ controlPlanes: 1, workers: 1, seed: 7 });
+  const lab = await createLab({ kubernetesVersion: CURRENT, controlPlanes: 1, workers: 1, seed: 7 });
   await lab.ready;
   const { exitCode, stderr } = await lab.run(
     'kubectl run shell --image=debian -- sleep 1d && kubectl wait --for=condition=Ready pod/shell && ' +

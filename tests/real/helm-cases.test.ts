@@ -2,10 +2,11 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../simulation/student.ts';
 import { CASE_NAMES, readRecording, runCase } from './helm-cases.ts';
+import { RECORDED_RELEASE } from './helm-template.ts';
 
 let student: Student;
 beforeAll(async () => {
-  student = await bootedCluster('helm-cases', { controlPlanes: 1, workers: 0 });
+  student = await bootedCluster('helm-cases', { kubernetesVersion: RECORDED_RELEASE, controlPlanes: 1, workers: 0 });
 }, BOOT_LIMIT_MS);
 afterAll(() => student.lab.close());
 

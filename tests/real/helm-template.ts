@@ -12,6 +12,8 @@ import { bootedCluster, type Student } from '../simulation/student.ts';
 import type { Report } from './report.ts';
 
 const HELM_VERSION = 'v3.19.';
+/** The recordings come from this release. On newer ones, `helm template` assumes another Kubernetes version than Helm 3.19 does. */
+export const RECORDED_RELEASE = '1.33';
 const OUTPUT_BYTES_MAX = 256 * 1024 * 1024;
 const COMMAND_LIMIT_MS = 600_000;
 /** The two runs of the real Helm are further apart than this, so that a rendered time of day differs between them. */
@@ -111,7 +113,7 @@ function compareOutputs(first: Output, second: Output, lab: Output): { isEqual: 
 export async function withBothHelms<Result>(task: (student: Student) => Promise<Result>): Promise<Result> {
   const version = runRealHelm(['version', '--short']).stdout.trim();
   if (!version.startsWith(HELM_VERSION)) throw new Error(`helm is ${version}, but the lab follows ${HELM_VERSION}x.`);
-  const student = await bootedCluster('helm-template', { controlPlanes: 1, workers: 0 });
+  const student = await bootedCluster('helm-template', { kubernetesVersion: RECORDED_RELEASE, controlPlanes: 1, workers: 0 });
   return task(student).finally(() => student.lab.close());
 }
 

@@ -2,6 +2,7 @@
 import type { RunOutput } from '#lab';
 import { bootedCluster, type Student } from '../simulation/student.ts';
 import { FILES, SCENARIOS } from './helm-release-steps.ts';
+import { RECORDED_RELEASE } from './helm-template.ts';
 
 export const TRANSCRIPTS_FOLDER = 'tests/real/recorded/helm-releases';
 
@@ -26,7 +27,7 @@ export function labHelm({ lab, simulation, settle }: Student): Helm {
 
 /** Boots a cluster whose workstation has the scenarios' files. */
 export async function bootWithChart(): Promise<Student> {
-  const student = await bootedCluster('helm', { controlPlanes: 1, workers: 1 });
+  const student = await bootedCluster('helm', { kubernetesVersion: RECORDED_RELEASE, controlPlanes: 1, workers: 1 });
   await student.sh('mkdir -p app/crds app/templates');
   for (const [path, content] of Object.entries(FILES)) await student.settle(student.lab.files.write(path, content), LINE_LIMIT_MS, path);
   return student;

@@ -5,6 +5,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Lab } from '#lab';
+import { CURRENT } from '#releases';
 import { createLab } from '../../src/lab/library/simulated.ts';
 import type { Report } from './report.ts';
 import { DOCUMENTS, generateCases, PARTS, RARE_CASES, type VimCase } from './vim-cases.ts';
@@ -54,7 +55,7 @@ async function answersOf(cases: readonly VimCase[]): Promise<Answer[]> {
 }
 
 export async function openLab(): Promise<Lab> {
-  const lab = await createLab({ controlPlanes: 1, workers: 0 });
+  const lab = await createLab({ kubernetesVersion: CURRENT, controlPlanes: 1, workers: 0 });
   await lab.ready;
   return lab;
 }

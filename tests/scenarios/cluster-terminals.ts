@@ -24,8 +24,8 @@ const withoutMoments = (printed: string): string =>
   printed.replace(/^Waiting for deployment .*\n/gm, '').replace(/(node-debugger-worker-\d-)[a-z0-9]{5}/g, '$1<rand>');
 
 /** A cluster of one control plane and `workers` workers. `text`: the transcript, whose own numbers are no ages. */
-export async function clusterTerminals(seed: string, workers: number, text: string): Promise<Terminals> {
-  const student = await bootedCluster(seed, { topology: 'stacked', controlPlanes: 1, workers });
+export async function clusterTerminals(seed: string, workers: number, kubernetesVersion: string, text: string): Promise<Terminals> {
+  const student = await bootedCluster(seed, { kubernetesVersion, topology: 'stacked', controlPlanes: 1, workers });
   const { lab, simulation, settle } = student;
   const known = new Map<string, string>();
   const running = new Map<string, Running>();

@@ -3,6 +3,7 @@ import { etcd, etcdutl } from '#etcd';
 import { benchmark, etcdctl, printerOf } from '#etcdctl';
 import { createPipe, type Process } from '#host';
 import { createShellSession, genericPrograms, shell, type ShellSession } from '#shell';
+import type { Minor } from '#releases';
 import { createEtcdCluster } from '../unit/control-plane/etcd/etcd-cluster.ts';
 import { withExit, type Terminals } from './terminals.ts';
 import { plain } from './transcript.ts';
@@ -29,8 +30,8 @@ function programs(): ReturnType<typeof genericPrograms> {
 }
 
 /** A cluster of `members` etcd members with terminals on the first one's machine. */
-export async function etcdTerminals(seed: string, members: number, flags: readonly string[]): Promise<Terminals> {
-  const cluster = await createEtcdCluster(members, seed, flags, '1.33');
+export async function etcdTerminals(seed: string, members: number, flags: readonly string[], release: Minor): Promise<Terminals> {
+  const cluster = await createEtcdCluster(members, seed, flags, release);
   const { simulation } = cluster;
   await cluster.leader();
   // A member counts as healthy for changes of the membership once it has been heard of for five seconds.

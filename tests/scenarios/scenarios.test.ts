@@ -1,10 +1,12 @@
 /**
  * Runs every transcript in this folder and compares the output. A `# recorded:` transcript comes from the real programs (tests/real).
  * The others are regression tests that hold the lab's own output, and `SCENARIOS=write` rewrites them. `ONLY=course-` selects files by name.
+ * A transcript runs on the current release, unless a `# release:` line names another.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { CURRENT, MINORS } from '#releases';
 import { clusterTerminals } from './cluster-terminals.ts';
 import { etcdTerminals } from './etcd-terminals.ts';
 import type { Terminals } from './terminals.ts';
@@ -18,10 +20,12 @@ const files = readdirSync(folder, { recursive: true, encoding: 'utf8' })
 
 function terminalsFor(name: string, { settings }: Transcript, text: string): Promise<Terminals> {
   const cluster = settings['cluster'] ?? '';
+  const release = MINORS.find((minor) => minor === (settings['release'] ?? CURRENT));
+  if (!release) throw new Error(`${name} names a release that the lab doesn't have`);
   const [, members] = /^(\d) etcd members?$/.exec(cluster) ?? [];
   const [, workers] = /^(\d) workers?$/.exec(cluster) ?? [];
-  if (members !== undefined) return etcdTerminals(name, Number(members), settings['flags']?.split(' ') ?? []);
-  if (workers !== undefined) return clusterTerminals(name, Number(workers), text);
+  if (members !== undefined) return etcdTerminals(name, Number(members), settings['flags']?.split(' ') ?? [], release);
+  if (workers !== undefined) return clusterTerminals(name, Number(workers), release, text);
   throw new Error(`${name} does not say what it runs on`);
 }
 

@@ -6,7 +6,7 @@ import { simulatedLab, type SimulatedLab } from './simulated-lab.ts';
 import { sharedThrough } from './shared-clusters.ts';
 
 /** The parts of an API object that tests look at. */
-export interface Seen {
+export interface ApiObject {
   readonly metadata: {
     readonly name: string;
     readonly uid: string;
@@ -35,8 +35,8 @@ export interface Student extends SimulatedLab {
   /** Runs a line as long as `limitMs`, then presses Ctrl-C; undefined: it hung until then. */
   attempt(line: string, limitMs: number, session?: string): Promise<RunOutput | undefined>;
   /** The object, undefined where the API server has none; rejects with its answer where it does not answer 200. */
-  read(path: string): Promise<Seen | undefined>;
-  list(path: string): Promise<readonly Seen[]>;
+  read(path: string): Promise<ApiObject | undefined>;
+  list(path: string): Promise<readonly ApiObject[]>;
   /** Waits until `look` gives true and says how long that took, in lab milliseconds. Requests without an answer count as not yet. */
   eventually(what: string, limitMs: number, look: () => Promise<boolean> | boolean): Promise<number>;
   powerOn(...machines: string[]): Promise<void>;
@@ -80,10 +80,10 @@ export function atTheKeyboard(site: SimulatedLab): Student {
       const { body } = response;
       if (response.status === 404) return undefined;
       if (response.status !== 200) throw new Error(`${path}: ${response.status} ${body}`);
-      return JSON.parse(body) as Seen;
+      return JSON.parse(body) as ApiObject;
     },
     async list(path) {
-      const found = (await student.read(path)) as unknown as { readonly items: readonly Seen[] } | undefined;
+      const found = (await student.read(path)) as unknown as { readonly items: readonly ApiObject[] } | undefined;
       if (!found) throw new Error(`${path} does not exist`);
       return found.items;
     },
@@ -142,7 +142,7 @@ export async function bootedCluster(seed: string, spec: Partial<ClusterSpec> = {
 }
 
 /** What must be true of a pod to count as running and ready. */
-export function isRunningAndReady(pod: Seen | undefined): boolean {
+export function isRunningAndReady(pod: ApiObject | undefined): boolean {
   const conditions = (pod?.status?.conditions ?? []) as { readonly type: string; readonly status: string }[];
   return pod?.status?.phase === 'Running' && conditions.some(({ type, status }) => type === 'Ready' && status === 'True');
 }

@@ -12,6 +12,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
+import { CURRENT } from '#releases';
 import { bootedCluster, type Student } from './student.ts';
 
 const LINE_LIMIT_MS = 60_000;
@@ -68,7 +69,7 @@ async function openTerminal({ lab, settle, simulation }: Student): Promise<(line
 const { values } = parseArgs({
   options: {
     'control-planes': { type: 'string', default: '1' },
-    version: { type: 'string', default: '1.33' },
+    version: { type: 'string', default: CURRENT },
     workers: { type: 'string' },
     hosts: { type: 'string' },
     terminal: { type: 'boolean' },

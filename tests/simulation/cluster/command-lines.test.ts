@@ -1,6 +1,7 @@
 /** The command lines of a node's Go programs: daemons read flags as Go does, and crictl and etcdutl change only what was asked for. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { undoAfterTest } from '../undo.ts';
 
 let student: Student;
 beforeAll(async () => {
@@ -147,6 +148,7 @@ describe('crictl', () => {
   });
 
   it('prunes only unused images, and removes a running pod only by force', async () => {
+    await undoAfterTest(student);
     const pruned = await crictl('rmi --prune');
     expect(pruned).toContain('Deleted: docker.io/library/busybox:1.36');
     expect(pruned).not.toMatch(/nginx|pause|kube-proxy/);
@@ -201,7 +203,7 @@ describe('etcdctl and etcdutl', () => {
     ['etcdctl snapshot save ""', 'could not rename .part to  (rename .part : no such file or directory)'],
     ['etcdctl snapshot save empty', 'could not rename empty.part to empty (rename empty.part empty: file exists)'],
     ['etcdctl snapshot save a b', 'snapshot save expects one argument'],
-    ['etcdctl snapshot restore s.db --skip-hash-check=ture', 'strconv.ParseBool'],
+    ['etcdutl snapshot restore s.db --skip-hash-check=ture', 'strconv.ParseBool'],
     ['etcdutl snapshot restore s.db --datadir=new', 'unknown flag: --datadir'],
     ['etcdutl snapshot restore s.db -d new', "unknown shorthand flag: 'd' in -d"],
     ['etcdutl snapshot restore s.db --data-dir', 'flag needs an argument: --data-dir'],
@@ -217,7 +219,8 @@ describe('etcdctl and etcdutl', () => {
   });
 
   it('reads an empty range end as none, and an empty data directory as the default', async () => {
-    expect(await run('etcdctl del k ""; etcdctl get k2 --print-value-only')).toBe('1\n2\nexit=0\n');
+    await undoAfterTest(student);
+    expect(await run('etcdctl del k "" --range; etcdctl get k2 --print-value-only')).toBe('1\n2\nexit=0\n');
     expect(await run('cd empty; etcdutl snapshot restore ../s.db --data-dir "" 2> /dev/null; ls')).toBe('default.etcd\nexit=0\n');
   });
 });

@@ -75,5 +75,6 @@ describe('two control plane nodes on three external etcd members', () => {
       return answer?.exitCode === 0 || (answer?.stderr.includes('already exists') ?? false);
     });
     expect(tookMs).toBeLessThanOrEqual(5_000);
+    await everyApiServerReady(student);
   });
 });

@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, etcdLeaders, everyApiServerReady, holderOf, isReadyAt, machinesOf, pidsOf, processesOf } from '../control-plane.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Student, siteDeployment } from '../student.ts';
+import { step } from '../step.ts';
 
 const MANIFESTS = '/etc/kubernetes/manifests';
 
@@ -45,6 +46,8 @@ describe('three stacked control plane nodes and three workers', () => {
     expect(members.map(({ raft }) => raft?.role).sort()).toEqual(['follower', 'follower', 'leader']);
     const names = (await student.list('/api/v1/namespaces/default/configmaps')).map(({ metadata }) => metadata.name);
     for (const machine of controlPlanes) expect(names).toContain(`without-${machine}`);
+    // The scheduler and the controller manager may have lost their Leases, which last 15 seconds.
+    await student.simulation.run(20_000);
   });
 
   it('loses only the API server beside it when one etcd is dead, and the load balancer avoids that one', async () => {
@@ -64,43 +67,49 @@ describe('three stacked control plane nodes and three workers', () => {
     );
   });
 
-  it('hands over to a standby when the active scheduler or controller manager is killed', async () => {
-    for (const component of ['kube-scheduler', 'kube-controller-manager']) {
-      const before = await holderOf(student, component);
-      // The kubelet starts it again at once; without it the Lease goes to another machine.
-      await student.lab.machines.freeze(before, 'kubelet');
-      await student.lab.machines.kill(before, component);
-      await student.eventually(`another ${component} holds the Lease`, 40_000, async () => (await holderOf(student, component)) !== before);
-      await student.lab.machines.thaw(before, 'kubelet');
+  it('keeps a Deployment going when its leaders are killed or frozen', async () => {
+    await step('hands over to a standby when the active scheduler or controller manager is killed', async () => {
+      for (const component of ['kube-scheduler', 'kube-controller-manager']) {
+        const before = await holderOf(student, component);
+        // The kubelet starts it again at once; without it the Lease goes to another machine.
+        await student.lab.machines.freeze(before, 'kubelet');
+        await student.lab.machines.kill(before, component);
+        await student.eventually(
+          `another ${component} holds the Lease`,
+          40_000,
+          async () => (await holderOf(student, component)) !== before,
+        );
+        await student.lab.machines.thaw(before, 'kubelet');
+        await student.eventually(
+          `${component} runs again as standby`,
+          400_000,
+          () => processesOf(student.simulation.machine(before), component) === 1,
+        );
+      }
+      await student.sh(hereDocument('site.yaml', siteDeployment(3)));
+      await student.sh('kubectl apply -f site.yaml');
       await student.eventually(
-        `${component} runs again as standby`,
-        400_000,
-        () => processesOf(student.simulation.machine(before), component) === 1,
+        'three pods are ready',
+        60_000,
+        async () => (await student.list('/api/v1/namespaces/default/pods')).filter(isRunningAndReady).length === 3,
       );
-    }
-    await student.sh(hereDocument('site.yaml', siteDeployment(3)));
-    await student.sh('kubectl apply -f site.yaml');
-    await student.eventually(
-      'three pods are ready',
-      60_000,
-      async () => (await student.list('/api/v1/namespaces/default/pods')).filter(isRunningAndReady).length === 3,
-    );
-  });
+    });
 
-  it('has a frozen controller manager exit when it thaws, and nothing is done twice', async () => {
-    const before = await holderOf(student, 'kube-controller-manager');
-    const machine = student.simulation.machine(before)!;
-    const [pid] = pidsOf(machine, 'kube-controller-manager');
-    await student.lab.machines.freeze(before, 'kube-controller-manager');
-    await student.sh('kubectl scale deployment site --replicas=5');
-    await student.eventually('a standby acts', 40_000, async () => (await holderOf(student, 'kube-controller-manager')) !== before);
-    await student.eventually('five pods', 20_000, async () => (await student.list('/api/v1/namespaces/default/pods')).length === 5);
-    const pods = (await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort();
-    await student.lab.machines.thaw(before, 'kube-controller-manager');
-    await student.eventually('the thawed one is gone', 15_000, () => !pidsOf(machine, 'kube-controller-manager').includes(pid!));
-    await student.simulation.run(30_000);
-    expect((await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort()).toEqual(pods);
-    expect(await holderOf(student, 'kube-controller-manager')).not.toBe(before);
+    await step('has a frozen controller manager exit when it thaws, and nothing is done twice', async () => {
+      const before = await holderOf(student, 'kube-controller-manager');
+      const machine = student.simulation.machine(before)!;
+      const [pid] = pidsOf(machine, 'kube-controller-manager');
+      await student.lab.machines.freeze(before, 'kube-controller-manager');
+      await student.sh('kubectl scale deployment site --replicas=5');
+      await student.eventually('a standby acts', 40_000, async () => (await holderOf(student, 'kube-controller-manager')) !== before);
+      await student.eventually('five pods', 20_000, async () => (await student.list('/api/v1/namespaces/default/pods')).length === 5);
+      const pods = (await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort();
+      await student.lab.machines.thaw(before, 'kube-controller-manager');
+      await student.eventually('the thawed one is gone', 15_000, () => !pidsOf(machine, 'kube-controller-manager').includes(pid!));
+      await student.simulation.run(30_000);
+      expect((await student.list('/api/v1/namespaces/default/pods')).map(({ metadata }) => metadata.uid).sort()).toEqual(pods);
+      expect(await holderOf(student, 'kube-controller-manager')).not.toBe(before);
+    });
   });
 
   it('stops a component whose manifest is moved away, removes its mirror pod, and starts it when it is moved back', async () => {

@@ -1,10 +1,11 @@
-/** Two blank machines get their programs, one from apt and one from release URLs, and form a cluster. The tests run in order. */
+/** Two blank machines get their programs, one from apt and one from release URLs, and form a cluster. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
 
 let student: Student;
 beforeAll(async () => {
-  student = await bootedCluster('programs', { controlPlanes: 0, workers: 0, hosts: ['a', 'b'], kubernetesVersion: '1.35' });
+  student = await bootedCluster('programs', { controlPlanes: 0, workers: 0, hosts: ['a', 'b'] });
 }, BOOT_LIMIT_MS);
 afterAll(() => student.lab.close());
 
@@ -18,7 +19,7 @@ const CONTAINERD = github('containerd/containerd', 'v2.0.4/containerd-2.0.4-linu
 const addKubernetes = (minor: string): string => `url=https://pkgs.k8s.io/core:/stable:/v${minor}/deb
   curl -s $url/Release.key | apt-key add -; echo deb $url/ / > /etc/apt/sources.list.d/k.list; apt-get update`;
 
-test.each<[string, string, string | RegExp]>([
+const INSTALLATION: readonly [string, string, string | RegExp][] = [
   ['a', 'which kubectl kubeadm kubelet etcd etcdctl containerd crictl curl', /^\/usr\/bin\/curl\n$/],
   ['a', `curl -sO ${KUBECTL}; echo "$(curl -s ${KUBECTL}.sha256)  kubectl" | sha256sum --check`, /^kubectl: OK\n$/],
   ['a', 'mv kubectl /usr/local/bin/kc; kc', 'Permission denied'],
@@ -80,16 +81,20 @@ test.each<[string, string, string | RegExp]>([
   ['a', 'dpkg --purge kubelet --dry-run; which kubelet', /unrecognized option[^]*bin\/kubelet\n$/],
   ['a', 'dpkg -P cri-tools kubeadm; which crictl kubeadm; apt-get -qq install kubeadm', /^Removing kubeadm .*\nRemoving cri-tools .*\n$/],
   ['b', `wget -q ${CONTAINERD}; curl -s ${CONTAINERD}.sha256sum | sha256sum -c; tar Cxzf /usr/local containerd-2*`, /tar.gz: OK\n$/],
-])('%s: %s', async (machine, script, expected) => expect(await on(machine, script)).toMatch(expected));
+];
 
-test('kubeadm builds a cluster from packages and downloads', { timeout: BOOT_LIMIT_MS }, async () => {
-  const prepare = 'set -e; modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1';
-  const init = `${prepare}; containerd config default > /etc/containerd/config.toml; systemctl restart containerd
+test('blank machines get their programs and form a cluster', async () => {
+  for (const [machine, script, expected] of INSTALLATION)
+    await step(`${machine}: ${script}`, async () => expect(await on(machine, script)).toMatch(expected));
+
+  await step('kubeadm builds a cluster from packages and downloads', async () => {
+    const prepare = 'set -e; modprobe br_netfilter; sysctl -w net.ipv4.ip_forward=1';
+    const init = `${prepare}; containerd config default > /etc/containerd/config.toml; systemctl restart containerd
     kubeadm init --pod-network-cidr 10.244.0.0/16; install -D /etc/kubernetes/admin.conf .kube/config
     kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml`;
-  expect(await on('a', init)).toContain('kube-flannel-ds created');
-  const templates = `${RAW}/kubernetes/release/v0.16.2/cmd/krel/templates/latest`;
-  const join = `${prepare}; mkdir -p /opt/cni/bin /etc/systemd/system/kubelet.service.d; cd /usr/bin
+    expect(await on('a', init)).toContain('kube-flannel-ds created');
+    const templates = `${RAW}/kubernetes/release/v0.16.2/cmd/krel/templates/latest`;
+    const join = `${prepare}; mkdir -p /opt/cni/bin /etc/systemd/system/kubelet.service.d; cd /usr/bin
     curl -s ${github('containernetworking/plugins', 'v1.3.0/cni-plugins-linux-amd64-v1.3.0.tgz')} | tar -C /opt/cni/bin -xz
     curl -s ${github('kubernetes-sigs/cri-tools', 'v1.35.0/crictl-v1.35.0-linux-amd64.tar.gz')} | tar xz
     curl -so runc ${github('opencontainers/runc', 'v1.3.0/runc.amd64')}
@@ -98,30 +103,31 @@ test('kubeadm builds a cluster from packages and downloads', { timeout: BOOT_LIM
     curl -s --remote-name-all ${RAW}/containerd/containerd/main/containerd.service ${templates}/kubelet/kubelet.service
     curl -so kubelet.service.d/10-kubeadm.conf ${templates}/kubeadm/10-kubeadm.conf
     systemctl enable --now containerd kubelet; $(ssh a kubeadm token create --print-join-command)`;
-  expect(await on('b', join)).toContain('This node has joined');
-  expect(await on('a', 'kubectl wait node a b --for condition=Ready --timeout 90s; kubectl get nodes')).toMatch(
-    /a +Ready .*v1.35.7\nb +Ready .*v1.34.10/,
-  );
-});
+    expect(await on('b', join)).toContain('This node has joined');
+    expect(await on('a', 'kubectl wait node a b --for condition=Ready --timeout 90s; kubectl get nodes')).toMatch(
+      /a +Ready .*v1.35.7\nb +Ready .*v1.34.10/,
+    );
+  });
 
-test('a static pod runs a program from a hostPath volume as its component', { timeout: BOOT_LIMIT_MS }, async () => {
-  const pod = `{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {hostNetwork: true, volumes: [{name: v, hostPath: {path: /opt}}],
+  await step('a static pod runs a program from a hostPath volume as its component', async () => {
+    const pod = `{apiVersion: v1, kind: Pod, metadata: {name: own}, spec: {hostNetwork: true, volumes: [{name: v, hostPath: {path: /opt}}],
     containers: [{name: c, image: busybox, command: [/opt/etcd], volumeMounts: [{name: v, mountPath: /opt}]}]}}`;
-  await student.sh('scp etcd-v3.5.9-*/etcd{,ctl} b:/opt/');
-  const script = `mkdir -p /etc/kubernetes/manifests; echo "${pod}" > /etc/kubernetes/manifests/own.yaml; sleep 25; /opt/etcdctl put a b`;
-  expect(await on('b', script)).toBe('OK\n');
-  const machines = await student.settle(student.lab.machines.list());
-  expect(machines.find(({ name }) => name === 'b')!.components.map(({ name }) => name)).toContain('etcd');
-});
+    await student.sh('scp etcd-v3.5.9-*/etcd{,ctl} b:/opt/');
+    const script = `mkdir -p /etc/kubernetes/manifests; echo "${pod}" > /etc/kubernetes/manifests/own.yaml; sleep 25; /opt/etcdctl put a b`;
+    expect(await on('b', script)).toBe('OK\n');
+    const machines = await student.settle(student.lab.machines.list());
+    expect(machines.find(({ name }) => name === 'b')!.components.map(({ name }) => name)).toContain('etcd');
+  });
 
-test('a restore keeps containers running, and a reboot keeps the changes to /usr/bin', { timeout: BOOT_LIMIT_MS }, async () => {
-  const { lab, settle } = student;
-  await on('b', 'rm /usr/bin/rev; apt-get -qq remove jq');
-  const containers = await on('b', 'crictl ps -q 2>/dev/null');
-  expect(containers).toMatch(/^\w+\n/);
-  await settle(lab.snapshots.restore((await settle(lab.snapshots.take())).id), 60_000);
-  expect(await on('b', 'sleep 5; crictl ps -q 2>/dev/null')).toBe(containers);
-  await student.powerOff('b');
-  await student.powerOn('b');
-  expect(await on('b', 'which rev jq; kubelet --version')).toBe('Kubernetes v1.34.10\n');
+  await step('a restore keeps containers running, and a reboot keeps the changes to /usr/bin', async () => {
+    const { lab, settle } = student;
+    await on('b', 'rm /usr/bin/rev; apt-get -qq remove jq');
+    const containers = await on('b', 'crictl ps -q 2>/dev/null');
+    expect(containers).toMatch(/^\w+\n/);
+    await settle(lab.snapshots.restore((await settle(lab.snapshots.take())).id), 60_000);
+    expect(await on('b', 'sleep 5; crictl ps -q 2>/dev/null')).toBe(containers);
+    await student.powerOff('b');
+    await student.powerOn('b');
+    expect(await on('b', 'which rev jq; kubelet --version')).toBe('Kubernetes v1.34.10\n');
+  });
 });

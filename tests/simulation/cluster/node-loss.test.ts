@@ -1,15 +1,15 @@
 /** Nodes that are not there: one that dies under its pods, and none at all beside the control plane. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type Seen, type Student, siteDeployment } from '../student.ts';
+import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student, siteDeployment } from '../student.ts';
 import { processesOf } from '../control-plane.ts';
+import { step } from '../step.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
-describe('a node that loses power under its pod', () => {
+describe('a node that fails under its pod', () => {
   let student: Student;
-  let pod: Seen;
+  let pod: ApiObject;
   let node = '';
-  let deadMs = 0;
   const conditionOf = async (name: string): Promise<string> =>
     ((await student.read(`/api/v1/nodes/${name}`))!.status.conditions as { type: string; status: string }[]).find(
       ({ type }) => type === 'Ready',
@@ -22,8 +22,6 @@ describe('a node that loses power under its pod', () => {
     await student.eventually('the pod is ready', 30_000, async () => isRunningAndReady((await student.list(PODS))[0]));
     pod = (await student.list(PODS))[0]!;
     node = pod.spec.nodeName as string;
-    await student.powerOff(node);
-    deadMs = student.simulation.nowMs;
   }, BOOT_LIMIT_MS);
 
   it.each(['kube-apiserver', 'kube-scheduler', 'kube-controller-manager', 'etcd', 'kubelet'])(
@@ -37,56 +35,65 @@ describe('a node that loses power under its pod', () => {
     },
   );
 
-  it('is NotReady after the grace period of about 50 seconds, with the taints of an unreachable node', async () => {
-    await student.eventually('the node is not ready', 70_000, async () => (await conditionOf(node)) === 'Unknown');
-    expect(student.simulation.nowMs - deadMs).toBeGreaterThan(38_000);
-    expect(student.simulation.nowMs - deadMs).toBeLessThan(62_000);
-    await student.eventually('the node is tainted', 10_000, async () => {
-      const taints = ((await student.read(`/api/v1/nodes/${node}`))!.spec.taints ?? []) as { key: string; effect: string }[];
-      return ['NoSchedule', 'NoExecute'].every((effect) =>
-        taints.some((taint) => taint.key === 'node.kubernetes.io/unreachable' && taint.effect === effect),
-      );
+  it('loses the pod to another worker after a power cut, and comes back empty', async () => {
+    await student.powerOff(node);
+    const deadMs = student.simulation.nowMs;
+
+    await step('is NotReady after the grace period of about 50 seconds, with the taints of an unreachable node', async () => {
+      await student.eventually('the node is not ready', 70_000, async () => (await conditionOf(node)) === 'Unknown');
+      expect(student.simulation.nowMs - deadMs).toBeGreaterThan(38_000);
+      expect(student.simulation.nowMs - deadMs).toBeLessThan(62_000);
+      await student.eventually('the node is tainted', 10_000, async () => {
+        const taints = ((await student.read(`/api/v1/nodes/${node}`))!.spec.taints ?? []) as { key: string; effect: string }[];
+        return ['NoSchedule', 'NoExecute'].every((effect) =>
+          taints.some((taint) => taint.key === 'node.kubernetes.io/unreachable' && taint.effect === effect),
+        );
+      });
+      expect(await student.sh('kubectl get nodes')).toMatch(new RegExp(`^${node} +NotReady `, 'm'));
+      expect((await student.read(`${PODS}/${pod.metadata.name}`))!.metadata.deletionTimestamp).toBeUndefined();
     });
-    expect(await student.sh('kubectl get nodes')).toMatch(new RegExp(`^${node} +NotReady `, 'm'));
-    expect((await student.read(`${PODS}/${pod.metadata.name}`))!.metadata.deletionTimestamp).toBeUndefined();
-  });
 
-  it('has its pod evicted after another 300 seconds and replaced on the other worker', async () => {
-    await student.eventually(
-      'the pod is being deleted',
-      330_000,
-      async () => (await student.read(`${PODS}/${pod.metadata.name}`))!.metadata.deletionTimestamp !== undefined,
-    );
-    expect(student.simulation.nowMs - deadMs).toBeGreaterThan(340_000);
-    expect(student.simulation.nowMs - deadMs).toBeLessThan(370_000);
-    await student.eventually('another pod is ready', 30_000, async () =>
-      (await student.list(PODS)).some((other) => other.metadata.uid !== pod.metadata.uid && isRunningAndReady(other)),
-    );
-    expect(await student.sh('kubectl get pods')).toMatch(new RegExp(`^${pod.metadata.name} +1/1 +Terminating `, 'm'));
-  });
+    await step('has its pod evicted after another 300 seconds and replaced on the other worker', async () => {
+      await student.eventually(
+        'the pod is being deleted',
+        330_000,
+        async () => (await student.read(`${PODS}/${pod.metadata.name}`))!.metadata.deletionTimestamp !== undefined,
+      );
+      expect(student.simulation.nowMs - deadMs).toBeGreaterThan(340_000);
+      expect(student.simulation.nowMs - deadMs).toBeLessThan(370_000);
+      await student.eventually('another pod is ready', 30_000, async () =>
+        (await student.list(PODS)).some((other) => other.metadata.uid !== pod.metadata.uid && isRunningAndReady(other)),
+      );
+      expect(await student.sh('kubectl get pods')).toMatch(new RegExp(`^${pod.metadata.name} +1/1 +Terminating `, 'm'));
+    });
 
-  it('runs nothing twice when it has power again, and is Ready without the taints', async () => {
-    await student.powerOn(node);
-    await student.eventually('the old pod is gone', 60_000, async () => (await student.read(`${PODS}/${pod.metadata.name}`)) === undefined);
-    await student.eventually('the node is ready', 60_000, async () => (await conditionOf(node)) === 'True');
-    await student.eventually(
-      'the node has no taints',
-      15_000,
-      async () => (await student.read(`/api/v1/nodes/${node}`))!.spec.taints === undefined,
-    );
-    expect(
-      student.simulation
-        .machine(node)!
-        .kernel.processes()
-        .filter(({ name }) => name === 'nginx'),
-    ).toEqual([]);
-    expect(await student.list(PODS)).toHaveLength(1);
+    await step('runs nothing twice when it has power again, and is Ready without the taints', async () => {
+      await student.powerOn(node);
+      await student.eventually(
+        'the old pod is gone',
+        60_000,
+        async () => (await student.read(`${PODS}/${pod.metadata.name}`)) === undefined,
+      );
+      await student.eventually('the node is ready', 60_000, async () => (await conditionOf(node)) === 'True');
+      await student.eventually(
+        'the node has no taints',
+        15_000,
+        async () => (await student.read(`/api/v1/nodes/${node}`))!.spec.taints === undefined,
+      );
+      expect(
+        student.simulation
+          .machine(node)!
+          .kernel.processes()
+          .filter(({ name }) => name === 'nginx'),
+      ).toEqual([]);
+      expect(await student.list(PODS)).toHaveLength(1);
+    });
   });
 
   it('is not ready while its kubelet cannot read its configuration, and heals with it', async () => {
     const restart = (from: string, to: string): Promise<string> =>
       student.sh(
-        `ssh ${node} "sed -i 's/${from}/${to}/' /var/lib/kubelet/config.yaml; systemctl restart kubelet; sleep 3; journalctl -u kubelet -n 3"`,
+        `ssh ${node} "sed -i 's/${from}/${to}/' /var/lib/kubelet/config.yaml; sync; systemctl restart kubelet; sleep 3; journalctl -u kubelet -n 3"`,
       );
     expect(await restart('pki.ca.crt', 'pki\\/no.crt')).toContain('unable to load client CA file /etc/kubernetes/pki/no.crt');
     await student.eventually('the node is not ready', 70_000, async () => (await conditionOf(node)) === 'Unknown');
@@ -145,7 +152,7 @@ describe('a cluster without workers', () => {
     await student.simulation.run(5_000);
     expect(await student.sh('kubectl get pods')).toMatch(/^lonely +0\/1 +Pending +0 /m);
     const text =
-      '0/1 nodes are available: 1 node(s) had untolerated taint {node-role.kubernetes.io/control-plane: }. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.';
+      '0/1 nodes are available: 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.';
     const condition = (await student.read(`${PODS}/lonely`))!.status.conditions.find(
       ({ type }: { type: string }) => type === 'PodScheduled',
     );

@@ -1,6 +1,7 @@
 /** Patterns that users give to the cluster's programs: Go's syntax, linear time, and the same answers after a restart. */
 import { beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
 
 let student: Student;
 beforeAll(async () => {
@@ -12,45 +13,53 @@ const create = (object: object): Promise<string> => outputOf(`kubectl create -f 
 const widget = (name: string, spec: object): Promise<string> =>
   create({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name }, spec });
 
-test('definitions and policies use RE2, also in an API server that found them stored', async () => {
-  const properties = {
-    id: { type: 'string', pattern: '^([a-z0-9]+-?)*$' },
-    mode: { type: 'string', maxLength: 20, 'x-kubernetes-validations': [{ rule: 'self.matches("(?i)^fast$")', message: 'must be fast' }] },
-  };
-  const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } } };
-  const names = { plural: 'widgets', kind: 'Widget' };
-  await create({
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: 'widgets.example.com' },
-    spec: { group: 'example.com', scope: 'Namespaced', names, versions: [{ name: 'v1', served: true, storage: true, schema }] },
+test("a custom resource's patterns survive a restart and an edit in etcd", async () => {
+  await step('definitions and policies use RE2, also in an API server that found them stored', async () => {
+    const properties = {
+      id: { type: 'string', pattern: '^([a-z0-9]+-?)*$' },
+      mode: {
+        type: 'string',
+        maxLength: 20,
+        'x-kubernetes-validations': [{ rule: 'self.matches("(?i)^fast$")', message: 'must be fast' }],
+      },
+    };
+    const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } } };
+    const names = { plural: 'widgets', kind: 'Widget' };
+    await create({
+      apiVersion: 'apiextensions.k8s.io/v1',
+      kind: 'CustomResourceDefinition',
+      metadata: { name: 'widgets.example.com' },
+      spec: { group: 'example.com', scope: 'Namespaced', names, versions: [{ name: 'v1', served: true, storage: true, schema }] },
+    });
+    const policy = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'letters' } };
+    const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];
+    const validations = [{ expression: 'object.metadata.name.matches("^([[:alpha:]]+)+$")', message: 'letters only' }];
+    await create({ ...policy, kind: 'ValidatingAdmissionPolicy', spec: { matchConstraints: { resourceRules }, validations } });
+    await create({ ...policy, kind: 'ValidatingAdmissionPolicyBinding', spec: { policyName: 'letters', validationActions: ['Deny'] } });
+
+    const file = await student.lab.save();
+    await student.lab.time.setRate(0);
+    await student.lab.load(file);
+    await student.settle(student.lab.ready);
+    expect(await outputOf(`kubectl create secret generic ${'a'.repeat(50)}1`)).toContain('letters only');
+    expect(await outputOf('kubectl create secret generic abc')).toContain('created');
+    expect(await widget('good', { id: 'abc-123', mode: 'FAST' })).toContain('created');
+    expect(await widget('bad', { id: `${'a1'.repeat(22)}_` })).toContain('spec.id in body should match');
+    expect(await widget('slow', { mode: 'slow' })).toContain('must be fast');
   });
-  const policy = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'letters' } };
-  const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['secrets'] }];
-  const validations = [{ expression: 'object.metadata.name.matches("^([[:alpha:]]+)+$")', message: 'letters only' }];
-  await create({ ...policy, kind: 'ValidatingAdmissionPolicy', spec: { matchConstraints: { resourceRules }, validations } });
-  await create({ ...policy, kind: 'ValidatingAdmissionPolicyBinding', spec: { policyName: 'letters', validationActions: ['Deny'] } });
 
-  const file = await student.lab.save();
-  await student.lab.time.setRate(0);
-  await student.lab.load(file);
-  await student.settle(student.lab.ready);
-  expect(await outputOf(`kubectl create secret generic ${'a'.repeat(50)}1`)).toContain('letters only');
-  expect(await outputOf('kubectl create secret generic abc')).toContain('created');
-  expect(await widget('good', { id: 'abc-123', mode: 'FAST' })).toContain('created');
-  expect(await widget('bad', { id: `${'a1'.repeat(22)}_` })).toContain('spec.id in body should match');
-  expect(await widget('slow', { mode: 'slow' })).toContain('must be fast');
-});
-
-test('a stored definition with a pattern that Go refuses still validates, and can be deleted', async () => {
-  const key = '/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.example.com';
-  const pki = '/etc/kubernetes/pki/etcd';
-  const etcdctl = `kubectl -n kube-system exec -i etcd-control-plane -- etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key`;
-  await student.sh(`${etcdctl} get ${key} --print-value-only < /dev/null | sed 's/"pattern":"^/&(?!x)/' | tr -d '\\n' > stored`);
-  await student.sh(`${etcdctl} put ${key} < stored && sleep 2`);
-  expect(await widget('x', { id: 'x1' })).toContain("should match '^(?!x)([a-z0-9]+-?)*$'");
-  expect(await widget('y', { id: 'y1' })).toContain('created');
-  expect(await outputOf('kubectl label crd widgets.example.com a=b && kubectl delete crd widgets.example.com')).toMatch(/deleted\nexit=0/);
+  await step('a stored definition with a pattern that Go refuses still validates, and can be deleted', async () => {
+    const key = '/registry/apiextensions.k8s.io/customresourcedefinitions/widgets.example.com';
+    const pki = '/etc/kubernetes/pki/etcd';
+    const etcdctl = `kubectl -n kube-system exec -i etcd-control-plane -- etcdctl --cacert ${pki}/ca.crt --cert ${pki}/server.crt --key ${pki}/server.key`;
+    await student.sh(`${etcdctl} get ${key} --print-value-only < /dev/null | sed 's/"pattern":"^/&(?!x)/' | tr -d '\\n' > stored`);
+    await student.sh(`${etcdctl} put ${key} < stored && sleep 2`);
+    expect(await widget('x', { id: 'x1' })).toContain("should match '^(?!x)([a-z0-9]+-?)*$'");
+    expect(await widget('y', { id: 'y1' })).toContain('created');
+    expect(await outputOf('kubectl label crd widgets.example.com a=b && kubectl delete crd widgets.example.com')).toMatch(
+      /deleted\nexit=0/,
+    );
+  });
 });
 
 test("a node's pgrep answers a glob with one line", async () => {

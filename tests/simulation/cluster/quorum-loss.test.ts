@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, everyApiServerReady, holderOf, pidsOf } from '../control-plane.ts';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
 
 describe('a cluster of three control plane nodes that loses two', () => {
   let student: Student;
@@ -24,58 +25,63 @@ describe('a cluster of three control plane nodes that loses two', () => {
     lostMs = student.simulation.nowMs;
   }, BOOT_LIMIT_MS);
 
-  it('first lets requests hang, then answers that etcd timed out', async () => {
-    expect(await student.attempt(`${direct} create configmap lost`, 5_000)).toBeUndefined();
-    const answer = await student.attempt(`${direct} create configmap lost`, 30_000);
-    expect(answer).toMatchObject({ exitCode: 1 });
-    expect(answer!.stderr).toContain('etcdserver: request timed out');
-  });
-
-  it('says the same at the endpoint of all: with no API server ready the load balancer leads to the one that is there', async () => {
-    await student.eventually('no backend is ready', 15_000, async () => !Object.values(await backendsOf(student)).includes(true));
-    const answer = await student.attempt('kubectl create configmap lost', 30_000);
-    expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('etcdserver: request timed out') as string });
-  });
-
-  it('still answers lists from cache', async () => {
-    const answer = await student.attempt(`${direct} get --raw '/api/v1/nodes?resourceVersion=0'`, 10_000);
-    expect(answer?.exitCode).toBe(0);
-    expect((JSON.parse(answer!.stdout) as { items: unknown[] }).items).toHaveLength(4);
-  });
-
-  it('has the active scheduler lose its Lease and exit', async () => {
-    await student.eventually(
-      'the scheduler is gone',
-      30_000,
-      () => !pidsOf(student.simulation.machine(survivor), 'kube-scheduler').includes(pids.get('kube-scheduler')!),
-    );
-    expect(student.simulation.nowMs - lostMs).toBeGreaterThan(8_000);
-  });
-
-  it('has the kubelet kill the API server, whose liveness includes etcd, after about 80 to 90 seconds', async () => {
-    await student.eventually(
-      'the API server is gone',
-      150_000,
-      () => !pidsOf(student.simulation.machine(survivor), 'kube-apiserver').includes(pids.get('kube-apiserver')!),
-    );
-    expect(student.simulation.nowMs - lostMs).toBeGreaterThan(60_000);
-    expect(student.simulation.nowMs - lostMs).toBeLessThan(130_000);
-    await student.eventually('connections are refused', 60_000, async () => {
-      const answer = await student.attempt(`${direct} get nodes`, 5_000);
-      return answer?.stderr.includes(`was refused - did you specify the right host or port?`) ?? false;
+  it('fails in stages, and comes back', async () => {
+    await step('first lets requests hang, then answers that etcd timed out', async () => {
+      expect(await student.attempt(`${direct} create configmap lost`, 5_000)).toBeUndefined();
+      const answer = await student.attempt(`${direct} create configmap lost`, 30_000);
+      expect(answer).toMatchObject({ exitCode: 1 });
+      expect(answer!.stderr).toContain('etcdserver: request timed out');
     });
-    await student.eventually('and so are those of the load balancer', 60_000, async () => {
-      const answer = await student.attempt('kubectl get nodes', 5_000);
-      return answer?.stderr === 'The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?\n';
-    });
-  });
 
-  it('is all back when the two are on again, with everything that was acknowledged', async () => {
-    await student.powerOn(...others);
-    // The crash loop of the survivor's API server may be at its longest back-off.
-    await everyApiServerReady(student, 400_000);
-    expect(await student.sh("kubectl get configmap kept -o jsonpath='{.data.a}'")).toBe('b');
-    await student.eventually('a scheduler is active', 60_000, async () => (await holderOf(student, 'kube-scheduler')) !== '');
-    await student.sh('kubectl create configmap after');
+    await step(
+      'says the same at the endpoint of all: with no API server ready the load balancer leads to the one that is there',
+      async () => {
+        await student.eventually('no backend is ready', 15_000, async () => !Object.values(await backendsOf(student)).includes(true));
+        const answer = await student.attempt('kubectl create configmap lost', 30_000);
+        expect(answer).toMatchObject({ exitCode: 1, stderr: expect.stringContaining('etcdserver: request timed out') as string });
+      },
+    );
+
+    await step('still answers lists from cache', async () => {
+      const answer = await student.attempt(`${direct} get --raw '/api/v1/nodes?resourceVersion=0'`, 10_000);
+      expect(answer?.exitCode).toBe(0);
+      expect((JSON.parse(answer!.stdout) as { items: unknown[] }).items).toHaveLength(4);
+    });
+
+    await step('has the active scheduler lose its Lease and exit', async () => {
+      await student.eventually(
+        'the scheduler is gone',
+        30_000,
+        () => !pidsOf(student.simulation.machine(survivor), 'kube-scheduler').includes(pids.get('kube-scheduler')!),
+      );
+      expect(student.simulation.nowMs - lostMs).toBeGreaterThan(8_000);
+    });
+
+    await step('has the kubelet kill the API server, whose liveness includes etcd, after about 80 to 90 seconds', async () => {
+      await student.eventually(
+        'the API server is gone',
+        150_000,
+        () => !pidsOf(student.simulation.machine(survivor), 'kube-apiserver').includes(pids.get('kube-apiserver')!),
+      );
+      expect(student.simulation.nowMs - lostMs).toBeGreaterThan(60_000);
+      expect(student.simulation.nowMs - lostMs).toBeLessThan(130_000);
+      await student.eventually('connections are refused', 60_000, async () => {
+        const answer = await student.attempt(`${direct} get nodes`, 5_000);
+        return answer?.stderr.includes(`was refused - did you specify the right host or port?`) ?? false;
+      });
+      await student.eventually('and so are those of the load balancer', 60_000, async () => {
+        const answer = await student.attempt('kubectl get nodes', 5_000);
+        return answer?.stderr === 'The connection to the server 10.0.0.10:6443 was refused - did you specify the right host or port?\n';
+      });
+    });
+
+    await step('is all back when the two are on again, with everything that was acknowledged', async () => {
+      await student.powerOn(...others);
+      // The crash loop of the survivor's API server may be at its longest back-off.
+      await everyApiServerReady(student, 400_000);
+      expect(await student.sh("kubectl get configmap kept -o jsonpath='{.data.a}'")).toBe('b');
+      await student.eventually('a scheduler is active', 60_000, async () => (await holderOf(student, 'kube-scheduler')) !== '');
+      await student.sh('kubectl create configmap after');
+    });
   });
 });

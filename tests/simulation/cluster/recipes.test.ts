@@ -10,6 +10,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { bootedCluster, Student } from '../student.ts';
+import { step } from '../step.ts';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const copy = realpathSync.native(mkdtempSync(join(tmpdir(), 'tabernetes-recipes-')));
@@ -101,22 +102,24 @@ test('the code of the recipes compiles', () => {
   runNode(join(root, 'node_modules/@typescript/native/bin/tsc'), '-p', 'tsconfig.recipes.json');
 });
 
-test('kubectl creates, lists, validates and explains the new kind', async () => {
-  await replay(kindRecipe);
-  const empty = JSON.stringify({ apiVersion: 'demo.k8s.io/v1', kind: 'Greeting', metadata: { name: 'empty' } });
-  await expect(student!.sh(`echo '${empty}' | kubectl create -f -`)).rejects.toThrow('message: Required value');
-  expect(await student!.sh('kubectl explain greeting')).toMatch(/message\s+<string>/);
-});
+test('the new kind and its controller work in a cluster', async () => {
+  await step('kubectl creates, lists, validates and explains the new kind', async () => {
+    await replay(kindRecipe);
+    const empty = JSON.stringify({ apiVersion: 'demo.k8s.io/v1', kind: 'Greeting', metadata: { name: 'empty' } });
+    await expect(student!.sh(`echo '${empty}' | kubectl create -f -`)).rejects.toThrow('message: Required value');
+    expect(await student!.sh('kubectl explain greeting')).toMatch(/message\s+<string>/);
+  });
 
-test('the new controller acts on it, and only while its own role is bound', async () => {
-  await replay(controllerRecipe);
-  const { sh, simulation } = student!;
-  await sh('kubectl delete clusterrolebinding system:controller:greeting-controller');
-  await simulation.run(PAUSE_MS);
-  await sh('kubectl delete configmap hello');
-  await simulation.run(PAUSE_MS);
-  expect(await sh('kubectl get configmap hello --ignore-not-found')).toBe('');
-  expect(await sh('kubectl logs -n kube-system -l component=kube-controller-manager')).toContain(
-    'User "system:serviceaccount:kube-system:greeting-controller" cannot create resource "configmaps"',
-  );
+  await step('the new controller acts on it, and only while its own role is bound', async () => {
+    await replay(controllerRecipe);
+    const { sh, simulation } = student!;
+    await sh('kubectl delete clusterrolebinding system:controller:greeting-controller');
+    await simulation.run(PAUSE_MS);
+    await sh('kubectl delete configmap hello');
+    await simulation.run(PAUSE_MS);
+    expect(await sh('kubectl get configmap hello --ignore-not-found')).toBe('');
+    expect(await sh('kubectl logs -n kube-system -l component=kube-controller-manager')).toContain(
+      'User "system:serviceaccount:kube-system:greeting-controller" cannot create resource "configmaps"',
+    );
+  });
 });

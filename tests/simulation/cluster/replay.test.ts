@@ -10,7 +10,12 @@ const outDir = `${root}node_modules/.cache/tabernetes/replay-${process.pid}`;
 
 beforeAll(async () => {
   const rolldownOptions = { output: { entryFileNames: 'main.mjs', codeSplitting: false } };
-  await build({ root, configFile: false, logLevel: 'error', build: { ssr: 'tests/simulation/cluster/trace-program.ts', outDir, rolldownOptions } });
+  await build({
+    root,
+    configFile: false,
+    logLevel: 'error',
+    build: { ssr: 'tests/simulation/cluster/trace-program.ts', outDir, rolldownOptions },
+  });
 });
 afterAll(() => rmSync(outDir, { recursive: true, force: true }));
 

@@ -1,6 +1,8 @@
-/** Web servers and CoreDNS charge their work to the machine. The cases share one cluster, and build on each other. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+/** Web servers and CoreDNS charge their work to the machine. */
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { resumedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
+import { undoAfterTest } from '../undo.ts';
 
 let student: Student;
 
@@ -18,6 +20,7 @@ async function startServer(name: string, image: string, port: number, cpu: strin
   const overrides = JSON.stringify({ spec: { containers: [container] } });
   await student.sh(`kubectl run ${name} --image=${image} --overrides='${overrides}'`);
   await student.sh(`kubectl expose pod ${name} --port=80 --target-port=${port}; kubectl wait --for=condition=Ready pod/${name}; sleep 2`);
+  onTestFinished(async () => void (await student.sh(`kubectl delete pod,service ${name}`)));
 }
 
 async function slowestSeconds(host: string, requests: number): Promise<number> {
@@ -51,40 +54,46 @@ test.each([
 });
 
 test('abandoned requests leave no backlog', async () => {
+  await startServer('stand-in', 'ghcr.io/acme/orders:1.0', 8080, '50m');
   await inClient('seq 60 | xargs -P 0 -I{} curl -so /dev/null -m 0.3 stand-in; true');
   expect(await slowestSeconds('stand-in', 1)).toBeLessThan(1);
 });
 
 test('a throttled server misses its probes', async () => {
-  expect(await student.sh('kubectl events --for pod/php')).toMatch(/Readiness probe failed.*(deadline exceeded|Timeout)/);
-  await student.sh('kubectl delete pods nginx stand-in php');
+  await startServer('throttled', 'registry.k8s.io/hpa-example', 80, '500m');
+  await slowestSeconds('throttled', 25);
+  expect(await student.sh('kubectl events --for pod/throttled')).toMatch(/Readiness probe failed.*(deadline exceeded|Timeout)/);
 });
 
 const FLOOD = '--name=kubernetes.default.svc.cluster.local --rate=6000';
 
-test('a low ndots or a cache in the client keeps a flood bearable', async () => {
-  expect(await lookUp(FLOOD, { dnsConfig: { options: [{ name: 'ndots', value: '2' }] } })).toMatch(/failed=0\/s queries=1[12]\d{3}\/s/);
-  expect(await metric('coredns_dns_request_duration_seconds_count')).toBeGreaterThan(150_000);
-  expect(await metric('process_resident_memory_bytes')).toBeGreaterThan(100 * 2 ** 20);
-  expect(await lookUp(`${FLOOD} --cache=30s`)).toContain('failed=0/s queries=0/s');
-  expect(await metric('process_resident_memory_bytes')).toBeLessThan(40 * 2 ** 20);
-  expect(await dnsPods()).not.toContain('OOMKilled');
-});
+test('CoreDNS meets a flood of queries and a silent upstream', async () => {
+  await undoAfterTest(student);
 
-test('the search list makes the same flood kill CoreDNS, until enough replicas share it', async () => {
-  await lookUp(FLOOD);
-  expect(await dnsPods()).toContain('OOMKilled');
-  await student.sh('kubectl -n kube-system scale deployment coredns --replicas=6; sleep 30');
-  expect(await student.sh('kubectl logs lookups --tail=1')).toMatch(/failed=0\/s queries=4\d{4}\/s/);
-});
+  await step('a low ndots or a cache in the client keeps a flood bearable', async () => {
+    expect(await lookUp(FLOOD, { dnsConfig: { options: [{ name: 'ndots', value: '2' }] } })).toMatch(/failed=0\/s queries=1[12]\d{3}\/s/);
+    expect(await metric('coredns_dns_request_duration_seconds_count')).toBeGreaterThan(150_000);
+    expect(await metric('process_resident_memory_bytes')).toBeGreaterThan(100 * 2 ** 20);
+    expect(await lookUp(`${FLOOD} --cache=30s`)).toContain('failed=0/s queries=0/s');
+    expect(await metric('process_resident_memory_bytes')).toBeLessThan(40 * 2 ** 20);
+    expect(await dnsPods()).not.toContain('OOMKilled');
+  });
 
-test('max_concurrent and the cache protect CoreDNS from a silent upstream', async () => {
-  await student.sh('kubectl delete pod lookups; kubectl -n kube-system scale deployment coredns --replicas=1');
-  await student.sh('kubectl -n kube-system get configmap coredns -o yaml | sed s,/etc/resolv.conf,192.0.2.53, | kubectl replace -f -');
-  await student.sh('kubectl -n kube-system delete pods -l k8s-app=kube-dns');
-  expect(await lookUp('--name=db.example. --rate=6000')).toContain('server misbehaving');
-  expect(await dnsPods()).not.toContain('OOMKilled');
-  expect(await metric('coredns_forward_max_concurrent_rejects_total')).toBeGreaterThan(10_000);
-  expect(await metric('coredns_cache_hits_total')).toBeGreaterThan(10_000);
-  expect(await student.sh('kubectl -n kube-system logs deployment/coredns')).toMatch(/exceeded maximum 1000[^]+i\/o timeout/);
+  await step('the search list makes the same flood kill CoreDNS, until enough replicas share it', async () => {
+    await lookUp(FLOOD);
+    expect(await dnsPods()).toContain('OOMKilled');
+    await student.sh('kubectl -n kube-system scale deployment coredns --replicas=6; sleep 30');
+    expect(await student.sh('kubectl logs lookups --tail=1')).toMatch(/failed=0\/s queries=4\d{4}\/s/);
+  });
+
+  await step('max_concurrent and the cache protect CoreDNS from a silent upstream', async () => {
+    await student.sh('kubectl delete pod lookups; kubectl -n kube-system scale deployment coredns --replicas=1');
+    await student.sh('kubectl -n kube-system get configmap coredns -o yaml | sed s,/etc/resolv.conf,192.0.2.53, | kubectl replace -f -');
+    await student.sh('kubectl -n kube-system delete pods -l k8s-app=kube-dns');
+    expect(await lookUp('--name=db.example. --rate=6000')).toContain('server misbehaving');
+    expect(await dnsPods()).not.toContain('OOMKilled');
+    expect(await metric('coredns_forward_max_concurrent_rejects_total')).toBeGreaterThan(10_000);
+    expect(await metric('coredns_cache_hits_total')).toBeGreaterThan(10_000);
+    expect(await student.sh('kubectl -n kube-system logs deployment/coredns')).toMatch(/exceeded maximum 1000[^]+i\/o timeout/);
+  });
 });

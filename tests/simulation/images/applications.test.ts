@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import type { LabEvents } from '#lab';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from '../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
+import { step } from '../step.ts';
 
 /** Who calls whom in the real applications. */
 const CALLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -44,12 +45,12 @@ const FAULTS = [
   ['deny', 'cache', 'api', 3000],
 ] as const;
 
-const namespaceOf = ({ metadata }: Seen): string => String(metadata['namespace']);
-const partOf = ({ metadata: { labels = {} } }: Seen): string => [labels['app'], labels['version']].filter(Boolean).join('-');
+const namespaceOf = ({ metadata }: ApiObject): string => String(metadata['namespace']);
+const partOf = ({ metadata: { labels = {} } }: ApiObject): string => [labels['app'], labels['version']].filter(Boolean).join('-');
 
-describe('applications in the shape of public ones', { timeout: 300_000 }, () => {
+describe('applications in the shape of public ones', () => {
   let student: Student;
-  const pods = async (): Promise<Seen[]> => (await student.list('/api/v1/pods')).filter((pod) => NAMES.includes(namespaceOf(pod)));
+  const pods = async (): Promise<ApiObject[]> => (await student.list('/api/v1/pods')).filter((pod) => NAMES.includes(namespaceOf(pod)));
   const unwell = async (): Promise<string[]> =>
     (await pods())
       .filter(
@@ -60,7 +61,7 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
 
   /** The calls of the next `ms` in the form of CALLS, by the addresses of the pods at both ends. */
   async function callsDuring(ms: number): Promise<typeof CALLS> {
-    const byAddress = new Map<unknown, Seen>((await pods()).map((pod) => [pod.status.podIP, pod]));
+    const byAddress = new Map<unknown, ApiObject>((await pods()).map((pod) => [pod.status.podIP, pod]));
     const calls: Record<string, Record<string, string>> = {};
     const stop = student.lab.on('span', ({ name, attributes }: LabEvents['span']) => {
       const [from, to] = [byAddress.get(attributes['client.address']), byAddress.get(attributes['network.peer.address'])];
@@ -83,58 +84,60 @@ describe('applications in the shape of public ones', { timeout: 300_000 }, () =>
     await expect(await student.sh('cat applications/shop.yaml')).toMatchFileSnapshot('../../applications/shop.yaml');
   });
 
-  it('are all ready within a minute', async () => {
-    const startMs = student.simulation.nowMs;
-    for (const name of NAMES) {
-      await student.sh(hereDocument(`${name}.yaml`, readFileSync(new URL(`../../applications/${name}.yaml`, import.meta.url), 'utf8')));
-      await student.sh(`kubectl create namespace ${name} && kubectl apply -n ${name} -f ${name}.yaml`);
-    }
-    await student.simulation.run(startMs + 60_000 - student.simulation.nowMs);
-    expect(await unwell()).toEqual([]);
-    expect(await pods()).toHaveLength(52);
-    expect(await student.sh('curl -sS worker-1:30081')).toContain('"failing":[]');
-  });
-
-  it('stay ready for ten minutes, in which the parts that belong together call each other, and no others', async () => {
-    const versions = async (): Promise<string[]> => (await pods()).map(({ metadata }) => `${metadata.name} ${metadata.resourceVersion}`);
-    const before = await versions();
-    expect(await callsDuring(600_000)).toEqual(CALLS);
-    expect(await versions()).toEqual(before);
-  });
-
-  it('are reached through their Ingresses, by host and path, and with the certificate of the Secret', async () => {
-    await student.sh(
-      'openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN=site.example.com -addext subjectAltName=DNS:site.example.com',
-    );
-    await student.sh('kubectl -n tls create secret tls site --key key --cert crt && kubectl apply -f addons/ingress.yaml && sleep 20');
-    const address = await student.sh('kubectl -n tls get ingress site -o jsonpath={.status.loadBalancer.ingress[0].ip}');
-    const site = `curl -sS --cacert crt --resolve site.example.com:443:${address} https://site.example.com`;
-    expect(await student.sh(`${site}/`)).toMatch(/\bweb-\w+-/);
-    expect(await student.sh(`${site}/api/info`)).toMatch(/^(?!.*\bweb-\w+-).*\bapi-\w+-/s);
-    expect(await student.sh(`curl -sS -H 'Host: books.example.com' ${address}/productpage`)).toContain('productpage-v1-');
-  });
-
-  it("show a part that is switched off in its callers' pages and logs, and heal", async () => {
-    for (const replicas of [0, 1]) {
-      for (const [name, part] of FAULTS)
-        await student.sh(`kubectl -n ${name} scale deploy ${part}${name === 'books' ? '-v1' : ''} --replicas=${replicas}`);
-      await student.sh(`kubectl -n cassandra scale statefulset cassandra --replicas=${2 + replicas}`);
-      await student.simulation.run(45_000);
-      expect
-        .soft((await student.sh('kubectl -n cassandra exec cassandra-0 -- nodetool status')).match(/^UN /gm))
-        .toHaveLength(2 + replicas);
-      for (const [name, part, caller, port] of FAULTS) {
-        const broken = new RegExp(`\\b${part}:\\d+.*(refused|no such host|no route to host)`);
-        const page = await student.sh(`kubectl -n ${name} exec deploy/${caller} -- curl -s localhost:${port}`);
-        const log = await student.sh(`kubectl -n ${name} logs deploy/${caller} --since=${replicas === 0 ? 50 : 5}s`);
-        expect.soft(page).toContain(`${part}:`);
-        // Only these two front pages fail with the part.
-        expect.soft(page.includes('"error":'), page).toBe(replicas === 0 && ['shop', 'wordpress'].includes(name));
-        for (const text of [page, log])
-          expect.soft(broken.test(text), `${name} with ${replicas} ${part}:\n${text.slice(-900)}`).toBe(replicas === 0);
+  it('come up, call each other, feel a fault and heal', async () => {
+    await step('are all ready within a minute', async () => {
+      const startMs = student.simulation.nowMs;
+      for (const name of NAMES) {
+        await student.sh(hereDocument(`${name}.yaml`, readFileSync(new URL(`../../applications/${name}.yaml`, import.meta.url), 'utf8')));
+        await student.sh(`kubectl create namespace ${name} && kubectl apply -n ${name} -f ${name}.yaml`);
       }
-    }
-    expect(await unwell()).toEqual([]);
+      await student.simulation.run(startMs + 60_000 - student.simulation.nowMs);
+      expect(await unwell()).toEqual([]);
+      expect(await pods()).toHaveLength(52);
+      expect(await student.sh('curl -sS worker-1:30081')).toContain('"failing":[]');
+    });
+
+    await step('stay ready for ten minutes, in which the parts that belong together call each other, and no others', async () => {
+      const versions = async (): Promise<string[]> => (await pods()).map(({ metadata }) => `${metadata.name} ${metadata.resourceVersion}`);
+      const before = await versions();
+      expect(await callsDuring(600_000)).toEqual(CALLS);
+      expect(await versions()).toEqual(before);
+    });
+
+    await step('are reached through their Ingresses, by host and path, and with the certificate of the Secret', async () => {
+      await student.sh(
+        'openssl req -x509 -newkey rsa:2048 -nodes -keyout key -out crt -subj /CN=site.example.com -addext subjectAltName=DNS:site.example.com',
+      );
+      await student.sh('kubectl -n tls create secret tls site --key key --cert crt && kubectl apply -f addons/ingress.yaml && sleep 20');
+      const address = await student.sh('kubectl -n tls get ingress site -o jsonpath={.status.loadBalancer.ingress[0].ip}');
+      const site = `curl -sS --cacert crt --resolve site.example.com:443:${address} https://site.example.com`;
+      expect(await student.sh(`${site}/`)).toMatch(/\bweb-\w+-/);
+      expect(await student.sh(`${site}/api/info`)).toMatch(/^(?!.*\bweb-\w+-).*\bapi-\w+-/s);
+      expect(await student.sh(`curl -sS -H 'Host: books.example.com' ${address}/productpage`)).toContain('productpage-v1-');
+    });
+
+    await step("show a part that is switched off in its callers' pages and logs, and heal", async () => {
+      for (const replicas of [0, 1]) {
+        for (const [name, part] of FAULTS)
+          await student.sh(`kubectl -n ${name} scale deploy ${part}${name === 'books' ? '-v1' : ''} --replicas=${replicas}`);
+        await student.sh(`kubectl -n cassandra scale statefulset cassandra --replicas=${2 + replicas}`);
+        await student.simulation.run(45_000);
+        expect
+          .soft((await student.sh('kubectl -n cassandra exec cassandra-0 -- nodetool status')).match(/^UN /gm))
+          .toHaveLength(2 + replicas);
+        for (const [name, part, caller, port] of FAULTS) {
+          const broken = new RegExp(`\\b${part}:\\d+.*(refused|no such host|no route to host)`);
+          const page = await student.sh(`kubectl -n ${name} exec deploy/${caller} -- curl -s localhost:${port}`);
+          const log = await student.sh(`kubectl -n ${name} logs deploy/${caller} --since=${replicas === 0 ? 50 : 5}s`);
+          expect.soft(page).toContain(`${part}:`);
+          // Only these two front pages fail with the part.
+          expect.soft(page.includes('"error":'), page).toBe(replicas === 0 && ['shop', 'wordpress'].includes(name));
+          for (const text of [page, log])
+            expect.soft(broken.test(text), `${name} with ${replicas} ${part}:\n${text.slice(-900)}`).toBe(replicas === 0);
+        }
+      }
+      expect(await unwell()).toEqual([]);
+    });
   });
 
   it('may have the backup sidecar of the tutorial on replicated MySQL', async () => {

@@ -1,10 +1,12 @@
 /** Images that ConfigMaps define: the five examples of the home directory, the other keys, and what is said of a bad definition. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type Seen, type Student } from '../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
+import { step } from '../step.ts';
+import { undoAfterTest } from '../undo.ts';
 
 describe('an own image', () => {
   let student: Student;
-  const pod = async (app: string): Promise<Seen> => (await student.list(`/api/v1/pods?labelSelector=app%3D${app}`))[0]!;
+  const pod = async (app: string): Promise<ApiObject> => (await student.list(`/api/v1/pods?labelSelector=app%3D${app}`))[0]!;
   const lastEnd = async (app: string): Promise<unknown> => (await pod(app)).status.containerStatuses[0].lastState.terminated;
   const define = (name: string, data: string, image = name): Promise<string> =>
     student.sh(
@@ -15,25 +17,29 @@ describe('an own image', () => {
 
   beforeAll(async () => {
     student = await resumedCluster('own images', { controlPlanes: 1, workers: 1 });
-    await student.sh('kubectl apply -f images && sleep 9');
+    await student.sh('kubectl apply -f images && kubectl rollout status deploy/slow');
   }, BOOT_LIMIT_MS);
 
-  it('does not fail before its time', async () => {
-    for (const app of ['crashing', 'hanging', 'leaking']) expect(isRunningAndReady(await pod(app)), app).toBe(true);
-  });
+  it('fails or starts at the time that its definition gives', async () => {
+    await student.sh('kubectl delete -f images --cascade=foreground && kubectl apply -f images && sleep 9', 120_000);
 
-  it('takes its time to start, then answers', async () => {
-    await student.simulation.run(10_000);
-    expect(isRunningAndReady(await pod('slow'))).toBe(false);
-    expect(await student.sh('sleep 20; kubectl exec deploy/flaky -- curl -s slow')).toMatch(/^slow-\S+ is awake\n$/);
-    expect(await lastEnd('slow')).toBeUndefined();
-  });
+    await step('does not fail before its time', async () => {
+      for (const app of ['crashing', 'hanging', 'leaking']) expect(isRunningAndReady(await pod(app)), app).toBe(true);
+    });
 
-  it('crashes, leaks and hangs', async () => {
-    expect(await lastEnd('crashing')).toMatchObject({ exitCode: 3 });
-    expect(await lastEnd('leaking')).toMatchObject({ reason: 'OOMKilled' });
-    expect(await lastEnd('hanging')).toBeDefined();
-    expect(await student.sh('kubectl describe pod -l app=hanging')).toMatch(/Liveness probe failed.*deadline exceeded/);
+    await step('takes its time to start, then answers', async () => {
+      await student.simulation.run(10_000);
+      expect(isRunningAndReady(await pod('slow'))).toBe(false);
+      expect(await student.sh('sleep 20; kubectl exec deploy/flaky -- curl -s slow')).toMatch(/^slow-\S+ is awake\n$/);
+      expect(await lastEnd('slow')).toBeUndefined();
+    });
+
+    await step('crashes, leaks and hangs', async () => {
+      expect(await lastEnd('crashing')).toMatchObject({ exitCode: 3 });
+      expect(await lastEnd('leaking')).toMatchObject({ reason: 'OOMKilled' });
+      expect(await lastEnd('hanging')).toBeDefined();
+      expect(await student.sh('kubectl describe pod -l app=hanging')).toMatch(/Liveness probe failed.*deadline exceeded/);
+    });
   });
 
   it('has a release for each tag', async () => {
@@ -56,15 +62,20 @@ describe('an own image', () => {
       expect(await student.sh(`kubectl events --for pod/${name}`)).toMatch(words);
     }
     await student.sh(`kubectl patch cm bad -p '{"data":{"port":"80","colour":null}}' && kubectl wait --for=condition=Ready pod/bad`);
+    await student.sh('kubectl delete cm twin');
   });
 
   it('stays on its node as it was pulled, also over a power cut, until it is pulled again', async () => {
+    await undoAfterTest(student);
     await student.sh(`kubectl patch cm flaky-image-v1 -p '{"data":{"answer":"edited"}}'`);
     await student.powerOff('worker-1');
     await student.powerOn('worker-1');
     await student.simulation.run(15_000);
     await run('old', 'flaky:v1');
     await run('new', 'flaky:v1 --image-pull-policy=Always');
+    await student.sh('kubectl wait --for=condition=Ready pod old new');
+    // The API server may still hold a connection to the kubelet from before the power cut.
+    await student.sh('until kubectl exec old -- true; do sleep 1; done');
     expect(await student.sh('for p in old new; do kubectl exec $p -- curl -s localhost:8080; done')).toBe('version 1\nedited\n');
   });
 

@@ -25,7 +25,7 @@ it.each([
 
 it('keeps its hosts through a restore, a saved file and a reload', { timeout: BOOT_LIMIT_MS }, async () => {
   const store = memoryStore();
-  const spec = { kubernetesVersion: '1.35', controlPlanes: 0, hosts: ['server', 'load-balancer'] };
+  const spec = { controlPlanes: 0, hosts: ['server', 'load-balancer'] };
   const { lab, sh, settle, simulation } = atTheKeyboard(await simulatedLab('hosts', spec, store, { resume: true }));
   const names = async (): Promise<string[]> => (await lab.machines.list()).map(({ name }) => name);
   await settle(lab.ready, 1_000);

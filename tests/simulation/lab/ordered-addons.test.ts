@@ -1,22 +1,24 @@
 /** A cluster that is ordered with add-ons, and what a later boot does to the student's changes. */
 import { beforeAll, expect, test } from 'vitest';
 import { addonManifests } from '#addons';
-import { simulatedLab } from '#lab/simulated';
-import type { SimulatedLab } from '../../../src/lab/simulated/simulated-lab.ts';
 import { ADDONS } from '../../../src/ui/features/inspect/dashboard/addons/addons.ts';
+import { simulatedLab, type SimulatedLab } from '../simulated-lab.ts';
+import { undoAfterTest } from '../undo.ts';
 
 let world: SimulatedLab;
 const notices: string[] = [];
+let noticesOfFirstBoot: string[];
 const out = async (line: string): Promise<string> => (await world.run(`{ ${line}; } 2>&1`)).stdout;
 
 beforeAll(async () => {
   world = await simulatedLab('ordered', { workers: 0, addons: [...Object.keys(addonManifests), 'constructor'] });
   world.lab.on('notice', ({ message }) => notices.push(message));
   await world.settle(world.lab.ready, 300_000);
+  noticesOfFirstBoot = [...notices];
 }, 180_000);
 
 test('all are up without workers when the lab is ready, and an unknown name is told', async () => {
-  expect(notices).toEqual([expect.stringMatching(/^The add-on "constructor" doesn't exist.*metrics-server/)]);
+  expect(noticesOfFirstBoot).toEqual([expect.stringMatching(/^The add-on "constructor" doesn't exist.*metrics-server/)]);
   expect(await out('kubectl top nodes')).toMatch(/control-plane +\d+m/);
   expect(await out('kubectl get pods -A')).not.toMatch(/ 0\/\d/);
   for (const addon of Object.keys(addonManifests)) {
@@ -39,6 +41,7 @@ test.each([
 });
 
 test('a later boot leaves removed add-ons away and edited files alone, and renews the others', async () => {
+  await undoAfterTest(world);
   await out('kubectl delete -f addons --wait=false');
   await out('echo mine > addons/dashboard.yaml; echo old | tee addons/metrics-server.yaml /usr/share/addons/*');
   await world.settle(world.lab.load(await world.settle(world.lab.save())));

@@ -1,6 +1,6 @@
 /** A saved cluster goes on in another lab, whose clock is behind and whose machines are others. */
 import { expect, test } from 'vitest';
-import { simulatedLab } from '#lab/simulated';
+import { simulatedLab } from '../simulated-lab.ts';
 
 test('objects, and files that a full disk never took, arrive in another lab', async () => {
   const first = await simulatedLab('saved', { workers: 1, seed: 7 });

@@ -70,7 +70,7 @@ ctr run --rm --net-host $image once /kube-vip manifest pod --arp --controlplane 
 export async function handBuiltCluster(seed: string, front: Front): Promise<{ student: Student; hosts: string[] }> {
   const balancers = front === 'services' ? ['lb-1', 'lb-2'] : NODES;
   const hosts = [...new Set([...NODES, ...balancers])];
-  const student = await bootedCluster(seed, { controlPlanes: 0, workers: 0, hosts, kubernetesVersion: '1.35' });
+  const student = await bootedCluster(seed, { controlPlanes: 0, workers: 0, hosts });
   const on = (host: string, script: string): Promise<string> =>
     student.sh(`ssh ${host} 'cat > step.sh; bash -e step.sh' <<'SCRIPT'\n${script}\nSCRIPT`, 300_000);
   for (const host of NODES) await on(host, INSTALL);

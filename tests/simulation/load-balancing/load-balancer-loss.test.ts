@@ -39,7 +39,8 @@ it.each<[string, Act, Act]>([
   // The grace period is 50 s, and the last heartbeat may be 10 s old.
   await simulation.run(38_000);
   expect(await notReady()).toEqual([]);
-  await simulation.run(20_000);
+  // The controller looks every 5 s, both for the last heartbeat and for the end of the grace period.
+  await simulation.run(24_000);
   expect(await notReady()).toEqual(['worker-1']);
   await settle(end(lab));
   await student.eventually('the worker is Ready again', 60_000, async () => {

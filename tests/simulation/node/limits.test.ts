@@ -1,8 +1,9 @@
 /** A cluster keeps answering while its users run into the limits on files, processes, logs and output. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
 
-describe('limits', { timeout: BOOT_LIMIT_MS }, () => {
+describe('limits', () => {
   let student: Student;
   const out = (line: string): Promise<string> => student.sh(`{ ${line}; } 2>&1 || true`);
   const run = (name: string, line: string): Promise<string> => student.sh(`kubectl run ${name} --image=busybox -- sh -c '${line}'`);
@@ -24,30 +25,32 @@ describe('limits', { timeout: BOOT_LIMIT_MS }, () => {
     await remove('yes');
   });
 
-  it('keeps ssh, exec and new pods working while containers have all the processes they may', async () => {
-    const bomb = 'for i in 1 2 3; do sh -c "while true; do sleep 1000 & done"; done; while :; do :; done';
-    for (const name of ['a', 'b']) await run(name, bomb);
-    await student.simulation.run(5_000);
-    expect(await out('kubectl logs a')).toContain("sh: can't fork: Resource temporarily unavailable\n");
-    expect(await out('kubectl exec a -- echo exec; ssh worker-1 "echo ssh | cat"')).toBe('exec\nssh\n');
-    await run('calm', 'sleep 9999');
-    await ready('calm');
-    await remove('a b');
-    expect(await out('ssh worker-1 ps -e | grep -c sleep')).toBe('1\n');
-  });
+  it('keeps a node working when its containers use up processes and disk space', async () => {
+    await step('keeps ssh, exec and new pods working while containers have all the processes they may', async () => {
+      const bomb = 'for i in 1 2 3; do sh -c "while true; do sleep 1000 & done"; done; while :; do :; done';
+      for (const name of ['a', 'b']) await run(name, bomb);
+      await student.simulation.run(5_000);
+      expect(await out('kubectl logs a')).toContain("sh: can't fork: Resource temporarily unavailable\n");
+      expect(await out('kubectl exec a -- echo exec; ssh worker-1 "echo ssh | cat"')).toBe('exec\nssh\n');
+      await run('calm', 'sleep 9999');
+      await ready('calm');
+      await remove('a b');
+      expect(await out('ssh worker-1 ps -e | grep -c sleep')).toBe('1\n');
+    });
 
-  it('gives back what a container wrote when its pod is deleted, and runs pods on a full node that does not evict', async () => {
-    await student.sh(
-      `ssh worker-1 'echo "evictionHard: {nodefs.available: 0%}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'`,
-    );
-    const before = await availableKibibytes();
-    expect(await out('kubectl exec calm -- dd if=/dev/zero of=/f bs=1M')).toContain('No space left on device');
-    expect(await availableKibibytes()).toBe(0);
-    await run('late', 'echo hello; sleep 9999');
-    await ready('late');
-    expect(await out('kubectl logs late')).toBe('hello\n');
-    await remove('calm late');
-    expect(await availableKibibytes()).toBeGreaterThan(before - 100);
+    await step('gives back what a container wrote when its pod is deleted, and runs pods on a full node that does not evict', async () => {
+      await student.sh(
+        `ssh worker-1 'echo "evictionHard: {nodefs.available: 0%}" >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'`,
+      );
+      const before = await availableKibibytes();
+      expect(await out('kubectl exec calm -- dd if=/dev/zero of=/f bs=1M')).toContain('No space left on device');
+      expect(await availableKibibytes()).toBe(0);
+      await run('late', 'echo hello; sleep 9999');
+      await ready('late');
+      expect(await out('kubectl logs late')).toBe('hello\n');
+      await remove('calm late');
+      expect(await availableKibibytes()).toBeGreaterThan(before - 100);
+    });
   });
 
   it('counts stored files again after a power cut', async () => {

@@ -1,6 +1,6 @@
 /** Objects that nodes and pods work with, through their whole life in the API: made, read, patched, replaced, found by label, removed as a collection. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from '../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'main', image: 'nginx' }] } };
@@ -52,10 +52,10 @@ describe('in the API', () => {
     path: string,
     body?: object,
     type = 'application/json',
-  ): Promise<{ status: number; object: Seen }> => {
+  ): Promise<{ status: number; object: ApiObject }> => {
     const request = { method, headers: { 'content-type': type }, ...(body ? { body: JSON.stringify(body) } : {}) };
     const response = await student.settle(student.lab.fetch(path, request), 20_000, path);
-    return { status: response.status, object: JSON.parse(await student.settle(response.text(), 20_000, path)) as Seen };
+    return { status: response.status, object: JSON.parse(await student.settle(response.text(), 20_000, path)) as ApiObject };
   };
 
   beforeAll(async () => {
@@ -116,7 +116,7 @@ describe('in the API', () => {
     await send('POST', PODS, podNamed('whole'));
     await ready('whole');
     const labelled = await send('PATCH', `${PODS}/whole`, { metadata: { labels: { app: 'changed' } } }, 'application/merge-patch+json');
-    expect(labelled.object.metadata.labels).toEqual({ app: 'changed' });
+    expect(labelled.object.metadata.labels).toEqual({ app: 'changed', 'topology.kubernetes.io/zone': expect.stringMatching(/^zone-/) });
     const condition = { type: 'example.com/seen', status: 'True' };
     const status = await send(
       'PATCH',
@@ -212,5 +212,6 @@ describe('in the API', () => {
     expect([await student.read(`${PODS}/short`), isRunningAndReady(await student.read(`${PODS}/long`))]).toEqual([undefined, true]);
     await student.simulation.run(25_000);
     expect(await student.read(`${PODS}/long`)).toBeUndefined();
+    await student.sh('kubectl taint node worker-2 evict-');
   });
 });

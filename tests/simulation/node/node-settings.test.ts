@@ -1,8 +1,10 @@
 /** Settings that an administrator changes on a node, each with its symptom and its cure. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
+import { undoAfterTest } from '../undo.ts';
 
-describe('a node', { timeout: BOOT_LIMIT_MS }, () => {
+describe('a node', () => {
   let student: Student;
   const onWorker = (line: string): Promise<string> => student.sh(`ssh worker-1 '${line}'`);
   const output = async (line: string): Promise<string> => {
@@ -73,23 +75,25 @@ describe('a node', { timeout: BOOT_LIMIT_MS }, () => {
     await student.sh('kubectl delete pod half --now');
   });
 
-  it('has no kubelet while the CRI plugin is disabled, and keeps its containers', async () => {
-    await student.sh(`echo 'disabled_plugins = ["cri"]' | ssh worker-1 'cat > /etc/containerd/config.toml'`);
-    await onWorker('systemctl restart containerd; sleep 15');
-    await onWorker('systemctl restart kubelet');
-    await shows('ssh worker-1 journalctl -u kubelet -n 9', /validate CRI v1 runtime API .* unknown service runtime.v1.RuntimeService/);
-    await onWorker('containerd config default > /etc/containerd/config.toml; systemctl restart containerd; sleep 15');
-    expect(await onWorker('systemctl is-active kubelet')).toBe('active\n');
-    await shows('kubectl get pod web', /1\/1 +Running +0/);
-  });
+  it("needs the CRI plugin and systemd's cgroups in containerd's configuration", async () => {
+    await step('has no kubelet while the CRI plugin is disabled, and keeps its containers', async () => {
+      await student.sh(`echo 'disabled_plugins = ["cri"]' | ssh worker-1 'cat > /etc/containerd/config.toml'`);
+      await onWorker('systemctl restart containerd; sleep 15');
+      await onWorker('systemctl restart kubelet');
+      await shows('ssh worker-1 journalctl -u kubelet -n 9', /validate CRI v1 runtime API .* unknown service runtime.v1.RuntimeService/);
+      await onWorker('containerd config default > /etc/containerd/config.toml; systemctl restart containerd; sleep 15');
+      expect(await onWorker('systemctl is-active kubelet')).toBe('active\n');
+      await shows('kubectl get pod web', /1\/1 +Running +0/);
+    });
 
-  it("keeps restarting new pods while containerd doesn't use systemd's cgroups", async () => {
-    await student.sh('kubectl run restless --image=nginx && sleep 45');
-    await shows('kubectl describe pod restless', /SandboxChanged/);
-    await onWorker('sed -i "/SystemdCgroup/s/false/true/" /etc/containerd/config.toml; systemctl restart containerd');
-    await student.simulation.run(130_000);
-    expect(await student.sh('kubectl get pods --no-headers')).toMatch(/restless +1\/1 +Running +1 .*\nweb +1\/1 +Running +0/);
-    await student.sh('kubectl delete pod restless --now');
+    await step("keeps restarting new pods while containerd doesn't use systemd's cgroups", async () => {
+      await student.sh('kubectl run restless --image=nginx && sleep 45');
+      await shows('kubectl describe pod restless', /SandboxChanged/);
+      await onWorker('sed -i "/SystemdCgroup/s/false/true/" /etc/containerd/config.toml; systemctl restart containerd');
+      await student.simulation.run(130_000);
+      expect(await student.sh('kubectl get pods --no-headers')).toMatch(/restless +1\/1 +Running +1 .*\nweb +1\/1 +Running +0/);
+      await student.sh('kubectl delete pod restless --now');
+    });
   });
 
   it('ends a CoreDNS that inherits a loopback resolver', async () => {
@@ -104,26 +108,29 @@ describe('a node', { timeout: BOOT_LIMIT_MS }, () => {
     expect((await student.sh('kubectl -n kube-system get pods -l k8s-app=kube-dns')).match(/1\/1 +Running +0/g)).toHaveLength(2);
   });
 
-  it('evicts the pod that fills its disk, and only that one', async () => {
-    await onWorker('sed -i "/^evictionPressure/s/0s/20s/" /var/lib/kubelet/config.yaml; systemctl restart kubelet');
-    await student.sh('kubectl run writer --image=busybox -- sh -c "truncate -s 120M /big; sleep 9999"');
-    await shows('kubectl describe node worker-1', /DiskPressure +True/);
-    await shows('kubectl describe node worker-1', /DiskPressure +False/);
-    expect(await student.sh('kubectl get pod writer -o jsonpath={.status.reason}')).toBe('Evicted');
-    expect(await student.sh('kubectl get pod web')).toMatch(/1\/1 +Running +0/);
-  });
+  it('evicts a pod, and remembers it', async () => {
+    await step('evicts the pod that fills its disk, and only that one', async () => {
+      await onWorker('sed -i "/^evictionPressure/s/0s/20s/" /var/lib/kubelet/config.yaml; systemctl restart kubelet');
+      await student.sh('kubectl run writer --image=busybox -- sh -c "truncate -s 120M /big; sleep 9999"');
+      await shows('kubectl describe node worker-1', /DiskPressure +True/);
+      await shows('kubectl describe node worker-1', /DiskPressure +False/);
+      expect(await student.sh('kubectl get pod writer -o jsonpath={.status.reason}')).toBe('Evicted');
+      expect(await student.sh('kubectl get pod web')).toMatch(/1\/1 +Running +0/);
+    });
 
-  it('keeps the status of evicted and rejected pods when the kubelet restarts', async () => {
-    const spec = { nodeName: 'worker-1', containers: [{ name: 'huge', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
-    await student.sh(`kubectl run huge --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 3`);
-    const statuses = () => student.sh("kubectl get pod writer huge --no-headers | awk '{ print $3 }'");
-    const before = await statuses();
-    expect(before).toContain('OutOfcpu');
-    await onWorker('systemctl restart kubelet; sleep 5');
-    expect(await statuses()).toBe(before);
+    await step('keeps the status of evicted and rejected pods when the kubelet restarts', async () => {
+      const spec = { nodeName: 'worker-1', containers: [{ name: 'huge', image: 'nginx', resources: { requests: { cpu: '64' } } }] };
+      await student.sh(`kubectl run huge --image=nginx --overrides='${JSON.stringify({ spec })}'; sleep 3`);
+      const statuses = () => student.sh("kubectl get pod writer huge --no-headers | awk '{ print $3 }'");
+      const before = await statuses();
+      expect(before).toContain('OutOfcpu');
+      await onWorker('systemctl restart kubelet; sleep 5');
+      expect(await statuses()).toBe(before);
+    });
   });
 
   it('boots without what was deleted', async () => {
+    await undoAfterTest(student);
     await onWorker('rm -r /opt/cni/bin /etc/sysctl.d/k8s.conf /etc/modules-load.d/k8s.conf; sync');
     await student.powerOff('worker-1');
     await student.powerOn('worker-1');
@@ -134,6 +141,7 @@ describe('a node', { timeout: BOOT_LIMIT_MS }, () => {
   });
 
   it('needs a pod range, br_netfilter and a matching bridge for flannel', async () => {
+    await undoAfterTest(student);
     const onControlPlane = (line: string): Promise<string> => student.sh(`ssh control-plane '${line}'`);
     const logs = 'kubectl -n kube-flannel logs ds/kube-flannel-ds';
     const restartFlannel = (): Promise<string> => student.sh('kubectl -n kube-flannel delete pods --all');

@@ -4,7 +4,7 @@ import { resumedCluster, type Student } from '../student.ts';
 
 let student: Student;
 beforeAll(async () => {
-  student = await resumedCluster('administration', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' });
+  student = await resumedCluster('administration', { controlPlanes: 1, workers: 1 });
 });
 afterAll(() => student.lab.close());
 

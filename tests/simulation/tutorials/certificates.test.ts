@@ -1,6 +1,8 @@
 /** An administrator shares certificates, changes the keys for encryption at rest, and replaces the cluster's CA. */
 import { beforeAll, expect, it } from 'vitest';
 import { resumedCluster, type Student } from '../student.ts';
+import { step } from '../step.ts';
+import { undoAfterTest } from '../undo.ts';
 
 const PKI = '/etc/kubernetes/pki';
 let student: Student;
@@ -65,56 +67,60 @@ it('reloads the encryption configuration, and keeps it if the file becomes unusa
   await configure('secretbox');
 }, 60_000);
 
-it('follows the client CA file without a restart', async () => {
-  await admin(`cp ca.crt old.crt
+it("replaces the cluster's CA", async () => {
+  await undoAfterTest(student);
+
+  await step('follows the client CA file without a restart', async () => {
+    await admin(`cp ca.crt old.crt
     openssl req -x509 -newkey ec -nodes -keyout new.key -out new.crt -subj /CN=kubernetes -days 900
     openssl req -newkey ec -nodes -keyout guest.key -subj /CN=guest | openssl x509 -req -CA new.crt -CAkey new.key -out guest.crt`);
-  const statusWith = (bundle: string) =>
-    admin(
-      `cat ${bundle} > ca.crt; sleep 1; curl -sk --cert guest.crt --key guest.key -o /dev/null -w '%{http_code}' https://localhost:6443/api`,
-    );
-  expect(await statusWith('old.crt new.crt')).toBe('200');
-  expect(await student.sh('kubectl -n kube-system get cm extension-apiserver-authentication -o jsonpath={.data.client-ca-file}')).toBe(
-    await admin('cat ca.crt'),
-  );
-  expect(await statusWith('/dev/null')).toBe('200');
-  expect(await statusWith('old.crt')).toBe('401');
-});
-
-it('enforces new NetworkPolicies during and after a CA rotation', async () => {
-  await student.sh(
-    'kubectl run web --image=nginx; kubectl run client --image=busybox -- sleep 1d; kubectl wait pod --all --for=condition=Ready',
-  );
-  const address = await student.sh('kubectl get pod web -o jsonpath={.status.podIP}');
-  const expectPolicies = async (): Promise<void> => {
-    const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}';
-    for (const [verb, result] of [
-      ['create', 'timed out'],
-      ['delete', 'nginx'],
-    ]) {
-      await student.sh(`echo '---\n${policy}' | kubectl ${verb} -f -; sleep 2`);
-      expect(await student.sh(`kubectl exec client -- wget -T 1 -qO- ${address} 2>&1 || true`)).toContain(result);
-    }
-  };
-  const trust = async (bundle: string): Promise<void> => {
-    const data = btoa(await admin(`cat ${bundle}`));
-    for (const node of ['control-plane', 'worker-1'])
-      await on(
-        node,
-        `echo ${data} | base64 -d > ${PKI}/ca.crt
-        sed -i 's,authority-data: .*,authority-data: ${data},' /etc/kubernetes/*.conf; systemctl restart kubelet`,
+    const statusWith = (bundle: string) =>
+      admin(
+        `cat ${bundle} > ca.crt; sleep 1; curl -sk --cert guest.crt --key guest.key -o /dev/null -w '%{http_code}' https://localhost:6443/api`,
       );
-    await admin(
-      'cp new.key ca.key; kubeadm certs renew all; mv ../manifests/kube-* /root; sleep 22; mv /root/kube-* ../manifests; sleep 60',
+    expect(await statusWith('old.crt new.crt')).toBe('200');
+    expect(await student.sh('kubectl -n kube-system get cm extension-apiserver-authentication -o jsonpath={.data.client-ca-file}')).toBe(
+      await admin('cat ca.crt'),
     );
-    await student.sh('scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config');
-  };
-  await trust('new.crt old.crt');
-  await expectPolicies();
-  for (const node of ['control-plane', 'worker-1']) {
-    const kubeconfig = await admin(`kubeadm kubeconfig user --org system:nodes --client-name system:node:${node}`);
-    await on(node, `echo '${kubeconfig}' > /etc/kubernetes/kubelet.conf`);
-  }
-  await trust('new.crt');
-  await expectPolicies();
-}, 60_000);
+    expect(await statusWith('/dev/null')).toBe('200');
+    expect(await statusWith('old.crt')).toBe('401');
+  });
+
+  await step('enforces new NetworkPolicies during and after a CA rotation', async () => {
+    await student.sh(
+      'kubectl run web --image=nginx; kubectl run client --image=busybox -- sleep 1d; kubectl wait pod --all --for=condition=Ready',
+    );
+    const address = await student.sh('kubectl get pod web -o jsonpath={.status.podIP}');
+    const expectPolicies = async (): Promise<void> => {
+      const policy = '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: deny}, spec: {podSelector: {}}}';
+      for (const [verb, result] of [
+        ['create', 'timed out'],
+        ['delete', 'nginx'],
+      ]) {
+        await student.sh(`echo '---\n${policy}' | kubectl ${verb} -f -; sleep 2`);
+        expect(await student.sh(`kubectl exec client -- wget -T 1 -qO- ${address} 2>&1 || true`)).toContain(result);
+      }
+    };
+    const trust = async (bundle: string): Promise<void> => {
+      const data = btoa(await admin(`cat ${bundle}`));
+      for (const node of ['control-plane', 'worker-1'])
+        await on(
+          node,
+          `echo ${data} | base64 -d > ${PKI}/ca.crt
+        sed -i 's,authority-data: .*,authority-data: ${data},' /etc/kubernetes/*.conf; systemctl restart kubelet`,
+        );
+      await admin(
+        'cp new.key ca.key; kubeadm certs renew all; mv ../manifests/kube-* /root; sleep 22; mv /root/kube-* ../manifests; sleep 60',
+      );
+      await student.sh('scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config');
+    };
+    await trust('new.crt old.crt');
+    await expectPolicies();
+    for (const node of ['control-plane', 'worker-1']) {
+      const kubeconfig = await admin(`kubeadm kubeconfig user --org system:nodes --client-name system:node:${node}`);
+      await on(node, `echo '${kubeconfig}' > /etc/kubernetes/kubelet.conf`);
+    }
+    await trust('new.crt');
+    await expectPolicies();
+  });
+});

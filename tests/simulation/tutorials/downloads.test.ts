@@ -1,8 +1,8 @@
 /** Commands get outside files from the lab's options. Two maps stand in for the site and the real hosts. */
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { MissingFile } from '#lab';
-import { simulatedLab } from '#lab/simulated';
 import { prepared } from '../student.ts';
+import { simulatedLab } from '../simulated-lab.ts';
 
 const RAW = 'https://raw.githubusercontent.com';
 const FILE = `${RAW}/a/b/main/c.yaml`;
@@ -108,7 +108,7 @@ test.each<[(string | number)[], boolean[]]>([
   [[`link:read; ${GET}`, 'yes'], [false]],
   // A host page's command is recalled in every way, and then typed.
   [
-    [`link:\x1b[202~${GET} -s`, '\x1b[A', '!!', '\x12curl', '\x1b[A\x15\x0e\x19', '\x1b[A -S', '\x1b[A', `${GET} -s`, '\x1b[A'],
+    [`link:\x1b[202~${GET} -L`, '\x1b[A', '!!', '\x12curl', '\x1b[A\x15\x0e\x19', '\x1b[A -S', '\x1b[A', `${GET} -L`, '\x1b[A'],
     [...new Array<boolean>(7).fill(false), true, true],
   ],
   [[`link:${GET} \\`, '-s'], [false]],

@@ -1,6 +1,7 @@
 /** Finalizers hold a ServiceCIDR while Services use its addresses, and a Job's pod until it has a final phase. */
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { undoAfterTest } from '../undo.ts';
 
 let student: Student;
 const addRange = (name: string, cidr: string): Promise<string> => {
@@ -48,6 +49,7 @@ it('routes an added range, and keeps it while a Service depends on it', async ()
 });
 
 it('continues in the next range when one is deleted or full', async () => {
+  await undoAfterTest(student);
   expect(await deleteRange('kubernetes')).toBe('Terminating');
   await addRange('first', '172.31.0.0/30');
   expect([await addService('a'), await addService('b')]).toEqual(['172.31.0.1', '172.31.0.2']);

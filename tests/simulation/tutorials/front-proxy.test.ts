@@ -1,6 +1,7 @@
 /** The components use the `--requestheader-*` flags that kubeadm gives them. */
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { undoAfterTest } from '../undo.ts';
 
 let student: Student;
 beforeAll(async () => {
@@ -25,6 +26,7 @@ it('the controller manager believes only the front proxy about a user', async ()
 });
 
 it('the API server reads the headers that its flags name', async () => {
+  await undoAfterTest(student);
   await student.sh('ssh control-plane sed -i s/X-Remote/My/ /etc/kubernetes/manifests/kube-apiserver.yaml');
   await student.simulation.run(60_000);
   const review = '-H Content-Type:application/json -d {} https://127.0.0.1:6443/apis/authentication.k8s.io/v1/selfsubjectreviews';

@@ -1,6 +1,7 @@
 /** These tests cover kubectl's plugins and kubeconfigs, and the tools that exercises use on the workstation and on nodes. */
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
+import { undoAfterTest } from '../undo.ts';
 
 const FILES = {
   'bin/kubectl-say': '#!/bin/bash\necho "${0##*/}: $*"; exit 3\n',
@@ -51,7 +52,7 @@ it.each<[string, string | RegExp]>([
   [`${OWN} view`, /server: ""\n {2}name: a\n.*\n {4}certificate-authority: ca\n/],
   [`${OWN} view --flatten`, 'certificate-authority-data: Y2EK\n'],
   [`${OWN} get-contexts`, /^ +bare/m],
-  [`${OWN} set-credentials u --client-key key; cat own/config`, 'client-key: /home/student/key\n'],
+  ['kubectl --kubeconfig own/new config set-credentials u --client-key key; cat own/new', 'client-key: /home/student/key\n'],
   ["echo 'users: [null]' > bad; kubectl --kubeconfig bad config view", '- name: ""'],
   ["echo 'users: [a]' > bad; kubectl --kubeconfig bad config view", /^error: error loading .* string into Go struct field Config.users/],
   [
@@ -71,12 +72,13 @@ it.each<[string, string | RegExp]>([
   ['ssh control-plane "kubectl config set-context try-it; grep -l try-it .kube/config /etc/kubernetes/admin.conf"', /\n.kube\/config\n$/],
   ['ssh worker-1 journalctl --disk-usage', /take up [1-9][\d.]+K in the file system/],
   ['sudo apt-get install -y kubectl lsof colordiff; dpkg -s lsof', /Unable to locate package colordiff\nW: The lab.*\n.*not installed/],
-  ['sudo apt-get install -y kubectl lsof', /Setting up kubectl [^]*Setting up lsof /],
+  ['sudo apt-get install -y kubectl lsof; sudo apt-get purge -y lsof', /Setting up kubectl [^]*Setting up lsof /],
   ['ssh worker-1 "apt-get install -y wget && apt-get install -y wget curl"', 'wget is already the newest version (1.21'],
   [String.raw`printf 'a\nb\na\nc\n' | grep -n -m1 -A2 a`, /^1:a\n2-b\n3-a\n$/],
 ])('%s', async (line, expected) => expect(await output(line)).toMatch(expected));
 
 it("needs root's kubeconfig on a node, unless an earlier version created the node", async () => {
+  await undoAfterTest(student);
   expect(await output('ssh control-plane "rm .kube/config; kubectl get nodes"')).toContain('localhost:8080');
   await student.sh('ssh control-plane rm /var/lib/cloud/instance/plain-logins');
   expect(await output('ssh control-plane kubectl get nodes')).toContain('worker-1');

@@ -1,6 +1,7 @@
 /** A pod's security settings and rarer fields have their effect on its node. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
+import { undoAfterTest } from '../undo.ts';
 
 const PROFILE = `#include <tunables/global>
 profile notes flags=(attach_disconnected) {
@@ -63,9 +64,11 @@ describe('pods on a node', () => {
   const events = (name: string) => `kubectl events --for pod/${name}`;
   const inside = (name: string, script: string) => `kubectl exec ${name} -- sh -c '${script}'`;
   beforeAll(async () => {
-    student = await resumedCluster('pods', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' });
+    student = await resumedCluster('pods', { controlPlanes: 1, workers: 1 });
     await student.sh(`echo '${PROFILE}' | ssh worker-1 'cat > /etc/apparmor.d/notes; apparmor_parser /etc/apparmor.d/notes'`);
     await student.sh(`echo '${JSON.stringify({ apiVersion: 'v1', kind: 'List', items: PODS })}' | kubectl create -f -; sleep 20`);
+    // A restarted kubelet would repeat these Events.
+    await student.sh('kubectl get events -A --field-selector reason=LabLimitation -o name | cut -d. -f1 > limitations');
   }, BOOT_LIMIT_MS);
 
   it.each([
@@ -99,13 +102,11 @@ describe('pods on a node', () => {
     [events('sidecar'), /side failed startup probe/],
     [events('unmounted'), /pulled image "alpine:3.20".*Failed to pull image "alpine:999".*Started/s],
     ['kubectl get pod tail doubling buffer zeros', /(OOMKilled.*){3}Completed/s],
-    [
-      'kubectl get events -A --field-selector reason=LabLimitation -o name | cut -d. -f1',
-      /^event\/disk\nevent\/guarded\nevent\/mounting\nevent\/roomy\n$/,
-    ],
+    ['cat limitations', /^event\/disk\nevent\/guarded\nevent\/mounting\nevent\/roomy\n$/],
   ])('%s', async (line, expected) => expect(await output(line)).toMatch(expected));
 
   it('shows resized limits in the cgroup', async () => {
+    await undoAfterTest(student);
     const resources = { requests: { cpu: '80m' }, limits: { cpu: '80m' } };
     await student.sh(
       `kubectl patch pod hardened --subresource resize -p '${JSON.stringify({ spec: { containers: [{ name: 'main', resources }] } })}'; sleep 2`,
@@ -114,6 +115,7 @@ describe('pods on a node', () => {
   });
 
   it('applies a replaced profile to a running container', async () => {
+    await undoAfterTest(student);
     await student.sh('ssh worker-1 apparmor_parser -rC /etc/apparmor.d/notes');
     expect(await output(inside('guarded', 'touch /tmp/a.log; cat /etc/passwd'))).toMatch(/^cat: .*Permission denied/);
   });
@@ -135,6 +137,7 @@ describe('pods on a node', () => {
   });
 
   it('loads /etc/apparmor.d at boot', async () => {
+    await undoAfterTest(student);
     await student.powerOff('worker-1');
     await student.powerOn('worker-1');
     expect(await output('sleep 5; ssh worker-1 aa-status')).toMatch(/notes\n0 profiles are in complain/);

@@ -40,7 +40,7 @@ const PODS = [
 describe('probes and users', () => {
   let student: Student;
   beforeAll(async () => {
-    student = await resumedCluster('probes-and-users', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' });
+    student = await resumedCluster('probes-and-users', { controlPlanes: 1, workers: 1 });
     await student.sh(`printf %s '${JSON.stringify({ apiVersion: 'v1', kind: 'List', items: PODS })}' | kubectl create -f -; sleep 12`);
   }, BOOT_LIMIT_MS);
 
@@ -67,6 +67,7 @@ describe('probes and users', () => {
     await sh('sleep 5');
     expect(await inBoth('get --prefix /')).toBe('/key\nbefore\n'.repeat(2));
     expect(await sh('kubectl get pod store')).toMatch(/1\/1 +Running +0 /);
+    await inBoth('del /key');
   });
 
   it("doesn't take an etcd pod for the cluster's etcd", async () => {

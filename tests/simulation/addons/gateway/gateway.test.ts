@@ -1,6 +1,8 @@
 /** The gateway add-on from the workstation: its CRDs, routing, filters, TLS, ReferenceGrants and status conditions. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
+import { step } from '../../step.ts';
 
 const RELEASES = 'https://github.com/kubernetes-sigs/gateway-api/releases';
 const HTTP = '{name: http, protocol: HTTP, port: 80}';
@@ -72,7 +74,7 @@ const OBJECTS = [
   route('guest, namespace: other', `{${to('far')}}`, 'name: main, namespace: default'),
 ];
 
-describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
+describe('the gateway add-on', () => {
   let student: Student;
   const out = (line: string): Promise<string> => student.sh(`{ ${line}\n} 2>&1 || true`);
   const apply = (...objects: string[]): Promise<string> =>
@@ -183,6 +185,7 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
   });
 
   it('follows references to another namespace only while a ReferenceGrant allows them', async () => {
+    await undoAfterTest(student);
     await apply(grant('HTTPRoute', 'Service'));
     expect(await curl('across.test')).toContain('by far');
     expect(await conditions('gateway main', listener('two'))).toContain('Programmed=False/Invalid ResolvedRefs=False/RefNotPermitted');
@@ -193,17 +196,30 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
     expect(await conditions('httproute across')).toContain('ResolvedRefs=False/RefNotPermitted');
   });
 
-  it('follows changes to a Gateway and to the labels of a namespace, and then stops writing', async () => {
-    const allowed = 'allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {shared: "yes"}}}}';
-    await apply(gateway('main', `{name: http, protocol: HTTP, port: 80, ${allowed}}`));
-    expect(await curl('guest.test')).toContain('404');
-    await student.sh('kubectl label namespace other shared=yes; sleep 2');
-    expect(await curl('guest.test')).toContain('by far');
-    expect(await out("kubectl get gateway main -o jsonpath='{..observedGeneration}'")).toBe('2 2 2 2 2 2');
-    const versions = "kubectl get gateway-api,service -A -o jsonpath='{..resourceVersion}'";
-    const before = await out(versions);
-    await student.sh('kubectl label namespace other x=y; sleep 30');
-    expect(await out(versions)).toBe(before);
+  it('follows a changed Gateway, and keeps serving it through failures', async () => {
+    await undoAfterTest(student);
+
+    await step('follows changes to a Gateway and to the labels of a namespace, and then stops writing', async () => {
+      const allowed = 'allowedRoutes: {namespaces: {from: Selector, selector: {matchLabels: {shared: "yes"}}}}';
+      await apply(gateway('main', `{name: http, protocol: HTTP, port: 80, ${allowed}}`));
+      expect(await curl('guest.test')).toContain('404');
+      await student.sh('kubectl label namespace other shared=yes; sleep 2');
+      expect(await curl('guest.test')).toContain('by far');
+      expect(await out("kubectl get gateway main -o jsonpath='{..observedGeneration}'")).toBe('2 2 2 2 2 2');
+      const versions = "kubectl get gateway-api,service -A -o jsonpath='{..resourceVersion}'";
+      const before = await out(versions);
+      await student.sh('kubectl label namespace other x=y; sleep 30');
+      expect(await out(versions)).toBe(before);
+    });
+
+    await step('keeps the IP addresses across a restart, and keeps serving without the control plane', async () => {
+      await student.sh(
+        'kubectl -n gateway-system delete pod --all; kubectl -n gateway-system wait --for=condition=Ready pod --all; sleep 3',
+      );
+      await student.powerOff('control-plane');
+      await student.simulation.run(1_000);
+      expect(await curl('guest.test')).toContain('by far');
+    });
   });
 
   it.each([
@@ -219,15 +235,9 @@ describe('the gateway add-on', { timeout: BOOT_LIMIT_MS }, () => {
   });
 
   it('cleans up after a deleted Gateway', async () => {
+    await undoAfterTest(student);
     await student.sh('kubectl delete gateway second; sleep 2');
     expect(await out('kubectl get service -n gateway-system')).not.toContain('second');
     expect(await out("kubectl get httproute all -o jsonpath='{.status.parents}'")).toBe('[]');
-  });
-
-  it('keeps the IP addresses across a restart, and keeps serving without the control plane', async () => {
-    await student.sh('kubectl -n gateway-system delete pod --all; kubectl -n gateway-system wait --for=condition=Ready pod --all; sleep 3');
-    await student.powerOff('control-plane');
-    await student.simulation.run(1_000);
-    expect(await curl('guest.test')).toContain('by far');
   });
 });

@@ -3,8 +3,9 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
 import { openLater } from '../../open-later.ts';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { step } from '../../step.ts';
+import { undoAfterTest } from '../../undo.ts';
 
-const PUBLISHED = 'https://raw.githubusercontent.com/kubernetes/ingress-nginx/controller-v1.12.1/deploy/static/provider/cloud/deploy.yaml';
 const K = 'kubectl -n ingress-nginx';
 /** Of `bar`, by `openssl passwd -apr1`. */
 const HASH = '$apr1$qgZV/vss$iu7P5Btt5UnoO5YPREHKq0';
@@ -15,7 +16,7 @@ const ingress = (name: string, rules: string, ...annotations: string[]): string 
     ...annotations.map((each) => `--annotation='nginx.ingress.kubernetes.io/${each}'`),
   ].join(' ');
 
-describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
+describe('the ingress add-on', () => {
   let student: Student;
   const curl = (url: string, more = ''): Promise<string> => student.sh(`curl -sSi ${more} '${url}' 2>&1 || true`);
   const ask = (url: string, more = ''): Promise<string> => student.sh(`curl -sSi ${more} -H 'Host: ${url.replace('/', "' $IP'/")}'`);
@@ -29,7 +30,7 @@ describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
   beforeAll(async () => {
     student = await resumedCluster('ingress', { controlPlanes: 1, workers: 1 });
     for (const line of [
-      `kubectl apply -f ${PUBLISHED}`,
+      'kubectl apply -f addons/ingress.yaml',
       'for p in a b; do kubectl run $p --image=kicbase/echo-server:1.0 -l app=both,run=$p; kubectl expose pod $p --port=80 --target-port=8080; done',
       'kubectl create service clusterip both --tcp=80:8080,81:81',
       'openssl req -x509 -nodes -newkey rsa:1024 -keyout key -out crt -subj /CN=tls.test -addext subjectAltName=DNS:tls.test',
@@ -96,6 +97,7 @@ describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
   });
 
   it('times out behind a policy, and tells what it did', async () => {
+    await ask('web.test/a/x');
     await apply({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'deny' }, spec: { podSelector: {} } });
     await student.sh('sleep 2');
     expect(await ask('web.test/a')).toContain('<h1>504 Gateway Time-out');
@@ -103,56 +105,61 @@ describe('the ingress add-on', { timeout: BOOT_LIMIT_MS }, () => {
     expect(log).toMatch(/"GET \/a\/x HTTP\/1.1" 200 \d+ "-" "curl\S+ \d+ \S+ \[default-a-80\] \[\] \S+:8080/);
     expect(log).toContain('enable-cors has no effect here');
     expect(await student.sh('kubectl describe ingress web')).toContain('Scheduled for sync');
+    await student.sh('kubectl delete networkpolicy deny; sleep 2');
   });
 
-  it('refuses a second Ingress for a path, with a webhook that Jobs gave its certificate', async () => {
-    const rules = [{ apiGroups: ['networking.k8s.io'], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['ingresses'] }];
-    const clientConfig = { service: { name: 'hook', namespace: 'ingress-nginx', path: '/networking/v1/ingresses' } };
-    const webhooks = [
-      { name: 'validate.nginx.ingress.kubernetes.io', admissionReviewVersions: ['v1'], sideEffects: 'None', rules, clientConfig },
-    ];
-    await apply({
-      apiVersion: 'admissionregistration.k8s.io/v1',
-      kind: 'ValidatingWebhookConfiguration',
-      metadata: { name: 'hook' },
-      webhooks,
+  it('has an admission webhook that works for years', async () => {
+    await undoAfterTest(student);
+
+    await step('refuses a second Ingress for a path, with a webhook that Jobs gave its certificate', async () => {
+      const rules = [{ apiGroups: ['networking.k8s.io'], apiVersions: ['v1'], operations: ['CREATE', 'UPDATE'], resources: ['ingresses'] }];
+      const clientConfig = { service: { name: 'hook', namespace: 'ingress-nginx', path: '/networking/v1/ingresses' } };
+      const webhooks = [
+        { name: 'validate.nginx.ingress.kubernetes.io', admissionReviewVersions: ['v1'], sideEffects: 'None', rules, clientConfig },
+      ];
+      await apply({
+        apiVersion: 'admissionregistration.k8s.io/v1',
+        kind: 'ValidatingWebhookConfiguration',
+        metadata: { name: 'hook' },
+        webhooks,
+      });
+      const container = {
+        name: 'controller',
+        image: `registry.k8s.io/ingress-nginx/controller:v1.12.1@sha256:${'d2'.repeat(32)}`,
+        args: [
+          '/nginx-ingress-controller',
+          '--validating-webhook=:8443',
+          '--validating-webhook-certificate=/tls/cert',
+          '--validating-webhook-key=/tls/key',
+        ],
+        securityContext: { runAsUser: 101, runAsNonRoot: true, capabilities: { drop: ['ALL'], add: ['NET_BIND_SERVICE'] } },
+        lifecycle: { preStop: { exec: { command: ['/wait-shutdown'] } } },
+        volumeMounts: [{ name: 'tls', mountPath: '/tls/' }],
+      };
+      const spec = { containers: [container], volumes: [{ name: 'tls', secret: { secretName: 'hook' } }] };
+      const certgen =
+        '--image=registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.5.2 -- /kube-webhook-certgen --namespace=ingress-nginx --secret-name=hook';
+      for (const line of [
+        'kubectl create clusterrolebinding certgen --clusterrole=cluster-admin --serviceaccount=ingress-nginx:default',
+        `${K} patch deploy ingress-nginx-controller -p '${JSON.stringify({ spec: { template: { spec } } })}'`,
+        `${K} expose deploy ingress-nginx-controller --name=hook --port=443 --target-port=8443`,
+        `${K} create job create ${certgen} create --host=hook.ingress-nginx.svc`,
+        `${K} create job patch ${certgen} patch --webhook-name=hook --patch-mutating=false`,
+        `${K} wait --for=condition=Complete job --all --timeout=50s`,
+        `${K} rollout status deploy/ingress-nginx-controller && sleep 2`,
+        ingress('fine', 'fine.test/*=a:80'),
+      ])
+        await student.sh(line);
+      await expect(student.sh(ingress('again', 'web.test/a*=b:80'))).rejects.toThrow(
+        'host "web.test" and path "/a" is already defined in ingress default/web',
+      );
+      expect(await student.sh(`${K} delete pod --all && ${K} get events`)).not.toContain('FailedPreStopHook');
     });
-    const container = {
-      name: 'controller',
-      image: `registry.k8s.io/ingress-nginx/controller:v1.12.1@sha256:${'d2'.repeat(32)}`,
-      args: [
-        '/nginx-ingress-controller',
-        '--validating-webhook=:8443',
-        '--validating-webhook-certificate=/tls/cert',
-        '--validating-webhook-key=/tls/key',
-      ],
-      securityContext: { runAsUser: 101, runAsNonRoot: true, capabilities: { drop: ['ALL'], add: ['NET_BIND_SERVICE'] } },
-      lifecycle: { preStop: { exec: { command: ['/wait-shutdown'] } } },
-      volumeMounts: [{ name: 'tls', mountPath: '/tls/' }],
-    };
-    const spec = { containers: [container], volumes: [{ name: 'tls', secret: { secretName: 'hook' } }] };
-    const certgen =
-      '--image=registry.k8s.io/ingress-nginx/kube-webhook-certgen:v1.5.2 -- /kube-webhook-certgen --namespace=ingress-nginx --secret-name=hook';
-    for (const line of [
-      'kubectl create clusterrolebinding certgen --clusterrole=cluster-admin --serviceaccount=ingress-nginx:default',
-      `${K} patch deploy ingress-nginx-controller -p '${JSON.stringify({ spec: { template: { spec } } })}'`,
-      `${K} expose deploy ingress-nginx-controller --name=hook --port=443 --target-port=8443`,
-      `${K} create job create ${certgen} create --host=hook.ingress-nginx.svc`,
-      `${K} create job patch ${certgen} patch --webhook-name=hook --patch-mutating=false`,
-      `${K} wait --for=condition=Complete job --all --timeout=50s`,
-      `${K} rollout status deploy/ingress-nginx-controller && sleep 2`,
-      ingress('fine', 'fine.test/*=a:80'),
-    ])
-      await student.sh(line);
-    await expect(student.sh(ingress('again', 'web.test/a*=b:80'))).rejects.toThrow(
-      'host "web.test" and path "/a" is already defined in ingress default/web',
-    );
-    expect(await student.sh(`${K} delete pod --all && ${K} get events`)).not.toContain('FailedPreStopHook');
-  });
 
-  it('keeps its webhook when the cluster opens after the generated certificates have expired', async () => {
-    await openLater(student, await student.lab.save(), TEN_YEARS_MS);
-    await student.sh(`${K} rollout status deploy/ingress-nginx-controller && sleep 2`);
-    await expect(student.sh(ingress('later', 'web.test/a*=b:80'))).rejects.toThrow('is already defined in ingress default/web');
+    await step('keeps its webhook when the cluster opens after the generated certificates have expired', async () => {
+      await openLater(student, await student.lab.save(), TEN_YEARS_MS);
+      await student.sh(`${K} rollout status deploy/ingress-nginx-controller && sleep 2`);
+      await expect(student.sh(ingress('later', 'web.test/a*=b:80'))).rejects.toThrow('is already defined in ingress default/web');
+    });
   });
 });

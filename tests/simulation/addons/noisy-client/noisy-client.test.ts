@@ -1,13 +1,20 @@
 /** The noisy client's image and its fault, on one small cluster. */
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, afterEach, expect, test } from 'vitest';
 import { resumedCluster } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
 
-const student = await resumedCluster('noisy client', { kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 });
+const student = await resumedCluster('noisy client', { controlPlanes: 1, workers: 1 });
 const { lab, settle, sh, simulation } = student;
 const FAULT = { kind: 'client', namespace: 'noisy-client', name: 'stock-sync' };
 const STOCK_SYNC = '-n noisy-client deployment/stock-sync';
 
 afterAll(() => lab.close());
+
+afterEach(async () => {
+  if (lab.faults.list().length === 0) return;
+  await settle(lab.faults.end('noisy-client'));
+  await sh('kubectl wait --for=delete namespace/noisy-client --timeout=50s');
+});
 
 const start = (name: string, args: string): Promise<string> =>
   sh(`kubectl run ${name} --image=tabernetes.example/noisy-client:v1.0.0 -- ${args} && kubectl wait --for=condition=Ready pod/${name}`);
@@ -83,6 +90,7 @@ test.each(['namespace/noisy-client', STOCK_SYNC])('deleting %s ends the fault, a
 });
 
 test('a saved cluster keeps the fault, and a new one has none', async () => {
+  await undoAfterTest(student);
   await settle(lab.faults.begin('noisy-client'));
   const file = await lab.save();
   await settle(lab.reset());

@@ -1,6 +1,7 @@
 /** The add-on `monitoring` from its installation to its removal: what Prometheus says is what the test did to the cluster. */
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
 const FSYNC = 'histogram_quantile(0.99, rate(etcd_disk_wal_fsync_duration_seconds_bucket[1m]))';
@@ -32,6 +33,12 @@ const alerts = async (): Promise<string[]> =>
     ({ labels, state }) => `${labels['alertname']} ${state}`,
   );
 const disk = (machine: string, fault: 'slow' | 'full' | 'none') => student.settle(student.lab.disk.fault(machine, fault), 10_000, fault);
+
+async function undoAndScrapeAfterTest(): Promise<void> {
+  // A restore empties Prometheus's memory, so it needs time to scrape again.
+  onTestFinished(() => pass(60));
+  await undoAfterTest(student);
+}
 
 describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
   let before: string;
@@ -66,6 +73,8 @@ describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
     expect(Number(/^node_cpu_usage_seconds_total (\S+)/m.exec(page)?.[1]), 'the time of a pod that is gone stays counted').toBeGreaterThan(
       100,
     );
+    // Prometheus has to see the pod go.
+    await pass(20);
   });
 
   it('shows a slow disk in a quantile, in the log and in an alert, until it is healed', async () => {
@@ -90,14 +99,15 @@ describe('monitoring', { timeout: BOOT_LIMIT_MS }, () => {
   });
 
   it('tells of a full disk from the node that has it', async () => {
+    await undoAndScrapeAfterTest();
     await disk('worker-1', 'full');
     await pass(25);
     expect(await figure('node_filesystem_avail_bytes{instance="worker-1"}')).toBe(0);
     expect(await alerts()).toEqual(['NodeFilesystemAlmostOutOfSpace pending']);
-    await disk('worker-1', 'none');
   });
 
   it('leaves nothing behind', async () => {
+    await undoAndScrapeAfterTest();
     await student.sh('kubectl delete -f addons/monitoring.yaml');
     expect(await student.sh(EVERYTHING)).toBe(before);
   });

@@ -1,6 +1,7 @@
 /** The image of Prometheus under a configuration of one's own: discovery, scraping and reloading. */
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
+import { step } from '../../step.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const job = (role: string, label: string, regex: string): string => `
@@ -35,31 +36,33 @@ beforeAll(async () => {
   );
 }, BOOT_LIMIT_MS);
 
-it('scrapes itself as it comes', async () => {
-  expect(await byJob('up')).toEqual({ prometheus: 1 });
-});
+it('Prometheus goes from its default configuration to a new one, and keeps that after a bad one', async () => {
+  await step('scrapes itself as it comes', async () => {
+    expect(await byJob('up')).toEqual({ prometheus: 1 });
+  });
 
-it('discovers targets once it may', async () => {
-  await configure(CONFIG);
-  expect(await byJob('up')).toEqual({ closed: 0 });
-  expect(await student.sh('kubectl logs p')).toContain('pods is forbidden');
-  await student.sh('kubectl create clusterrolebinding p --clusterrole=cluster-admin --serviceaccount=default:default; sleep 20');
-  expect(await byJob('up')).toEqual({ closed: 0, pod: 1, service: 1, endpoints: 1, endpointslice: 1 });
-  expect(await get('/api/v1/targets')).toContain('connection refused');
-});
+  await step('discovers targets once it may', async () => {
+    await configure(CONFIG);
+    expect(await byJob('up')).toEqual({ closed: 0 });
+    expect(await student.sh('kubectl logs p')).toContain('pods is forbidden');
+    await student.sh('kubectl create clusterrolebinding p --clusterrole=cluster-admin --serviceaccount=default:default; sleep 20');
+    expect(await byJob('up')).toEqual({ closed: 0, pod: 1, service: 1, endpoints: 1, endpointslice: 1 });
+    expect(await get('/api/v1/targets')).toContain('connection refused');
+  });
 
-it('counts the requests that were made', async () => {
-  const total = 'sum by (job) (apiserver_request_total{resource="secrets",verb="POST"})';
-  const before = (await byJob(total))['endpoints'] ?? 0;
-  await student.sh('for n in a b c; do kubectl create secret generic $n; done');
-  expect(await byJob(total)).toEqual({ endpoints: before + 3 });
-});
+  await step('counts the requests that were made', async () => {
+    const total = 'sum by (job) (apiserver_request_total{resource="secrets",verb="POST"})';
+    const before = (await byJob(total))['endpoints'] ?? 0;
+    await student.sh('for n in a b c; do kubectl create secret generic $n; done');
+    expect(await byJob(total)).toEqual({ endpoints: before + 3 });
+  });
 
-it('goes on as before when a bad file is to be loaded', async () => {
-  await configure('scrape_config: []');
-  expect(await student.sh('kubectl exec p -- wget -qO- --post-data=x localhost:9090/-/reload 2>&1; kubectl delete service p')).toContain(
-    '500',
-  );
-  expect(await student.sh('kubectl logs p')).toContain('field scrape_config not found in type config.plain');
-  expect(await byJob('prometheus_config_last_reload_successful')).toEqual({ pod: 0 });
+  await step('goes on as before when a bad file is to be loaded', async () => {
+    await configure('scrape_config: []');
+    expect(await student.sh('kubectl exec p -- wget -qO- --post-data=x localhost:9090/-/reload 2>&1; kubectl delete service p')).toContain(
+      '500',
+    );
+    expect(await student.sh('kubectl logs p')).toContain('field scrape_config not found in type config.plain');
+    expect(await byJob('prometheus_config_last_reload_successful')).toEqual({ pod: 0 });
+  });
 });

@@ -1,5 +1,6 @@
 /** A learner confines a ServiceAccount to a priority level without seats, and tries it with curl. */
 import { expect, it, onTestFinished } from 'vitest';
+import { CURRENT } from '#releases';
 import { createLab } from '../../../../src/lab/library/simulated.ts';
 
 const SETUP = `kubectl apply -f - <<EOF
@@ -23,7 +24,7 @@ server=$(kubectl config view -o jsonpath='{.clusters[0].cluster.server}')
 list() { curl -sk -o /dev/null -w '%{http_code}\\n' -H "Authorization: Bearer $token" $server/api/v1/pods; }`;
 
 it('rejects most parallel requests and no sequential one, also after a restore', async () => {
-  const lab = await createLab({ controlPlanes: 1, workers: 0, seed: 7, kubernetesVersion: '1.35' });
+  const lab = await createLab({ controlPlanes: 1, workers: 0, seed: 7, kubernetesVersion: CURRENT });
   onTestFinished(() => lab.close());
   await lab.ready;
   const count = async (command: string, status: number): Promise<number> =>

@@ -13,7 +13,7 @@ spec:
   versions: [{ name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }]`;
 
 test('it deletes the dependents of an owner that was gone before its kind was discovered', async () => {
-  const student = await resumedCluster('new-kind', { kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 });
+  const student = await resumedCluster('new-kind', { controlPlanes: 1, workers: 1 });
   onTestFinished(() => student.lab.close());
   const create = (text: string) => student.sh(`echo '${text}' | kubectl create -f - -o jsonpath={.metadata.uid}`);
   await create(DEFINITION);

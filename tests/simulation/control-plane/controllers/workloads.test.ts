@@ -1,19 +1,19 @@
 /** Deployments, ReplicaSets, ReplicationControllers, DaemonSets and StatefulSets as a cluster runs them: whose pods are whose, and how new ones replace old. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type Seen, type Student } from '../../student.ts';
-import { apply, conditionOf, pod, podsOf, template, workload } from '../../workload.ts';
+import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { apply, conditionOf, neverReady, pod, podsOf, template, workload } from '../../workload.ts';
 
 /** Ready while a file is there that each container has at first. */
 const PROBED = {
   readinessProbe: { exec: { command: ['test', '-f', '/usr/share/nginx/html/index.html'] }, periodSeconds: 1, failureThreshold: 1 },
 };
-const imageOf = ({ spec }: Seen): string => spec.containers[0].image;
+const imageOf = ({ spec }: ApiObject): string => spec.containers[0].image;
 
 describe('workloads', () => {
   let student: Student;
-  const read = (plural: string, name: string): Promise<Seen | undefined> =>
+  const read = (plural: string, name: string): Promise<ApiObject | undefined> =>
     student.read(`/apis/apps/v1/namespaces/default/${plural}/${name}`);
-  const ready = async (app: string): Promise<readonly Seen[]> =>
+  const ready = async (app: string): Promise<readonly ApiObject[]> =>
     (await podsOf(student, app)).filter((each) => isRunningAndReady(each) && !each.metadata.deletionTimestamp);
   const names = async (app: string): Promise<string[]> => (await podsOf(student, app)).map(({ metadata }) => metadata.name);
   const untilReady = (app: string, count: number): Promise<number> =>
@@ -206,11 +206,47 @@ describe('workloads', () => {
   it('a StatefulSet makes a pod again that its node has refused or evicted', async () => {
     await apply(student, workload('StatefulSet', 'evicted', { replicas: 1, serviceName: 'evicted' }));
     await untilReady('evicted', 1);
-    const [{ metadata }] = (await podsOf(student, 'evicted')) as [Seen];
+    const [{ metadata }] = (await podsOf(student, 'evicted')) as [ApiObject];
     await student.sh(`kubectl patch pod evicted-0 --subresource=status -p '{"status":{"phase":"Failed","reason":"Evicted"}}'`);
     await student.eventually('it is another', 30_000, async () =>
       (await ready('evicted')).some((each) => each.metadata.uid !== metadata.uid),
     );
     await student.sh('kubectl delete sts evicted');
+  });
+
+  it('a StatefulSet comes up after it is deleted and applied again, or replaced by force, while its pods still end', async () => {
+    const isUp = async (): Promise<boolean> => (await student.sh("kubectl get sts tide -o jsonpath='{.status.readyReplicas}'")) === '2';
+    await apply(student, workload('StatefulSet', 'tide', { serviceName: 'tide', replicas: 2 }, {}, { terminationGracePeriodSeconds: 30 }));
+    await student.eventually('it is up', 60_000, isUp);
+    await student.sh('kubectl delete -f objects.json');
+    await student.sh('kubectl apply -f objects.json');
+    await student.eventually('it is up again', 60_000, isUp);
+    await student.sh('kubectl replace --force -f objects.json');
+    await student.eventually('it is up once more', 60_000, isUp);
+  });
+
+  it('a Deployment shares a change of size among the ReplicaSets of a rollout that is stuck', async () => {
+    const sizes = (): Promise<string> =>
+      student.sh(
+        "kubectl get rs -l app=web --sort-by=.spec.replicas -o jsonpath='{.items[*].spec.replicas} {.items[*].status.readyReplicas}'",
+      );
+    await student.sh('kubectl create deployment web --image=nginx --replicas=10');
+    await student.eventually('it is there', 60_000, async () => (await sizes()) === '10 10');
+    await student.sh('kubectl set image deployment web nginx=nginx:1.999');
+    await student.eventually('it is stuck', 60_000, async () => (await sizes()) === '5 8 8');
+    await student.sh('kubectl scale deployment web --replicas=15');
+    await student.eventually('both have grown', 60_000, async () => (await sizes()) === '7 12 12');
+    await student.sh('kubectl delete deployment web');
+  });
+
+  it.each([
+    ['DaemonSet', '0 of 2 updated pods are available'],
+    ['Deployment', '0 of 1 updated replicas are available'],
+    ['StatefulSet', 'Waiting for 1 pods to be ready'],
+  ])("the rollout of a %s waits while its pods aren't ready", async (kind, message) => {
+    const name = kind.toLowerCase();
+    await apply(student, workload(kind, name, {}, neverReady));
+    const { stdout, exitCode } = await student.run(`kubectl rollout status ${name} ${name} --timeout 2s`);
+    expect([stdout, exitCode]).toEqual([expect.stringContaining(message), 1]);
   });
 });

@@ -4,29 +4,18 @@ import { runEtcdCore } from './core/etcd-simulation.ts';
 import { addMarks, MARKS, noMarks } from './core/marks.ts';
 
 const SEEDS = 300;
-const SEEDS_PER_TEST = 100;
 /** Real time that they may take on a busy machine. */
-const LIMIT_MS = 300_000;
+const LIMIT_MS = 900_000;
 
-describe('etcd under a swarm of faults keeps every promise and heals', () => {
+it(`etcd keeps every promise in ${SEEDS} seeds, which reach every rare situation`, { timeout: LIMIT_MS }, async () => {
   const sum = noMarks();
-
-  it.each(Array.from({ length: SEEDS / SEEDS_PER_TEST }, (_, at) => at * SEEDS_PER_TEST + 1))(
-    `${SEEDS_PER_TEST} seeds from %i`,
-    async (first) => {
-      for (let seed = first; seed < first + SEEDS_PER_TEST; seed++) {
-        const { marks } = await runEtcdCore(`etcd ${seed}`).catch((error: unknown) => {
-          throw new Error(`seed ${seed}: npm run sim -- --topology etcd --seed ${seed}`, { cause: error });
-        });
-        addMarks(sum, marks);
-      }
-    },
-    LIMIT_MS,
-  );
-
-  it('and every rare thing happened in some of them', () => {
-    expect(MARKS.filter((mark) => sum[mark] === 0)).toEqual([]);
-  });
+  for (let seed = 1; seed <= SEEDS; seed++) {
+    const { marks } = await runEtcdCore(`etcd ${seed}`).catch((error: unknown) => {
+      throw new Error(`seed ${seed}: npm run sim -- --topology etcd --seed ${seed}`, { cause: error });
+    });
+    addMarks(sum, marks);
+  }
+  expect(MARKS.filter((mark) => sum[mark] === 0)).toEqual([]);
 });
 
 describe('a seed of etcd', () => {

@@ -1,7 +1,8 @@
 /** Where pods go in a cluster that is full or does not suit them, and who has to leave for whom. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Seen, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type ApiObject, type Student } from '../../student.ts';
 import { apply, conditionOf, pod, podsOf, workload } from '../../workload.ts';
+import { step } from '../../step.ts';
 
 const cpu = (amount: string): object => ({ resources: { requests: { cpu: amount } } });
 const port = (hostIP: string, protocol = 'TCP'): object => ({
@@ -16,7 +17,7 @@ const priorityClass = (name: string, value: number): object => ({
 
 describe('scheduling', () => {
   let student: Student;
-  const read = (name: string, namespace = 'default'): Promise<Seen | undefined> =>
+  const read = (name: string, namespace = 'default'): Promise<ApiObject | undefined> =>
     student.read(`/api/v1/namespaces/${namespace}/pods/${name}`);
   const runs = (name: string, namespace?: string): Promise<number> =>
     student.eventually(`${name} runs`, 60_000, async () => (await read(name, namespace))?.status.phase === 'Running');
@@ -43,23 +44,25 @@ describe('scheduling', () => {
     await student.sh('kubectl delete pod --all');
   });
 
-  it('lets a pod go for one of higher priority, tells it why, and waits until it is gone', async () => {
-    await apply(student, pod('low', cpu('3'), { priorityClassName: 'p1' }, { finalizers: ['example.com/wait'] }));
-    await runs('low');
-    await apply(student, pod('high', cpu('3'), { priorityClassName: 'p2' }));
-    await student.eventually('the low one has to go', 20_000, async () => Boolean((await read('low'))!.metadata.deletionTimestamp));
-    expect(conditionOf(await read('low'), 'DisruptionTarget')).toBe('True PreemptionByScheduler');
-    await student.sh(`kubectl patch pod low --type=merge -p '{"metadata":{"finalizers":null}}'`);
-    await runs('high');
-    expect(await read('low')).toBeUndefined();
-  });
+  it('preempts a pod, and then its successor', async () => {
+    await step('lets a pod go for one of higher priority, tells it why, and waits until it is gone', async () => {
+      await apply(student, pod('low', cpu('3'), { priorityClassName: 'p1' }, { finalizers: ['example.com/wait'] }));
+      await runs('low');
+      await apply(student, pod('high', cpu('3'), { priorityClassName: 'p2' }));
+      await student.eventually('the low one has to go', 20_000, async () => Boolean((await read('low'))!.metadata.deletionTimestamp));
+      expect(conditionOf(await read('low'), 'DisruptionTarget')).toBe('True PreemptionByScheduler');
+      await student.sh(`kubectl patch pod low --type=merge -p '{"metadata":{"finalizers":null}}'`);
+      await runs('high');
+      expect(await read('low')).toBeUndefined();
+    });
 
-  it('lets pods go for one that the cluster cannot do without', async () => {
-    const critical = pod('critical', cpu('3'), { priorityClassName: 'system-cluster-critical' }, { namespace: 'kube-system' });
-    await apply(student, critical);
-    await runs('critical', 'kube-system');
-    expect(await read('high')).toBeUndefined();
-    await student.sh('kubectl delete pod critical -n kube-system');
+    await step('lets pods go for one that the cluster cannot do without', async () => {
+      const critical = pod('critical', cpu('3'), { priorityClassName: 'system-cluster-critical' }, { namespace: 'kube-system' });
+      await apply(student, critical);
+      await runs('critical', 'kube-system');
+      expect(await read('high')).toBeUndefined();
+      await student.sh('kubectl delete pod critical -n kube-system');
+    });
   });
 
   it('takes the least important pods of ReplicaSets first', async () => {
@@ -76,5 +79,6 @@ describe('scheduling', () => {
     await apply(student, set(4, 1, '2'));
     await settlesAt(0, 1, 1, 1);
     expect((await podsOf(student, 'p1')).length).toBe(2);
+    await student.sh('kubectl delete replicasets,pods --all');
   });
 });

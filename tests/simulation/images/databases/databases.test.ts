@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { step } from '../../step.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 /** A StatefulSet with its headless Service, a claim at `data`, and a probe. */
 const set = (name: string, image: string, data: string, probe: string, more = '', replicas = 1): string => `---
@@ -91,18 +93,19 @@ describe('small databases', () => {
     `);
   });
 
-  it('MySQL lets users into their databases, and a statement that fails changes nothing', async () => {
-    expect(
-      await inPod(
-        'my-0',
-        `mysql -ppw shop -e "insert into socks (id, name) values (7, 'x'), (1, 'y')"`,
-        `mysql -ppw shop -e "delete from socks limit 1"`,
-        `mysql -h my -uann -pa -te "use shop; insert into socks (name) values ('new'); select * from socks where price > 2 or name like 'N%' order by price desc"`,
-        'mysql -uann -pa -e "create database other"',
-        'mysql -h my -pwrong',
-        'mysqladmin -h pg ping',
-      ),
-    ).toMatchInlineSnapshot(`
+  it('MySQL keeps what its users write', async () => {
+    await step('MySQL lets users into their databases, and a statement that fails changes nothing', async () => {
+      expect(
+        await inPod(
+          'my-0',
+          `mysql -ppw shop -e "insert into socks (id, name) values (7, 'x'), (1, 'y')"`,
+          `mysql -ppw shop -e "delete from socks limit 1"`,
+          `mysql -h my -uann -pa -te "use shop; insert into socks (name) values ('new'); select * from socks where price > 2 or name like 'N%' order by price desc"`,
+          'mysql -uann -pa -e "create database other"',
+          'mysql -h my -pwrong',
+          'mysqladmin -h pg ping',
+        ),
+      ).toMatchInlineSnapshot(`
       "ERROR 1062 (23000) at line 1: Duplicate entry '1' for key 'socks.PRIMARY'
       [1]
       ERROR 1064 (42000) at line 1: SIMULATED: the lab does not know "limit 1".
@@ -123,20 +126,21 @@ describe('small databases', () => {
       [1]
       "
     `);
-  });
+    });
 
-  it('MySQL keeps data and password for a new pod that is given none', async () => {
-    await student.sh('kubectl set env sts/my MYSQL_ROOT_PASSWORD- && kubectl rollout status sts/my');
-    await student.simulation.run(31_000);
-    expect(
-      await typed(
-        'echo "select count(*) from shop.socks" | kubectl run -iq --rm --image=mysql:5.6 --restart=Never client -- mysql -h my -ppw',
-      ),
-    ).toMatchInlineSnapshot(`
+    await step('MySQL keeps data and password for a new pod that is given none', async () => {
+      await student.sh('kubectl set env sts/my MYSQL_ROOT_PASSWORD- && kubectl rollout status sts/my');
+      await student.simulation.run(31_000);
+      expect(
+        await typed(
+          'echo "select count(*) from shop.socks" | kubectl run -iq --rm --image=mysql:5.6 --restart=Never client -- mysql -h my -ppw',
+        ),
+      ).toMatchInlineSnapshot(`
       "count(*)
       4
       "
     `);
+    });
   });
 
   it('PostgreSQL trusts its own pod and asks others for the password', async () => {
@@ -265,6 +269,7 @@ describe('small databases', () => {
       const count = 'psql -tAc "select count(*) from t"';
       const script = `{ echo "begin; delete from t where id = 2;"; sleep 1; ${count} >&2; echo "commit;"; } | psql -q; ${count} >&2`;
       expect(await sh('pg-0', script)).toBe('3\n2\n');
+      await sh('pg-0', `psql -c "insert into t values (2, 'c')"`);
     });
 
     it.each([
@@ -334,6 +339,7 @@ describe('small databases', () => {
   });
 
   it('ZooKeeper shares a znode, and serves only with a majority', async () => {
+    await undoAfterTest(student);
     await inPod('zk-0', 'zkCli.sh create /hello world');
     expect(
       await inPod(
@@ -363,6 +369,7 @@ describe('small databases', () => {
   });
 
   it('Cassandra shows a drained node as down', async () => {
+    await undoAfterTest(student);
     expect(await inPod('ring-1', 'nodetool status | grep -c ^UN', 'nodetool drain', '/ready-probe.sh')).toBe('2\n[1]\n');
     expect(await inPod('ring-0', 'nodetool status | grep -o ^[UD]N')).toBe('UN\nDN\n');
   });

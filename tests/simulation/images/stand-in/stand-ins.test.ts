@@ -1,5 +1,5 @@
 /** Stand-ins as manifests meet them: commands, probes and ports, and a chain of services that breaks and heals. */
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 
 const pod = (name: string, container: string, spec = ''): string =>
@@ -37,10 +37,14 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
   const shows = (line: string, pattern: RegExp): Promise<number> =>
     student.eventually(`${line}: ${pattern}`, 90_000, async () => pattern.test(await student.sh(`sleep 2; ${line} 2>&1 || true`)));
 
-  beforeAll(async () => {
-    student = await resumedCluster('stand-ins', { controlPlanes: 1, workers: 1 });
+  async function deploy(): Promise<void> {
     await student.sh(`kubectl apply -f - <<'END'\n${MANIFESTS.join('\n---\n')}\nEND`);
     await student.sh('kubectl wait --for=condition=Ready pod --all --timeout=50s || { kubectl get pods >&2; false; }');
+  }
+
+  beforeAll(async () => {
+    student = await resumedCluster('stand-ins', { controlPlanes: 1, workers: 1 });
+    await deploy();
   }, BOOT_LIMIT_MS);
 
   it('run what they know of a command, and have nothing that the manifest does not name', async () => {
@@ -62,6 +66,7 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
     await student.sh('kubectl set image pod/again again=nginx');
     await shows(condition('again'), /^\[\]$/);
     expect(await student.sh('kubectl describe pod again')).not.toContain('Simulated:');
+    await student.sh('kubectl delete pod again');
   });
 
   it("record an event when the lab causes a failure, and none for the learner's own mistake", async () => {
@@ -78,7 +83,7 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
       expect.stringMatching(/^offline +1 .*no internet access/),
     ]);
     expect(await student.sh('kubectl describe pod code')).toMatch(/Simulated: +A stand-in runs here\. It follows the real image/);
-    await student.sh('kubectl delete pod code offline lacking typo again');
+    await student.sh('kubectl delete pod code offline lacking typo');
   });
 
   it("can't serve as a webhook, and the error says so", async () => {
@@ -122,9 +127,11 @@ describe('stand-ins', { timeout: BOOT_LIMIT_MS }, () => {
     await shows('kubectl describe pod cache', /image has non-numeric user \(memcache\), cannot verify user is non-root/);
     await shows('kubectl exec grafana -- id -u', /^472$/m);
     await shows('kubectl describe pod tiny', /ContainerCreating[^]*FailedCreatePodSandBox.*container init was OOM-killed/);
+    await student.sh('kubectl delete pod vote cache grafana tiny');
   });
 
   it('end at TERM, also when a script has started them', async () => {
+    onTestFinished(deploy);
     await student.sh('kubectl delete pod front-0 cart-0 --timeout=10s');
   });
 });

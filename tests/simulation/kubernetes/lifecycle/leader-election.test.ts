@@ -5,6 +5,7 @@ import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
 import { LifecycleWatcher } from './lifecycle-watcher.ts';
 import { removeTransition } from './mutate.ts';
 import { definedStates } from './states.ts';
+import { step } from '../../step.ts';
 
 const PLANE = 'control-plane';
 const SCHEDULER = 'kube-scheduler';
@@ -19,40 +20,42 @@ describe('the leader election machine', () => {
     watcher = new LifecycleWatcher(student, 'leader-election');
   }, BOOT_LIMIT_MS);
 
-  it('keeps renewals out of the history', async () => {
-    await student.simulation.run(12_000);
-    expect((await watcher.list(PLANE)).map(({ name, state }) => `${name} ${state}`).sort()).toEqual([
-      'kube-controller-manager leading',
-      'kube-scheduler leading',
-    ]);
-    expect(await watcher.history(PLANE, SCHEDULER)).toEqual(['standby LEASE_FREE acquiring', 'acquiring ACQUIRED leading']);
-  });
+  it('goes through every state, and decides whether the scheduler works', async () => {
+    await step('keeps renewals out of the history', async () => {
+      await student.simulation.run(12_000);
+      expect((await watcher.list(PLANE)).map(({ name, state }) => `${name} ${state}`).sort()).toEqual([
+        'kube-controller-manager leading',
+        'kube-scheduler leading',
+      ]);
+      expect(await watcher.history(PLANE, SCHEDULER)).toEqual(['standby LEASE_FREE acquiring', 'acquiring ACQUIRED leading']);
+    });
 
-  it('loses the Lease when it is frozen past the deadline, and shows that across the restart', async () => {
-    await watcher.signal('freeze', PLANE, SCHEDULER);
-    await student.simulation.run(11_000);
-    await watcher.signal('stop', PLANE, 'kubelet');
-    await watcher.signal('thaw', PLANE, SCHEDULER);
-    expect(await watcher.shown(PLANE, SCHEDULER)).toBe('exited');
-    expect((await watcher.get(PLANE, SCHEDULER))?.state).toBe('lost');
-    await watcher.signal('start', PLANE, 'kubelet');
-    await watcher.until(PLANE, SCHEDULER, 'leading');
-    expect((await watcher.history(PLANE, SCHEDULER)).slice(2)).toEqual([
-      'leading DELAY_ELAPSED lost',
-      'lost RESTARTED standby',
-      'standby LEASE_FREE acquiring',
-      'acquiring ACQUIRED leading',
-    ]);
-    expect(watcher.seen.sorted).toEqual(definedStates(leaderElectionMachine));
-    await student.sh('kubectl run scheduled --image=nginx:1.27 && sleep 2');
-    expect(await nodeOf('scheduled')).toBe('worker-1');
-  });
+    await step('loses the Lease when it is frozen past the deadline, and shows that across the restart', async () => {
+      await watcher.signal('freeze', PLANE, SCHEDULER);
+      await student.simulation.run(11_000);
+      await watcher.signal('stop', PLANE, 'kubelet');
+      await watcher.signal('thaw', PLANE, SCHEDULER);
+      expect(await watcher.shown(PLANE, SCHEDULER)).toBe('exited');
+      expect((await watcher.get(PLANE, SCHEDULER))?.state).toBe('lost');
+      await watcher.signal('start', PLANE, 'kubelet');
+      await watcher.until(PLANE, SCHEDULER, 'leading');
+      expect((await watcher.history(PLANE, SCHEDULER)).slice(2)).toEqual([
+        'leading DELAY_ELAPSED lost',
+        'lost RESTARTED standby',
+        'standby LEASE_FREE acquiring',
+        'acquiring ACQUIRED leading',
+      ]);
+      expect(watcher.seen.sorted).toEqual(definedStates(leaderElectionMachine));
+      await student.sh('kubectl run scheduled --image=nginx:1.27 && sleep 2');
+      expect(await nodeOf('scheduled')).toBe('worker-1');
+    });
 
-  it('schedules no pod when a standby has no transition for a free Lease', async () => {
-    removeTransition(leaderElectionMachine, 'standby', 'LEASE_FREE');
-    await watcher.signal('kill', PLANE, SCHEDULER);
-    await watcher.until(PLANE, SCHEDULER, 'standby');
-    await student.sh('kubectl run unscheduled --image=nginx:1.27 && sleep 30');
-    expect(await nodeOf('unscheduled')).toBe('');
+    await step('schedules no pod when a standby has no transition for a free Lease', async () => {
+      removeTransition(leaderElectionMachine, 'standby', 'LEASE_FREE');
+      await watcher.signal('kill', PLANE, SCHEDULER);
+      await watcher.until(PLANE, SCHEDULER, 'standby');
+      await student.sh('kubectl run unscheduled --image=nginx:1.27 && sleep 30');
+      expect(await nodeOf('unscheduled')).toBe('');
+    });
   });
 });

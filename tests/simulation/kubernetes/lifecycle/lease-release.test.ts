@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { resumedCluster } from '../../student.ts';
 
 it('the scheduler releases its Lease, and the controller manager keeps it', async () => {
-  const { lab, run, settle } = await resumedCluster('lease-release', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' });
+  const { lab, run, settle } = await resumedCluster('lease-release', { controlPlanes: 1, workers: 1 });
   await run('ssh control-plane mv /etc/kubernetes/manifests/kube-{scheduler,controller-manager}.yaml /tmp/');
   await settle(lab.time.step(25_000));
   const holderOf = async (name: string): Promise<string> =>

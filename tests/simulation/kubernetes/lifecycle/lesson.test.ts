@@ -1,5 +1,4 @@
 /** Drives a lesson session through every state of its lifecycle, and shows that the session follows the definition. */
-import { simulatedLab } from '#lab/simulated';
 import { lessonMachine } from '#lifecycle';
 import { readLesson } from '#lessons';
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
@@ -7,6 +6,7 @@ import type { Play } from '../../../../src/lessons/engine/file/lesson.ts';
 import { LessonSession } from '../../../../src/lessons/engine/session.ts';
 import { removeTransition } from './mutate.ts';
 import { definedStates } from './states.ts';
+import { simulatedLab } from '../../simulated-lab.ts';
 
 let cluster: Awaited<ReturnType<typeof simulatedLab>>;
 beforeAll(async () => {

@@ -5,6 +5,7 @@ import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
 import { machineMachine } from '#lifecycle';
 import { beforeAll, expect, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { simulatedDataCentre } from '../../../../src/lab/simulated/data-centre.ts';
 import { removeTransition } from './mutate.ts';
 import { definedStates, SeenStates } from './states.ts';
@@ -20,6 +21,7 @@ let reportSilence: (name: string, isSilent: boolean) => void;
 
 beforeAll(async () => {
   lab = await createLab({
+    spec: { kubernetesVersion: CURRENT },
     dataCentre: {
       ...simulatedDataCentre(simulation),
       onDied: (listener) => void (reportDeath = listener),

@@ -1,6 +1,7 @@
 /** The kubelet, the runtime, kube-proxy and the controllers act on the features of their own release. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 let student: Student;
 
@@ -167,10 +168,10 @@ describe('Kubernetes 1.35', () => {
   });
 
   it('keeps a VolumeAttributesClass while a claim uses it', async () => {
-    await create('storage.k8s.io/v1', 'VolumeAttributesClass', 'gold', { driverName: 'example.com', parameters: { iops: '9' } });
-    const spec = { volumeAttributesClassName: 'gold', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    await create('storage.k8s.io/v1', 'VolumeAttributesClass', 'bronze', { driverName: 'example.com', parameters: { iops: '9' } });
+    const spec = { volumeAttributesClassName: 'bronze', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
     await create('v1', 'PersistentVolumeClaim', 'fast', { spec });
-    expect(await sh('sleep 1; kubectl delete vac gold --wait=false >&2; sleep 1; kubectl get vac -o name')).toContain('/gold');
+    expect(await sh('sleep 1; kubectl delete vac bronze --wait=false >&2; sleep 1; kubectl get vac -o name')).toContain('/bronze');
     expect(await sh('kubectl delete pvc fast >&2; sleep 1; kubectl get vac -o name')).toBe('');
   });
 
@@ -195,11 +196,13 @@ describe('Kubernetes 1.35', () => {
   });
 
   it('warns that IPVS is deprecated', async () => {
+    await undoAfterTest(student);
     expect(await switchToIpvs()).toContain('The ipvs proxier is now deprecated');
     expect(await sh('kubectl get events')).toContain('IPVSDeprecation');
   });
 
   it('caps the crash back-off, and refuses a static pod that needs the API', async () => {
+    await undoAfterTest(student);
     await sh(
       `ssh worker-1 "sed -i '/^crashLoopBackOff/d; 1i crashLoopBackOff: {maxContainerRestartPeriod: 2s}' /var/lib/kubelet/config.yaml"`,
     );
@@ -213,6 +216,7 @@ describe('Kubernetes 1.35', () => {
   });
 
   it("doesn't get these features from a kubelet that is still at 1.34", async () => {
+    await undoAfterTest(student);
     await installKubelet('1.34');
     await pod('old', [shell('hostname; exit 42', retried)], { hostnameOverride: 'new' });
     await fromFile('empty', `echo "ID='a'" > /data/env`);
@@ -256,6 +260,7 @@ describe('Kubernetes 1.33', () => {
   });
 
   it('accepts a newer kubelet, and drops the fields that it reports', async () => {
+    await undoAfterTest(student);
     await installKubelet('1.34');
     await pod('skewed', [shell('sleep 999')]);
     await wait(12);

@@ -5,6 +5,7 @@ import type { Lab, LabEvents } from '#lab';
 import { faults } from '#lab/faults';
 import { createLab } from '../../../../src/lab/library/simulated.ts';
 import { readText } from '../../../gates/source.ts';
+import { step } from '../../step.ts';
 
 const page = readText('docs/reference/API.md');
 const lab = await createLab();
@@ -47,9 +48,14 @@ test('the reference lists exactly the events, the faults and the fields of the s
   expect(firstCells(tableAfter('### The spec'))).toEqual([...Object.keys(lab.spec), 'hosts', 'keepsRemoved'].sort());
 });
 
-test.each([...page.matchAll(/```js\n([^`]+)```/g)].map(([, code]) => code!))('example %# prints what its comments say', async (code) => {
-  const printed: string[] = [];
-  const example = runInThisContext(`async (lab, console) => {${code}}`) as (lab: Lab, console: object) => Promise<void>;
-  await example(lab, { log: (value: unknown) => printed.push(String(value)) });
-  expect(printed).toEqual([...code.matchAll(/; \/\/ (.+)/g)].map(([, output]) => output));
+test('the examples, run one after the other, print what their comments say', async () => {
+  const examples = [...page.matchAll(/```js\n([^`]+)```/g)].map(([, code]) => code!);
+  expect(examples).not.toEqual([]);
+  for (const [at, code] of examples.entries())
+    await step(`example ${at + 1}`, async () => {
+      const printed: string[] = [];
+      const example = runInThisContext(`async (lab, console) => {${code}}`) as (lab: Lab, console: object) => Promise<void>;
+      await example(lab, { log: (value: unknown) => printed.push(String(value)) });
+      expect(printed).toEqual([...code.matchAll(/; \/\/ (.+)/g)].map(([, output]) => output));
+    });
 });

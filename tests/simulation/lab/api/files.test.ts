@@ -2,6 +2,7 @@
 import { strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Lab, UploadEntry } from '#lab';
+import { CURRENT } from '#releases';
 import { createLab } from '../../../../src/lab/library/simulated.ts';
 
 const MEBIBYTE = 1024 ** 2;
@@ -20,7 +21,7 @@ function patched(change: (view: DataView, headerAt: number) => void, name = 'a.t
 }
 
 beforeAll(async () => {
-  lab = await createLab({ workers: 0 });
+  lab = await createLab({ kubernetesVersion: CURRENT, workers: 0 });
   await lab.ready;
 });
 afterAll(() => lab.close());

@@ -1,6 +1,6 @@
 /** A caller of `lab.run` stops listening when its line ends, although a background job may print later. */
-import { simulatedLab } from '#lab/simulated';
 import { expect, onTestFinished, test } from 'vitest';
+import { simulatedLab } from '../../simulated-lab.ts';
 
 test('a background job keeps running, and its late output is dropped', async () => {
   const { lab, settle, run, simulation } = await simulatedLab('late output', { workers: 0 });

@@ -3,6 +3,7 @@ import type { IncomingMessage } from 'node:http';
 import { request, type RequestOptions } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import { CURRENT } from '#releases';
 import { createTlsIdentity } from '../../../../src/lab/bridge/tls-listener.ts';
 import { createLab, type SimulatedLab } from '../../../../src/lab/library/simulated.ts';
 import { prepared } from '../../student.ts';
@@ -11,7 +12,7 @@ let lab: SimulatedLab;
 let listener: Awaited<ReturnType<SimulatedLab['listen']>>;
 
 beforeAll(async () => {
-  lab = await createLab({ controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' }, { prepared });
+  lab = await createLab({ controlPlanes: 1, workers: 1, kubernetesVersion: CURRENT }, { prepared });
   listener = await lab.listen();
 });
 afterAll(() => lab.close());

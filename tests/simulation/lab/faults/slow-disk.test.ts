@@ -1,6 +1,7 @@
 /** A disk's latency, from the lab's API to the Leases. Real components kept theirs at 1 s on three members, and lost them at 1.5 s. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 const MEMBERS = ['etcd-1', 'etcd-2', 'etcd-3'];
 let student: Student;
@@ -12,7 +13,6 @@ const exited = (): Promise<string> => student.sh('ssh control-plane crictl ps -a
 describe('a slow disk', { timeout: BOOT_LIMIT_MS }, () => {
   beforeAll(async () => {
     student = await resumedCluster('slow disk', {
-      kubernetesVersion: '1.35',
       topology: 'external',
       controlPlanes: 1,
       etcdMembers: 3,
@@ -40,9 +40,11 @@ describe('a slow disk', { timeout: BOOT_LIMIT_MS }, () => {
     expect(await onMember('time sync')).toContain('0m0.25');
     expect(await onMember('iostat -xy 5 1')).toMatch(/^vda .* 250\.00 /m);
     expect(await onMember(`${dd} of=/var/test oflag=dsync & pidstat -d 1 1; wait`)).toMatch(/\d {2}dd$/m);
+    await setLatency(0);
   });
 
   it('makes heartbeats late at 1 s, and costs the Leases at 1.5 s', async () => {
+    await undoAfterTest(student);
     await setLatency(1_000);
     await student.simulation.run(60_000);
     expect(await exited()).not.toContain('kube-');

@@ -10,9 +10,10 @@ beforeAll(async () => {
 });
 
 test('the same seed gives the same cluster', async () => {
-  const twin = await simulated.createLab({ workers: 0 });
+  const [one, twin] = [await simulated.createLab({ workers: 0 }), await simulated.createLab({ workers: 0 })];
+  await one.ready;
   await twin.ready;
-  const { stdout } = await lab.run('kubectl get nodes -o yaml');
+  const { stdout } = await one.run('kubectl get nodes -o yaml');
   expect(stdout).toContain('uid: ');
   expect((await twin.run('kubectl get nodes -o yaml')).stdout).toBe(stdout);
 });

@@ -6,10 +6,11 @@ import { request, type RequestOptions } from 'node:https';
 import { json, text } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
+import { CURRENT } from '#releases';
 import { createTlsIdentity } from '../../../../src/lab/bridge/tls-listener.ts';
 import { createLab, createPreparedClusters, type LabListener } from '../../../../src/lab/library/simulated.ts';
 
-const SPEC = { kubernetesVersion: '1.35', workers: 0 } as const;
+const SPEC = { kubernetesVersion: CURRENT, workers: 0 } as const;
 const SECRETS = '/api/v1/namespaces/default/secrets';
 const UPGRADE = { connection: 'Upgrade', upgrade: 'websocket', 'sec-websocket-key': 'a2V5', 'sec-websocket-version': '13' };
 const PATIENCE = { timeout: 30_000 };

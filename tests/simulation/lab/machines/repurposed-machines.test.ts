@@ -1,14 +1,15 @@
 /** Machines that the lab has built count as what the learner has made of them. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { memoryStore } from '#lab';
-import { simulatedLab } from '#lab/simulated';
 import { drawnComponents } from '../../../../src/ui/model/cluster-summary.ts';
 import { withRunningRole } from '../../../../src/ui/model/machine-roles.ts';
 import { travelerAt, type Traveler } from '../snapshots/resumed.ts';
 import { BOOT_LIMIT_MS } from '../../student.ts';
+import { simulatedLab } from '../../simulated-lab.ts';
+import { step } from '../../step.ts';
 
 const SECOND = 'control-plane-2';
-const SPEC = { kubernetesVersion: '1.35', controlPlanes: 2, workers: 0 } as const;
+const SPEC = { controlPlanes: 2, workers: 0 } as const;
 const store = memoryStore();
 let student: Traveler;
 
@@ -24,35 +25,38 @@ beforeAll(async () => {
 }, BOOT_LIMIT_MS);
 afterAll(() => student.lab.close());
 
-it('keeps the placeholders of a broken or reset machine, until it has another job or no programs', { timeout: BOOT_LIMIT_MS }, async () => {
-  const whole = { role: 'control-plane', drawn: expect.arrayContaining(['kubelet', 'etcd']) as unknown };
-  expect(await cardAfter(SECOND, 'mv /usr/bin/kubelet /root')).toEqual(whole);
-  expect(await cardAfter(SECOND, 'mv /root/kubelet /usr/bin && kubeadm reset -f')).toEqual(whole);
-  await student.sh(`kubectl delete node ${SECOND}`);
-  const worker = await cardAfter(SECOND, '$(ssh control-plane-1 kubeadm token create --print-join-command)');
-  expect(worker).toEqual({ role: 'worker', drawn: expect.not.arrayContaining(['etcd']) as unknown });
-  const blank = { role: 'host', drawn: [] };
-  const removal = 'kubeadm reset -f && systemctl disable --now containerd node-network && rm /usr/bin/kubelet';
-  expect(await cardAfter(SECOND, removal)).toEqual(blank);
-  await student.settle(student.lab.machines.restart(SECOND));
-  expect(await cardAfter(SECOND)).toEqual(blank);
-  await student.powerOff(SECOND);
-  expect(await cardAfter(SECOND)).toEqual(blank);
-});
+it('a control plane node becomes a worker and then a blank machine', async () => {
+  await step('keeps the placeholders of a broken or reset machine, until it has another job or no programs', async () => {
+    const whole = { role: 'control-plane', drawn: expect.arrayContaining(['kubelet', 'etcd']) as unknown };
+    expect(await cardAfter(SECOND, 'mv /usr/bin/kubelet /root')).toEqual(whole);
+    expect(await cardAfter(SECOND, 'mv /root/kubelet /usr/bin && kubeadm reset -f')).toEqual(whole);
+    await student.sh(`kubectl delete node ${SECOND}`);
+    const worker = await cardAfter(SECOND, '$(ssh control-plane-1 kubeadm token create --print-join-command)');
+    expect(worker).toEqual({ role: 'worker', drawn: expect.not.arrayContaining(['etcd']) as unknown });
+    const blank = { role: 'host', drawn: [] };
+    const removal = 'kubeadm reset -f && systemctl disable --now containerd node-network && rm /usr/bin/kubelet';
+    expect(await cardAfter(SECOND, removal)).toEqual(blank);
+    await student.settle(student.lab.machines.restart(SECOND));
+    expect(await cardAfter(SECOND)).toEqual(blank);
+    await student.powerOff(SECOND);
+    expect(await cardAfter(SECOND)).toEqual(blank);
+  });
 
-it.each([true, false])('starts while a former etcd member is off (resume: %s)', { timeout: BOOT_LIMIT_MS }, async (resume) => {
-  const { lab, simulation } = student;
-  lab.close();
-  student = travelerAt(await simulatedLab('repurposed', SPEC, store, { simulation, resume, wallMs: lab.time.now }));
-  await student.settle(student.lab.ready);
-  expect(await cardAfter(SECOND)).toEqual({ role: 'host', drawn: [] });
-});
+  for (const resume of [true, false])
+    await step(`starts while a former etcd member is off (resume: ${resume})`, async () => {
+      const { lab, simulation } = student;
+      lab.close();
+      student = travelerAt(await simulatedLab('repurposed', SPEC, store, { simulation, resume, wallMs: lab.time.now }));
+      await student.settle(student.lab.ready);
+      expect(await cardAfter(SECOND)).toEqual({ role: 'host', drawn: [] });
 
-it('ends a watch soon after a short power cut of the only API server', { timeout: BOOT_LIMIT_MS }, async () => {
-  const { lab, settle, simulation, powerOff } = student;
-  const watch = Promise.allSettled([(await settle(lab.fetch('/api/v1/nodes?watch=1'))).text()]);
-  await powerOff('control-plane-1');
-  await simulation.run(4_300);
-  await settle(lab.machines.powerOn('control-plane-1'));
-  expect(await settle(watch, 5_000)).toMatchObject([{ status: 'rejected' }]);
+      await step('ends a watch soon after a short power cut of the only API server', async () => {
+        const { lab, settle, simulation, powerOff } = student;
+        const watch = Promise.allSettled([(await settle(lab.fetch('/api/v1/nodes?watch=1'))).text()]);
+        await powerOff('control-plane-1');
+        await simulation.run(4_300);
+        await settle(lab.machines.powerOn('control-plane-1'));
+        expect(await settle(watch, 5_000)).toMatchObject([{ status: 'rejected' }]);
+      });
+    });
 });

@@ -2,8 +2,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { exportObjects, linkTo, readWork } from '#lab/share';
-import { simulatedLab } from '#lab/simulated';
-import type { SimulatedLab } from '../../../../src/lab/simulated/simulated-lab.ts';
+import { CURRENT } from '#releases';
+import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
 
 let from: SimulatedLab;
 let to: SimulatedLab;
@@ -75,7 +75,7 @@ test('a link brings files byte for byte, as they were edited, and leaves out com
   expect(work.commands.match(/^#/gm)).toHaveLength(3);
   const { run = '', ...shape } = Object.fromEntries(new URL(linkTo('http://localhost/lab/?cluster=a#map', work)).searchParams);
   expect(shape).toEqual({
-    kubernetesVersion: '1.33',
+    kubernetesVersion: CURRENT,
     controlPlanes: '1',
     workers: '1',
     zones: '3',

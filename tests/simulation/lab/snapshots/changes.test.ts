@@ -2,6 +2,8 @@
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { etcdctlOn } from '../../control-plane/etcd/members.ts';
 import { busybox, openTerminal, preparedCluster, type Traveler } from './resumed.ts';
+import { step } from '../../step.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 let student: Traveler;
 let changes = 0;
@@ -82,7 +84,7 @@ test.each([
   expect(await isChange(() => student.sh(line))).toBe(false);
 });
 
-test.each([
+const CHANGES = [
   'kubectl create configmap new',
   'kubectl label pod box a=b',
   'kubectl scale deployment web --replicas=2',
@@ -117,8 +119,15 @@ test.each([
   'chmod 600 memo',
   'rm memo',
   `curl -sk -X POST -H content-type:application/json -d '{}' https://10.0.0.10:6443${CONFIG_MAPS}`,
-])('%s is a change', async (line) => {
-  expect(await isChange(() => student.sh(line))).toBe(true);
+];
+
+test('each of these commands is a change', async () => {
+  await undoAfterTest(student);
+
+  for (const line of CHANGES)
+    await step(line, async () => {
+      expect(await isChange(() => student.sh(line))).toBe(true);
+    });
 });
 
 test('a request of lab.fetch is a change only if it writes', async () => {

@@ -130,11 +130,11 @@ test('an upgrade and a restore of etcd survive a resume, and can be undone', asy
   await student.resume();
   await student.eventually('the old data are served', 400_000, async () => (await look()).includes('configmap/saved'));
   await everyApiServerReady(student);
-  await on('control-plane', 'apt-mark unhold kubeadm && apt-get update && apt-get install -y kubeadm=1.33.14-1.1');
+  await on('control-plane', 'apt-mark unhold kubeadm && apt-get update && apt-get install -y kubeadm=1.35.7-1.1');
   await student.resume();
-  await on('control-plane', 'kubeadm upgrade apply -y v1.33.14', 600_000);
+  await on('control-plane', 'kubeadm upgrade apply -y v1.35.7', 600_000);
   await student.resume();
-  expect(await look()).toBe('Server Version: v1.33.14\nv1.33.14\nconfigmap/saved\n');
+  expect(await look()).toBe('Server Version: v1.35.7\nv1.35.7\nconfigmap/saved\n');
   await student.restore(start);
   expect(await look()).toBe(before);
 });

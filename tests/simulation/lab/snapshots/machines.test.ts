@@ -1,8 +1,8 @@
 /** What a resume keeps of machines: their kernels, files, units, faults and shells, and which of them exist. */
-import { simulatedLab } from '#lab/simulated';
 import { afterEach, describe, expect, test } from 'vitest';
 import { atTheKeyboard } from '../../student.ts';
 import { busybox, openTerminal, preparedCluster, twins, type Traveler } from './resumed.ts';
+import { simulatedLab } from '../../simulated-lab.ts';
 
 let student: Traveler;
 afterEach(() => {

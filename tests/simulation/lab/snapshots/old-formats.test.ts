@@ -2,8 +2,8 @@
 import { expect, it } from 'vitest';
 import { createSimulation } from '#host/simulated';
 import { decodeSnapshot, memoryStore, STORED_FORMAT } from '#lab';
+import { simulatedLab } from '#lab/simulated';
 import { resumableCluster } from '../../../fixtures/old-clusters/index.ts';
-import { simulatedLab } from '../../simulated-lab.ts';
 import { atTheKeyboard, BOOT_LIMIT_MS } from '../../student.ts';
 
 it.each(['stored cluster', 'snapshot'])('resumes a %s of format 6', { timeout: BOOT_LIMIT_MS }, async (kind) => {

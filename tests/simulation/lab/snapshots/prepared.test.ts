@@ -1,8 +1,8 @@
 /** A prepared cluster may be years older than the device's clock, or ahead of it. */
-import { simulatedLab } from '#lab/simulated';
 import { expect, test } from 'vitest';
 import { SIMULATED_START_MS } from '../../../../src/lab/simulated/simulated-lab.ts';
 import { atTheKeyboard, prepared, type Student } from '../../student.ts';
+import { simulatedLab } from '../../simulated-lab.ts';
 
 const DAY_MS = 86_400_000;
 

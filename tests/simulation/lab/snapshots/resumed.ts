@@ -2,8 +2,7 @@
 import { stripVTControlCharacters } from 'node:util';
 import type { SnapshotInfo } from '#lab';
 import type { ClusterSpec } from '#spec';
-import { simulatedLab } from '#lab/simulated';
-import type { SimulatedLab } from '../../simulated-lab.ts';
+import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
 import { atTheKeyboard, prepared, type Student } from '../../student.ts';
 
 /** A student who can go back. */

@@ -1,6 +1,7 @@
 /** A client outside the lab has to list again after the cluster was restored or replaced, and only once. */
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { KubeObject, ListMeta } from '#apimachinery';
+import { CURRENT } from '#releases';
 import { createLab, type SimulatedLab } from '../../../../src/lab/library/simulated.ts';
 import { prepared } from '../../student.ts';
 
@@ -8,7 +9,7 @@ const MAPS = '/api/v1/namespaces/kube-system/configmaps';
 let lab: SimulatedLab;
 
 beforeAll(async () => {
-  lab = await createLab({ controlPlanes: 1, workers: 1, kubernetesVersion: '1.35' }, { prepared });
+  lab = await createLab({ controlPlanes: 1, workers: 1, kubernetesVersion: CURRENT }, { prepared });
   await lab.ready;
 });
 afterAll(() => lab.close());

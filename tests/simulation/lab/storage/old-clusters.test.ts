@@ -3,8 +3,8 @@ import { X509Certificate } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { management } from '#contracts';
 import { labFile } from '#lab/file';
+import { simulatedLab } from '#lab/simulated';
 import { DAY_MS, savedCluster, TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
-import { simulatedLab } from '../../simulated-lab.ts';
 import { movedOn, openLater } from '../../open-later.ts';
 import { atTheKeyboard, BOOT_LIMIT_MS, bootedCluster } from '../../student.ts';
 

@@ -3,9 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
 import { memoryStore, type LabFact } from '#lab';
 import type { ClusterSpec } from '#spec';
-import { simulatedLab } from '#lab/simulated';
-import { CURRENT } from '#releases';
-import type { SimulatedLab } from '../../simulated-lab.ts';
+import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
 import { isSampled } from '../../sample.ts';
 import { prepared } from '../../student.ts';
 import { busybox, travelerAt, versionsOf, type Traveler } from '../snapshots/resumed.ts';
@@ -21,8 +19,8 @@ interface Visit extends Traveler {
   reload(options?: { awayMs?: number; resume?: boolean; meanwhile?: () => Promise<unknown> }): Promise<void>;
 }
 
-async function storedCluster(seed: string, shape: Partial<ClusterSpec> = {}): Promise<Visit> {
-  const [store, spec] = [memoryStore(), { kubernetesVersion: CURRENT, ...shape }];
+async function storedCluster(seed: string, spec: Partial<ClusterSpec> = {}): Promise<Visit> {
+  const store = memoryStore();
   const visit = {} as Visit;
   const enter = async (site: SimulatedLab): Promise<void> => {
     Object.assign(visit, travelerAt(site), { notices: [] });

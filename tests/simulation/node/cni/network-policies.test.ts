@@ -1,6 +1,8 @@
 /** NetworkPolicies as courses practise them: who reaches whom, typed at the workstation of one shared cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
+import { step } from '../../step.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 const SILENCE = 28;
 
@@ -32,47 +34,52 @@ describe('pods under network policies', () => {
     expect([await reach('friend', 'http://db'), await reach('guest -n far', 'http://db.default')]).toEqual([0, 0]);
   });
 
-  it('nobody reaches a pod that is closed, but for its node, and then those who are let in', async () => {
-    await policy('closed', { podSelector: { matchLabels: { app: 'db' } } });
-    expect([await reach('friend', 'http://db'), await reach('guest -n far', 'http://db.default')]).toEqual([SILENCE, SILENCE]);
-    expect(
-      await student.sh('ssh $(kubectl get pod db -o jsonpath={.spec.nodeName}) curl -s $(kubectl get pod db -o jsonpath={.status.podIP})'),
-    ).toContain('nginx');
-    const from = [{ podSelector: { matchLabels: { app: 'friend' } } }];
-    await policy('friends', { podSelector: { matchLabels: { app: 'db' } }, ingress: [{ from, ports: [{ port: 80 }] }] });
-    expect([await reach('friend', 'http://db'), await reach('stranger', 'http://db')]).toEqual([0, SILENCE]);
-    const far = [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'far' } } }];
-    await policy('neighbours', { podSelector: { matchLabels: { app: 'db' } }, ingress: [{ from: far }] });
-    expect(await reach('guest -n far', 'http://db.default')).toBe(0);
-  });
+  it('are closed, opened to some, and opened to all again', async () => {
+    await step('nobody reaches a pod that is closed, but for its node, and then those who are let in', async () => {
+      await policy('closed', { podSelector: { matchLabels: { app: 'db' } } });
+      expect([await reach('friend', 'http://db'), await reach('guest -n far', 'http://db.default')]).toEqual([SILENCE, SILENCE]);
+      expect(
+        await student.sh(
+          'ssh $(kubectl get pod db -o jsonpath={.spec.nodeName}) curl -s $(kubectl get pod db -o jsonpath={.status.podIP})',
+        ),
+      ).toContain('nginx');
+      const from = [{ podSelector: { matchLabels: { app: 'friend' } } }];
+      await policy('friends', { podSelector: { matchLabels: { app: 'db' } }, ingress: [{ from, ports: [{ port: 80 }] }] });
+      expect([await reach('friend', 'http://db'), await reach('stranger', 'http://db')]).toEqual([0, SILENCE]);
+      const far = [{ namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'far' } } }];
+      await policy('neighbours', { podSelector: { matchLabels: { app: 'db' } }, ingress: [{ from: far }] });
+      expect(await reach('guest -n far', 'http://db.default')).toBe(0);
+    });
 
-  it('a pod that has only just begun is let in as well', async () => {
-    const line = 'kubectl run quick --rm -i --restart=Never --image=busybox -l app=friend -- wget -qO- -T 5 http://db';
-    expect(await student.sh(line)).toContain('Welcome to nginx!');
-  });
+    await step('a pod that has only just begun is let in as well', async () => {
+      const line = 'kubectl run quick --rm -i --restart=Never --image=busybox -l app=friend -- wget -qO- -T 5 http://db';
+      expect(await student.sh(line)).toContain('Welcome to nginx!');
+    });
 
-  it('a pod that may send nothing finds no names either, until it may ask for them', async () => {
-    const podSelector = { matchLabels: { app: 'friend' } };
-    await policy('silent', { podSelector, policyTypes: ['Egress'] });
-    expect([await reach('friend', 'http://db'), await reach('stranger', 'http://friend')]).not.toContain(0);
-    const to = [{ podSelector: { matchLabels: { app: 'db' } } }];
-    const dns = {
-      ports: [
-        { port: 53, protocol: 'UDP' },
-        { port: 53, protocol: 'TCP' },
-      ],
-    };
-    await policy('silent', { podSelector, policyTypes: ['Egress'], egress: [{ to }, dns] });
-    expect([await reach('friend', 'http://db'), await reach('friend', 'https://10.96.0.1')]).toEqual([0, SILENCE]);
-  });
+    await step('a pod that may send nothing finds no names either, until it may ask for them', async () => {
+      const podSelector = { matchLabels: { app: 'friend' } };
+      await policy('silent', { podSelector, policyTypes: ['Egress'] });
+      expect([await reach('friend', 'http://db'), await reach('stranger', 'http://friend')]).not.toContain(0);
+      const to = [{ podSelector: { matchLabels: { app: 'db' } } }];
+      const dns = {
+        ports: [
+          { port: 53, protocol: 'UDP' },
+          { port: 53, protocol: 'TCP' },
+        ],
+      };
+      await policy('silent', { podSelector, policyTypes: ['Egress'], egress: [{ to }, dns] });
+      expect([await reach('friend', 'http://db'), await reach('friend', 'https://10.96.0.1')]).toEqual([0, SILENCE]);
+    });
 
-  it('all is open again when the policies are gone', async () => {
-    await student.sh('kubectl delete networkpolicies --all');
-    await student.simulation.run(1_000);
-    expect([await reach('stranger', 'http://db'), await reach('friend', 'http://db')]).toEqual([0, 0]);
+    await step('all is open again when the policies are gone', async () => {
+      await student.sh('kubectl delete networkpolicies --all');
+      await student.simulation.run(1_000);
+      expect([await reach('stranger', 'http://db'), await reach('friend', 'http://db')]).toEqual([0, 0]);
+    });
   });
 
   it('a cluster stored before policies were enforced lets the pod network read them at its next start', async () => {
+    await undoAfterTest(student);
     const rules = [{ apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch'] }];
     await student.sh(`kubectl patch clusterrole node-network --type=merge -p '${JSON.stringify({ rules })}'`);
     await student.sh('ssh control-plane "echo done > /var/lib/kubeadm/init-finished && sync"');

@@ -1,8 +1,9 @@
 /** Who reaches whom, and as whom: by Service, traffic policy, NetworkPolicy and kube-proxy's mode, held against the rules that nodes print. */
 import type { LabEvents } from '#lab';
-import { beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { byIptables, byIpvs, byNftables } from './printed-rules.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 /** Node and namespace of each pod. */
 const PODS: Record<string, readonly [string, string]> = {
@@ -73,6 +74,12 @@ async function send(from: string, to: string): Promise<string | undefined> {
 const answers = async (node: string, count: number): Promise<string[]> =>
   (await student.sh(`ssh ${node} 'for i in {1..${count}}; do curl -s ${addresses['three']}/hostname; echo; done'`)).trim().split('\n');
 
+async function switchTo(mode: string): Promise<void> {
+  if ((await student.sh('ssh worker-1 curl -s localhost:10249/proxyMode')) === mode) return;
+  await student.sh(`kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/ mode: .*/ mode: ${mode}/' | kubectl replace -f -`);
+  await change('kubectl -n kube-system rollout restart ds kube-proxy && kubectl -n kube-system rollout status ds kube-proxy');
+}
+
 beforeAll(async () => {
   student = await bootedCluster('packets', { controlPlanes: 1, workers: 2, proxyMode: 'ipvs' });
   student.lab.on('span', (span) => void (span.component === 'kernel' && spans.push(span)));
@@ -110,6 +117,7 @@ beforeAll(async () => {
 }, BOOT_LIMIT_MS);
 
 it('IPVS takes the pods in turn, and counts', async () => {
+  await switchTo('ipvs');
   const names = await answers('worker-1', 9);
   expect(new Set(names).size).toBe(3);
   expect(names.slice(3)).toEqual(names.slice(0, 6));
@@ -126,10 +134,7 @@ const MODES = [
 describe.each(MODES)('in the mode %s', (mode, tool, follow) => {
   const printed: Record<string, string> = {};
   beforeAll(async () => {
-    if (mode !== 'ipvs') {
-      await student.sh(`kubectl -n kube-system get cm kube-proxy -o yaml | sed 's/ mode: .*/ mode: ${mode}/' | kubectl replace -f -`);
-      await change('kubectl -n kube-system rollout restart ds kube-proxy && kubectl -n kube-system rollout status ds kube-proxy');
-    }
+    await switchTo(mode);
     for (const node of ['worker-1', 'worker-2']) printed[node] = await student.sh(`ssh ${node} ${tool}`);
   }, BOOT_LIMIT_MS);
 
@@ -151,102 +156,109 @@ describe.each(MODES)('in the mode %s', (mode, tool, follow) => {
   });
 });
 
-it('the health check port tells which node has a pod', async () => {
-  const ask = (node: string): Promise<string> => student.sh(`curl -si ${node}:30003/healthz`);
-  expect(await ask('worker-1')).toMatch(/ 200 .*"localEndpoints": 1/s);
-  expect(await ask('worker-2')).toMatch(/ 503 .*"localEndpoints": 0/s);
-});
+describe('with iptables', () => {
+  beforeAll(() => switchTo('iptables'));
 
-it.each([{ trafficDistribution: 'Near' }, { internalTrafficPolicy: 'local' }, { loadBalancerSourceRanges: ['10.0.0.5'] }])(
-  '%j is refused',
-  async (spec) => {
-    await expect(student.sh(`kubectl patch service guarded -p '${JSON.stringify({ spec })}'`)).rejects.toThrow(
-      /(Unsupported|Invalid) value/,
-    );
-  },
-);
-
-it('the trace of a request from outside has node, rule and pod', async () => {
-  await student.simulation.run(1_000);
-  spans.length = 0;
-  await change('curl -s worker-2:30001');
-  const [rule, pod] = ['service.rule', 'pod.accept'].map((wanted) => spans.find(({ name }) => name === wanted));
-  expect(rule).toMatchObject({ machine: 'worker-2', attributes: { 'rule.service': 'default/open', 'rule.verdict': 'masquerade' } });
-  expect(pod).toMatchObject({ machine: 'worker-1', traceId: rule!.traceId, attributes: { 'server.address': addresses['web'] } });
-});
-
-it('kubeadm takes the mode from its file', async () => {
-  const file = JSON.stringify({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', mode: 'ipvs' });
-  await student.sh(`echo '${file}' | ssh control-plane 'cat > proxy.json && kubeadm init phase addon kube-proxy --config proxy.json'`);
-  expect(await student.sh('kubectl -n kube-system describe cm kube-proxy')).toContain('mode: ipvs');
-});
-
-it('a node port takes datagrams', async () => {
-  expect(
-    await student.sh(
-      `kubectl exec near -- curl -s 'localhost:8080/dial?request=hostname&protocol=udp&host=${addresses['worker-2']}&port=30005'`,
-    ),
-  ).toContain('"web"');
-});
-
-it('hints keep traffic in its zone, and the annotation gives them only where that is fair', async () => {
-  const reached = async (): Promise<string> => [...new Set(await answers('worker-2', 24))].sort().join();
-  await change(`kubectl patch service three -p '{"spec":{"trafficDistribution":"PreferClose"}}'`);
-  expect(await reached()).toBe('friend');
-  await change('kubectl annotate service three service.kubernetes.io/topology-mode=Auto');
-  expect(await reached()).toBe('friend,near,web');
-  expect(await student.sh('kubectl describe service three')).toContain('overload threshold (3 endpoints, 2 zones)');
-  await change('kubectl label pod friend kind-');
-  expect(await reached()).toMatch(/^(near|web)$/);
-  await change('kubectl label node worker-2 topology.kubernetes.io/zone=zone-a --overwrite');
-  expect(await reached()).toBe('near,web');
-});
-
-describe('under a NetworkPolicy', () => {
-  const pod = (name: string) => ({ podSelector: { matchLabels: { name } } });
-  const far = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'far' } } };
-  const block = (cidr: string, ...except: string[]) => ({ ipBlock: { cidr, except } });
-  const into = (...ingress: object[]) => ({ ...pod('web'), ingress });
-  const outOf = (...egress: object[]) => ({ ...pod('friend'), policyTypes: ['Egress'], egress });
-  const policy = (spec: object) => apply({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'only' }, spec });
-  const WAYS = {
-    friend: ['friend', 'plain:80'],
-    guest: ['guest', 'web:8080'],
-    local: ['workstation', 'worker-1:30002'],
-    masked: ['workstation', 'worker-2:30001'],
-  } as const;
-
-  it.each([
-    ['that denies all', { podSelector: {} }, ''],
-    ['for pods of its namespace', into({ from: [{ podSelector: {} }] }), 'friend'],
-    ['for all namespaces', into({ from: [{ namespaceSelector: {} }] }), 'friend guest'],
-    ['with either selector', into({ from: [far, pod('friend')] }), 'friend guest'],
-    ['with both selectors', into({ from: [{ ...far, ...pod('guest') }] }), 'guest'],
-    ['with both selectors that nobody meets', into({ from: [{ ...far, ...pod('friend') }] }), ''],
-    ['for an address', into({ from: [block('10.0.0.5/32')] }), 'local'],
-    ['with an exception', into({ from: [block('10.0.0.0/24', '10.0.0.5/32')] }), 'masked'],
-    ['for a named port', into({ ports: [{ port: 'http' }] }), 'friend guest local masked'],
-    ['for a range of ports', into({ from: [far], ports: [{ port: 8000, endPort: 8080 }] }), 'guest'],
-    ['for other ports', into({ ports: [{ port: 80, endPort: 8079 }, { port: 'other' }, { protocol: 'UDP' }] }), ''],
-    ['out to a named port', outOf({ ports: [{ port: 'http' }] }), 'friend guest local masked'],
-    ['out to a named port in a block', outOf({ to: [block('10.244.0.0/16')], ports: [{ port: 'http' }] }), 'friend guest local masked'],
-    ['out to all but pods', outOf({ to: [block('0.0.0.0/0', '10.244.0.0/16')], ports: [{ port: 'http' }] }), 'guest local masked'],
-  ])('%s, those come through who should', async (_name, spec, expected) => {
-    await policy(spec);
-    for (const [name, [from, to]] of Object.entries(WAYS))
-      expect(await send(from, to), name).toBe(!expected.includes(name) ? 'silence' : name === 'masked' ? 'worker-2' : from);
+  it('the health check port tells which node has a pod', async () => {
+    const ask = (node: string): Promise<string> => student.sh(`curl -si ${node}:30003/healthz`);
+    expect(await ask('worker-1')).toMatch(/ 200 .*"localEndpoints": 1/s);
+    expect(await ask('worker-2')).toMatch(/ 503 .*"localEndpoints": 0/s);
   });
 
-  it.each([
-    ['ingress', into(), 'worker-1'],
-    ['egress', outOf(), 'worker-2'],
-  ])('a refusal of %s is told once a second, with the policy', async (direction, spec, machine) => {
-    await policy(spec);
+  it.each([{ trafficDistribution: 'Near' }, { internalTrafficPolicy: 'local' }, { loadBalancerSourceRanges: ['10.0.0.5'] }])(
+    '%j is refused',
+    async (spec) => {
+      await expect(student.sh(`kubectl patch service guarded -p '${JSON.stringify({ spec })}'`)).rejects.toThrow(
+        /(Unsupported|Invalid) value/,
+      );
+    },
+  );
+
+  it('the trace of a request from outside has node, rule and pod', async () => {
+    await student.simulation.run(1_000);
     spans.length = 0;
-    await change(`kubectl exec friend -- sh -c 'for i in 1 2 3; do curl -s -m 0.1 ${addresses['plain']}; done; true'`);
-    const flow = { 'client.address': addresses['friend'], 'server.address': addresses['web'], 'server.port': 8080 };
-    expect(spans.filter(({ name }) => name === 'policy.refused')).toMatchObject([
-      { machine, attributes: { ...flow, 'policy.direction': direction, 'policy.names': 'default/only' } },
-    ]);
+    await change('curl -s worker-2:30001');
+    const [rule, pod] = ['service.rule', 'pod.accept'].map((wanted) => spans.find(({ name }) => name === wanted));
+    expect(rule).toMatchObject({ machine: 'worker-2', attributes: { 'rule.service': 'default/open', 'rule.verdict': 'masquerade' } });
+    expect(pod).toMatchObject({ machine: 'worker-1', traceId: rule!.traceId, attributes: { 'server.address': addresses['web'] } });
+  });
+
+  it('kubeadm takes the mode from its file', async () => {
+    await undoAfterTest(student);
+    const file = JSON.stringify({ apiVersion: 'kubeproxy.config.k8s.io/v1alpha1', kind: 'KubeProxyConfiguration', mode: 'ipvs' });
+    await student.sh(`echo '${file}' | ssh control-plane 'cat > proxy.json && kubeadm init phase addon kube-proxy --config proxy.json'`);
+    expect(await student.sh('kubectl -n kube-system describe cm kube-proxy')).toContain('mode: ipvs');
+  });
+
+  it('a node port takes datagrams', async () => {
+    expect(
+      await student.sh(
+        `kubectl exec near -- curl -s 'localhost:8080/dial?request=hostname&protocol=udp&host=${addresses['worker-2']}&port=30005'`,
+      ),
+    ).toContain('"web"');
+  });
+
+  it('hints keep traffic in its zone, and the annotation gives them only where that is fair', async () => {
+    await undoAfterTest(student);
+    const reached = async (): Promise<string> => [...new Set(await answers('worker-2', 24))].sort().join();
+    await change(`kubectl patch service three -p '{"spec":{"trafficDistribution":"PreferClose"}}'`);
+    expect(await reached()).toBe('friend');
+    await change('kubectl annotate service three service.kubernetes.io/topology-mode=Auto');
+    expect(await reached()).toBe('friend,near,web');
+    expect(await student.sh('kubectl describe service three')).toContain('overload threshold (3 endpoints, 2 zones)');
+    await change('kubectl label pod friend kind-');
+    expect(await reached()).toMatch(/^(near|web)$/);
+    await change('kubectl label node worker-2 topology.kubernetes.io/zone=zone-a --overwrite');
+    expect(await reached()).toBe('near,web');
+  });
+
+  describe('under a NetworkPolicy', () => {
+    const pod = (name: string) => ({ podSelector: { matchLabels: { name } } });
+    const far = { namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'far' } } };
+    const block = (cidr: string, ...except: string[]) => ({ ipBlock: { cidr, except } });
+    const into = (...ingress: object[]) => ({ ...pod('web'), ingress });
+    const outOf = (...egress: object[]) => ({ ...pod('friend'), policyTypes: ['Egress'], egress });
+    const policy = (spec: object) => apply({ apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', metadata: { name: 'only' }, spec });
+    afterAll(() => change('kubectl delete networkpolicies --all'));
+    const WAYS = {
+      friend: ['friend', 'plain:80'],
+      guest: ['guest', 'web:8080'],
+      local: ['workstation', 'worker-1:30002'],
+      masked: ['workstation', 'worker-2:30001'],
+    } as const;
+
+    it.each([
+      ['that denies all', { podSelector: {} }, ''],
+      ['for pods of its namespace', into({ from: [{ podSelector: {} }] }), 'friend'],
+      ['for all namespaces', into({ from: [{ namespaceSelector: {} }] }), 'friend guest'],
+      ['with either selector', into({ from: [far, pod('friend')] }), 'friend guest'],
+      ['with both selectors', into({ from: [{ ...far, ...pod('guest') }] }), 'guest'],
+      ['with both selectors that nobody meets', into({ from: [{ ...far, ...pod('friend') }] }), ''],
+      ['for an address', into({ from: [block('10.0.0.5/32')] }), 'local'],
+      ['with an exception', into({ from: [block('10.0.0.0/24', '10.0.0.5/32')] }), 'masked'],
+      ['for a named port', into({ ports: [{ port: 'http' }] }), 'friend guest local masked'],
+      ['for a range of ports', into({ from: [far], ports: [{ port: 8000, endPort: 8080 }] }), 'guest'],
+      ['for other ports', into({ ports: [{ port: 80, endPort: 8079 }, { port: 'other' }, { protocol: 'UDP' }] }), ''],
+      ['out to a named port', outOf({ ports: [{ port: 'http' }] }), 'friend guest local masked'],
+      ['out to a named port in a block', outOf({ to: [block('10.244.0.0/16')], ports: [{ port: 'http' }] }), 'friend guest local masked'],
+      ['out to all but pods', outOf({ to: [block('0.0.0.0/0', '10.244.0.0/16')], ports: [{ port: 'http' }] }), 'guest local masked'],
+    ])('%s, those come through who should', async (_name, spec, expected) => {
+      await policy(spec);
+      for (const [name, [from, to]] of Object.entries(WAYS))
+        expect(await send(from, to), name).toBe(!expected.includes(name) ? 'silence' : name === 'masked' ? 'worker-2' : from);
+    });
+
+    it.each([
+      ['ingress', into(), 'worker-1'],
+      ['egress', outOf(), 'worker-2'],
+    ])('a refusal of %s is told once a second, with the policy', async (direction, spec, machine) => {
+      await policy(spec);
+      spans.length = 0;
+      await change(`kubectl exec friend -- sh -c 'for i in 1 2 3; do curl -s -m 0.1 ${addresses['plain']}; done; true'`);
+      const flow = { 'client.address': addresses['friend'], 'server.address': addresses['web'], 'server.port': 8080 };
+      expect(spans.filter(({ name }) => name === 'policy.refused')).toMatchObject([
+        { machine, attributes: { ...flow, 'policy.direction': direction, 'policy.names': 'default/only' } },
+      ]);
+    });
   });
 });

@@ -1,6 +1,8 @@
 /** Names and addresses of Services as courses practise them, and what is seen when a part of the network is missing. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
+import { apply, fieldBecomes, fieldOf, neverReady, outputOf, pod } from '../../workload.ts';
 
 const HEADLESS = {
   apiVersion: 'v1',
@@ -70,7 +72,7 @@ describe('in the network of a cluster', () => {
     });
     await student.sh(hereDocument('p.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [podOf('first'), podOf('second')] })));
     await student.sh('kubectl apply -f p.json');
-    const pods = async (): Promise<readonly Seen[]> =>
+    const pods = async (): Promise<readonly ApiObject[]> =>
       (await student.list('/api/v1/namespaces/default/pods')).filter(({ metadata }) => ['first', 'second'].includes(metadata.name));
     await student.eventually('one runs', 20_000, async () => (await pods()).some(isRunningAndReady));
     expect((await pods()).map(({ status }) => status.reason).filter(Boolean)).toEqual(['NodePorts']);
@@ -81,6 +83,7 @@ describe('in the network of a cluster', () => {
   });
 
   it('what no Service offers is silence, a Service without pods refuses', async () => {
+    await undoAfterTest(student);
     expect(await look('curl -s -S -m 3 http://web:81')).toMatch(/^curl: \(28\) .*timed? ?out/);
     await student.sh('kubectl scale deployment web --replicas=0');
     await student.simulation.run(5_000);
@@ -106,6 +109,7 @@ describe('in the network of a cluster', () => {
     await student.simulation.run(8_000);
     expect(await look('nslookup web')).toContain(';; communications error to 10.96.0.10#53: connection refused\n');
     await student.sh('kubectl -n kube-system scale deployment coredns --replicas=2');
+    await student.sh('kubectl -n kube-system rollout status deployment coredns && sleep 2');
   });
 
   it('a node whose network configuration was taken away is not ready until it is back', async () => {
@@ -123,5 +127,16 @@ describe('in the network of a cluster', () => {
     await student.sh("ssh worker-1 'mv /root/cni/* /etc/cni/net.d/'");
     await student.eventually('it is ready again', 20_000, async () => (await ready()).status === 'True');
     await student.eventually('the pod runs', 20_000, async () => isRunningAndReady(await waits()));
+  });
+
+  it("pods have no record under a headless Service while they aren't ready", async () => {
+    const labels = { app: 'peers' };
+    await apply(student, pod('up', {}, {}, { labels }), pod('down', neverReady, {}, { labels }));
+    await apply(student, pod('client', { image: 'busybox:1.36', command: ['sleep', '600'] }));
+    await student.sh('kubectl create service clusterip peers --clusterip=None --tcp=80');
+    await student.sh('kubectl wait --for=condition=Ready pod up client');
+    await fieldBecomes(student, 'pod down', '.status.phase', 'Running');
+    const answer = await outputOf(student, 'sleep 1; kubectl exec client -- nslookup peers.default.svc.cluster.local');
+    expect(answer.match(/10\.244\.\d+\.\d+/g)).toEqual([await fieldOf(student, 'pod up', '.status.podIP')]);
   });
 });

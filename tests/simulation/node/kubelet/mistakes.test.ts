@@ -19,7 +19,7 @@ function rowsOf(output: string, name: string): { text: string; age: number }[] {
 }
 
 beforeAll(async () => {
-  student = await resumedCluster('mistakes', { kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('mistakes', { controlPlanes: 1, workers: 1 });
   const items = MISTAKES.map(({ name, container, spec, isDeleted = false }) => ({
     apiVersion: 'v1',
     kind: 'Pod',

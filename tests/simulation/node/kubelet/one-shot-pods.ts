@@ -1,5 +1,5 @@
 /** Pods that do one thing and end, run all together in a shared cluster: what each printed and how it ended is then looked at one by one. */
-import { hereDocument, type Seen, type Student } from '../../student.ts';
+import { hereDocument, type ApiObject, type Student } from '../../student.ts';
 
 /** A pod by what it is to show. */
 export interface OneShot {
@@ -20,7 +20,7 @@ const PODS = '/api/v1/namespaces/default/pods';
 
 /** How a pod ended. */
 export interface Outcome {
-  readonly pod: Seen;
+  readonly pod: ApiObject;
   readonly log: string;
 }
 
@@ -48,7 +48,7 @@ export async function runToEnd(
   const items = [...objects, ...pods];
   await student.sh(hereDocument('one-shot.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items })));
   await student.sh('kubectl apply -f one-shot.json');
-  const ended = ({ status }: Seen): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+  const ended = ({ status }: ApiObject): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
   await student.eventually('all pods have ended', 120_000, async () => {
     const seen = await student.list(PODS);
     return seen.filter(({ metadata }) => metadata.name.startsWith('one-')).every(ended);

@@ -1,6 +1,6 @@
 /** What belongs to a container beside its command: hooks that call others, containers that look into it, paths in its volumes, and its end. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Seen, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -22,7 +22,7 @@ describe('beside its command', () => {
     await student.sh(hereDocument('pods.json', JSON.stringify({ apiVersion: 'v1', kind: 'List', items })));
     await student.sh('kubectl apply -f pods.json');
   };
-  const read = async (name: string): Promise<Seen> => (await student.read(`${PODS}/${name}`))!;
+  const read = async (name: string): Promise<ApiObject> => (await student.read(`${PODS}/${name}`))!;
   const ready = (...names: string[]): Promise<number> =>
     student.eventually(`${names.join(', ')}: ready`, 60_000, async () => (await Promise.all(names.map(read))).every(isRunningAndReady));
 

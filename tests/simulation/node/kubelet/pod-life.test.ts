@@ -1,5 +1,5 @@
 /** What a node does with its pods: containers added while they run, live configuration, memory and disk that run out. */
-import { beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type Student } from '../../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
@@ -50,13 +50,18 @@ describe('pods on a node', () => {
   const tainted = async (key: string): Promise<boolean> =>
     (((await student.read('/api/v1/nodes/worker-1'))!.spec.taints ?? []) as { key: string }[]).some((taint) => taint.key === key);
 
+  async function startConfigured(): Promise<void> {
+    await apply(CONFIGURED);
+    onTestFinished(async () => void (await student.sh('kubectl delete pod/configured configmap/settings')));
+    await ready('configured');
+  }
+
   beforeAll(async () => {
     student = await resumedCluster('pod life', { controlPlanes: 1, workers: 1 });
   }, BOOT_LIMIT_MS);
 
   it('see a changed ConfigMap in their volume, but not where they mounted a single file of it', async () => {
-    await apply(CONFIGURED);
-    await ready('configured');
+    await startConfigured();
     await student.sh(`kubectl patch configmap settings -p '{"data":{"color":"red","size":"big"}}'`);
     await student.eventually(
       'the file has changed',
@@ -69,6 +74,7 @@ describe('pods on a node', () => {
   });
 
   it('take an ephemeral container while they run, which is started once', async () => {
+    await startConfigured();
     const body = JSON.stringify({
       spec: {
         ephemeralContainers: [
@@ -91,7 +97,7 @@ describe('pods on a node', () => {
     expect(await statusOf()).toMatchObject({ name: 'debugger', ready: false, restartCount: 0, state: { terminated: { exitCode: 4 } } });
     expect(await student.sh('kubectl logs configured -c debugger')).toBe('looking\nconfigured\n');
     expect((await student.read(`${PODS}/configured`))!.status.phase).toBe('Running');
-    expect(await student.sh('kubectl get events --field-selector reason=Started')).toMatch(/Started container debugger/);
+    expect(await student.sh('kubectl describe pod configured')).toMatch(/\{debugger\}: Container started/);
   });
 
   it('are evicted when the memory of the node runs out, the largest beyond its request first', async () => {
@@ -121,6 +127,7 @@ describe('pods on a node', () => {
   });
 
   it('are evicted and refused while the disk of the node is full', async () => {
+    await startConfigured();
     await student.settle(student.lab.disk.fault('worker-1', 'full'));
     await student.eventually('the node is short of disk', 40_000, async () => (await condition('DiskPressure')) === 'True');
     await student.eventually(

@@ -1,6 +1,6 @@
 /** Probes, restarts and init containers: pods run beside each other for some minutes, then each is looked at. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Seen } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject } from '../../student.ts';
 
 const AGNHOST = 'registry.k8s.io/e2e-test-images/agnhost:2.53';
 const PODS = '/api/v1/namespaces/default/pods';
@@ -11,13 +11,13 @@ interface Watched {
   readonly container: object;
   readonly spec?: object;
   /** What must be true of its status in the end. */
-  readonly holds: (pod: Seen, events: readonly Seen[]) => void;
+  readonly holds: (pod: ApiObject, events: readonly ApiObject[]) => void;
 }
 
-const restarts = ({ status }: Seen): number => status.containerStatuses[0].restartCount;
-const never = (pod: Seen): void => expect([restarts(pod), pod.status.phase]).toEqual([0, 'Running']);
-const once = (pod: Seen): void => expect(restarts(pod)).toBeGreaterThanOrEqual(1);
-const isReady = (pod: Seen): boolean => pod.status.containerStatuses[0].ready;
+const restarts = ({ status }: ApiObject): number => status.containerStatuses[0].restartCount;
+const never = (pod: ApiObject): void => expect([restarts(pod), pod.status.phase]).toEqual([0, 'Running']);
+const once = (pod: ApiObject): void => expect(restarts(pod)).toBeGreaterThanOrEqual(1);
+const isReady = (pod: ApiObject): boolean => pod.status.containerStatuses[0].ready;
 const liveness = (probe: object): object => ({
   livenessProbe: { initialDelaySeconds: 5, periodSeconds: 5, failureThreshold: 1, ...probe },
 });
@@ -28,8 +28,8 @@ const health = (command: string, probe: object = { exec: { command: ['cat', '/tm
 /** It fails and passes in turn. */
 const flapping = { exec: { command: ['sh', '-c', 'rm /tmp/turn || ! touch /tmp/turn'] }, periodSeconds: 10 };
 const init = (name: string, command: string): object => ({ name, image: 'busybox:1.36', command: ['sh', '-c', command] });
-const phase = (wanted: string) => (pod: Seen) => void expect(pod.status.phase).toBe(wanted);
-const initialized = (pod: Seen): string =>
+const phase = (wanted: string) => (pod: ApiObject) => void expect(pod.status.phase).toBe(wanted);
+const initialized = (pod: ApiObject): string =>
   (pod.status.conditions as { type: string; status: string }[]).find(({ type }) => type === 'Initialized')!.status;
 
 const WATCHED: readonly Watched[] = [
@@ -171,8 +171,8 @@ const WATCHED: readonly Watched[] = [
 ];
 
 describe('a pod after two minutes', () => {
-  const pods = new Map<string, Seen>();
-  let events: readonly Seen[] = [];
+  const pods = new Map<string, ApiObject>();
+  let events: readonly ApiObject[] = [];
 
   beforeAll(async () => {
     const student = await resumedCluster('pod probes', { controlPlanes: 1, workers: 1 });

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { resumedCluster } from '../../student.ts';
 
 test('rejected pods pile up slowly enough for the lab to stay usable', async () => {
-  const student = await resumedCluster('rejections', { kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 });
+  const student = await resumedCluster('rejections', { controlPlanes: 1, workers: 1 });
   onTestFinished(() => student.lab.close());
   const patch = {
     spec: { replicas: 1, template: { spec: { nodeName: 'worker-1', nodeSelector: { disk: 'ssd' } } } },

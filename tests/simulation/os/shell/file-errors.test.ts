@@ -106,7 +106,7 @@ describe('a file that is missing, read-only, full or a directory', { timeout: 12
     await student.sh('rm /tmp/filler /tmp/rest');
   });
 
-  // These may take their node down, so they come last, and each has its own login.
+  // These may take their node down, so each has its own login.
   it.each(POWER_COMMANDS)('is reported by %s', async (name) => {
     const output = await student.attempt(`ssh worker-1 ${quoteForShell([PREPARE, ...linesFor(name, READ_ONLY)].join('\n'))}`, 30_000);
     expect(output?.stderr).not.toMatch(JAVASCRIPT_ERROR);

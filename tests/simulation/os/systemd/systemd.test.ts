@@ -2,6 +2,7 @@
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { openTerminal, travelerAt, type Traveler } from '../../lab/snapshots/resumed.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument } from '../../student.ts';
+import { step } from '../../step.ts';
 
 let student: Traveler;
 const run = (script: string): Promise<string> => student.out(`ssh box bash <<'SCRIPT'\n${script}\nSCRIPT`);
@@ -16,11 +17,13 @@ async function reboot(): Promise<void> {
 }
 
 beforeAll(async () => {
-  student = travelerAt(await bootedCluster('units', { controlPlanes: 0, workers: 0, hosts: ['box'], kubernetesVersion: '1.35' }));
+  student = travelerAt(await bootedCluster('units', { controlPlanes: 0, workers: 0, hosts: ['box'] }));
 }, BOOT_LIMIT_MS);
 afterEach(() => expect(student.errors.splice(0)).toEqual([]));
 
 describe('a unit', () => {
+  beforeAll(() => write('broken', 'Type=exec', 'ExecStart=/etc/passwd'));
+
   it('runs its commands in order, with its user, directory and environment', async () => {
     const steps = ['StartPost', 'Reload', 'Stop', 'StopPost'].map((step) => `Exec${step}=echo ${step}`);
     await write(
@@ -48,7 +51,7 @@ describe('a unit', () => {
     ['silent', ['Type=notify', 'TimeoutStartSec=2', SLEEP], /a timeout was exceeded/],
     ['loop', ['Restart=always', 'ExecStart=false'], /Active: failed[^]*counter is at 5[^]*repeated too quickly/],
     ['needy', [SLEEP, '[Unit]', 'Requires=none.service'], /Unit none.service not found.\n5/],
-    ['dependent', [SLEEP, '[Unit]', 'Requires=mode.service', 'After=mode.service'], /^A dependency job/],
+    ['dependent', [SLEEP, '[Unit]', 'Requires=broken.service', 'After=broken.service'], /^A dependency job/],
     ['skipped', [SLEEP, '[Unit]', 'ConditionPathExists=!/etc'], /^0\n[^]*inactive[^]*ConditionPathExists=!\/etc was not met/],
   ])('explains why %s does not run', async (name, lines, expected) => {
     await write(name, ...lines);
@@ -100,6 +103,7 @@ describe('a unit', () => {
   });
 
   it('forgets failures, and can be masked', async () => {
+    expect(await run('systemctl start broken 2>/dev/null; systemctl is-system-running')).toBe('degraded\n');
     expect(await run('systemctl reset-failed; systemctl is-system-running')).toBe('running\n');
     expect(await run('for v in mask start unmask restart is-active; do systemctl $v systemd-hostnamed; done')).toMatch(
       /null.\n.*is masked.\nRemoved.*\nactive\n$/,
@@ -149,6 +153,8 @@ describe('a unit', () => {
   });
 
   it('stays under the limits for processes and output', { timeout: BOOT_LIMIT_MS }, async () => {
+    // After a reboot, the journal has exactly one start of sshd.
+    await reboot();
     await write(
       'many',
       'ExecStart=bash -c "for i in 1 2 3 4 5 6; do bash -c \'for j in $(seq 200); do sleep 500 & done; wait\' & done; sleep 500; wait"',
@@ -200,50 +206,54 @@ describe('a component', () => {
   const LEADER = /^etcd \S*leader$/;
   const STORE = '/opt/store --data-dir /var/lib/store';
 
-  it('is reported under its own name, whatever its unit and its file are called', async () => {
-    await run('apt-get update; apt-get install -y etcd-server; systemctl disable --now etcd; mv /usr/bin/etcd /opt/store');
-    await write('store', 'Type=notify', `ExecStart=${STORE}`, 'Restart=on-failure', 'RestartSec=20');
-    expect(await run('systemctl start store; etcdctl put a 1; journalctl -u store | grep -c "ready to serve"')).toBe('OK\n1\n');
-    await run('/opt/store --data-dir /tmp/second');
-    expect(await shown()).toMatch(LEADER);
-    expect(await after('freeze')).toBe('etcd frozen');
-    await student.resume();
-    expect(await after('thaw')).toMatch(LEADER);
-    expect(await after('kill')).toBe('etcd back-off');
-    expect(await after('start')).toMatch(LEADER);
-    expect(await run('systemctl is-active etcd')).toBe('inactive\n');
-    expect(await after('stop')).toBe('etcd stopped');
-  });
+  it('is recognized and resumed, however it was started', async () => {
+    await step('is reported under its own name, whatever its unit and its file are called', async () => {
+      await run('apt-get update; apt-get install -y etcd-server; systemctl disable --now etcd; mv /usr/bin/etcd /opt/store');
+      await write('store', 'Type=notify', `ExecStart=${STORE}`, 'Restart=on-failure', 'RestartSec=20');
+      expect(await run('systemctl start store; etcdctl put a 1; journalctl -u store | grep -c "ready to serve"')).toBe('OK\n1\n');
+      await run('/opt/store --data-dir /tmp/second');
+      expect(await shown()).toMatch(LEADER);
+      expect(await after('freeze')).toBe('etcd frozen');
+      await student.resume();
+      expect(await after('thaw')).toMatch(LEADER);
+      expect(await after('kill')).toBe('etcd back-off');
+      expect(await after('start')).toMatch(LEADER);
+      expect(await run('systemctl is-active etcd')).toBe('inactive\n');
+      expect(await after('stop')).toBe('etcd stopped');
+    });
 
-  it('resumes after its login has ended', async () => {
-    await run(`nohup ${STORE} > /tmp/log 2>&1 &\nsleep 2`);
-    const before = await run('pgrep store');
-    for (let round = 0; round < 2; round++) {
+    await step('resumes after its login has ended', async () => {
+      await run(`nohup ${STORE} > /tmp/log 2>&1 &\nsleep 2`);
+      const before = await run('pgrep store');
+      for (let round = 0; round < 2; round++) {
+        await student.resume();
+        expect(await shown()).toMatch(LEADER);
+      }
+      expect(await run('pgrep store; etcdctl get a')).toBe(`${before}a\n1\n`);
+      expect(await after('stop')).toBe('etcd exited');
+    });
+
+    await step('resumes in a script that a unit runs', async () => {
+      await write('wrapped', `ExecStart=sh -c "${STORE}; echo ended"`);
+      await run('systemctl start wrapped; sleep 2');
       await student.resume();
       expect(await shown()).toMatch(LEADER);
-    }
-    expect(await run('pgrep store; etcdctl get a')).toBe(`${before}a\n1\n`);
-    expect(await after('stop')).toBe('etcd exited');
-  });
+      expect(await after('stop')).toBe('etcd exited');
+      expect(await after('start')).toMatch(LEADER);
+      expect(await run('systemctl is-active wrapped store; systemctl stop wrapped')).toBe('active\ninactive\n');
+    });
 
-  it('resumes in a script that a unit runs', async () => {
-    await write('wrapped', `ExecStart=sh -c "${STORE}; echo ended"`);
-    await run('systemctl start wrapped; sleep 2');
-    await student.resume();
-    expect(await shown()).toMatch(LEADER);
-    expect(await after('stop')).toBe('etcd exited');
-    expect(await after('start')).toMatch(LEADER);
-    expect(await run('systemctl is-active wrapped store; systemctl stop wrapped')).toBe('active\ninactive\n');
-  });
-
-  it.each(['scp box:/opt/store /tmp/store', 'ssh box'])('stays in its job after %s', async (first) => {
-    await run('cp /opt/store /tmp/store');
-    const terminal = await openTerminal(student);
-    for (const line of [first, 'chmod +x /tmp/store', '/tmp/store 2> /tmp/log &', 'sleep 1', '']) await terminal.type(line);
-    await student.resume();
-    await student.simulation.run(3_000);
-    expect(await terminal.type('jobs; etcdctl put b 2')).toMatch(/Running.*store[^]*OK/);
-    await terminal.type('kill %1');
-    expect(await terminal.type('pgrep -c store')).toMatch(/^0$/m);
+    for (const first of ['scp box:/opt/store /tmp/store', 'ssh box'])
+      await step(`stays in its job after ${first}`, async () => {
+        await run('cp /opt/store /tmp/store');
+        const terminal = await openTerminal(student);
+        for (const line of [first, 'chmod +x /tmp/store', '/tmp/store 2> /tmp/log &', 'sleep 1', '']) await terminal.type(line);
+        await student.resume();
+        await student.simulation.run(3_000);
+        expect(await terminal.type('jobs; etcdctl put b 2')).toMatch(/Running.*store[^]*OK/);
+        await terminal.type('kill %1');
+        expect(await terminal.type('pgrep -c store')).toMatch(/^0$/m);
+        await terminal.type('exit');
+      });
   });
 });

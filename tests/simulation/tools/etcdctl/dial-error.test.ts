@@ -1,6 +1,6 @@
 /** etcdctl names the reason for a refused connection, even if its deadline passes in the middle of another attempt. */
-import { simulatedLab } from '#lab/simulated';
 import { expect, onTestFinished, test } from 'vitest';
+import { simulatedLab } from '../../simulated-lab.ts';
 
 test('a rejected certificate is reported over a slow link', async () => {
   const { lab, settle, run } = await simulatedLab('dial error', { workers: 0 });

@@ -8,7 +8,8 @@ const CHART_FILE = '{apiVersion: v2, name: app, version: 1.0.0}';
 
 let student: Student;
 beforeAll(async () => {
-  student = await bootedCluster('helm-charts', { controlPlanes: 1, workers: 0 });
+  // Only on 1.33 does Helm assume another version than the cluster's, which shows where a version came from.
+  student = await bootedCluster('helm-charts', { kubernetesVersion: '1.33', controlPlanes: 1, workers: 0 });
 }, BOOT_LIMIT_MS);
 afterAll(() => student.lab.close());
 

@@ -1,6 +1,6 @@
-/** Helm's repositories, packages and dependencies, and the lab's own charts. The tests share a cluster and run in order. */
+/** Helm's repositories, packages and dependencies, and the lab's own charts. */
 import { readFileSync } from 'node:fs';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openTerminal, preparedCluster, type Traveler } from '../../lab/snapshots/resumed.ts';
 
 const LAB = 'https://charts.tabernetes.example';
@@ -62,69 +62,76 @@ test("the manual's first commands install, upgrade, roll back and test a chart",
   const printed = await followManual('Install a chart');
   expect(printed).toMatch(/superseded\s+hello-1\.0\.0\s+1\.26 .*\n2.*deployed\s+hello-1\.2\.0\s+1\.28/);
   expect(printed).toMatch(/Phase:\s+Succeeded/);
+  await student.sh('helm repo remove lab');
 });
 
-test('a search lists the newest version, and prereleases only on request', async () => {
-  expect(await versionsOf('NGINX')).toEqual(['lab/hello 1.2.0']);
-  expect(await versionsOf('hello --devel')).toEqual(['lab/hello 2.0.0-rc.1']);
-  expect(await versionsOf('hello -l --version "<1.2"')).toEqual(['lab/hello 1.1.0', 'lab/hello 1.0.0']);
-  expect(await versionsOf('-r "(?i)redis"')).toEqual(['lab/redis 1.0.0', 'lab/webapp 1.1.0']);
-});
+describe("with the lab's repository", () => {
+  beforeAll(() => student.sh(`helm repo add lab ${LAB} && helm create tabbed && helm install weekly lab/hello`));
+  afterAll(() => student.sh('helm repo remove lab'));
 
-test('curl and helm pull get the archive whose digest is in the index', async () => {
-  const digest = (await student.sh(`curl -s ${LAB}/redis-1.0.0.tgz | sha256sum`)).slice(0, 64);
-  expect(await student.sh(`curl -s ${LAB}/index.yaml`)).toContain(`digest: ${digest}`);
-  expect(await student.sh('helm pull lab/redis -d pulled && sha256sum pulled/redis-1.0.0.tgz')).toContain(digest);
-  await student.sh('helm pull lab/hello --untar && echo mine > hello/README.md');
-  expect(await student.out('helm pull lab/hello --untar; cat hello/README.md')).toMatch(/already exists\nmine\n$/);
-});
+  test('a search lists the newest version, and prereleases only on request', async () => {
+    expect(await versionsOf('NGINX')).toEqual(['lab/hello 1.2.0']);
+    expect(await versionsOf('hello --devel')).toEqual(['lab/hello 2.0.0-rc.1']);
+    expect(await versionsOf('hello -l --version "<1.2"')).toEqual(['lab/hello 1.1.0', 'lab/hello 1.0.0']);
+    expect(await versionsOf('-r "(?i)redis"')).toEqual(['lab/redis 1.0.0', 'lab/webapp 1.1.0']);
+  });
 
-test("the lab's other charts run", async () => {
-  await student.sh('helm install book lab/webapp --wait && helm upgrade book lab/webapp --version 1.0.0 --wait');
-  expect(await student.sh('helm test book --logs')).toContain('["Helm deployed chart 1.0.0","Helm deployed chart 1.1.0"]');
-  await student.sh('helm install cache lab/redis --set password=1234 --set persistence.enabled=true --wait');
-  expect(await student.sh('kubectl exec cache-redis-0 -- redis-cli ping')).toBe('PONG\n');
-  expect(await student.out('kubectl exec cache-redis-0 -- env -u REDISCLI_AUTH redis-cli ping')).toContain('NOAUTH');
-  expect(await student.sh('helm install nightly lab/crontab >&2 && kubectl get crontabs')).toMatch(/nightly +0 3 \* \* \* +backup/);
-  expect(await student.out('helm template web lab/hello --set replicaCount=many')).toContain('want integer');
-});
+  test('curl and helm pull get the archive whose digest is in the index', async () => {
+    const digest = (await student.sh(`curl -s ${LAB}/redis-1.0.0.tgz | sha256sum`)).slice(0, 64);
+    expect(await student.sh(`curl -s ${LAB}/index.yaml`)).toContain(`digest: ${digest}`);
+    expect(await student.sh('helm pull lab/redis -d pulled && sha256sum pulled/redis-1.0.0.tgz')).toContain(digest);
+    await student.sh('helm pull lab/hello --untar && echo mine > hello/README.md');
+    expect(await student.out('helm pull lab/hello --untar; cat hello/README.md')).toMatch(/already exists\nmine\n$/);
+    await student.sh('rm -r hello');
+  });
 
-test('the chart from helm create becomes ready, and a pod can serve it as a repository', async () => {
-  await followManual('Write a chart');
-  expect(await student.sh('helm test demo')).toMatch(/Phase:\s+Succeeded/);
-  expect(await followManual('Serve a repository')).toContain('mine/demo');
-  expect(await student.sh('helm show values mine/demo')).toBe(`${await student.sh('cat demo/values.yaml')}\n`);
-  await student.sh('helm package demo --version 0.2.0 -d newer && helm repo index newer --merge site/index.yaml --url http://charts/');
-  expect(await student.sh('grep tgz newer/index.yaml')).toBe('    - http://charts/demo-0.2.0.tgz\n    - demo-0.1.0.tgz\n');
-  await student.sh('helm repo remove mine');
-});
+  test("the lab's other charts run", async () => {
+    await student.sh('helm install book lab/webapp --wait && helm upgrade book lab/webapp --version 1.0.0 --wait');
+    expect(await student.sh('helm test book --logs')).toContain('["Helm deployed chart 1.0.0","Helm deployed chart 1.1.0"]');
+    await student.sh('helm install cache lab/redis --set password=1234 --set persistence.enabled=true --wait');
+    expect(await student.sh('kubectl exec cache-redis-0 -- redis-cli ping')).toBe('PONG\n');
+    expect(await student.out('kubectl exec cache-redis-0 -- env -u REDISCLI_AUTH redis-cli ping')).toContain('NOAUTH');
+    expect(await student.sh('helm install nightly lab/crontab >&2 && kubectl get crontabs')).toMatch(/nightly +0 3 \* \* \* +backup/);
+    expect(await student.out('helm template web lab/hello --set replicaCount=many')).toContain('want integer');
+  });
 
-test('dependency update follows Chart.yaml, and dependency build follows the lock file', async () => {
-  const depend = (version: string) =>
-    student.sh(
-      `echo '{apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{name: hello, version: "${version}", repository: "@lab"}]}' > shop/Chart.yaml`,
-    );
-  await student.sh('mkdir shop');
-  await depend('~1.1');
-  expect(await student.out('helm package shop')).toContain('missing in charts/ directory: hello');
-  await student.sh('helm dependency update shop && rm -r shop/charts && helm dependency build shop');
-  expect(await student.sh('helm dependency list shop')).toMatch(/hello\s+~1\.1\s+@lab\s+ok/);
-  await depend('^3');
-  expect(await student.out('helm dependency build shop')).toContain('out of sync');
-  expect(await student.out('helm dependency update shop; ls shop/charts')).toMatch(/can't get a valid version.*\nhello-1\.1\.0\.tgz\n$/);
-  await depend('^1');
-  expect(await student.sh('helm dependency update shop >&2; ls shop/charts')).toBe('hello-1.2.0.tgz\n');
-  expect(await student.sh('rm -r shop/charts; helm template shop ./shop --dependency-update')).toContain('chart 1.2.0, nginx 1.28');
-});
+  test('the chart from helm create becomes ready, and a pod can serve it as a repository', async () => {
+    await followManual('Write a chart');
+    expect(await student.sh('helm test demo')).toMatch(/Phase:\s+Succeeded/);
+    expect(await followManual('Serve a repository')).toContain('mine/demo');
+    expect(await student.sh('helm show values mine/demo')).toBe(`${await student.sh('cat demo/values.yaml')}\n`);
+    await student.sh('helm package demo --version 0.2.0 -d newer && helm repo index newer --merge site/index.yaml --url http://charts/');
+    expect(await student.sh('grep tgz newer/index.yaml')).toBe('    - http://charts/demo-0.2.0.tgz\n    - demo-0.1.0.tgz\n');
+    await student.sh('helm repo remove mine');
+  });
 
-test.each([
-  ['helm insta', 'helm install '],
-  ['helm show values lab/he', 'lab/hello '],
-  ['helm show values dem', 'demo'],
-  ['helm status nig', 'nightly '],
-  ['helm list -n kube-sy', 'kube-system '],
-  ['helm pull --untard', '--untardir '],
-])('Tab completes %s', async (typed, completed) => {
-  const terminal = await openTerminal(student);
-  expect(await terminal.press(`${typed}\t`)).toContain(completed);
+  test('dependency update follows Chart.yaml, and dependency build follows the lock file', async () => {
+    const depend = (version: string) =>
+      student.sh(
+        `echo '{apiVersion: v2, name: shop, version: 1.0.0, dependencies: [{name: hello, version: "${version}", repository: "@lab"}]}' > shop/Chart.yaml`,
+      );
+    await student.sh('mkdir shop');
+    await depend('~1.1');
+    expect(await student.out('helm package shop')).toContain('missing in charts/ directory: hello');
+    await student.sh('helm dependency update shop && rm -r shop/charts && helm dependency build shop');
+    expect(await student.sh('helm dependency list shop')).toMatch(/hello\s+~1\.1\s+@lab\s+ok/);
+    await depend('^3');
+    expect(await student.out('helm dependency build shop')).toContain('out of sync');
+    expect(await student.out('helm dependency update shop; ls shop/charts')).toMatch(/can't get a valid version.*\nhello-1\.1\.0\.tgz\n$/);
+    await depend('^1');
+    expect(await student.sh('helm dependency update shop >&2; ls shop/charts')).toBe('hello-1.2.0.tgz\n');
+    expect(await student.sh('rm -r shop/charts; helm template shop ./shop --dependency-update')).toContain('chart 1.2.0, nginx 1.28');
+  });
+
+  test.each([
+    ['helm insta', 'helm install '],
+    ['helm show values lab/he', 'lab/hello '],
+    ['helm show values tab', 'tabbed'],
+    ['helm status wee', 'weekly '],
+    ['helm list -n kube-sy', 'kube-system '],
+    ['helm pull --untard', '--untardir '],
+  ])('Tab completes %s', async (typed, completed) => {
+    const terminal = await openTerminal(student);
+    expect(await terminal.press(`${typed}\t`)).toContain(completed);
+  });
 });

@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { voterNames } from '../../control-plane/etcd/members.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
+import { step } from '../../step.ts';
 
 const THIRD = 'control-plane-3';
 const ALL = ['control-plane-1', 'control-plane-2', THIRD];
@@ -30,9 +31,7 @@ describe('kubeadm, phase by phase', () => {
   it('changes nothing in a dry run of an upgrade', async () => {
     const state = async (): Promise<string[]> => [await filesOf(THIRD), await proxyImage(), await versionInConfig()];
     const before = await state();
-    expect(await on(THIRD, 'kubeadm upgrade apply v1.33.14 -f --dry-run=1')).toContain(
-      '+    image: registry.k8s.io/kube-apiserver:v1.33.14',
-    );
+    expect(await on(THIRD, 'kubeadm upgrade apply v1.35.7 -f --dry-run=1')).toContain('+    image: registry.k8s.io/kube-apiserver:v1.35.7');
     expect(await on(THIRD, 'kubeadm upgrade node --dry-run')).toContain('[dryrun] Would upgrade the static Pods');
     expect(await state()).toEqual(before);
   });
@@ -40,8 +39,8 @@ describe('kubeadm, phase by phase', () => {
   it('upgrades only what a phase covers, and nothing that is skipped', async () => {
     const before = await filesOf(THIRD);
     await on(THIRD, 'echo "# by hand" >> /var/lib/kubelet/config.yaml');
-    await on(THIRD, 'kubeadm upgrade apply v1.33.14 -f --skip-phases control-plane,upload-config/kubeadm,kubelet-config');
-    expect(await versionInConfig()).toContain('v1.33.13');
+    await on(THIRD, 'kubeadm upgrade apply v1.35.7 -f --skip-phases control-plane,upload-config/kubeadm,kubelet-config');
+    expect(await versionInConfig()).toContain('v1.35.6');
     expect(await on(THIRD, 'cat /var/lib/kubelet/config.yaml')).toContain('by hand');
     await on(THIRD, 'kubeadm upgrade node phase kubelet-config');
     expect(await on(THIRD, 'cat /var/lib/kubelet/config.yaml')).not.toContain('by hand');
@@ -49,48 +48,51 @@ describe('kubeadm, phase by phase', () => {
     expect(await filesOf(THIRD)).toBe(before);
   });
 
-  it('keeps the etcd member when its phase is skipped', async () => {
-    await on(THIRD, 'cp -r /etc/kubernetes /root/saved && kubeadm reset -f --skip-phases remove-etcd-member');
-    expect(await filesOf(THIRD)).toBe('');
-    expect(await voters()).toEqual(ALL);
-  });
+  it('resets a control plane node and joins it again', async () => {
+    await step('keeps the etcd member when its phase is skipped', async () => {
+      await on(THIRD, 'cp -r /etc/kubernetes /root/saved && kubeadm reset -f --skip-phases remove-etcd-member');
+      expect(await filesOf(THIRD)).toBe('');
+      expect(await voters()).toEqual(ALL);
+    });
 
-  it('removes the etcd member alone, through the kubeconfig that is named', async () => {
-    await on(
-      THIRD,
-      'cp -r /root/saved/pki/etcd /etc/kubernetes/pki/ && cd /root && kubeadm reset phase remove-etcd-member --kubeconfig saved/admin.conf',
-    );
-    expect(await voters()).toEqual(ALL.slice(0, 2));
-    expect(await on(THIRD, 'ls /var/lib/etcd; ls /etc/kubernetes/pki')).toBe('etcd\n');
-    await on(THIRD, 'kubeadm reset phase cleanup-node');
-  });
+    await step('removes the etcd member alone, through the kubeconfig that is named', async () => {
+      await on(
+        THIRD,
+        'cp -r /root/saved/pki/etcd /etc/kubernetes/pki/ && cd /root && kubeadm reset phase remove-etcd-member --kubeconfig saved/admin.conf',
+      );
+      expect(await voters()).toEqual(ALL.slice(0, 2));
+      expect(await on(THIRD, 'ls /var/lib/etcd; ls /etc/kubernetes/pki')).toBe('etcd\n');
+      await on(THIRD, 'kubeadm reset phase cleanup-node');
+    });
 
-  it('joins a control plane node one phase at a time', async () => {
-    const key = (await on('control-plane-1', 'kubeadm init phase upload-certs --upload-certs')).trim().split('\n').at(-1)!;
-    const joining = `${discovery} --control-plane`;
-    expect(await on(THIRD, `kubeadm join ${joining} --certificate-key ${key} --dry-run`)).toContain('[dryrun] Would add a member');
-    await on(THIRD, `kubeadm join phase preflight ${joining} --certificate-key ${key}`);
-    expect(await filesOf(THIRD)).toBe('');
-    await on(THIRD, `kubeadm join phase control-plane-prepare download-certs ${joining} --certificate-key ${key}`);
-    expect(await filesOf(THIRD)).not.toContain('apiserver.crt');
-    const certs = await on(THIRD, `kubeadm join phase control-plane-prepare certs ${joining}`);
-    expect(certs.match(/^\[certs\] Generating /gm)).toHaveLength(7);
-    expect(certs).toContain(`[certs] etcd/peer serving cert is signed for DNS names [${THIRD} localhost]`);
-    const again = await on(THIRD, `kubeadm join phase control-plane-prepare certs ${joining}`);
-    expect(again).toContain('[certs] Using the existing "apiserver" certificate and key\n');
-    expect(again).not.toContain('Generating');
-    await on(THIRD, `kubeadm join phase control-plane-prepare kubeconfig ${joining}`);
-    await on(THIRD, 'kubeadm join phase control-plane-prepare control-plane --control-plane');
-    expect(await on(THIRD, 'ls /etc/kubernetes/manifests')).toBe(
-      'kube-apiserver.yaml\nkube-controller-manager.yaml\nkube-scheduler.yaml\n',
-    );
-    await student.sh(`kubectl delete node ${THIRD}`);
-    await on(THIRD, `kubeadm join phase kubelet-start ${discovery}`);
-    expect(await voters()).toEqual(ALL.slice(0, 2));
-    await on(THIRD, 'kubeadm join phase control-plane-join all --control-plane');
-    expect(await voters()).toEqual(ALL);
-    await student.sh(`kubectl wait node ${THIRD} --for=condition=Ready --timeout=60s`, 70_000);
-    expect(await student.sh('kubectl get nodes -l node-role.kubernetes.io/control-plane -o name')).toContain(THIRD);
+    await step('joins a control plane node one phase at a time', async () => {
+      const key = (await on('control-plane-1', 'kubeadm init phase upload-certs --upload-certs')).trim().split('\n').at(-1)!;
+      const joining = `${discovery} --control-plane`;
+      expect(await on(THIRD, `kubeadm join ${joining} --certificate-key ${key} --dry-run`)).toContain('[dryrun] Would add a member');
+      await on(THIRD, `kubeadm join phase preflight ${joining} --certificate-key ${key}`);
+      expect(await filesOf(THIRD)).toBe('');
+      await on(THIRD, `kubeadm join phase control-plane-prepare download-certs ${joining} --certificate-key ${key}`);
+      expect(await filesOf(THIRD)).not.toContain('apiserver.crt');
+      const certs = await on(THIRD, `kubeadm join phase control-plane-prepare certs ${joining}`);
+      expect(certs.match(/^\[certs\] Generating /gm)).toHaveLength(7);
+      expect(certs).toContain(`[certs] etcd/peer serving cert is signed for DNS names [${THIRD} localhost]`);
+      const again = await on(THIRD, `kubeadm join phase control-plane-prepare certs ${joining}`);
+      expect(again).toContain('[certs] Using the existing "apiserver" certificate and key\n');
+      expect(again).not.toContain('Generating');
+      await on(THIRD, `kubeadm join phase control-plane-prepare kubeconfig ${joining}`);
+      await on(THIRD, 'kubeadm join phase control-plane-prepare control-plane --control-plane');
+      expect(await on(THIRD, 'ls /etc/kubernetes/manifests')).toBe(
+        'kube-apiserver.yaml\nkube-controller-manager.yaml\nkube-scheduler.yaml\n',
+      );
+      await student.sh(`kubectl delete node ${THIRD}`);
+      await on(THIRD, `kubeadm join phase kubelet-start ${discovery}`);
+      expect(await voters()).toEqual(ALL.slice(0, 2));
+      await on(THIRD, 'kubeadm join phase etcd-join --control-plane');
+      await on(THIRD, 'kubeadm join phase control-plane-join all --control-plane');
+      expect(await voters()).toEqual(ALL);
+      await student.sh(`kubectl wait node ${THIRD} --for=condition=Ready --timeout=60s`, 70_000);
+      expect(await student.sh('kubectl get nodes -l node-role.kubernetes.io/control-plane -o name')).toContain(THIRD);
+    });
   });
 
   it('joins a worker as a configuration file says', async () => {
@@ -99,12 +101,20 @@ describe('kubeadm, phase by phase', () => {
 kind: JoinConfiguration
 discovery: { bootstrapToken: { apiServerEndpoint: "${endpoint!}", token: ${token!}, caCertHashes: ["${hash!}"] } }
 nodeRegistration: { name: renamed }
-skipPhases: [kubelet-start]`;
+skipPhases: [kubelet-start, kubelet-wait-bootstrap]`;
     await student.sh(hereDocument('join.yaml', config));
     await student.sh('scp join.yaml worker-1:/tmp/join.yaml');
     await on('worker-1', 'kubeadm reset -f && kubeadm join --config /tmp/join.yaml');
     expect(await filesOf('worker-1')).toBe('');
     await on('worker-1', 'kubeadm join --config /tmp/join.yaml --skip-phases preflight');
     await student.sh('kubectl wait node renamed --for=condition=Ready --timeout=60s', 70_000);
+  });
+
+  it.each(['abcdef', 'abcdef.0123456789abcdef'])('deletes a bootstrap token that is given as %s', async (given) => {
+    const token = (line: string) => student.sh(`ssh control-plane-1 sudo kubeadm token ${line}`);
+    await token('create abcdef.0123456789abcdef');
+    expect(await token('list')).toContain('abcdef');
+    await token(`delete ${given}`);
+    expect(await token('list')).not.toContain('abcdef');
   });
 });

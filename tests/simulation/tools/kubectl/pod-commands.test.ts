@@ -1,6 +1,6 @@
 /** Commands of a course against a pod: what they print and how they end, typed at the workstation of one shared cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Seen, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject, type Student } from '../../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -28,8 +28,10 @@ describe('at the workstation', () => {
 
   it('a pod for one command prints what it says, however soon it ends, and reads what is piped to it', async () => {
     const once = 'kubectl run --rm --restart=Never --image=busybox';
-    expect(await student.sh(`${once} -it soon -- hostname`)).toBe('soon\npod "soon" deleted\n');
-    expect(await student.sh(`echo 'echo heard; hostname' | ${once} -i pipe -- sh`)).toBe('heard\npipe\npod "pipe" deleted\n');
+    expect(await student.sh(`${once} -it soon -- hostname`)).toBe('soon\npod "soon" deleted from default namespace\n');
+    expect(await student.sh(`echo 'echo heard; hostname' | ${once} -i pipe -- sh`)).toBe(
+      'heard\npipe\npod "pipe" deleted from default namespace\n',
+    );
     expect(await student.attempt(`${once} -i fails -- sh -c 'echo no; exit 3'`, 30_000)).toMatchObject({ exitCode: 3 });
   });
 
@@ -153,7 +155,7 @@ spec:
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'grows' }, spec: { containers: [container] } };
     await student.sh(hereDocument('grows.json', JSON.stringify(pod)));
     await student.sh('kubectl apply -f grows.json && kubectl wait --for=condition=Ready pod/grows');
-    const resize = async (requests: object): Promise<Seen['status']> => {
+    const resize = async (requests: object): Promise<ApiObject['status']> => {
       const patch = JSON.stringify({ spec: { containers: [{ name: 'main', resources: { requests } }] } });
       await student.sh(`kubectl patch pod grows --subresource=resize -p '${patch}'`);
       await student.simulation.run(5_000);

@@ -57,7 +57,7 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
   ],
   [
     '1.34',
-    'kubectl debug node/worker-1 --image=busybox; kubectl get pod -l app.kubernetes.io/managed-by',
+    'kubectl debug node/worker-1 --image=busybox; kubectl get pod -l app.kubernetes.io/managed-by=kubectl-debug',
     /No resources/,
     /\nnode-debugger/,
   ],
@@ -108,7 +108,12 @@ it.each<[Minor, string, before: RegExp, after: RegExp]>([
     /created\nerror/,
     /Warning: resource deployments\/b was/,
   ],
-  ['1.36', 'kubectl debug web --image=busybox; kubectl get pod web -o yaml', /^--profile=legacy(?!.*SYS_PTRACE)/s, /SYS_PTRACE/],
+  [
+    '1.36',
+    'kubectl run d --image=nginx &>/dev/null; kubectl debug d --image=busybox; kubectl get pod d -o yaml',
+    /^--profile=legacy(?!.*SYS_PTRACE)/s,
+    /SYS_PTRACE/,
+  ],
 ])('%s changed: %s', async (minor, line, before, after) => {
   expect(await outputOn(MINORS[MINORS.indexOf(minor) - 1]!, line)).toMatch(before);
   expect(await outputOn(minor, line)).toMatch(after);

@@ -1,7 +1,8 @@
-/** What courses type: minikube, kustomize, and tools that aren't on the workstation. The tests share a cluster and run in order. */
+/** What courses type: minikube, kustomize, and tools that aren't on the workstation. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { LabEvents } from '#lab';
 import { openTerminal, preparedCluster, type Traveler } from '../../lab/snapshots/resumed.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 const LONG_MS = 180_000;
 let student: Traveler;
@@ -9,6 +10,7 @@ const nodeNames = async () => (await student.list('/api/v1/nodes')).map(({ metad
 
 beforeAll(async () => {
   student = await preparedCluster('course-habits');
+  await student.sh('kubectl create deployment web --image=nginx');
 });
 afterAll(() => student.lab.close());
 
@@ -43,7 +45,7 @@ test.each(['help', 'version'])('minikube %s says what the program is', async (co
 test('a Service and an Ingress answer at the addresses that minikube prints', async () => {
   const shown: LabEvents['show'][] = [];
   student.lab.on('show', (event) => shown.push(event));
-  await student.sh('kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80 --type=NodePort');
+  await student.sh('kubectl expose deployment web --port=80 --type=NodePort');
   await student.sh(
     'minikube addons enable ingress && kubectl create ingress web --class=nginx --rule="web.example/*=web:80"; sleep 5',
     LONG_MS,
@@ -110,8 +112,9 @@ test.each(['create', 'apply', 'replace --force'])('kubectl %s restores a deleted
 });
 
 test("server-side apply refuses a deleted object's UID, but not its resourceVersion", async () => {
-  expect((await student.run('kubectl apply --server-side -f saved.yaml')).stderr).toContain('and no existing object was found');
-  expect(await student.sh('grep -v uid: saved.yaml | kubectl apply --server-side -f -')).toBe('configmap/saved serverside-applied\n');
+  await student.sh('kubectl create configmap gone -o yaml > gone.yaml && kubectl delete configmap gone');
+  expect((await student.run('kubectl apply --server-side -f gone.yaml')).stderr).toContain('and no existing object was found');
+  expect(await student.sh('grep -v uid: gone.yaml | kubectl apply --server-side -f -')).toBe('configmap/gone serverside-applied\n');
 });
 
 test('a memory limit that is no whole number of bytes gets a warning', async () => {
@@ -133,6 +136,7 @@ test('only a terminal adds a hint to "command not found"', async () => {
 });
 
 test('minikube deletes a node or the cluster only after a yes', async () => {
+  await undoAfterTest(student);
   const terminal = await openTerminal(student);
   const added = (await nodeNames()).at(-1)!;
   expect(await terminal.type('minikube delete')).toContain('Do you want to continue? [y/N]');

@@ -1,6 +1,9 @@
 /** What an administrator does on the machines of a cluster and in its system pods, as courses have it. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { step } from '../../step.ts';
+import { undoAfterTest } from '../../undo.ts';
+import { outputOf } from '../../workload.ts';
 
 let student: Student;
 
@@ -26,17 +29,17 @@ describe('a TLS client on a control plane node', () => {
 
 describe('the containers of the control plane', () => {
   it.each([
-    ['kube-apiserver-control-plane', 'kube-apiserver --version', /^Kubernetes v1\.33\.13\n$/],
-    ['kube-scheduler-control-plane', 'kube-scheduler --version', /^Kubernetes v1\.33\.13\n$/],
-    ['kube-controller-manager-control-plane', 'kube-controller-manager --version', /^Kubernetes v1\.33\.13\n$/],
-    ['etcd-control-plane', 'etcd --version', /^etcd Version: 3\.5\.21\n/],
+    ['kube-apiserver-control-plane', 'kube-apiserver --version', /^Kubernetes v1\.35\.6\n$/],
+    ['kube-scheduler-control-plane', 'kube-scheduler --version', /^Kubernetes v1\.35\.6\n$/],
+    ['kube-controller-manager-control-plane', 'kube-controller-manager --version', /^Kubernetes v1\.35\.6\n$/],
+    ['etcd-control-plane', 'etcd --version', /^etcd Version: 3\.6\.6\n/],
     [
       'kube-apiserver-control-plane',
       'kube-apiserver -h | grep enable-admission-plugins',
       /^ +--enable-admission-plugins strings .*\(NamespaceLifecycle, LimitRanger, .*NodeRestriction/,
     ],
     ['kube-controller-manager-control-plane', 'kube-controller-manager --help | grep node-monitor-grace', /\(default 50s\)/],
-    ['etcd-control-plane', 'etcdutl version', /^etcdutl version: 3\.5\.21\n/],
+    ['etcd-control-plane', 'etcdutl version', /^etcdutl version: 3\.6\.6\n/],
   ])('%s answers %s', async (pod, command, answer) => {
     expect(await student.sh(within(pod, command))).toMatch(answer);
   });
@@ -62,8 +65,25 @@ const isReady = async (name: string): Promise<boolean> =>
   );
 
 it('the kubelet of a node tells its version and its flags', async () => {
-  expect(await student.sh(on('worker-1', 'kubelet --version'))).toBe('Kubernetes v1.33.13\n');
+  expect(await student.sh(on('worker-1', 'kubelet --version'))).toBe('Kubernetes v1.35.6\n');
   expect(await student.sh(on('worker-1', 'kubelet -h'))).toMatch(/\n +--bootstrap-kubeconfig string .*\n/);
+});
+
+it('crictl rmi removes an image', async () => {
+  const crictl = (line: string) => student.sh(`ssh worker-1 sudo crictl ${line}`);
+  await crictl('pull alpine');
+  expect(await crictl('images')).toContain('alpine');
+  await crictl('rmi alpine');
+  expect(await crictl('images')).not.toContain('alpine');
+});
+
+it('systemd uses a changed RestartSec after daemon-reload', async () => {
+  await undoAfterTest(student);
+  await student.sh(
+    `printf '[Service]\\nRestartSec=2\\n' | ssh worker-1 'mkdir -p /etc/systemd/system/kubelet.service.d; cat > $_/90.conf'`,
+  );
+  const states = 'sleep 1; systemctl is-active kubelet; sleep 2; systemctl is-active kubelet';
+  expect(await outputOf(student, `ssh worker-1 'systemctl daemon-reload; pkill -9 kubelet; ${states}'`)).toBe('activating\nactive');
 });
 
 describe('a node whose kubelet does not start', () => {
@@ -140,68 +160,76 @@ describe('an upgrade to the next patch', () => {
   const install = (names: string): string =>
     `apt-mark unhold ${names} && apt-get update && apt-get install -y ${names
       .split(' ')
-      .map((name) => `${name}=1.33.14-*`)
+      .map((name) => `${name}=1.35.7-*`)
       .join(' ')} && apt-mark hold ${names}`;
 
-  it('needs the new kubeadm first', async () => {
-    expect(await student.sh(on('control-plane', 'kubeadm upgrade plan'))).toContain('\tkubeadm upgrade apply v1.33.14\n');
-    expect((await student.run(on('control-plane', 'kubeadm upgrade apply -y v1.33.14'))).stderr).toContain(
-      'is higher than the kubeadm version "v1.33.13"',
-    );
-    expect((await student.run(on('control-plane', 'apt-get install -y kubeadm=1.33.14-*'))).stderr).toContain(
-      'E: Held packages were changed and -y was used without --allow-change-held-packages.',
-    );
-    await student.sh(on('control-plane', install('kubeadm')));
-    expect(await student.sh(on('control-plane', 'kubeadm version -o short'))).toBe('v1.33.14\n');
-  });
+  it('goes node by node', async () => {
+    await undoAfterTest(student);
 
-  it('gives the control plane its new images', async () => {
-    await student.sh('kubectl drain control-plane --ignore-daemonsets');
-    expect(await student.sh(on('control-plane', 'kubeadm upgrade apply -y v1.33.14'), 600_000)).toContain(
-      '[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.33.14".',
-    );
-    const pods = (await student.list('/api/v1/namespaces/kube-system/pods')).filter(({ metadata }) =>
-      /^kube-.*-control-plane$/.test(metadata.name),
-    );
-    expect(new Set(pods.map(({ spec }) => (spec.containers[0].image as string).split(':')[1]))).toEqual(new Set(['v1.33.14']));
-    expect(await student.sh('kubectl version')).toContain('Server Version: v1.33.14\n');
-  });
+    await step('needs the new kubeadm first', async () => {
+      expect(await student.sh(on('control-plane', 'kubeadm upgrade plan'))).toContain('\tkubeadm upgrade apply v1.35.7\n');
+      expect((await student.run(on('control-plane', 'kubeadm upgrade apply -y v1.35.7'))).stderr).toContain(
+        'is higher than the kubeadm version "v1.35.6"',
+      );
+      expect((await student.run(on('control-plane', 'apt-get install -y kubeadm=1.35.7-*'))).stderr).toContain(
+        'E: Held packages were changed and -y was used without --allow-change-held-packages.',
+      );
+      await student.sh(on('control-plane', install('kubeadm')));
+      expect(await student.sh(on('control-plane', 'kubeadm version -o short'))).toBe('v1.35.7\n');
+    });
 
-  it('changes the version of each node when its kubelet is restarted', async () => {
-    expect(await versionsOf()).toEqual(['control-plane v1.33.13', 'worker-1 v1.33.13']);
-    await student.sh(on('control-plane', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
-    await student.sh('kubectl uncordon control-plane');
-    await student.eventually('the control plane tells it', 30_000, async () => (await versionsOf())[0] === 'control-plane v1.33.14');
-    await student.sh(on('worker-1', `${install('kubeadm')} && kubeadm upgrade node`));
-    expect((await versionsOf())[1]).toBe('worker-1 v1.33.13');
-    await student.sh(on('worker-1', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
-    await student.eventually('the worker tells it', 30_000, async () => (await versionsOf())[1] === 'worker-1 v1.33.14');
+    await step('gives the control plane its new images', async () => {
+      await student.sh('kubectl drain control-plane --ignore-daemonsets');
+      expect(await student.sh(on('control-plane', 'kubeadm upgrade apply -y v1.35.7'), 600_000)).toContain(
+        '[upgrade] SUCCESS! A control plane node of your cluster was upgraded to "v1.35.7".',
+      );
+      const pods = (await student.list('/api/v1/namespaces/kube-system/pods')).filter(({ metadata }) =>
+        /^kube-.*-control-plane$/.test(metadata.name),
+      );
+      expect(new Set(pods.map(({ spec }) => (spec.containers[0].image as string).split(':')[1]))).toEqual(new Set(['v1.35.7']));
+      expect(await student.sh('kubectl version')).toContain('Server Version: v1.35.7\n');
+    });
+
+    await step('changes the version of each node when its kubelet is restarted', async () => {
+      expect(await versionsOf()).toEqual(['control-plane v1.35.6', 'worker-1 v1.35.6']);
+      await student.sh(on('control-plane', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
+      await student.sh('kubectl uncordon control-plane');
+      await student.eventually('the control plane tells it', 30_000, async () => (await versionsOf())[0] === 'control-plane v1.35.7');
+      await student.sh(on('worker-1', `${install('kubeadm')} && kubeadm upgrade node`));
+      expect((await versionsOf())[1]).toBe('worker-1 v1.35.6');
+      await student.sh(on('worker-1', `${install('kubelet kubectl')} && systemctl daemon-reload && systemctl restart kubelet`));
+      await student.eventually('the worker tells it', 30_000, async () => (await versionsOf())[1] === 'worker-1 v1.35.7');
+    });
   });
 });
 
 describe('a cluster that is set up by hand', () => {
   const flannel = 'https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml';
 
-  it('begins with kubeadm init, and is ready once it has a pod network', async () => {
-    for (const machine of ['worker-1', 'control-plane']) await student.sh(on(machine, 'kubeadm reset -f && rm -rf /etc/cni/net.d'));
-    const said = await student.sh(on('control-plane', 'kubeadm init --pod-network-cidr=10.244.0.0/16'), 300_000);
-    expect(said).toContain('[certs] Generating "ca" certificate and key\n');
-    expect(said).toContain('Your Kubernetes control-plane has initialized successfully!');
-    expect((await student.run('kubectl get nodes')).stderr).toContain('certificate is valid for 10.96.0.1, 10.0.0.11, not 10.0.0.10');
-    await student.sh('scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config');
-    expect(await student.sh('kubectl describe node control-plane')).toContain('cni plugin not initialized');
-    await student.sh(`kubectl apply -f ${flannel}`);
-    await student.sh('kubectl wait node control-plane --for=condition=Ready --timeout=60s', 70_000);
-  });
+  it('runs pods that reach each other', async () => {
+    await undoAfterTest(student);
 
-  it('takes in a worker, and its pods reach each other', async () => {
-    const joining = (await student.sh(on('control-plane', 'kubeadm token create --print-join-command'))).trim();
-    await student.sh(on('worker-1', joining), 300_000);
-    await student.sh('kubectl wait node worker-1 --for=condition=Ready --timeout=60s', 70_000);
-    await student.sh('kubectl create deployment web --image=nginx && kubectl expose deployment web --port=80');
-    await student.sh('kubectl rollout status deployment web --timeout=60s', 70_000);
-    expect(await student.sh('kubectl run asks --image=busybox --restart=Never --rm -i -- wget -qO- http://web')).toContain(
-      '<h1>Welcome to nginx!',
-    );
+    await step('begins with kubeadm init, and is ready once it has a pod network', async () => {
+      for (const machine of ['worker-1', 'control-plane']) await student.sh(on(machine, 'kubeadm reset -f && rm -rf /etc/cni/net.d'));
+      const said = await student.sh(on('control-plane', 'kubeadm init --pod-network-cidr=10.244.0.0/16'), 300_000);
+      expect(said).toContain('[certs] Generating "ca" certificate and key\n');
+      expect(said).toContain('Your Kubernetes control-plane has initialized successfully!');
+      expect((await student.run('kubectl get nodes')).stderr).toContain('certificate is valid for 10.96.0.1, 10.0.0.11, not 10.0.0.10');
+      await student.sh('scp control-plane:/etc/kubernetes/admin.conf ~/.kube/config');
+      expect(await student.sh('kubectl describe node control-plane')).toContain('cni plugin not initialized');
+      await student.sh(`kubectl apply -f ${flannel}`);
+      await student.sh('kubectl wait node control-plane --for=condition=Ready --timeout=60s', 70_000);
+    });
+
+    await step('takes in a worker, and its pods reach each other', async () => {
+      const joining = (await student.sh(on('control-plane', 'kubeadm token create --print-join-command'))).trim();
+      await student.sh(on('worker-1', joining), 300_000);
+      await student.sh('kubectl wait node worker-1 --for=condition=Ready --timeout=60s', 70_000);
+      await student.sh('kubectl create deployment web --image=nginx && kubectl expose deployment web --port=80');
+      await student.sh('kubectl rollout status deployment web --timeout=60s', 70_000);
+      expect(await student.sh('kubectl run asks --image=busybox --restart=Never --rm -i -- wget -qO- http://web')).toContain(
+        '<h1>Welcome to nginx!',
+      );
+    });
   });
 });

@@ -2,6 +2,7 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 /** Everything that the lines below could change. */
 const STATE =
@@ -18,6 +19,7 @@ describe('the tools of a node', () => {
     await student.sh(
       `echo 1 > a; echo 2 > b; ${onNode('mkdir /root/keep; echo kept > /root/keep/a; apt-mark hold kubectl; apt-mark unhold kubeadm')}`,
     );
+    await student.sh('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
     before = await student.sh(onNode(STATE));
   }, BOOT_LIMIT_MS);
 
@@ -102,7 +104,6 @@ describe('the tools of a node', () => {
   });
 
   it('sends no signal to nginx after a word that it does not understand', async () => {
-    await student.sh('kubectl run web --image=nginx && kubectl wait --for=condition=Ready pod/web');
     expect(await outputOf('kubectl exec web -- nginx -s stop --dry-run')).toContain("nginx: unrecognized option '--dry-run'");
     expect(await outputOf('kubectl exec web -- nginx -t -s stop')).toContain('test is successful');
     expect(await student.sh('sleep 5; kubectl get pod web --no-headers')).toMatch(/1\/1 +Running +0 /);
@@ -124,6 +125,7 @@ describe('the tools of a node', () => {
   });
 
   it('leaves a stopped unit stopped at try-restart', async () => {
+    await undoAfterTest(student);
     expect(await outputOf(onNode('systemctl stop kubelet; systemctl try-restart kubelet; systemctl is-active kubelet'))).toBe('inactive\n');
   });
 });

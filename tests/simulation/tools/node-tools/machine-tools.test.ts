@@ -1,7 +1,8 @@
-/** The tools with which an administrator sets up blank machines. The cases run in order, on two machines. */
+/** The tools with which an administrator sets up blank machines. Each line builds on those before it. */
 import { strToU8, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
+import { step } from '../../step.ts';
 
 const SUPPLIED: Readonly<Record<string, Uint8Array | string>> = {
   'https://github.com/ada/notes/archive/HEAD.zip': zipSync({ 'notes-main/units/a.txt': strToU8('cloned\n') }),
@@ -12,7 +13,7 @@ const SUPPLIED: Readonly<Record<string, Uint8Array | string>> = {
 let site: SimulatedLab;
 
 beforeAll(async () => {
-  const spec = { controlPlanes: 0, workers: 0, hosts: ['a', 'b'], kubernetesVersion: '1.35' } as const;
+  const spec = { controlPlanes: 0, workers: 0, hosts: ['a', 'b'] } as const;
   site = await simulatedLab('tools', spec, undefined, { downloads: (url) => Promise.resolve(SUPPLIED[url]) });
   await site.settle(site.lab.ready, 60_000, 'ssh works');
 }, 60_000);
@@ -22,7 +23,7 @@ const DENIED = /Permission denied \(publickey\)/;
 const onlyKey = 'ssh -o IdentitiesOnly=yes -i key';
 const configure = (line: string): string => `ssh b 'echo ${line} > /etc/ssh/sshd_config.d/own.conf; systemctl restart ssh'; sleep 2`;
 
-it.each<[line: string, output: string | RegExp]>([
+const SESSION: readonly [line: string, output: string | RegExp][] = [
   ['mkdir -p w/d/empty; cd w; echo 1 > x.crt; echo 2 > x.key; chmod 700 x.key; scp x.* a:~/; ssh a stat -c %a x.crt x.key', '644\n700\n'],
   ["scp 'a:~/x.{crt,key}' 10.0.0.102:new/; scp 'b:new/*.key' back; cat back", '2\n'],
   ["scp -r d 'a:my dir'; scp -r d/. a:/tmp; ssh a ls -d my*/* /tmp/empty", '/tmp/empty\nmy dir/empty\n'],
@@ -100,7 +101,12 @@ it.each<[line: string, output: string | RegExp]>([
   ['git clone https://github.com/ada/climbs', /invalid path/],
   ['git clone https://github.com/ada/broken', /isn't a readable zip/],
   ['git clone https://github.com/ada/absent', /Download https:.*absent\/archive\/HEAD.zip/],
-])('%s', async (line, output) => {
-  const { stdout } = await site.run(`{ ${line}; } 2>&1`);
-  expect(stdout).toEqual(typeof output === 'string' ? output : expect.stringMatching(output));
+];
+
+it('an administrator sets up two blank machines', async () => {
+  for (const [line, output] of SESSION)
+    await step(line, async () => {
+      const { stdout } = await site.run(`{ ${line}; } 2>&1`);
+      expect(stdout).toEqual(typeof output === 'string' ? output : expect.stringMatching(output));
+    });
 });

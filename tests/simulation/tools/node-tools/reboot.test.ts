@@ -75,6 +75,7 @@ test('a container gets SIGTERM, and restarts after the boot', async () => {
   await student.sh(`kubectl run a --image=busybox --overrides='${JSON.stringify({ spec })}'; kubectl wait --for=condition=Ready pod/a`);
   await onNode('reboot');
   expect(await student.sh('sleep 30; ssh worker-1 cat bye; kubectl get pod a')).toMatch(/^stopped\n[^]*1\/1 +Running +1 /);
+  await student.sh('kubectl delete pod a');
 });
 
 test('only what was made permanent survives, and the login closes', async () => {

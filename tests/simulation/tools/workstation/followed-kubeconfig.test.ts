@@ -4,7 +4,7 @@ import { kubeconfigServer } from '../../../../src/ui/model/machine-roles.ts';
 import { BOOT_LIMIT_MS, resumedCluster } from '../../student.ts';
 
 it('follows a kubeconfig that appears or changes, but not a broken or restricted one', { timeout: BOOT_LIMIT_MS }, async () => {
-  const { lab, sh, settle, list, powerOff } = await resumedCluster('kubeconfig', { kubernetesVersion: '1.35', workers: 1 });
+  const { lab, sh, settle, list, powerOff } = await resumedCluster('kubeconfig', { workers: 1 });
   const nodeCount = async (): Promise<number> => (await list('/api/v1/nodes')).length;
   await sh('cp .kube/config good');
   for (const change of [

@@ -1,6 +1,6 @@
 /** Jobs and CronJobs as a cluster runs them: who is counted, which indexes are tried again, what ends a Job early, which runs may overlap. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, type Seen, type Student } from '../../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type ApiObject, type Student } from '../../../student.ts';
 import { apply, conditionOf, podsOf, template } from '../../../workload.ts';
 
 const sh = (line: string): object => ({ image: 'busybox', command: ['sh', '-c', line] });
@@ -39,14 +39,14 @@ const ONLY_FIRST = 'test $JOB_COMPLETION_INDEX = 0 || sleep 3600';
 describe('jobs', () => {
   let student: Student;
   const jobs = '/apis/batch/v1/namespaces/default/jobs';
-  const read = (name: string): Promise<Seen | undefined> => student.read(`${jobs}/${name}`);
+  const read = (name: string): Promise<ApiObject | undefined> => student.read(`${jobs}/${name}`);
   /** The Job once it has ended. */
-  const ended = async (name: string): Promise<Seen> => {
-    const isOver = (seen: Seen | undefined): boolean => Boolean(conditionOf(seen, 'Complete') ?? conditionOf(seen, 'Failed'));
+  const ended = async (name: string): Promise<ApiObject> => {
+    const isOver = (seen: ApiObject | undefined): boolean => Boolean(conditionOf(seen, 'Complete') ?? conditionOf(seen, 'Failed'));
     await student.eventually(`${name} ends`, 90_000, async () => isOver(await read(name)));
     return (await read(name))!;
   };
-  const running = async (app: string): Promise<readonly Seen[]> =>
+  const running = async (app: string): Promise<readonly ApiObject[]> =>
     (await podsOf(student, app)).filter(({ status }) => status.phase === 'Running');
 
   beforeAll(async () => {

@@ -4,7 +4,7 @@
 import type { etcd } from '#contracts';
 import { createCrypto, hashText, NetworkError, type Crypto, type Network, type Telemetry } from '#host';
 import { createSimulatedDisk, type SimulatedDisk } from '#host/simulated';
-import { releaseNamed } from '#releases';
+import { CURRENT, releaseNamed } from '#releases';
 import { bootstrap, type Bootstrap } from '../../../../../src/control-plane/etcd/bootstrap.ts';
 import { parseEtcdFlags } from '../../../../../src/control-plane/etcd/command-line.ts';
 import { configOf, type EtcdConfig } from '../../../../../src/control-plane/etcd/config.ts';
@@ -108,9 +108,9 @@ export class Cluster {
           `--initial-cluster=${initial}`,
           ...flags,
         ],
-        releaseNamed(),
+        releaseNamed(CURRENT),
       ),
-      releaseNamed(),
+      releaseNamed(CURRENT),
     );
     const disk = createSimulatedDisk(name, world.random.fork(`disk/${name}`), world.trace, (ms, run) => {
       const { life } = site;

@@ -17,7 +17,7 @@ const throttledPeriods = async (): Promise<number> =>
   Number(/nr_throttled (\d+)/.exec(await sh('kubectl exec loop -- cat /sys/fs/cgroup/cpu.stat'))![1]);
 
 beforeAll(async () => {
-  student = await resumedCluster('capacity', { kubernetesVersion: '1.35', controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('capacity', { controlPlanes: 1, workers: 1 });
 }, BOOT_LIMIT_MS);
 afterAll(() => student.lab.close());
 
@@ -53,4 +53,5 @@ it('kills a BestEffort container for a larger Guaranteed one', async () => {
   for (const key of ['rss', 'size']) expect(await sh(`ssh worker-1 ps -eo comm,pmem --sort -${key}`)).toMatch(/%MEM\nstress +75.0\n/);
   await sh('kubectl debug node/worker-1 --image=busybox --profile=sysadmin -- chroot /host free -g; sleep 10');
   expect(await sh('kubectl logs $(kubectl get pods -o name | grep debugger)')).toMatch(/Mem: +8 +6 +1 /);
+  await sh('kubectl delete pods --all --now');
 });

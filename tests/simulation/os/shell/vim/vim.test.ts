@@ -1,6 +1,7 @@
 /** These tests type into vim, and read the rendered screen and the saved file. tests/real/vim.ts compares its edits with Vim's. */
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Lab } from '#lab';
+import { CURRENT } from '#releases';
 import { createLab } from '../../../../../src/lab/library/simulated.ts';
 import { editorMark } from '../../../../../src/os/shell/command-marks.ts';
 import { bracketed, openTypist, type Step, type Typist } from '../../../../terminal/typist.ts';
@@ -22,7 +23,7 @@ async function open(content: string | Uint8Array, name = 'f'): Promise<string> {
 }
 
 beforeAll(async () => {
-  lab = await createLab({ controlPlanes: 1, workers: 1 });
+  lab = await createLab({ kubernetesVersion: CURRENT, controlPlanes: 1, workers: 1 });
   await lab.ready;
 });
 afterAll(() => lab.close());

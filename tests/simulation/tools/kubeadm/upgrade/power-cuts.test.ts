@@ -11,7 +11,7 @@ const WRITER =
   'n=0; until test -e stop; do n=$((n+1)); kubectl create configmap w$n --request-timeout=3s -o name 2>/dev/null; sleep 1; done';
 
 test.each(SEEDS)('no acknowledged write is lost from 1.33 to 1.35, seed %i', { timeout: 3 * BOOT_LIMIT_MS }, async (seed) => {
-  const student = await resumedCluster(`upgrade ${seed}`, { controlPlanes: 3, workers: 0 });
+  const student = await resumedCluster(`upgrade ${seed}`, { kubernetesVersion: '1.33', controlPlanes: 3, workers: 0 });
   const { lab, sh, settle, simulation } = student;
   const random = randomFrom(seed);
   const writing = lab.run(WRITER, { session: 'writer' });
@@ -48,7 +48,7 @@ test.each(SEEDS)('no acknowledged write is lost from 1.33 to 1.35, seed %i', { t
 });
 
 test("kubeadm doesn't restart an etcd member while another is down", { timeout: BOOT_LIMIT_MS }, async () => {
-  const student = await resumedCluster('upgrade without a member', { controlPlanes: 3, workers: 0 });
+  const student = await resumedCluster('upgrade without a member', { kubernetesVersion: '1.33', controlPlanes: 3, workers: 0 });
   const first = (line: string): Promise<string> => student.sh(on(NODES[0]!, line), UPGRADE_LIMIT_MS);
   await student.powerOff(NODES[2]!);
   await first(`${install('1.34', 'kubeadm')}; sleep 80`);

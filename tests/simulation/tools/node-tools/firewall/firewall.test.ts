@@ -1,6 +1,7 @@
 /** Filter rules, addresses and routes on the nodes of a running cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
+import { undoAfterTest } from '../../../undo.ts';
 
 describe("a node's network", { timeout: BOOT_LIMIT_MS }, () => {
   let student: Student;
@@ -8,7 +9,7 @@ describe("a node's network", { timeout: BOOT_LIMIT_MS }, () => {
   const answers = async (url: string): Promise<boolean> => (await onNode(`curl -fsk -m 2 -o /dev/null ${url}; echo $?`)) === '0\n';
 
   beforeAll(async () => {
-    student = await resumedCluster('firewall', { controlPlanes: 3, workers: 0, kubernetesVersion: '1.35' });
+    student = await resumedCluster('firewall', { controlPlanes: 3, workers: 0 });
   }, BOOT_LIMIT_MS);
 
   it('partitions only etcd when port 2380 is blocked, until the rules are deleted', async () => {
@@ -34,6 +35,7 @@ describe("a node's network", { timeout: BOOT_LIMIT_MS }, () => {
   });
 
   it('keeps its changes in a snapshot', async () => {
+    await undoAfterTest(student);
     const { lab, settle } = student;
     await onNode(
       'ip addr add 10.0.0.200/32 dev eth0; route add -net 10.9.0.0/16 gw 10.0.0.11; iptables -I INPUT -p tcp --dport 10256 -j REJECT',

@@ -1,11 +1,12 @@
 /** "Why?" explains the failures that the cluster really reports, and doesn't repeat their messages. */
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { decisions } from '#lab';
 import { diagnoseSubject } from '../../../../../src/ui/model/failures/diagnose.ts';
 import { KIND_PATHS, type Facts } from '../../../../../src/ui/model/failures/diagnosis.ts';
 import type { EventObject, PodObject } from '../../../../../src/ui/model/objects.ts';
 import { FAILURES, PREREQUISITES } from './failing-objects.ts';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../../student.ts';
+import { undoAfterTest } from '../../../undo.ts';
 
 describe('“Why?”', () => {
   let student: Student;
@@ -54,6 +55,7 @@ describe('“Why?”', () => {
     await apply(FAILURES);
     await advance(70_000);
   }, BOOT_LIMIT_MS);
+  beforeEach(() => advance(0));
   afterAll(() => student?.lab.close());
 
   const POD_CASES: [name: string, explanation: RegExp][] = [
@@ -183,12 +185,14 @@ describe('“Why?”', () => {
   });
 
   test('forgets a failed mount once the ConfigMap exists', async () => {
+    await undoAfterTest(student);
     await student.sh('kubectl create configmap missing && kubectl wait --for=condition=Ready pod/volume-configmap --timeout=3m', 180_000);
     await advance(0);
     expect(await why('pods', 'volume-configmap')).toBe('');
   });
 
   test('explains a node without a pod network, and then without power', async () => {
+    await undoAfterTest(student);
     await student.sh("ssh worker-1 'mv /etc/cni/net.d/* /tmp' && sleep 15");
     await student.sh(`kubectl run bound --image=nginx --overrides='{"spec":{"nodeName":"worker-1"}}' && kubectl run late --image=nginx`);
     await advance(5_000);

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdLeader } from '../../../../../../src/ui/model/cluster-summary.ts';
 import { observeMap, type MapObserver } from './map-observer.ts';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../../../student.ts';
+import { step } from '../../../../step.ts';
 
 const MEMBERS = ['control-plane-1', 'control-plane-2', 'control-plane-3'];
 
@@ -56,10 +57,14 @@ describe('the map of a cluster under faults', () => {
   let off = '';
   const follower = (): string => MEMBERS.find((name) => name !== leader())!;
 
-  it.each(steps)('is true while %s', async (_what, ms, begin) => {
-    await begin();
-    expect(await map.untruths(ms)).toEqual([]);
-    expect(await map.logUntruths()).toEqual([]);
+  it('is true through a series of faults', async () => {
+    for (const [what, ms, begin] of steps)
+      await step(what, async () => {
+        await begin();
+        expect(await map.untruths(ms)).toEqual([]);
+        expect(await map.logUntruths()).toEqual([]);
+      });
+    await act('heal', student.lab.disk.fault((map.faults[0] as { machine: string }).machine, 'none'));
   });
 
   it('says of a node what keeps pods from it, as long as it does', async () => {

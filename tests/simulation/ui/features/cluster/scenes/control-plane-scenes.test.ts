@@ -1,9 +1,16 @@
 /** The control plane's scenes are compared with what the components told kubectl, under faults too. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { accessRequestOf } from '../../../../../../src/ui/features/cluster/scenes/access/access-request.ts';
 import { filterTableOf, scoreTableOf } from '../../../../../../src/ui/features/cluster/scenes/scheduling/decision-rows.ts';
 import { attachmentsOf } from '../../../../../../src/ui/features/cluster/scenes/workloads/attachments.ts';
-import { countsOf, hasGap, podGroups, podsOf, rootsOf, WORKLOAD_PATHS } from '../../../../../../src/ui/features/cluster/scenes/workloads/owner-tree.ts';
+import {
+  countsOf,
+  hasGap,
+  podGroups,
+  podsOf,
+  rootsOf,
+  WORKLOAD_PATHS,
+} from '../../../../../../src/ui/features/cluster/scenes/workloads/owner-tree.ts';
 import { verdictOf } from '../../../../../../src/ui/model/activity.ts';
 import { isActive } from '../../../../../../src/ui/model/cluster-summary.ts';
 import type { PodObject } from '../../../../../../src/ui/model/objects.ts';
@@ -37,17 +44,19 @@ beforeAll(async () => {
   student = await resumedCluster('scenes', { controlPlanes: 1, workers: 2 });
   student.lab.on('span', (span) => spans.push(span));
   await student.sh('kubectl create role reader --verb=get,list --resource=pods && kubectl create rolebinding ada --role=reader --user=ada');
+  await student.sh('kubectl create configmap taken');
 });
+beforeEach(() => void (spans.length = 0));
 afterAll(() => student.lab.close());
 
 test.each([
   ['create configmap one', 'good good good good'],
-  ['create configmap one', 'good good good faulty'],
+  ['create configmap taken', 'good good good faulty'],
   ['create configmap two --dry-run=server', 'good good good absent'],
   ['create configmap Two', 'good good faulty absent'],
   ['create configmap two -n nowhere', 'good good faulty absent'],
-  ['get configmap one', 'good good absent good'],
-  ['get configmap one --as=ada', 'good faulty absent absent'],
+  ['get configmap taken', 'good good absent good'],
+  ['get configmap taken --as=ada', 'good faulty absent absent'],
   ['auth can-i list pods --as=ada', 'good good absent absent'],
   [
     'get pods --kubeconfig=/dev/null --server=https://10.0.0.10:6443 --insecure-skip-tls-verify --token=wrong',
@@ -72,6 +81,7 @@ test.each([
 test("the learner's own Role comes before a built-in one from another namespace", async () => {
   await student.sh('kubectl create rolebinding ada --clusterrole=view --user=ada -n kube-public');
   expect((await access('get deployments --as=ada')).authorization!.rules[0]!.role).toBe('Role reader');
+  await student.sh('kubectl delete rolebinding ada -n kube-public');
 });
 
 // A real kube-apiserver 1.33.4 gave these endings.
@@ -198,6 +208,7 @@ test("each node fails the filter that the scheduler's event names", async () => 
   expect(rows[2]!.rejection!.shortages).toMatchObject([{ resource: 'cpu', wanted: 64_000 }]);
   const events = await student.sh('kubectl events --for pod/big');
   for (const { rejection } of rows) expect(events).toContain(`1 ${rejection!.reasons[0]}`);
+  await student.sh('kubectl uncordon worker-1');
 });
 
 test('a gap stays open while the controller manager is frozen', async () => {
@@ -212,10 +223,12 @@ test('a gap stays open while the controller manager is frozen', async () => {
   await student.settle(student.lab.machines.freeze('control-plane', 'kube-controller-manager'));
   await student.sh('kubectl delete pod -l app=web');
   expect(await look()).toEqual([0, true, false]);
+  await student.settle(student.lab.machines.thaw('control-plane', 'kube-controller-manager'));
 });
 
 test('60 nodes and 500 pods take only a few rows', async () => {
-  const { scores, ...decision } = decisionOn('small');
+  await student.sh('kubectl run scored --image=nginx:1.27 -l rows=few && kubectl run stuck --image=nginx:1.999 -l rows=few && sleep 5');
+  const { scores, ...decision } = decisionOn('scored');
   const large = { ...decision, node: 'node-40', scores: Array.from({ length: 59 }, (_, at) => ({ ...scores![0]!, name: `node-${at}` })) };
   expect(
     filterTableOf(large)
@@ -223,6 +236,6 @@ test('60 nodes and 500 pods take only a few rows', async () => {
       .sort(),
   ).toEqual([1, 59]);
   expect(scoreTableOf(large).rows.map(({ name }) => name)).toEqual([40, 0, 1, 2, 3, 4].map((at) => `node-${at}`));
-  const pods = (await student.list('/api/v1/namespaces/default/pods')) as readonly PodObject[];
+  const pods = (await student.list('/api/v1/namespaces/default/pods?labelSelector=rows')) as readonly PodObject[];
   expect(podGroups(Array.from({ length: 500 }, (_, at) => pods[at % 2]!)).map(({ length }) => length)).toEqual([250, 250]);
 });

@@ -7,6 +7,8 @@ import { nodeHeadline } from '../../../../../../src/ui/features/cluster/scenes/n
 import { nodePods } from '../../../../../../src/ui/features/cluster/scenes/node/node-pods.ts';
 import { readNode, type SpecifiedPod } from '../../../../../../src/ui/features/cluster/scenes/node/node-reading.ts';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../../student.ts';
+import { undoAfterTest } from '../../../../undo.ts';
+import { step } from '../../../../step.ts';
 
 const SHOP = `kubectl apply -f - <<'EOF'
 apiVersion: v1
@@ -112,29 +114,34 @@ describe('the Node scene', () => {
   });
 
   test('says why the CNI plugin has no configuration', async () => {
+    await undoAfterTest(student);
     expect((await look(worker, 'shop')).reading.runtime).toEqual({ networkProblem: undefined });
     await student.sh(`ssh ${worker} 'systemctl stop node-network; rm /etc/cni/net.d/*'`);
     expect((await look(worker, 'shop')).reading.runtime?.networkProblem).toContain('no network config found');
   });
 
-  test('differs from the API while the kubelet is stopped', async () => {
-    await student.sh(`ssh ${worker} systemctl stop kubelet`);
-    await student.sh(`kubectl delete pod shop --force; kubectl run late --image=nginx:1.27`);
-    await student.simulation.run(2_000);
-    const { shown } = await look(worker, 'shop');
-    expect(shown).toMatchObject({ isInApi: false, sandbox: { isRunning: true } });
-    expect(shown!.containers.find(({ name }) => name === 'proxy')?.state).toBe('running');
-    expect((await look(worker, 'late')).shown).toMatchObject({ sandbox: undefined, containers: [{ state: 'waiting' }] });
-  });
+  test('shows what runs while the kubelet and containerd are stopped', async () => {
+    await undoAfterTest(student);
 
-  test('sees a container end while containerd is stopped, although the API still lists it as running', async () => {
-    await student.sh(`ssh ${worker} systemctl stop containerd`);
-    await student.simulation.run(1_000);
-    expect((await look(worker, 'sleeper')).headline).toBe("containerd isn't running. The containers keep running.");
-    expect(await stateOf('sleeper')).toBe('running');
-    await student.sh(`ssh ${worker} pkill -9 sleep`);
-    await student.simulation.run(1_000);
-    expect(await stateOf('sleeper')).toBe('exited');
-    expect(await student.sh('kubectl get pod sleeper')).toContain('Running');
+    await step('differs from the API while the kubelet is stopped', async () => {
+      await student.sh(`ssh ${worker} systemctl stop kubelet`);
+      await student.sh(`kubectl delete pod shop --force; kubectl run late --image=nginx:1.27`);
+      await student.simulation.run(2_000);
+      const { shown } = await look(worker, 'shop');
+      expect(shown).toMatchObject({ isInApi: false, sandbox: { isRunning: true } });
+      expect(shown!.containers.find(({ name }) => name === 'proxy')?.state).toBe('running');
+      expect((await look(worker, 'late')).shown).toMatchObject({ sandbox: undefined, containers: [{ state: 'waiting' }] });
+    });
+
+    await step('sees a container end while containerd is stopped, although the API still lists it as running', async () => {
+      await student.sh(`ssh ${worker} systemctl stop containerd`);
+      await student.simulation.run(1_000);
+      expect((await look(worker, 'sleeper')).headline).toBe("containerd isn't running. The containers keep running.");
+      expect(await stateOf('sleeper')).toBe('running');
+      await student.sh(`ssh ${worker} pkill -9 sleep`);
+      await student.simulation.run(1_000);
+      expect(await stateOf('sleeper')).toBe('exited');
+      expect(await student.sh('kubectl get pod sleeper')).toContain('Running');
+    });
   });
 });
