@@ -224,6 +224,7 @@ describe('Kubernetes 1.35', () => {
     await wait(6);
     expect(await outcome('old')).toBe('Failed 0');
     expect(await sh('kubectl logs old; kubectl logs empty -c main')).toBe('old\n[]\n');
+    expect(await events('pod/old')).toContain('Created container: main');
     expect(await events('pod/old')).toContain('Started container main');
     expect(await events('pod/unmounted')).toContain('no volume plugin matched');
   });

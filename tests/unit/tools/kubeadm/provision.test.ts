@@ -106,6 +106,13 @@ describe('the other machines', () => {
     expect(parse(files[3]!.content).clusters[0].cluster.server).toBe('https://10.0.0.10:6443');
   });
 
+  it("give a worker the runtime's socket as a flag before 1.34", () => {
+    const worker = { name: 'worker-1', address: '10.0.0.31' };
+    const files = provisionWorker({ crypto, nowMs, pki, cluster: { ...cluster, kubernetesVersion: 'v1.33.13' }, node: worker }, node);
+    expect(files.map((file) => file.path)).not.toContain('/var/lib/kubelet/instance-config.yaml');
+    expect(files.at(-1)!.content).toContain('--container-runtime-endpoint=');
+  });
+
   it('give an etcd host no credentials of the API', () => {
     const host = { name: 'etcd-1', address: '10.0.0.21' };
     const paths = provisionEtcdHost({ crypto, nowMs, pki, cluster, node: host }, [host]).map((file) => file.path);

@@ -69,6 +69,12 @@ describe('kubeadm', () => {
     expect(await runWith(config, line)).toContain(text);
   });
 
+  it('prints an error without a prefix before 1.34', async () => {
+    const { machine, run } = await controlPlane('1.33');
+    machine.files.write('/config.yaml', document('InitConfiguration\ntimeouts: { kubeletHealthCheck: 3s }'));
+    expect((await run('init phase kubelet-start --config /config.yaml')).text).toContain('up to 3s\nerror execution phase');
+  });
+
   it('warns about the fields that have no effect, and only about those', async () => {
     const defaults = (await site.run('config print init-defaults')).text;
     expect(await runWith(defaults, 'config images list')).not.toContain('no effect');

@@ -1,5 +1,6 @@
 /** Signing requests at the API server: who asks is noted, deciding takes a right of its own, and nobody becomes an administrator by them. */
 import { createCrypto, seededRandom } from '#host';
+import { releaseNamed } from '#releases';
 import { describe, expect, it } from 'vitest';
 import { startLab } from '../lab/server.ts';
 
@@ -55,6 +56,12 @@ describe('signing requests', () => {
     const lab = await startLab();
     const { json } = await lab.ask({ method: 'POST', path, body: body(['system:masters']) });
     expect(json.message).toContain('use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed');
+  });
+
+  it("show an invalid request in Go's notation before 1.34", async () => {
+    const lab = await startLab({ config: { release: releaseNamed('1.33') } });
+    const wrong = { ...body([]), spec: { ...body([]).spec, request: btoa('no') } };
+    expect((await lab.ask({ method: 'POST', path, body: wrong })).json.message).toContain('Invalid value: []byte{0x6e, 0x6f}: PEM block');
   });
 
   it('hold a request and get a certificate, not just any text', async () => {
