@@ -6,7 +6,9 @@ export async function step(name: string, run: () => unknown): Promise<void> {
     if (error instanceof Error) {
       const message = `In the step "${name}": ${error.message}`;
       // Some reporters print the stack, which starts with the old message.
-      Object.assign(error, { stack: error.stack?.replace(error.message, () => message), message });
+      const stack = error.stack?.replace(error.message, () => message);
+      // A DOMException's message can't be assigned.
+      Object.defineProperties(error, { stack: { value: stack, writable: true }, message: { value: message, writable: true } });
     }
     throw error;
   }
