@@ -1,4 +1,5 @@
-/** A few seeds of whole clusters on every run of the tests; `npm run sim` runs as many as one likes. Of etcd alone: `etcd-seeds.test.ts`. */
+/** A few seeds of whole clusters on every run of the tests; `npm run sim` runs as many as one likes. */
+// The seeds of etcd's core are in tests/simulation/control-plane/etcd/seeds.test.ts.
 import { describe, expect, it } from 'vitest';
 import { runCluster } from './cluster-run.ts';
 import { runEtcd } from '../control-plane/etcd/etcd-run.ts';

@@ -72,7 +72,7 @@ describe('a member whose data are lost or damaged', () => {
   });
 
   it('is replaced for good by a machine that gets the shared certificates with a key', async () => {
-await undoAfterTest(student);
+    await undoAfterTest(student);
     await student.powerOff('control-plane-3');
     await student.simulation.run(10_000);
     const { id } = await memberOf(student, 'control-plane-1', 'control-plane-3');
