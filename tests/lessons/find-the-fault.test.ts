@@ -2,6 +2,7 @@
 import { lessonOf, LessonSession } from '#lessons';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { resumedCluster, type Student } from '../simulation/student.ts';
+import { undoAfterTest } from '../simulation/undo.ts';
 
 const ID = 'find-the-fault';
 const LIMIT_MS = 10 * 60_000;
@@ -87,6 +88,8 @@ it('accepts the process list as evidence of a stopped kubelet', async () => {
 });
 
 it('accepts a toleration as the repair for a taint', async () => {
+  // The toleration would hide the fault from a later test.
+  await undoAfterTest(student);
   const session = await beginAt('taint', REPAIR_STEP);
   const patch = { spec: { template: { spec: { tolerations: [{ key: 'dedicated', operator: 'Exists' }] } } } };
   await student.sh(`kubectl patch deployment shop -p '${JSON.stringify(patch)}'`);
