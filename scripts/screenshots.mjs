@@ -56,12 +56,13 @@ async function main() {
     await page.evaluate(() => lab.ready);
     await page.locator('.map[aria-busy=true]').waitFor({ state: 'detached' });
     await page.getByText('active · 0 s').first().waitFor({ state: 'detached' });
-    for (const { name, go, after, recorded } of values.screens ? screens : tour) {
+    const stations = values.screens ? screens : tour;
+    // A recording starts its own cluster, so it needs no earlier station.
+    const recording = stations.find(({ name, recorded }) => recorded && name === values.only);
+    for (const { name, go, after, recorded } of recording ? [recording] : stations) {
       await go(page);
       if (!values.only || values.only === name)
         await (recorded ? record(page, join(out, `${name}.gif`), () => recorded(page)) : take(page, name));
-      // The later pictures show the cluster as the recorded steps leave it.
-      else await recorded?.(page);
       if (values.only === name) break;
       await after?.(page);
       console.log(name);

@@ -60,23 +60,6 @@ export const tour = [
     after: powerOn,
   },
   {
-    name: 'recovery',
-    async go(page) {
-      await page.evaluate(() => lab.run('kubectl wait --for=condition=Ready pod --all -A --timeout=2m'));
-      await type(page, 'clear');
-    },
-    async recorded(page) {
-      await page.waitForTimeout(READING_MS);
-      await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
-      await page.getByRole('log', { name: 'Failover timeline' }).getByText('The load balancer sends requests to 2 of 3').waitFor();
-      await type(page, 'kubectl scale deployment web --replicas=5', KEY_MS);
-      await page.getByText('deployment.apps/web scaled').waitFor();
-      await page.waitForTimeout(READING_MS);
-      await powerOn(page);
-      await page.waitForTimeout(READING_MS);
-    },
-  },
-  {
     name: 'dashboard',
     async go(page) {
       await goTo(page, 'Dashboard');
@@ -134,6 +117,29 @@ export const tour = [
       await page.getByText('resource requirements updated').waitFor();
       await page.getByRole('button', { name: 'Grade', exact: true }).click();
       await page.getByRole('heading', { name: '3 of 5 points' }).waitFor();
+    },
+  },
+  {
+    name: 'recovery',
+    async go(page) {
+      // The recording gets a new cluster and the default layout, so that the panel is open and shows no earlier failover.
+      await page.evaluate(() => localStorage.clear());
+      await page.goto(new URL('?cluster=recording', page.url()).href);
+      await page.waitForFunction(() => typeof window.lab?.run === 'function');
+      await page.evaluate(() => lab.ready);
+      await page.locator('.map[aria-busy=true]').waitFor({ state: 'detached' });
+      await type(page, 'kubectl create deployment web --image=nginx --replicas=3');
+      await page.getByText('Your 3 pods are running').waitFor();
+    },
+    async recorded(page) {
+      await page.waitForTimeout(READING_MS);
+      await page.getByRole('button', { name: /^Power off the etcd leader/ }).click();
+      await page.getByRole('log', { name: 'Failover timeline' }).getByText('The load balancer sends requests to 2 of 3').waitFor();
+      await type(page, 'kubectl scale deployment web --replicas=5', KEY_MS);
+      await page.getByText('deployment.apps/web scaled').waitFor();
+      await page.waitForTimeout(READING_MS);
+      await powerOn(page);
+      await page.waitForTimeout(READING_MS);
     },
   },
 ];

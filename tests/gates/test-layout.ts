@@ -11,7 +11,12 @@ export type Mirror = 'file' | 'folder';
 const MIRRORS: Readonly<Record<string, Mirror>> = {
   'tests/unit': 'file',
   'tests/browser': 'file',
+  'tests/simulation': 'folder',
+  'tests/page': 'folder',
 };
+
+/** Tests without one subject in the source: the whole product, outside tutorials, and a test helper. */
+const WITHOUT_SUBJECT = ['tests/page/journey.test.ts', 'tests/simulation/tutorials/', 'tests/simulation/shared-clusters.test.ts'];
 
 const SOURCE_ENDINGS = ['.ts', '.svelte.ts', '.svelte', '.mjs'];
 const OUTSIDE_SRC = /^(scripts|workers)\//;
@@ -30,7 +35,9 @@ function missingSubject(pathInMirror: string, mirror: Mirror, sources: readonly 
 export function testLayoutProblems(paths: readonly string[], mirrors = MIRRORS): string[] {
   return Object.entries(mirrors).flatMap(([top, mirror]) =>
     paths
-      .filter((path) => path.startsWith(`${top}/`) && path.endsWith('.test.ts'))
+      .filter(
+        (path) => path.startsWith(`${top}/`) && path.endsWith('.test.ts') && !WITHOUT_SUBJECT.some((exempt) => path.startsWith(exempt)),
+      )
       .flatMap((path) => {
         const problem = missingSubject(posix.relative(top, path), mirror, paths);
         return problem ? [`${path} has no subject: ${problem}. See docs/contribute/TESTING.md.`] : [];

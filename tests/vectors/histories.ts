@@ -1,6 +1,12 @@
 // Runs kv-history/1 and watch-stream/1: calibrates the checkers that judge the product's own histories.
 
-import { checkLinearizable, register, type Operation, type RegisterAction, type RegisterValue } from '../simulation/control-plane/etcd/linearizability.ts';
+import {
+  checkLinearizable,
+  register,
+  type Operation,
+  type RegisterAction,
+  type RegisterValue,
+} from '../simulation/control-plane/etcd/linearizability.ts';
 import { checkWatch, type WatchEvent, type WatchResponse } from '../simulation/control-plane/etcd/watch-guarantees.ts';
 import { asList, asNumber, asObject, asString, onlyFields, type Json, type JsonObject } from './strict.ts';
 
