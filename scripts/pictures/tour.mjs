@@ -74,7 +74,10 @@ export const tour = [
       await goTo(page, 'etcd');
       for (const name of [/^deployments\//, /^default\//, 'web']) await page.getByRole('button', { name }).click();
       await page.getByRole('button', { name: 'Show the previous change' }).click();
-      await page.getByText(/^Revision \d+ changed:$/).waitFor();
+      await page
+        .getByText(/^Revision \d+ changed:$/)
+        .first()
+        .waitFor();
     },
   },
   {
@@ -122,14 +125,14 @@ export const tour = [
   {
     name: 'recovery',
     async go(page) {
-      // The recording gets a new cluster and the default layout, so that the panel is open and shows no earlier failover.
-      await page.evaluate(() => localStorage.clear());
+      // The recording gets a new cluster, so that the panel shows no earlier failover.
       await page.goto(new URL('?cluster=recording', page.url()).href);
       await page.waitForFunction(() => typeof window.lab?.run === 'function');
       await page.evaluate(() => lab.ready);
       await page.locator('.map[aria-busy=true]').waitFor({ state: 'detached' });
       await type(page, 'kubectl create deployment web --image=nginx --replicas=3');
       await page.getByText('Your 3 pods are running').waitFor();
+      await openPanel(page, 'Details');
     },
     async recorded(page) {
       await page.waitForTimeout(READING_MS);
