@@ -8,7 +8,7 @@ import { root } from '../paths.mjs';
 export const PROJECTS = {
   node: ['unit', 'gates'],
   vectors: ['vectors'],
-  simulation: ['simulation', 'lessons', 'practice', 'scenarios', 'conformance', 'real'],
+  simulation: ['simulation', 'lessons', 'practice', 'scenarios', 'conformance'],
   browser: ['browser'],
   page: ['page'],
 };
@@ -41,13 +41,12 @@ export const SMOKE = Object.values({
     ...named('simulation/tools/kubectl', 'broken-watches'),
   ],
   apiServer: [
-    ...named('real', 'sample bootstrap options'),
+    ...named('simulation/control-plane/apiserver', 'real-requests bootstrap/real-objects real-options'),
     ...named('conformance', 'http behaviours document'),
     ...named('simulation/control-plane/apiserver', 'objects authorization/rbac'),
   ],
   controllers: [
-    ...named('real', 'controllers'),
-    ...named('simulation/control-plane/controllers', 'retries related-objects disruption/budgets job/jobs'),
+    ...named('simulation/control-plane/controllers', 'real-controllers retries related-objects disruption/budgets job/jobs'),
     ...named('simulation/addons/storage', 'storage'),
     ...named('simulation/control-plane/scheduler', 'scheduling topology-spread'),
     ...named('simulation/addons/cloud', 'cloud'),
@@ -69,10 +68,16 @@ export const SMOKE = Object.values({
     ...named('simulation/addons/logging', 'logging'),
     ...named('simulation/images/databases', 'databases'),
   ],
-  kubectl: [...named('real', 'describe printers'), ...named('simulation', 'tools/workstation/edit tools/minikube/course-habits')],
+  kubectl: [
+    ...named('simulation/tools/kubectl', 'describe/real-describe printers/real-printers-and-apply-sets'),
+    ...named('simulation', 'tools/workstation/edit tools/minikube/course-habits'),
+  ],
   kubeadm: named('simulation', 'tools/kubeadm/phases tools/node-tools/administrator tools/node-tools/guards'),
-  helm: [...named('real', 'helm-cases'), ...named('simulation', 'tools/helm/releases')],
-  terminal: [...named('real', 'bash vim shell shell-errors'), ...named('simulation', 'os/shell/terminal/terminal lab/api/files')],
+  helm: named('simulation/tools/helm', 'real-template-and-lint releases'),
+  terminal: [
+    ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim programs/real-programs real-errors'),
+    ...named('simulation', 'os/shell/terminal/terminal lab/api/files'),
+  ],
   lifecycles: filesIn('simulation/kubernetes/lifecycle'),
   storedWork: [
     ...named('simulation/lab/storage', 'old-clusters'),

@@ -13,15 +13,13 @@ const MIRRORS = ['unit', 'browser', 'simulation', 'page'];
  * @type {Record<string, string[]>}
  */
 const OTHER_SUITES = {
-  'control-plane/apiserver': ['conformance/http', 'conformance/behaviours', 'real/sample', 'real/bootstrap', 'real/options'],
-  'control-plane/controllers': ['real/controllers'],
+  'control-plane/apiserver': ['conformance/http', 'conformance/behaviours'],
   'control-plane/raft': ['vectors'],
-  'kubernetes/api': ['real/sample'],
+  'kubernetes/api': ['simulation/control-plane/apiserver/real-requests'],
   lessons: ['lessons', 'practice'],
-  'os/shell': ['real/bash', 'real/vim', 'real/shell', 'real/shell-errors'],
   'tools/etcdctl': ['scenarios'],
-  'tools/helm': ['real/helm-cases'],
-  'tools/kubectl': ['scenarios', 'real/describe', 'real/printers'],
+  'tools/kubectl': ['scenarios'],
+  'ui/i18n': ['gates/voice'],
 };
 
 /** @type {(path: string, folder: string) => boolean} */

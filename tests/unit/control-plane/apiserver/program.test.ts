@@ -14,7 +14,6 @@ import type { Simulation } from '#host/simulated';
 import { describe, expect, it } from 'vitest';
 import { createTestSimulation } from '../../create-test-simulation.ts';
 
-const turn = (run: () => void): void => void setImmediate(run);
 const pki = '/etc/kubernetes/pki';
 const yearMs = 365 * 24 * 3_600_000;
 

@@ -1,5 +1,4 @@
 /** A simulated machine with containerd on it, for the tests of this folder. */
-import { setImmediate } from 'node:timers';
 import type { cri } from '../../../../src/kubernetes/contracts/index.ts';
 import { createRpcClient, type Process, type RpcClient } from '../../../../src/os/host/index.ts';
 import type { Machine } from '../../../../src/os/host/machine/machine.ts';

@@ -1,13 +1,11 @@
 /** The behavior of --record was compared with the real kubectl 1.33. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Workbench } from '../../os/shell/workbench.ts';
-import type { FakeApi } from './fake-api.ts';
 import { createKubectlBench } from './kubectl-bench.ts';
 
 let bench: Workbench;
-let api: FakeApi;
 beforeEach(async () => {
-  ({ bench, api } = await createKubectlBench());
+  ({ bench } = await createKubectlBench());
   await bench.run('kubectl create deployment web --image=nginx --dry-run=client -o yaml > web.yaml; kubectl apply -f web.yaml');
 });
 

@@ -7,7 +7,6 @@ import { createTestSimulation } from '../../create-test-simulation.ts';
 
 const PORT = 8080;
 const SERVER = '10.0.0.11';
-const turn = (run: () => void): void => void setImmediate(run);
 
 interface Site {
   readonly simulation: Simulation;

@@ -1,4 +1,4 @@
-/** These tests type into the lab's terminal and read the rendered screen. `tests/real/bash.test.ts` has what bash itself can confirm. */
+/** These tests type into the lab's terminal and read the rendered screen. `tests/simulation/os/shell/terminal/real-bash.test.ts` has what bash itself can confirm. */
 import type { Lab } from '#lab';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { startShellLab } from '../../../../real/bash.ts';

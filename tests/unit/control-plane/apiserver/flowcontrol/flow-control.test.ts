@@ -1,4 +1,4 @@
-/** What happens to waiting requests when their level changes. tests/real/flow-control.test.ts has the comparison with a real server. */
+/** What happens to waiting requests when their level changes. tests/simulation/control-plane/apiserver/flowcontrol/real-flow-control.test.ts has the comparison with a real server. */
 import { beforeEach, expect, it } from 'vitest';
 import { LEVELS, schemaRequest } from '../../../../real/flow-control-cases.ts';
 import { settle, startLab, type Lab } from '../lab/server.ts';

@@ -1,6 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Workbench } from '../../../os/shell/workbench.ts';
-import type { FakeApi } from '../fake-api.ts';
 import { createKubectlBench } from '../kubectl-bench.ts';
 import { createGeneratorBench } from './generator-bench.ts';
 import { createVerbBench } from './verb-bench.ts';
@@ -35,9 +34,8 @@ const refusals: readonly (readonly [line: string, stderr: string])[] = [
 
 describe('a generator refuses', () => {
   let bench: Workbench;
-  let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createGeneratorBench());
+    ({ bench } = await createGeneratorBench());
   });
 
   it.each(refusals)('kubectl %s', async (line, stderr) => {
@@ -63,9 +61,8 @@ const cases: readonly (readonly [line: string, stdout: string | RegExp, stderr: 
 
 describe('kubectl', () => {
   let bench: Workbench;
-  let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createKubectlBench());
+    ({ bench } = await createKubectlBench());
     bench.machine.files.write('/home/student/ca.crt', 'cert\n');
   });
 
@@ -136,9 +133,8 @@ const verbCases: readonly Case[] = [
 
 describe('a verb', () => {
   let bench: Workbench;
-  let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createVerbBench());
+    ({ bench } = await createVerbBench());
   });
 
   it.each(verbCases.map((given) => ({ line: given[0], given })))('$line', async ({ given: [line, stdout, stderr = '', code = 0] }) => {

@@ -28,9 +28,8 @@ describe('kubectl label', () => {
 
 describe('kubectl', () => {
   let bench: Workbench;
-  let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createKubectlBench());
+    ({ bench } = await createKubectlBench());
     bench.machine.files.write('/home/student/ca.crt', 'cert\n');
   });
 

@@ -1,12 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Workbench } from '../../../os/shell/workbench.ts';
 import { createGeneratorBench } from '../commands/generator-bench.ts';
-import type { FakeApi } from '../fake-api.ts';
 
 let bench: Workbench;
-let api: FakeApi;
 beforeEach(async () => {
-  ({ bench, api } = await createGeneratorBench());
+  ({ bench } = await createGeneratorBench());
 });
 
 describe('YAML', () => {

@@ -2,14 +2,12 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { RELEASE_VARIABLE } from '#releases';
 import type { Workbench } from '../../../../os/shell/workbench.ts';
-import type { FakeApi } from '../../fake-api.ts';
 import { createKubectlBench } from '../../kubectl-bench.ts';
 
 describe('kubectl config', () => {
   let bench: Workbench;
-  let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createKubectlBench());
+    ({ bench } = await createKubectlBench());
   });
 
   it('shows and changes the kubeconfig', async () => {
@@ -34,9 +32,8 @@ describe('kubectl config', () => {
 
 describe('kubectl config', () => {
   let bench: Workbench;
-  let api: FakeApi;
   beforeEach(async () => {
-    ({ bench, api } = await createKubectlBench({ [RELEASE_VARIABLE]: '1.33' }));
+    ({ bench } = await createKubectlBench({ [RELEASE_VARIABLE]: '1.33' }));
     bench.machine.files.write('/home/student/ca.crt', 'cert\n');
   });
 

@@ -1,12 +1,10 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Workbench } from '../../../../os/shell/workbench.ts';
-import type { FakeApi } from '../../fake-api.ts';
 import { createKubectlBench } from '../../kubectl-bench.ts';
 
 let bench: Workbench;
-let api: FakeApi;
 beforeEach(async () => {
-  ({ bench, api } = await createKubectlBench());
+  ({ bench } = await createKubectlBench());
 });
 
 describe('kubectl create', () => {

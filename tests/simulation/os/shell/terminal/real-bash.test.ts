@@ -1,8 +1,8 @@
 /** The lab's screen equals what the real bash showed for the same keys. */
 import type { Lab } from '#lab';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { DIALOGUES } from './bash-dialogues.ts';
-import { readBashRecording, RECORDED_EDITS, ROUTES, startShellLab, typeInLab } from './bash.ts';
+import { DIALOGUES } from '../../../../real/bash-dialogues.ts';
+import { readBashRecording, RECORDED_EDITS, ROUTES, startShellLab, typeInLab } from '../../../../real/bash.ts';
 
 const recorded = readBashRecording();
 let lab: Lab;

@@ -1,6 +1,6 @@
 /** Replays the recorded descriptions with the lab's kubectl. It needs no binaries and no cluster. */
 import { expect, test } from 'vitest';
-import { describeInLab, readDescriptions } from './describe.ts';
+import { describeInLab, readDescriptions } from '../../../../real/describe.ts';
 
 test('kubectl describes the recorded objects as the real kubectl did', async () => {
   const recorded = readDescriptions();

@@ -1,9 +1,9 @@
 /** The lab's kubectl prints what the real one printed, given the replies of a real API server. */
 import { expect, it } from 'vitest';
-import { get } from '../../src/tools/kubectl/commands/get.ts';
-import { readPrinters, replay } from './printers/compare.ts';
-import { generateLines } from './printers/generate.ts';
-import { podRowDifferences } from './printers/pod-states.ts';
+import { get } from '../../../../../src/tools/kubectl/commands/get.ts';
+import { readPrinters, replay } from '../../../../real/printers/compare.ts';
+import { generateLines } from '../../../../real/printers/generate.ts';
+import { podRowDifferences } from '../../../../real/printers/pod-states.ts';
 
 const recording = readPrinters();
 

@@ -1,6 +1,6 @@
 /** This test replays the recorded editing sessions in the lab. It needs no Vim. */
 import { expect, onTestFinished, test } from 'vitest';
-import { editInLab, openLab, readRecording } from './vim.ts';
+import { editInLab, openLab, readRecording } from '../../../../real/vim.ts';
 
 test('vim saves the files that the real Vim saved', async () => {
   const lab = await openLab();

@@ -1,7 +1,7 @@
 /** Replays scenarios against the lab, and compares their endings with those recorded from the real controllers. It needs no binaries. */
 import { expect, test } from 'vitest';
-import { readEndings, runScenarios } from './controllers.ts';
-import { startLab } from './lab-server.ts';
+import { readEndings, runScenarios } from '../../../real/controllers.ts';
+import { startLab } from '../../../real/lab-server.ts';
 
 const SETTLE_MS = 4000;
 

@@ -1,6 +1,6 @@
 /** Replays the recorded responses of a real API server against the lab. It needs no binaries. */
 import { expect, test } from 'vitest';
-import { listDifferences, readDifferences, replaySample } from './sample.ts';
+import { listDifferences, readDifferences, replaySample } from '../../../real/sample.ts';
 
 test.each(['1.33', '1.34'] as const)('the lab responds like the real API server %s, except in the listed cases', async (version) => {
   const results = await replaySample(version);

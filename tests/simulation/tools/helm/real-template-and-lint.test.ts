@@ -1,8 +1,8 @@
 /** `helm template` and `helm lint` print what the real Helm printed for the lines of helm-cases.yaml. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../simulation/student.ts';
-import { CASE_NAMES, readRecording, runCase } from './helm-cases.ts';
-import { RECORDED_RELEASE } from './helm-template.ts';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { CASE_NAMES, readRecording, runCase } from '../../../real/helm-cases.ts';
+import { RECORDED_RELEASE } from '../../../real/helm-template.ts';
 
 let student: Student;
 beforeAll(async () => {

@@ -1,10 +1,10 @@
 /** Replays what the real shells and their tools answered to generated command lines. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { generateCases } from './shell/case.ts';
-import { findUnusedOptions, replayComparison } from './shell/compare.ts';
-import { SHELL_COMPARISONS } from './shell/comparisons.ts';
-import { scriptTools } from './shell/script-tools.ts';
+import { generateCases } from '../../../../real/shell/case.ts';
+import { findUnusedOptions, replayComparison } from '../../../../real/shell/compare.ts';
+import { SHELL_COMPARISONS } from '../../../../real/shell/comparisons.ts';
+import { scriptTools } from '../../../../real/shell/script-tools.ts';
 
 describe.each(SHELL_COMPARISONS)('$name', { timeout: 60_000 }, (comparison) => {
   it('gives the recorded answers', async () => {
