@@ -115,7 +115,8 @@ export function invalidWithoutValue(field: Path, detail: string): FieldError {
   return { reason: 'FieldValueInvalid', field: String(field), message: `Invalid value: ${detail}` };
 }
 /**
- * Builds an 'Unsupported value: "X": supported values: "A", "B"' error. The values keep the given order, and Kubernetes usually sorts them.
+ * Builds an 'Unsupported value: "X": supported values: "A", "B"' error. It doesn't sort `supported`, so pass the values in the order that
+ * Kubernetes prints them, which is usually alphabetical.
  */
 export function notSupported(field: Path, value: unknown, supported: readonly string[]): FieldError {
   const detail = supported.length ? `supported values: ${supported.map(quoteGo).join(', ')}` : '';

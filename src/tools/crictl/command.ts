@@ -10,7 +10,7 @@ export interface CrictlCommand {
   readonly flags?: FlagNames;
   /** Flags of the real command that the lab refuses. */
   readonly unsupported?: FlagNames;
-  /** Whether the words after the first argument belong to another program. */
+  /** Whether flag parsing stops at the first argument, because the remaining words are another program's command line. */
   readonly endsFlagsAtArgument?: boolean;
 }
 

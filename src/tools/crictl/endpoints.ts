@@ -21,7 +21,7 @@ function readConfig({ files, cwd }: Process, given: string | undefined): Readonl
   }
 }
 
-/** Throws CrictlError if an endpoint is not containerd's socket. */
+/** Returns the timeout and debug settings. Throws CrictlError if a configured endpoint isn't containerd's socket. */
 export function connectionSettings(process: Process, flags: Flags): { timeoutMs: number | undefined; isDebug: boolean } {
   const config = readConfig(process, flags.get('config') ?? process.env['CRI_CONFIG_FILE']);
   for (const [name, variable] of [

@@ -66,7 +66,7 @@ const rmp: CrictlAction = async (process, runtime, flags) => {
   });
 };
 
-/** The images that `--prune` keeps: those of containers, and the sandbox image, which containerd pins. */
+/** Returns the images that `--prune` keeps: every image that a container uses, and the sandbox image, which containerd pins. */
 async function keptImages(runtime: Runtime, images: readonly cri.Image[]): Promise<ReadonlySet<cri.Image | undefined>> {
   const used = (await runtime.containers()).flatMap(({ image, imageRef }) => [findImage(images, image), findImage(images, imageRef)]);
   return new Set([...used, ...images.filter(({ repoTags }) => repoTags.some((tag) => tag.startsWith('registry.k8s.io/pause:')))]);

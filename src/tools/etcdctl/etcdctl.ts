@@ -182,7 +182,7 @@ async function runCommand(process: Process, programs: Programs, command: Command
       // The real client logs in while it connects, so a failed login counts as a bad connection.
       throw new CommandError(text, isEtcdError(failure, 'authFailed') ? EXIT.badConnection : EXIT.error);
     });
-    // After Ctrl+C, `lock` and `elect` still have to revoke their lease. Other commands exit immediately.
+    // On Ctrl+C, wait for `lock` and `elect` to revoke their lease. Other commands exit immediately.
     return (await (command.name === 'lock' || command.name === 'elect' ? work : Promise.race([work, interruption]))) ?? 0;
   } finally {
     clients.closeAll();
@@ -206,7 +206,7 @@ export const etcdctl = (programs: Programs): Program =>
       found = findCommand(release, process.argv);
       await process.clock.sleep(START_MS);
       if (found.command) return await runCommand(process, programs, found.command, found.argv);
-      // An unknown subcommand only prints its group's help, unless it has flags that no command of the group knows.
+      // For an unknown subcommand, print the group's help. Parse the flags first, so that a flag unknown to the whole group is an error.
       const siblings = availableIn(release, commands).filter(({ name }) => name.split(' ')[0] === found.group);
       const known = siblings.flatMap((sibling) => flagsOf(release, sibling));
       if (found.group) readFlags(found.argv, known, {});

@@ -5,7 +5,7 @@ import { parseFlags, type Flags, type FlagSpec as BasicFlagSpec } from '#stdlib'
 export interface FlagSpec extends BasicFlagSpec, Availability {
   readonly initial: string;
   readonly usage: string;
-  /** Whether the flag only prints a warning. The help says so too. */
+  /** Whether the flag has no effect in the lab. Using it prints a warning, and its help text says that it has no effect. */
   readonly isIneffective?: boolean;
 }
 

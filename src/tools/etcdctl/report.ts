@@ -36,7 +36,7 @@ export class Report {
     this.#errors.set(text, (this.#errors.get(text) ?? 0) + 1);
   }
 
-  /** `total` is the run's duration in seconds. */
+  /** Computes the statistics of a run that took `total` seconds. */
   stats(total: number): Stats {
     const latencies = this.#latencies.toSorted((one, other) => one - other);
     const count = Math.max(1, latencies.length);

@@ -16,10 +16,9 @@ export const ownFlags = ({ name, flags = [] }: HelmCommand): FlagSpec[] => [
   defineFlag('help', 'bool', `help for ${name}`, { short: 'h' }),
 ];
 
-/** All the flags that a command takes. */
 export const flagsOf = (command: HelmCommand): FlagSpec[] => [...ownFlags(command), ...GLOBAL_FLAGS];
 
-/** Whether a word is a flag whose value is the next word. cobra assumes that for a flag that it doesn't know. */
+/** Whether a word is a flag that takes the next word as its value. As in Cobra, an unknown flag is assumed to take one. */
 export function takesValue(command: HelmCommand, word: string): boolean {
   if (!/^(?:--[^=]+|-[^-])$/.test(word)) return false;
   const spec = flagsOf(command).find(({ name, short }) => word === `--${name}` || word === `-${short}`);

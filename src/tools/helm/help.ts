@@ -21,7 +21,6 @@ function flagList(flags: readonly FlagSpec[]): string {
   return rows.map(({ head, text }) => `${head.padEnd(width)}   ${text}\n`).join('');
 }
 
-/** The line that shows how to call a command. */
 export const usageLine = ({ usage }: HelmCommand, path: string): string => `${path}${usage ? ` ${usage}` : ''} [flags]`;
 
 export function helpText(command: HelmCommand, path: string): string {

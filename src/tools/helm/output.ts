@@ -19,7 +19,7 @@ export function outputFormat({ flags }: Invocation): 'table' | 'json' | 'yaml' {
 /** Returns a cell's width. As in uitable, tabs and line breaks don't count. */
 const widthOf = (text: string): number => text.replace(/[\t\n]/g, '').length;
 
-/** Shortens a cell as a whole, even if it has several lines, and returns its lines. */
+/** Splits a cell into lines. If all its lines together are longer than `width`, the cell is truncated with `...` first. */
 function fitCell(cell: string, width: number): string[] {
   if (widthOf(cell) <= width) return cell.split('\n');
   let end = 0;

@@ -6,7 +6,6 @@ import { parseFlags, type Flags } from '#stdlib';
 
 const NO_THROTTLING = "the lab's Helm doesn't throttle its requests";
 
-/** The flags that every command takes. */
 export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   defineFlag('burst-limit', 'int', 'the largest burst of requests to the API server', { initial: '100', ineffective: NO_THROTTLING }),
   ...['color', 'colour'].map((name) =>

@@ -8,5 +8,4 @@ export const HELM_VERSION = {
   GoVersion: 'go1.24.7',
 } as const;
 
-/** The User-Agent header of Helm's requests. */
 export const USER_AGENT = `Helm/${HELM_VERSION.Version.slice(1)}`;

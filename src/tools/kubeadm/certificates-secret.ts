@@ -75,7 +75,10 @@ function sharedFiles(cluster: ClusterConfiguration): (readonly [name: string, pa
   return [...SHARED.map((name) => [name, `${PKI_DIRECTORY}/${name}`] as const), ...Object.entries(ofEtcd).filter(([, path]) => path)];
 }
 
-/** Stores this control plane's shared certificates for two hours. `token` names the bootstrap token that owns them. */
+/**
+ * Uploads the shared certificates to the kubeadm-certs Secret. It also creates the bootstrap token `token` as the Secret's owner, so that
+ * both are deleted after two hours.
+ */
 export async function uploadCertificates(
   process: Process,
   client: RestClient,

@@ -111,11 +111,9 @@ const isEmpty = (value: unknown): boolean => !value || (typeof value === 'object
 const hasNoEffect = (path: string, value: unknown): boolean =>
   path === 'encryptionAlgorithm' ? value === 'ECDSA-P384' : IGNORED.includes(path) && !isEmpty(value);
 
-/** The error for a document that cannot be decoded. */
 export const decodingError = (kind: string, version: string, cause: string): string =>
   `error unmarshaling configuration schema.GroupVersionKind{Group:"kubeadm.k8s.io", Version:"${version}", Kind:"${kind}"}: ${cause}`;
 
-/** The cause of a decoding error for unknown fields. */
 export const unknownFieldsCause = (paths: readonly string[]): string =>
   `strict decoding error: ${paths.map((path) => `unknown field ${quoteGo(path)}`).join(', ')}`;
 

@@ -82,7 +82,7 @@ function withoutNulls(value: unknown): unknown {
   return Object.fromEntries(Object.entries(value).flatMap(([name, inner]) => (inner === null ? [] : [[name, withoutNulls(inner)]])));
 }
 
-/** The error text for a document's unknown fields whose path passes `isCounted`; undefined if there are none. */
+/** Returns the error message for a document's unknown fields, or undefined if it has none. `isCounted` filters the fields by path. */
 export function unknownFieldsError(document: ConfigDocument, isCounted: (path: string) => boolean = () => true): string | undefined {
   const [kind, version] = [document.kind!, versionOf(document)];
   const paths = checkFields(kind, version, document).unknown.filter(isCounted);

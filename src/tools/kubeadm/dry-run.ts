@@ -27,7 +27,6 @@ export function wouldCreate(object: ApiObject): string {
 /** The interface through which phases make all their changes, so that a dry run can print them instead. */
 export interface Changes {
   readonly isDryRun: boolean;
-  /** Writes files to disk. */
   write(files: readonly GeneratedFile[]): Promise<void>;
   /** Creates or updates objects. A dry run never calls `client`. */
   apply(client: () => RestClient, objects: readonly ApiObject[]): Promise<void>;

@@ -84,7 +84,6 @@ export const FLAGS: readonly KubeadmFlag[] = [
   flag('yes', 'bool', 'Do not ask for confirmation.', { short: 'y' }),
 ];
 
-/** The flags that every command takes. */
 export const GLOBAL_FLAGS = 'add-dir-header rootfs skip-headers v vmodule';
 
 /** The flags of commands that have several output formats. */
@@ -114,7 +113,7 @@ const FIXED = {
 /** A setting that the lab cannot vary. */
 export type FixedSetting = keyof typeof FIXED;
 
-/** Throws CommandError if a setting that the lab cannot vary has another value. `shown` is the flag or the field that gave it. */
+/** Throws CommandError unless `value` is empty or allowed by `FIXED`. `shown` is the flag or field to name in the message. */
 export function requireFixed(setting: FixedSetting, value: string | undefined, shown = `--${setting}`): void {
   const allowed: readonly string[] = FIXED[setting];
   if (!value || allowed.includes(value)) return;

@@ -25,7 +25,6 @@ export function subcommandsOf(commands: readonly KubeadmCommand[], { name }: Kub
 export const inheritedFlags = (commands: readonly KubeadmCommand[], { name }: KubeadmCommand): string =>
   commands.flatMap((group) => (group.sharedFlags && name.startsWith(`${group.name} `) ? [group.sharedFlags] : [])).join(' ');
 
-/** The text of `--help`. */
 export function helpText(kubeadm: Release, all: readonly KubeadmCommand[], command: KubeadmCommand): string {
   const release = { ...kubeadm, keepsRemoved: false };
   const commands = availableIn(release, all);

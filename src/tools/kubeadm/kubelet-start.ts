@@ -81,7 +81,7 @@ export const kubeletFlagsFile = (flags: readonly string[]): GeneratedFile => ({
   mode: 0o644,
 });
 
-/** Returns the kubelet's configuration and flags. The kubelet uses the host name unless the node has another name. */
+/** Returns the kubelet's configuration and flag files. --hostname-override is set only if the node's name differs from `hostname`. */
 export function kubeletFiles(
   cluster: ClusterConfiguration,
   node: NodeConfiguration,

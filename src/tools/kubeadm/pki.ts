@@ -13,7 +13,6 @@ export const CA_VALIDITY_MS = 10 * VALIDITY_MS;
 /** Certificates are backdated so that they're also valid on a machine whose clock is behind. */
 const BACKDATE_MS = 5 * 60 * 1000;
 
-/** A certificate authority (CA) with its private key. */
 export interface Authority {
   readonly certificate: Certificate;
   readonly key: PrivateKey;
@@ -35,7 +34,8 @@ export interface KnownCa {
 }
 
 /**
- * A Crypto whose `generateKey` always returns the same new key. RSA keys are slow, so `prepare` generates it without blocking the machine.
+ * A Crypto that generates a single key, which every call to `generateKey` returns. RSA keys are slow to generate, so `prepare` does that in
+ * advance without blocking the machine.
  */
 type OneKeyCrypto = Crypto & { readonly prepare: Prepare };
 type Prepare = NonNullable<GeneratedFile['prepare']>;

@@ -57,8 +57,8 @@ export function configDocuments(process: Process, flags: Flags): ConfigDocument[
 }
 
 /**
- * Returns the document of one kind from --config, or an empty one without the flag. Throws CommandError if it's invalid. An unknown field
- * next to `dryRun` is an error too, so that a misspelled `dryRun` can't cause a real run.
+ * Returns the document of one kind from --config, or an empty object without the flag. Throws CommandError if it's invalid. Unknown fields
+ * at the same nesting level as `dryRun` are errors too, so that a misspelled `dryRun` can't cause a real run.
  */
 export function configDocument<Settings>(process: Process, flags: Flags, kind: string): Settings {
   const documents = configDocuments(process, flags);

@@ -297,7 +297,7 @@ export function manifestFile(pod: Pod): GeneratedFile {
   return { path: `${MANIFESTS_DIRECTORY}/${pod.metadata.name}.yaml`, content: writeYaml(pod), mode: 0o600 };
 }
 
-/** Returns the flags in a component's manifest on this machine. It reads lines, so that it also works on a manifest with a mistake. */
+/** Returns the flags in a component's manifest on this machine. It scans lines instead of parsing YAML, so a broken manifest works too. */
 export function manifestFlags(files: Files, component: string): Readonly<Record<string, string | undefined>> {
   const path = `${MANIFESTS_DIRECTORY}/${component}.yaml`;
   const lines = (files.stat(path) ? files.readText(path) : '').matchAll(/^ *- +["']?--([\w-]+)=([^\s"']*)/gm);

@@ -33,7 +33,6 @@ export interface Invocation {
   readonly command: Command;
 }
 
-/** A command or subcommand. */
 export interface Command extends Versioned<Command> {
   readonly name: string;
   readonly aliases?: readonly string[];

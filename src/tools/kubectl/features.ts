@@ -18,7 +18,7 @@ export function hasKyaml(process: Process): boolean {
   return release.has('kyamlByDefault') ? setting !== 'false' : release.has('kyaml') && setting === 'true';
 }
 
-/** Adds KYAML to the lists of output formats in a help text or an error, if this kubectl has it. It always comes before `name`. */
+/** Inserts `kyaml` before `name` in each list of output formats in a help text or an error, if this kubectl supports KYAML. */
 export const withKyamlListed = (process: Process, text: string): string =>
   hasKyaml(process) ? text.replace(/(?<=yaml|json|jsonpath-file)(, ?|\|)name\b/g, '$1kyaml$&') : text;
 

@@ -5,9 +5,7 @@ import { CommandError } from './errors.ts';
 
 /** A flag or command that differs between releases. */
 export interface Versioned<T> extends Availability {
-  /**
-   * The fields that differ between releases, keyed by the change that introduced them. A release that includes a change uses its fields.
-   */
+  /** Field overrides, keyed by release change. Each override applies in the releases that include that change. */
   readonly changes?: { readonly [change in Change]?: Partial<T> };
 }
 
@@ -34,11 +32,9 @@ export type Flags = Pick<ParsedFlags, 'text' | 'on' | 'number' | 'list' | 'durat
 export const parseCommandFlags = (words: readonly string[], specs: readonly FlagSpec[]): ParsedFlags =>
   parseFlags(words, specs, { normalizesUnderscores: true });
 
-/** The default of a flag, as text. */
 export const defaultOf = ({ type, initial }: FlagSpec): string =>
   initial ?? (type === 'bool' ? 'false' : type === 'int' ? '0' : type === 'duration' ? '0s' : '');
 
-/** The notices for the deprecated flags on a command line. */
 export const deprecationNotices = (flags: Flags, specs: readonly FlagSpec[]): string =>
   specs
     .filter(({ name, deprecated }) => deprecated && flags.given(name))

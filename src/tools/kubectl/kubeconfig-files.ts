@@ -17,7 +17,7 @@ function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; exp
   return { paths: [resolvePath(process.env.HOME ?? '/root', '.kube/config')], explicit: false };
 }
 
-/** Reads one file. An entry can consist of only a name, so this adds the fields that kubectl always has. */
+/** Reads one kubeconfig file. An entry may have only a name, so this fills in empty values for `server`, `cluster` and `user`. */
 function readConfig(process: Process, path: string): Kubeconfig {
   const config = parseKubeconfig(process.files.readText(path), path);
   return {
@@ -119,7 +119,7 @@ export function overridesOf(flags: Flags, cwd: string): KubeconfigOverrides {
   for (const [flag, key] of Object.entries(files)) if (flags.text(flag) !== '') overrides[key] = resolvePath(cwd, flags.text(flag));
   if (flags.on('insecure-skip-tls-verify') && overrides.caFile)
     throw new CommandError('specifying a root certificates file with the insecure flag is not allowed');
-  // Like kubectl, this skips a value without an equals sign.
+  // Like kubectl, skip an --as-user-extra value that has no equals sign.
   if (flags.given('as-user-extra'))
     overrides.asExtra = flags
       .list('as-user-extra')
@@ -153,7 +153,6 @@ export const asWritten = (process: Process, config: Kubeconfig): object => ({
   preferences: preferencesOf(process, config),
 });
 
-/** An entry of a kubeconfig. */
 export interface EntryName {
   readonly section: 'clusters' | 'users' | 'contexts';
   readonly name: string;

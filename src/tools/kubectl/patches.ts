@@ -51,7 +51,6 @@ export async function report(
   await session.out(printer ? printer.text(object) : `${printedName(info.resource, info.name)} ${done}${suffix}\n`);
 }
 
-/** The common flags of commands that patch objects. */
 export const patchFlags = (manager: string): NonNullable<Command['flags']> => [
   ...filenameFlags,
   ...outputFlags,
@@ -65,7 +64,6 @@ export const patchFlags = (manager: string): NonNullable<Command['flags']> => [
 export interface Templated {
   spec?: { template?: { spec?: PodParts }; jobTemplate?: { spec?: { template?: { spec?: PodParts } } } } & PodParts;
 }
-/** The containers of a pod spec. */
 export interface PodParts {
   containers?: { name: string }[];
   initContainers?: { name: string }[];

@@ -48,7 +48,10 @@ async function findCandidates({ files, cwd, env, stderr }: Process): Promise<{ p
   return found;
 }
 
-/** Runs `kubectl plugin list`. Like the real command, it also warns about a plugin that adds a `create` subcommand, although that works. */
+/**
+ * Runs `kubectl plugin list`. Like the real command, it warns that a plugin for a new `create` subcommand overwrites `create`, although
+ * such a plugin works.
+ */
 export async function listPlugins({ session, flags }: Invocation, commands: readonly Command[]): Promise<void> {
   const candidates = await findCandidates(session.process);
   if (candidates.length === 0) throw new CommandError('unable to find any kubectl plugins in your PATH');

@@ -65,7 +65,6 @@ export async function podOf(session: Session, word: string, timeoutMs = 0): Prom
   }
 }
 
-/** All pods of a workload. */
 export async function podsOfWorkload(session: Session, word: string): Promise<Pod[]> {
   const [type = '', name = ''] = word.split('/');
   const resource = await session.discovery.resourceOf(type);

@@ -32,7 +32,10 @@ export function cellsOf(row: Row): string[] {
   return [combined(row), brackets([row.url]), brackets([row.name]), brackets(row.verbs)];
 }
 
-/** Returns one row per group, resource and name with all its verbs, and one per URL and verb. Rows are sorted by their Go string form. */
+/**
+ * Returns one row for each combination of group, resource and name, with all its verbs, and one row for each URL and verb. The rows are
+ * sorted by the text that Go prints for a rule.
+ */
 export function rowsOf(rules: readonly Rule[]): Row[] {
   const rows = new Map<string, Row>();
   const atUrls: Row[] = [];

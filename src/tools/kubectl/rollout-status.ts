@@ -3,7 +3,6 @@ import { parseGroupVersion, type KubeObject } from '#apimachinery';
 import { groupResource } from './discovery.ts';
 import { CommandError } from './errors.ts';
 
-/** The line to print, and whether the rollout is complete. */
 export interface RolloutStatus {
   readonly text: string;
   readonly done: boolean;

@@ -48,7 +48,7 @@ export interface Session {
   /** Whether the namespace was asked for on the command line. */
   readonly namespaceGiven: boolean;
   readonly discovery: Discovery;
-  /** --cache-dir; empty where it is not given. */
+  /** The value of --cache-dir, or an empty string without that flag. */
   readonly cacheDirectory: string;
   /** Sends a request and prints its warnings. Rejects with StatusError for an error response. */
   send(request: ApiRequest): Promise<HttpResponse>;

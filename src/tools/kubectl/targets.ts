@@ -64,7 +64,8 @@ export function namespaceOfObject(session: Session, resource: ApiResource, objec
 }
 
 /**
- * Returns the name of an object from a file, or '' if it has none. Requests reject an empty name, so it can't address the whole collection.
+ * Returns the name of an object from a file, or '' if it has none. Requests reject '', while an undefined name would address the whole
+ * collection.
  */
 export const nameInFile = ({ metadata }: { readonly metadata: { readonly name?: string | number | null } }): string =>
   String(metadata.name ?? '');

@@ -31,7 +31,7 @@ function fillPodSpec(spec: unknown): void {
       if (isObject(container)) container['resources'] ??= {};
 }
 
-/** A copy with the empty fields of its type; kinds unknown here get only the creation time. */
+/** Returns a copy of the object with its kind's empty fields added. An unknown kind gets only `creationTimestamp: null`. */
 export function withTypedZeros(object: KubeObject): KubeObject {
   const copy = deepCopy(object) as unknown as JsonObject;
   fillMetadata(copy);

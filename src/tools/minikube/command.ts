@@ -44,7 +44,7 @@ export interface Command {
   readonly flags?: FlagNames;
   /** The names of the flags that only print a warning. */
   readonly ineffective?: readonly string[];
-  /** The fewest and the most arguments. The default is none. */
+  /** The minimum and maximum number of arguments. By default, the command takes no arguments. */
   readonly argCount?: readonly [min: number, max: number];
   run(invocation: Invocation): Promise<number | void>;
 }

@@ -24,7 +24,7 @@ function parseAmount(flag: string, text: string): number {
 export const readSizes = ({ flags }: Invocation): WantedSize[] =>
   SIZES.filter(({ flag }) => flags.given(flag)).map((size) => ({ ...size, amount: parseAmount(size.flag, flags.text(size.flag)) }));
 
-/** Compares the sizes with those of the largest node. */
+/** Warns about each requested size that differs from the largest node's capacity. */
 export async function compareSizes(invocation: Invocation, sizes: readonly WantedSize[]): Promise<void> {
   for (const { flag, resource, noun, amount } of sizes) {
     const path = `jsonpath={.items[*].status.capacity.${resource}}`;

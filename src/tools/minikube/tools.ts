@@ -40,7 +40,7 @@ export interface Kubeconfig {
 export const readKubeconfig = async (invocation: Invocation): Promise<Kubeconfig> =>
   JSON.parse(await kubectl(invocation, 'config', 'view', '--raw', '-o', 'json')) as Kubeconfig;
 
-/** The administrator's context, or else the profile's. */
+/** Returns the kubeconfig context of the administrator user, or else the context named after the profile. */
 export function adminContextOf({ contexts }: Kubeconfig, profile: string): NonNullable<Kubeconfig['contexts']>[number] {
   const found = contexts?.find(({ context }) => context.user === ADMIN) ?? contexts?.find(({ name }) => name === profile);
   if (!found)

@@ -141,7 +141,7 @@ export const journalctl =
       if (options.has('h')) await process.stdout.write(HELP);
       else if (options.has('version')) await process.stdout.write('systemd 252\n');
       else if (options.has('disk-usage')) await process.stdout.write(diskUsage(process, node));
-      // Vacuuming deletes only archived journal files, and a journal that is never rotated has none.
+      // Report nothing freed: vacuuming deletes only archived journal files, and the lab never archives any.
       else if (Object.keys(VACUUM).some((name) => options.has(name)))
         await process.stderr.write('Vacuuming done, freed 0B of archived journals from /run/log/journal.\n');
       else return await showEntries(process, options, node);

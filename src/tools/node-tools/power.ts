@@ -82,7 +82,7 @@ export const powerCommand = (shutdown: Shutdown, usual: Action): Program =>
     if (options.has('help')) return process.stdout.write(`${process.name} ${POWER_HELP}\n${powerOnHint(shutdown)}`).then(() => 0);
     const chosen = options.last('reboot', 'halt')?.name;
     const action = chosen === undefined ? usual : chosen === 'reboot' ? chosen : 'poweroff';
-    // reboot takes one argument for the firmware, which is why `reboot now` works.
+    // Allow one operand for reboot. The real command passes it to the firmware, which is why `reboot now` works.
     if (options.operands.length > (action === 'reboot' ? 1 : 0)) return process.stderr.write('Too many arguments.\n').then(() => 1);
     return requestShutdown(process, shutdown, action, options);
   });

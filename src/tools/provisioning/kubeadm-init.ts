@@ -12,8 +12,8 @@ import { loadFirstBoot } from './provisioning.ts';
 
 const MARKER = '/var/lib/kubeadm/init-finished';
 /**
- * The marker file's content. Clusters saved by earlier lab versions have just `done`, and their pod network can't read NetworkPolicies, so
- * the next boot updates its RBAC.
+ * The marker file's content. Earlier lab versions wrote just `done`, and didn't let the pod network read NetworkPolicies. A boot that finds
+ * the old content therefore updates the pod network's RBAC.
  */
 const FINISHED = 'done, network policies included\n';
 const CREDENTIALS = '/etc/kubernetes/super-admin.conf';

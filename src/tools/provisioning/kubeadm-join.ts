@@ -17,7 +17,7 @@ const SIGNATURE = 'jws-kubeconfig-';
 /** Rejects if cluster-info can't be read or isn't signed yet. */
 async function discover(process: Process): Promise<void> {
   const { files, network, clock } = process;
-  // Read it anonymously, because a real node has no certificate before it joins.
+  // Read cluster-info anonymously, because a real node has no certificate before it joins.
   const config = { ...readKubeconfig(process, KUBELET_CONF), identity: undefined };
   const client = restClient({ network, clock, files, config, userAgent: `kubeadm/v${releaseOf(process).minor}.0` });
   try {

@@ -130,8 +130,8 @@ const writeMissing = (files: Files, texts: Readonly<Record<string, string>>): vo
   );
 
 /**
- * Writes a node's standard files, once per node. Older lab versions always had IP forwarding and br_netfilter on, so their nodes may need
- * those settings added.
+ * Writes a node's standard files, once per node. It also enables IP forwarding and br_netfilter in existing files, because nodes saved by
+ * older lab versions had both on without such settings.
  */
 function installNode(files: Files): void {
   writeMissing(files, onNodes);

@@ -12,8 +12,8 @@ export const NODE_NETWORK_KUBECONFIG = '/etc/cni/net.d/node-network-kubeconfig';
 const IMPERSONATOR = `${NODE_NETWORK_USER}:impersonator`;
 
 /**
- * Returns the pod network's RBAC objects. They also let nodes impersonate its user, which they do after a CA rotation. That grants nothing
- * new, because the user's key is on every node's disk.
+ * Returns the pod network's RBAC objects. They also let nodes impersonate the pod network's user, which nodes do after a CA rotation.
+ * Impersonation gives nodes no new access, because the user's key is already on every node's disk.
  */
 export const nodeNetworkObjects = (): ApiObject[] =>
   [

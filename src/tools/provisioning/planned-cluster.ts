@@ -37,7 +37,7 @@ export interface Provisioning {
   readonly spec: ProvisionedSpec;
   /** Whether the spec named no Kubernetes version, so that its version is only the default. */
   readonly isUnversioned?: boolean;
-  /** See `Release.toleratesMistakes`. */
+  /** Whether wrong manifests that the lab used to accept still work, with a warning. See `Release.toleratesMistakes`. */
   readonly toleratesMistakes?: boolean;
   readonly machines: readonly ProvisionedMachine[];
   /** The names of the machines that are powered off. */

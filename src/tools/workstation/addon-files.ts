@@ -11,8 +11,8 @@ import slow from './home/images/slow.yaml?raw';
 import { ORIGINALS } from './ordered-addons.ts';
 
 /**
- * Writes missing manifests to the learner's folder `own`, and updates unedited ones. The folder `originals` has the copies for detecting
- * edits.
+ * Writes missing manifests to the learner's folder `own`, and updates those that the learner hasn't edited. A manifest is unedited if it
+ * equals its copy in the folder `originals`.
  */
 function provide(files: Files, own: string, originals: string, manifests: Readonly<Record<string, string>>): void {
   for (const directory of [own, originals])

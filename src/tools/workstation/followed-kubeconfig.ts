@@ -11,11 +11,11 @@ import { ignoreFailure } from '#stdlib';
 /** How long to wait after a write to the kubeconfig, so that a burst of writes is checked only once. */
 const SETTLE_MS = 50;
 const REVIEW_TIMEOUT_MS = 1_000;
-/** The shortest interval between the checks that requests trigger while the kubeconfig differs from the configuration in use. */
+/** While the kubeconfig differs from the configuration in use, requests trigger a new check of it, but at most this often. */
 const RECHECK_MS = 2_000;
 /**
- * The interval for retrying a server that was just added to the kubeconfig, which may be about to start. These retries don't wait for a
- * request.
+ * How often to retry a server that was just added to the kubeconfig and may be about to start. These retries run on a timer, even when no
+ * requests are sent.
  */
 const RETRY_MS = 250;
 const RETRY_FOR_MS = 60_000;
@@ -31,8 +31,8 @@ function fingerprintOf(config: RestConfig): string {
 }
 
 /**
- * Reads the kubeconfig. If the current cluster has a `kubernetes-admin` context, it uses that instead of the current context. With `any`,
- * it falls back to a `kubernetes-admin` context for another cluster.
+ * Reads the kubeconfig, preferring the current cluster's `kubernetes-admin` context to the current context. If there's none and `of` is
+ * `any`, it tries another cluster's `kubernetes-admin` context next.
  */
 function readAdminConfig(process: Process, path: string, of: 'current' | 'any'): RestConfig {
   const { files } = process;

@@ -31,7 +31,9 @@ const READY_DEADLINE_MS = 10 * 60 * 1_000;
 const ADDONS_DEADLINE_MS = 2 * 60 * 1_000;
 
 const KUBEADM_ADDONS: readonly string[] = ['coredns', 'kube-proxy'];
-/** How long to wait for other workloads in kube-system. After that, a broken one doesn't keep the cluster from being ready. */
+/**
+ * How long to wait for workloads in kube-system that aren't kubeadm's. After that, a broken one doesn't keep the cluster from being ready.
+ */
 const OTHER_WORKLOADS_MS = 60_000;
 
 /** The components that use leader election. Each works only while it holds the Lease with its name. */
@@ -85,7 +87,7 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
   for (const set of daemonSets) {
     const own = placeable.filter((pod) => isOnHere(pod) && belongsTo(pod, set));
     const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
-    // Use the desired count from the status unless the DaemonSet is kubeadm's, because others may run on only some nodes.
+    // kubeadm's DaemonSets must run on every node. Other DaemonSets may select only some nodes, so use the count from their status.
     const desired =
       !KUBEADM_ADDONS.includes(set.metadata.name) && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
     const excused = placeable.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;

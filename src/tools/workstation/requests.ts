@@ -12,7 +12,7 @@ const IDLE_CONNECTION_MS = 5_000;
 
 const SETTLING_WAITS_MAX = 3;
 
-/** The user agents that restart a watch when it ends, so their watches can be ended when the kubeconfig changes. */
+/** The user agents that reopen a watch when it ends. The workstation can therefore safely end their watches when the kubeconfig changes. */
 const FOLLOWERS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
 /** The user agents whose requests the workstation retries after a Retry-After. Scripts and real clients get the response unchanged. */
 const OWN_CLIENTS: readonly string[] = [...FOLLOWERS, 'dashboard'];
@@ -56,8 +56,8 @@ export interface RequestClients {
   /** Returns the page's persistent client. Throws if there's no kubeconfig. */
   readonly kept: () => RestClient;
   /**
-   * Returns the client for a request with these lowercase headers. Call `release` afterward. A watch passes `end`, which stops it when the
-   * kubeconfig changes.
+   * Returns the client for a request with these lowercase headers. Call `release` afterward. For a watch, pass `end`, a callback that stops
+   * the watch when the kubeconfig changes.
    */
   take(headers: HeaderPairs, end?: () => void): { readonly client: RestClient; release(): void };
   readonly kubeconfig: FollowedKubeconfig;

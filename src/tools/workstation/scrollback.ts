@@ -9,7 +9,7 @@ import { characterWidth } from '#stdlib';
 
 const ROWS_MAX = 500;
 const ROWS_PER_PIECE = 20;
-/** The most characters to save, and to interpret after a flood of output. */
+/** The maximum number of characters to save. After a flood of output, only this many of the latest characters are interpreted. */
 const LENGTH_MAX = 100_000;
 /** The most characters in one cell, and in its style. */
 const CELL_LENGTH_MAX = 64;

@@ -1,6 +1,6 @@
 /**
- * The workstation's terminals. When the lab is resumed, each continues its shell, and the page's tabs also keep their titles and recent
- * output.
+ * The workstation's terminals. When the lab is resumed, each terminal's shell continues, and the page's terminal tabs get back their titles
+ * and recent output.
  */
 import type { workstation } from '#contracts';
 import { createPseudoTerminal, type ByteWriter, type Checkpoint, type Process, type PseudoTerminal } from '#host';
@@ -18,7 +18,7 @@ import {
 import { bytesOf, hasRawBytes } from '#stdlib';
 import { Scrollback } from './scrollback.ts';
 
-/** The prefix of every terminal's checkpoint key. A tab's number or another terminal's ID follows it. */
+/** The prefix of every terminal's checkpoint key. It's followed by the tab's number or, for a terminal that isn't a tab, by its ID. */
 const TERMINAL = 'terminal-';
 
 /** A shell whose process lives until `end` is called. */

@@ -5,7 +5,7 @@ interface EditorTabs {
   readonly tabs: readonly unknown[];
 }
 
-/** The outcome of the last file action. The tree shows the row at `path`. */
+/** The message that the Files view shows after a file action. If `path` is set, the file tree also reveals that file or folder. */
 interface FilesStatus {
   readonly text: () => string;
   readonly isBad?: boolean;

@@ -1,4 +1,7 @@
-/** The tasks of one lab, which `lab.practice` and the page share. It opens one at a time on a cluster of its own, and saves the grades. */
+/**
+ * Runs a lab's practice tasks, for both `lab.practice` and the page. The Practice class opens one task at a time, each on its own cluster,
+ * and saves the grades.
+ */
 import type { Tasks, TimelineEntry } from '#lab';
 import { errorMessage, fnv1a, ignoreFailure } from '#stdlib';
 import { matchesVersion, neededVersion, withExplicitVersion } from '#spec';

@@ -15,7 +15,7 @@ const SLOWEST_SECONDS_MAX = 0.5;
 const DEVIATION_SECONDS_MAX = 0.1;
 const VALUE_BYTES = 1_024;
 
-/** Bytes of a key, without the prefix. */
+/** The length of a test key in bytes, without its prefix. */
 const KEY_CHARACTERS = 256;
 /** The timeout for deleting the test keys. */
 const CLEAN_UP_MS = 30_000;

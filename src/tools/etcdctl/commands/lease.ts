@@ -3,8 +3,8 @@ import { CommandError, EXIT, id16, idOf, type Command, type Context } from '../c
 import { failureOf } from '../failure.ts';
 
 /**
- * Awaits a call, and turns a failure into a CommandError that names `action`. The exit code is the one for a bad connection if there's no
- * `action` or the login failed.
+ * Awaits a call, and turns a failure into a CommandError: "failed to ACTION lease". Without `action`, or after a failed login, the error
+ * has the plain message and the exit code `badConnection`.
  */
 async function attempt<Response>({ process, endpoints }: Context, call: Promise<Response>, action?: string): Promise<Response> {
   try {

@@ -57,7 +57,7 @@ const txn = (answer: etcd.TxnResponse): string =>
 const members = (answer: etcd.MemberListResponse): string =>
   header(answer.header) + answer.members.map((each) => `${member(each)}\n`).join('');
 
-/** Returns the methods for endpoints and snapshot files, which have more fields from etcdctl 3.6 on. */
+/** Returns the printer methods for endpoints and snapshot files. From etcdctl 3.6 on, they print more fields. */
 function statusFields(
   release: Release,
 ): Pick<Printer, 'endpointStatus' | 'endpointHealth' | 'endpointHash' | 'databaseStatus' | 'databaseHash'> {

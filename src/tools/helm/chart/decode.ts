@@ -6,7 +6,7 @@ import { HelmError } from '../command.ts';
 import { withFloats } from '../values/tables.ts';
 import type { Values } from './chart.ts';
 
-/** A Go type. An anonymous struct has its definition as its name. */
+/** Describes a Go type to decode into. For an anonymous struct, `name` is the text of the struct's definition. */
 export type GoType =
   | 'string'
   | 'bool'

@@ -12,7 +12,10 @@ interface Scope {
   readonly keys: readonly string[];
 }
 
-/** Separate warning outputs for conditions and tags (`switches`) and for `import-values`, because Helm prints the import warnings last. */
+/**
+ * Two warning callbacks: `switches` for conditions and tags, and `imports` for `import-values`. They're separate because Helm prints the
+ * import warnings last.
+ */
 type Warnings = Readonly<Record<'switches' | 'imports', Warn>>;
 
 /** Returns a chart's subcharts, renamed to their aliases. Subcharts that aren't listed in `dependencies` come first. */

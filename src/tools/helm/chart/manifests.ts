@@ -41,7 +41,7 @@ export function sortByKind<Item extends { readonly kind: string }>(items: readon
   return items.toSorted((a, b) => rank(a) - rank(b) || Number(a.kind > b.kind) - Number(a.kind < b.kind));
 }
 
-/** Splits a text at each line that starts with `---`. Like Helm, it does that before it parses anything. */
+/** Splits a text into documents at each line that starts with `---`. Like Helm, it splits the raw text without parsing the YAML. */
 export const splitManifests = (text: string): string[] =>
   text
     .trim()

@@ -102,7 +102,7 @@ function checkDependencies(entries: readonly (Partial<Dependency> | null)[]): De
   });
 }
 
-/** Returns the metadata in its clean form. Throws HelmError if Helm would refuse it. */
+/** Validates the metadata and returns a sanitized copy. Throws HelmError if Helm would refuse it. */
 export function checkMetadata(unchecked: UncheckedMetadata): ChartMetadata {
   const metadata = sanitizeFields(unchecked) as UncheckedMetadata;
   const { apiVersion, name, version, type } = metadata;

@@ -122,7 +122,7 @@ export function checkIsArchive(path: string, bytes: Uint8Array): void {
   if (/\.ya?ml$/.test(path)) throw new HelmError(`file '${path}' seems to be a YAML file, but expected a gzipped archive`);
   const head = bytes.subarray(0, TAR_BLOCK_BYTES);
   const text = new TextDecoder().decode(head);
-  // Helm looks at a buffer of 512 bytes, so a shorter text ends in zeros and counts as binary.
+  // Treat a file under 512 bytes as binary. Helm detects the type from a 512-byte buffer, which a shorter file leaves padded with zeros.
   const isText = head.length === TAR_BLOCK_BYTES && head.every((byte) => byte >= 32 || [9, 10, 12, 13, 27].includes(byte));
   let type = isText ? 'text/plain; charset=utf-8' : 'application/octet-stream';
   if (text.startsWith('PK\x03\x04')) type = 'application/zip';

@@ -8,7 +8,7 @@ import { chartLabel, type Release } from '../release/record.ts';
 import { listRevisions } from '../release/storage.ts';
 import { listedTime } from '../release/time.ts';
 
-/** Each of these flags selects the states that start with its name. */
+/** The flags that filter by release state. Each matches by prefix, so --pending selects `pending-install`, `pending-upgrade` and so on. */
 const STATE_FLAGS = ['deployed', 'failed', 'pending', 'superseded', 'uninstalled', 'uninstalling'];
 const HEADER = ['NAME', 'NAMESPACE', 'REVISION', 'UPDATED', 'STATUS', 'CHART', 'APP VERSION'];
 

@@ -18,7 +18,7 @@ export const version: HelmCommand = {
   flags: [
     defineFlag('short', 'bool', 'print only the version number'),
     defineFlag('template', 'string', 'a Go template for the output, with .Version, .GitCommit, .GitTreeState and .GoVersion'),
-    // Helm 2 also had a server, and old scripts still ask for the client's version.
+    // Accept --client for old scripts. It comes from Helm 2, which also had a server component.
     defineFlag('client', 'bool', "print the client's version", { short: 'c', hidden: true }),
   ],
   run({ flags, out }) {

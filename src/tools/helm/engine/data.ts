@@ -25,8 +25,8 @@ export const stringMap = (entries: Iterable<readonly [string, string]> | undefin
 export const nilList = (name = '[]interface {}'): unknown[] => typed([], { name, isNil: true });
 
 /**
- * Copies data for a template, which may change it. `source` says how Go read the numbers: in `values` only a bigint is an int64, in
- * `text` every number is a float64, and in a Kubernetes `object` every whole number is an int64.
+ * Deep-copies data into template values, because a template may change them. `source` decides which numbers become int64 instead of
+ * float64: the bigints in `values`, none in parsed `text`, and all whole numbers in a Kubernetes `object`.
  */
 export function fromData(data: unknown, source: 'values' | 'text' | 'object'): unknown {
   if (typeof data === 'number') return source === 'object' ? data : new GoFloat(data);
@@ -36,7 +36,9 @@ export function fromData(data: unknown, source: 'values' | 'text' | 'object'): u
   return newMap(Object.entries(data).map(([key, item]) => [key, fromData(item, source)]));
 }
 
-/** Returns what `encoding/json` sees of a value, one level deep. */
+/**
+ * Converts a template value to the form that Go's `encoding/json` would write, such as base64 for bytes. It doesn't convert nested values.
+ */
 export function jsonView(value: unknown): unknown {
   if (value instanceof GoFloat)
     return Number.isFinite(value.value) ? value.value : fail(`json: unsupported value: ${nonFinite(value.value)}`);

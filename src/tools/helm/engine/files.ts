@@ -8,7 +8,10 @@ import { baseName, ofString } from './functions/strings.ts';
 
 const literal = (text: string): string => text.replace(/[!-/:-@[-`{-~]/g, '\\$&');
 
-/** Translates a pattern of the library gobwas/glob, where `*` stays in one directory, `**` doesn't, and `{a,b}` offers a choice. */
+/**
+ * Translates a gobwas/glob pattern into a regular expression. `*` matches within one directory, `**` matches across directories, and
+ * `{a,b}` matches either alternative.
+ */
 function globSource(glob: string): string {
   let depth = 0;
   return glob.replace(/\*\*|\\[^]|\[!?[^\]]+\]|[^]/gu, (token) => {

@@ -62,7 +62,7 @@ export class TemplateRunner {
   readonly #find = (name: string): Definition | undefined => this.#scopes.findLast((scope) => scope.has(name))?.get(name);
 
   #execute(definition: Definition, data: unknown): string {
-    // Throw a RangeError, so that the run ends with one message instead of one wrapped by every nesting level.
+    // Throw a RangeError, which isn't wrapped at every nesting level like other errors, so that the message stays short.
     if (this.#depth >= INCLUDE_DEPTH_MAX)
       throw new RangeError(`rendering template has a nested reference name: ${definition.name}: unable to execute template`);
     this.#depth++;

@@ -7,7 +7,7 @@ import { fromData, nilList, stringList, stringMap } from './data.ts';
 import { toYaml } from './functions/formats.ts';
 import { ofString } from './functions/strings.ts';
 
-/** A field of a struct: its name in Go, its name in JSON, and its value. JSON leaves an empty value out unless the field `isKept`. */
+/** A struct field: its name in Go, its name in JSON, and its value. JSON omits an empty value unless `isKept` is true. */
 type Field = readonly [name: string, json: string, value: unknown, isKept?: boolean];
 
 function struct(name: string, fields: readonly Field[], more: { text?: string; methods?: GoFunctions } = {}): GoMap {

@@ -5,7 +5,10 @@ import { HelmError } from '../command.ts';
 /** The reason why an operation was ended early. */
 export class AbortError extends HelmError {}
 
-/** Rejects as soon as the signal aborts. The task's session then refuses requests, so the abandoned task can't change the cluster. */
+/**
+ * Runs `task`, and rejects as soon as the signal aborts. From then on the task's session refuses requests, so the abandoned task can't
+ * change the cluster.
+ */
 export async function abortable<T>(session: Session, signal: AbortSignal, task: (session: Session) => Promise<T>): Promise<T> {
   signal.throwIfAborted();
   const guarded: Pick<Session, 'send' | 'json'> = {

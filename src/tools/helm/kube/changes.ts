@@ -93,7 +93,7 @@ function planEdit(versions: Versions, { isForced, isThreeWay }: UpdateOptions): 
   }
 }
 
-/** Returns a list with the error message, or an empty list on success, like `deleteResources`. */
+/** Patches or replaces one existing object. Like `deleteResources`, it returns a list of error messages, which is empty on success. */
 async function editResource(session: Session, path: string, versions: Versions, options: UpdateOptions): Promise<string[]> {
   try {
     const { method, body, contentType, context } = planEdit(versions, options);

@@ -10,7 +10,6 @@ export interface WithConditions {
   readonly status?: { readonly conditions?: readonly { readonly type?: string; readonly status?: string; readonly reason?: string }[] };
 }
 
-/** Returns an object's condition of that type if it has that status. */
 export const findCondition = (object: WithConditions, type: string, status = 'True'): { readonly reason?: string } | undefined =>
   object.status?.conditions?.find((condition) => condition.type === type && condition.status === status);
 

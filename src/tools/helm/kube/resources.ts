@@ -92,7 +92,6 @@ export async function buildResources(session: Session, manifest: string): Promis
 export const resourceKey = ({ api, object: { metadata } }: Resource): string =>
   [api.group, api.kind, metadata.namespace, metadata.name].join('/');
 
-/** The object's path in the API. */
 export const objectPath = ({ api, object: { metadata } }: Resource): string => pathOf(api, metadata.namespace, metadata.name);
 
 /** Returns the object as the cluster has it now, or undefined if it doesn't exist. */

@@ -49,7 +49,6 @@ export function waitUntilReady(session: Session, resources: readonly Resource[],
   });
 }
 
-/** Waits until none of the objects exists. */
 export function waitUntilDeleted(session: Session, resources: readonly Resource[], timeoutMs: number): Promise<void> {
   return poll(session, timeoutMs, async (guarded) => {
     for (const resource of resources) if (await getLive(guarded, resource)) return false;

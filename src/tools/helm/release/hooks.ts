@@ -12,11 +12,10 @@ import type { Release } from './record.ts';
 import { recordRevision } from './storage.ts';
 import { storedTime } from './time.ts';
 
-/** The options that every operation with hooks has. */
 export interface HookOptions {
   readonly skipsHooks: boolean;
   readonly timeoutMs: number;
-  /** Limits the hooks that run. */
+  /** If set, only the hooks that pass this test run. */
   readonly isSelected?: (hook: Hook) => boolean;
 }
 

@@ -93,7 +93,7 @@ export async function installRelease(invocation: Invocation, request: Request, r
   const replaced = isDryRun ? undefined : await findReplaced(session, name, replaces);
   if (!isDryRun && !flags.on('skip-crds')) await installCrds(session, chartCrds(chart, config));
 
-  // The templates see revision 1 even when the release continues an older history.
+  // Render the templates as revision 1, even when --replace continues an older release's history.
   const release = { ...(await renderRevision(invocation, request, { version: 1, labels })), version: (replaced?.version ?? 0) + 1 };
   const built = await withContext('unable to build kubernetes objects from release manifest', () =>
     buildResources(session, release.manifest),

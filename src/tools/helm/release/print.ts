@@ -56,7 +56,7 @@ export function statusText(release: Release, options: StatusOptions): string {
   return `${lines.join('\n')}\n`;
 }
 
-/** The options of a command that has just changed or tested a release. */
+/** Returns the options for printing a release's status after a command has changed or tested it. */
 export const resultOptions = ({ flags, settings }: Invocation): StatusOptions => ({
   showsSources: settings.HELM_DEBUG,
   hidesNotes: flags.on('hide-notes'),

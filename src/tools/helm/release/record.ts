@@ -42,10 +42,9 @@ export interface Release {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** The description that makes the status output include the hooks and the manifest. */
+/** The `info.description` of a dry run. With this description, the status output also includes the hooks and the manifest. */
 export const DRY_RUN_DESCRIPTION = 'Dry run complete';
 
-/** Changes a revision's status, and its description if one is given. */
 export function setStatus(release: Release, status: ReleaseStatus, description = release.info.description): void {
   release.info = { ...release.info, description, status };
 }

@@ -21,7 +21,7 @@ export async function cleanUp(session: Session, created: readonly Resource[], or
     throw new HelmError(`an error occurred while cleaning up resources. ${original}: unable to cleanup resources: ${messages.join(', ')}`);
 }
 
-/** Returns the history, and the pending revision that repeats `version`. Version 0 means the one before the latest. */
+/** Returns the release's history, and a new pending revision copied from revision `version`. Version 0 means the second-latest revision. */
 export async function planRollback(session: Session, name: string, version: number): Promise<{ history: Release[]; release: Release }> {
   await checkReachable(session);
   checkReleaseName(name, 'prepareRollback');

@@ -110,7 +110,7 @@ export async function updateRevision(session: Session, release: Release): Promis
   await withContext('update: failed to update', () => session.json({ method: 'PUT', path, contentType: 'application/json', body }));
 }
 
-/** Saves a revision again, but only warns if that fails: the operation has changed the cluster, and its own result matters more. */
+/** Like `updateRevision`, but only warns on failure. The cluster has already changed, so the operation's own result matters more. */
 export async function recordRevision(session: Session, release: Release): Promise<void> {
   try {
     await updateRevision(session, release);
@@ -119,7 +119,6 @@ export async function recordRevision(session: Session, release: Release): Promis
   }
 }
 
-/** Deletes the records of these revisions. */
 export async function deleteRevisions(session: Session, revisions: readonly Release[]): Promise<void> {
   for (const release of revisions) {
     try {

@@ -3,7 +3,7 @@ import { resolvePath } from '#shell';
 import { defineFlag, type FlagSpec, type Invocation } from '../command.ts';
 import type { Access } from './download.ts';
 
-/** Marks a flag that signs or verifies a chart. */
+/** Flag options that mark a flag for signing or verifying charts as unsupported. */
 export const NO_SIGNATURES = { unsupported: "the lab's Helm can't sign or verify charts" };
 
 /** Credentials and TLS settings. */

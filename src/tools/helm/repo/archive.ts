@@ -51,7 +51,6 @@ export function packChart(process: Process, chart: Chart): Promise<Uint8Array> {
   return packFiles(process, below(chart.metadata.name, savedFiles(chart)), process.clock.wallMs());
 }
 
-/** Writes files below a directory. */
 export function writeFiles(process: Process, directory: string, files: readonly ChartFile[]): void {
   for (const { name, data } of below(directory, files)) writeFile(process, name, data);
 }

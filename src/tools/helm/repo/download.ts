@@ -78,7 +78,7 @@ function tlsOptions(process: Process, url: URL, { caFile, certFile, keyFile, ins
   };
 }
 
-/** Credentials go only to the repository's own server, unless --pass-credentials says otherwise. */
+/** Returns the Authorization header, if any. The repository's credentials go only to its own server, unless --pass-credentials is set. */
 function authorization(url: URL, { url: repository, username, password, pass_credentials_all }: Access): [string, string][] {
   const isTrusted = pass_credentials_all || new URL(repository).origin === url.origin;
   // URLSearchParams undoes the URL's escapes and, unlike decodeURIComponent, accepts a stray percent sign.

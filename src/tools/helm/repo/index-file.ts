@@ -17,7 +17,6 @@ export interface IndexEntry extends ChartMetadata {
 /** The SHA-256 digest in hexadecimal. */
 export const digestOf = ({ crypto }: Process, data: Uint8Array | string): string => hexOf(crypto.sha256(data));
 
-/** The entry for a chart's archive. */
 export function indexEntry(process: Process, metadata: ChartMetadata, archive: Uint8Array, url: string, nowMs: number): IndexEntry {
   return { ...metadata, urls: [url], created: new Date(nowMs).toISOString(), digest: digestOf(process, archive) };
 }

@@ -9,7 +9,7 @@ import { indexEntry, indexOf } from './index-file.ts';
 
 const SOURCES = import.meta.glob<string>('./charts/**/*', { eager: true, query: '?raw', import: 'default' });
 
-/** The versions besides the one in a chart's folder. They differ from it only in these fields of Chart.yaml. */
+/** Additional published versions of each chart. Each is the chart in `charts/` with only these two fields of Chart.yaml changed. */
 const OTHER_VERSIONS: Readonly<Record<string, readonly Pick<ChartMetadata, 'version' | 'appVersion'>[]>> = {
   hello: [
     { version: '1.0.0', appVersion: '1.26' },
@@ -21,7 +21,6 @@ const OTHER_VERSIONS: Readonly<Record<string, readonly Pick<ChartMetadata, 'vers
 
 const PUBLISHED_MS = Date.UTC(2025, 8, 1);
 
-/** The command that adds the lab's repository. */
 export const ADD_LAB_REPOSITORY = `helm repo add lab ${CHART_REPOSITORY_URL}`;
 
 const metadataOf = (name: string): ChartMetadata => readYaml(SOURCES[`./charts/${name}/Chart.yaml`]!) as ChartMetadata;

@@ -50,7 +50,6 @@ export function writeRepositories({ process, settings }: Invocation, repositorie
 /** Whether two URLs name the same repository. */
 export const isSameUrl = (a: string, b: string): boolean => a.replace(/\/+$/, '') === b.replace(/\/+$/, '');
 
-/** Where a repository's index is cached. */
 export const cachedIndexPath = ({ settings }: Invocation, name: string): string => `${settings.HELM_REPOSITORY_CACHE}/${name}-index.yaml`;
 
 /** The entries of a repository as of the last `helm repo add` or `helm repo update`. */

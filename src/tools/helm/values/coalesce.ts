@@ -29,8 +29,8 @@ interface Offer extends Scope {
 
 type Outcome = (offer: Offer) => void;
 /**
- * What to do with a key: the row is the kind of its existing value, and the column is the kind of the incoming value. `plain` means a
- * scalar or a list, or an existing null that is being kept.
+ * A table of merge rules, read as `grid[existing][incoming]` with the kinds of a key's two values. `plain` means a scalar or a list. An
+ * existing null also counts as `plain` if `keepsNull` is set.
  */
 type Grid = Readonly<Record<'nothing' | 'plain' | 'table', Readonly<Record<'null' | 'plain' | 'table', Outcome>>>>;
 

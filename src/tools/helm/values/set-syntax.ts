@@ -29,7 +29,7 @@ export function typedValue(text: string): unknown {
 
 const unescape = (text: string): string => text.replace(/\\([^]?)/g, '$1');
 
-// In these patterns, `\\.?` is an escaped character. They also match malformed text, so that it gets Helm's message.
+// In these patterns, `\\.?` is an escaped character. The patterns also match malformed text, so that the parser can report Helm's error.
 const SEGMENT = /\.((?:\\.?|[^\\.[=,])*)|\[((?:\\.?|[^\\\]])*)(\]?)((?:\\.?|[^\\.[=])*)/gsy;
 /** A path segment for `--set-literal`, in which backslashes and commas aren't special. */
 const LITERAL_SEGMENT = /\.([^.[=]*)|\[([^\]]*)(\]?)([^.[=]*)/gy;
@@ -39,7 +39,7 @@ const LIST_ITEM = /((?:\\.|[^\\,])*),/gsy;
 /** Matches the strings, brackets and other words of JSON, which is enough to find where a value ends. */
 const JSON_TOKEN = /\s*("(?:[^"\\]|\\.)*"|[^\s",[\]{}]+|[^])/gy;
 
-/** `.name` or `[digits]`. `stray` is any text between the bracket and the next segment. */
+/** A path segment: `.name` or `[digits]`. `stray` is any text between the closing bracket and the next segment. */
 type Segment = { readonly name: string } | { readonly digits: string; readonly isClosed: boolean; readonly stray: string };
 /** The map key or list index that a path segment refers to. A newly created map or list isn't attached to its parent until `attach`. */
 type Place = { readonly table: Values; readonly name: string } | { readonly list: unknown[]; readonly index: number };
@@ -107,7 +107,7 @@ function lookUp(root: Values, path: readonly Segment[]): Place[] {
   for (const segment of path) {
     const parent = places.at(-1);
     const place = placeOf(segment, parent, root);
-    // A name and its first index count as one level.
+    // Count the nesting levels. A name and its first index, as in `a[0]`, are one level.
     if (parent && ('table' in place || 'list' in parent) && ++levels > LEVELS_MAX)
       refuse(`value name nested level is greater than maximum supported nested level of ${LEVELS_MAX}`);
     if ('index' in place && place.index < 0) refuse(`negative ${place.index} index not allowed`);
@@ -129,7 +129,10 @@ function store(place: Place, value: unknown): void {
   } else if (place.name) setKey(place.table, place.name, value);
 }
 
-/** Attaches each container on a path to its parent, from the inside out. A dot at the very end of the text creates no table. */
+/**
+ * Stores each map or list along a path in its parent, innermost first. `endsInDot` is for a path such as `a.`, whose last, empty map is
+ * dropped instead of being an error.
+ */
 function attach(places: readonly Place[], endsInDot: boolean): void {
   for (let at = places.length - 1; at > 0; at--) {
     const [parent, container] = [places[at - 1]!, containerOf(places[at]!)];

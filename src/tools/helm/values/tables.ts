@@ -2,7 +2,6 @@
 import { isObject } from '#stdlib';
 import type { Values } from '../chart/chart.ts';
 
-/** Returns the value of a key, or undefined if the table doesn't have it. */
 export const getKey = (table: Values, key: string): unknown => (Object.hasOwn(table, key) ? table[key] : undefined);
 
 export function setKey(table: Values, key: string, value: unknown): void {
@@ -42,7 +41,6 @@ export function formatValue(value: unknown): string {
   return `map[${keys.map((key) => `${key}:${formatValue(value[key])}`).join(' ')}]`;
 }
 
-/** Returns the name of a value's Go type. */
 export function goTypeName(value: unknown): string {
   if (value === null) return '<nil>';
   if (typeof value === 'object') return Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';

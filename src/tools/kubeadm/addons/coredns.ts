@@ -6,7 +6,6 @@ import { addressInSubnet, imageOf, type ClusterConfiguration } from '../configur
 const SYSTEM = 'kube-system';
 const labels = { 'k8s-app': 'kube-dns' };
 
-/** kubeadm's Corefile for a cluster domain. */
 function corefile(dnsDomain: string): string {
   return `.:53 {
     errors

@@ -35,13 +35,13 @@ export interface KubeadmCommand extends Availability {
   readonly about: string;
   /** Extra text for the command's --help, printed after `about`. */
   readonly details?: string | ((release: Release) => string);
-  /** Its arguments as the usage line shows them: `[token]`, or `[token] ...` for several. Without this it takes none. */
+  /** The arguments as the usage line shows them: `[token]`, or `[token] ...` for several. If unset, the command takes no arguments. */
   readonly usage?: string;
   /** The names of its flags (see flags.ts), separated by spaces. */
   readonly flags?: string;
   /** The flags that this group and every command below it take. */
   readonly sharedFlags?: string;
-  /** Flags whose value the lab normally fixes (see `FIXED` in flags.ts), but for which this command supports any value. */
+  /** Flags that accept any value in this command, although the lab normally restricts their values (see `FIXED` in flags.ts). */
   readonly variable?: readonly FixedSetting[];
   /** Flags that this command accepts without acting on them. It warns about them. */
   readonly ineffective?: readonly string[];

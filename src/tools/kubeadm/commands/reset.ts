@@ -36,8 +36,8 @@ interface ResetRun extends WorkflowRun, Pick<Invocation, 'process' | 'flags' | '
   readonly changes: Changes;
   readonly isForced: boolean;
   /**
-   * The directories that the cleanup-node phase empties. The remove-etcd-member phase only adds etcd's data directory to this list, because
-   * etcd may still write to it until it's stopped.
+   * The directories that the cleanup-node phase empties. The remove-etcd-member phase adds etcd's data directory here instead of emptying
+   * it right away, because etcd may write to it until it's stopped.
    */
   readonly directories: string[];
 }

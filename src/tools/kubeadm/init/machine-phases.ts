@@ -39,7 +39,8 @@ const API_SERVER_NAME_FLAGS =
   'apiserver-advertise-address apiserver-cert-extra-sans control-plane-endpoint service-cidr service-dns-domain';
 
 /**
- * Throws CommandError if the CA isn't on disk, because nothing would trust a CA generated on the fly. Dry runs write no CAs and skip this.
+ * Throws CommandError if the CA's files are missing, because nothing would trust a CA generated on the fly. A dry run skips the check,
+ * because it never writes the CAs.
  */
 function requireAuthority({ process, changes }: InitRun, authority: string): void {
   for (const [ending, what] of [

@@ -161,7 +161,7 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
       if (generated) return generated;
       const nowMs = clock.wallMs();
       const pki = readOrCreateClusterPki(files, crypto, nowMs, cluster);
-      // Generate the CA's key now, because the kubelet's certificate is signed immediately instead of on first use.
+      // Generate the CA's key now, because building the files signs the kubelet's certificate at once. Other keys wait until first use.
       await pki.prepare?.(process, 'ca');
       const etcd = cluster.etcd.kind === 'local' ? { members: [node], isJoining: false } : undefined;
       return (generated = provisionControlPlane({ crypto, nowMs, pki, cluster: withSignerOf(files, cluster), node }, etcd));

@@ -111,7 +111,10 @@ const uploadConfig: UpgradePhase = {
   ],
 };
 
-/** The real phase points a control plane node's kubelet at its local API server. The lab's kubelets already use it, so this only prints. */
+/**
+ * This phase only prints a message. In the real kubeadm it points a control plane node's kubelet at the local API server, which the lab's
+ * kubelets already use.
+ */
 const kubeconfig: UpgradePhase = {
   name: 'kubeconfig',
   about: 'Upgrade the kubeconfig files for this node',

@@ -73,7 +73,10 @@ async function warnAboutMixedServers({ process }: UpgradeRun, components: readon
   );
 }
 
-/** Without a version, the plan offers the newest patches of the cluster's minor version and of kubeadm's own. */
+/**
+ * Runs `kubeadm upgrade plan`. Without a version argument, it offers the newest patch release of the cluster's minor version, and the
+ * newest of kubeadm's minor version.
+ */
 export async function plan(invocation: Invocation): Promise<string> {
   const run = planUpgrade(invocation, 'plan');
   const { process, client } = run;

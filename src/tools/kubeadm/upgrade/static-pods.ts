@@ -32,7 +32,7 @@ export const manifestsDiff = ({ files }: Process, manifests: readonly GeneratedF
     )
     .join('');
 
-/** Returns the hash of the manifest that a component runs from, if it's ready with the given image. */
+/** Returns the `config.hash` annotation of a component's mirror pod, or undefined unless the pod is ready and runs `image`. */
 async function readyHash({ client, node }: Replacement, name: string, image: string | undefined): Promise<string | undefined> {
   const pod = await ignoreFailure(
     client.get(resources.pods, `${name}-${node.name}`, 'kube-system'),

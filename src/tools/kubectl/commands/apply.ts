@@ -85,8 +85,8 @@ function overwrites(patch: unknown, live: unknown): boolean {
 }
 
 /**
- * Whether --overwrite=false forbids a patch. It always does if the live object has a last-applied annotation, because kubectl counts that
- * annotation itself as a change.
+ * Whether --overwrite=false forbids a patch. Any patch is forbidden if the live object has a last-applied annotation, because kubectl
+ * counts updating that annotation as an overwrite.
  */
 const conflicts = (patch: unknown, live: KubeObject): boolean =>
   live.metadata.annotations?.[LAST_APPLIED] !== undefined || overwrites(patch, live);

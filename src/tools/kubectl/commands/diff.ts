@@ -84,7 +84,7 @@ function printed(object: KubeObject | undefined, showManaged: boolean): string {
   return writeYaml({ ...object, metadata: showManaged && managedFields ? object.metadata : metadata });
 }
 
-/** Returns the live and merged objects. A conflict is treated as a concurrent update and retried, and the last one is thrown. */
+/** Returns the live and merged objects. A conflict is retried as a concurrent update, and is thrown after `TRIES` attempts. */
 async function liveAndMerged(invocation: Invocation, target: Target): Promise<readonly [live: KubeObject | undefined, merged: KubeObject]> {
   const { session } = invocation;
   for (let attempt = 1; ; attempt++) {

@@ -246,7 +246,7 @@ async function watch(invocation: Invocation, targets: readonly Target[], isTable
 }
 
 async function printEvents({ session, flags }: Invocation, response: HttpResponse, write: ReturnType<typeof watchWriter>): Promise<void> {
-  // --request-timeout ends a watch without an error.
+  // With --request-timeout, cancel the watch when the time is up, and don't report that as an error.
   const { timeoutMs } = session.config;
   let isOver = false;
   const stop =

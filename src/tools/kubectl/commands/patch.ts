@@ -82,7 +82,7 @@ async function runPatch(invocation: Invocation): Promise<void> {
   }
 }
 
-/** Prints the result. A subresource appears under its own kind, and there's no dry-run suffix. */
+/** Prints the result of a patch, with no dry-run suffix. A patched subresource is printed under its own kind, such as Scale. */
 async function printResult(
   { session, flags }: Invocation,
   of: string,

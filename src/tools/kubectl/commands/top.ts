@@ -130,7 +130,7 @@ async function runPods(invocation: Invocation): Promise<void> {
   const header = `${everywhere ? 'NAMESPACE\t' : ''}${withContainers ? 'POD\tNAME' : 'NAME'}\tCPU(cores)\tMEMORY(bytes)${swapCells(invocation, 'SWAP(bytes)')}`;
   const rows = lines.map(({ head, cpu, memory, swap }) => `${head}\t${cpu}m\t${memory}Mi` + swapCells(invocation, `${swap}Mi`));
   if (flags.on('sum')) {
-    // As in kubectl, the swap column moves the sums one column to the right.
+    // Put the sums under the last two columns, as kubectl does. With --show-swap, that's one column too far to the right.
     const margin = '\t'.repeat(header.split('\t').length - 2);
     rows.push(
       `${margin}________\t________`,

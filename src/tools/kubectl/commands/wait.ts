@@ -77,7 +77,7 @@ async function run(invocation: Invocation): Promise<void> {
   const timeouts: unknown[] = [];
   for (const info of infos) {
     const { uid } = info.object.metadata;
-    // Fail with client-go's error if the deadline has passed. Waiting for a deletion starts with a request, which client-go then refuses.
+    // If the deadline has passed, fail as client-go does when it refuses the first request of a wait for deletion.
     if (awaitsDeletion && timeoutMs > 0 && leftMs() === 0) {
       timeouts.push(new CommandError('client rate limiter Wait returned an error: context deadline exceeded'));
       continue;

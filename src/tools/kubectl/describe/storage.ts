@@ -54,7 +54,7 @@ export const describeClaim: Description<PersistentVolumeClaim> = async (object, 
   };
 };
 
-/** Returns a section whose label is aligned in columns with the fields around it, unlike that of a normal section. */
+/** Like `section`, but the label takes part in the column alignment of the fields around it. */
 const alignedSection = (label: string, body: readonly Outline[] | undefined): Outline => [
   { [label]: body?.length ? '' : '<none>' },
   indent(body),

@@ -1,7 +1,7 @@
 /**
- * Derives the upstream ingress-nginx manifest for a provider, such as kind, from the lab's add-on. Like the upstream manifests, it has an
- * admission webhook and no default IngressClass. Unlike most of them, it keeps the add-on's host ports and toleration, so that it's
- * reachable in every cluster topology.
+ * Derives the upstream ingress-nginx manifest for a provider, such as kind, from the lab's add-on. Like the upstream manifests, the result
+ * has an admission webhook and no default IngressClass. Unlike most upstream manifests, it keeps the add-on's host ports and toleration, so
+ * that the controller is reachable in every cluster topology.
  */
 import { mistakeWarning } from '#releases';
 import ADMISSION from './ingress-nginx-admission.yaml?raw';
@@ -23,8 +23,8 @@ const WEBHOOK_VOLUME = `      volumes:
 `;
 
 /**
- * Returns the add-on's manifest with only annotations added. They make its controller and the API server warn about mistakes that would
- * fail with the upstream manifest.
+ * Returns the add-on's manifest with extra annotations and no other change. With these annotations, the ingress controller and the API
+ * server warn about mistakes that the upstream manifest wouldn't tolerate.
  */
 function tolerantManifest(addon: string, version: string, needsClass: boolean): string {
   const warning = mistakeWarning("the Ingress has no ingressClassName, and ingress-nginx's manifest sets no default class");

@@ -9,7 +9,8 @@ const USE_FLANNEL =
   "the lab doesn't simulate Cilium or Calico. Use flannel as the pod network: kubectl apply -f https://github.com/flannel-io/flannel/releases/latest/download/kube-flannel.yml";
 
 /**
- * The URLs that install Cilium or Calico, which the lab refuses. The patterns leave out their sample applications, which can be downloaded.
+ * The URLs that install Cilium or Calico, which the lab refuses. These projects' sample applications don't match, so they can be
+ * downloaded.
  */
 const OTHER_POD_NETWORKS: readonly RegExp[] = [
   /^helm\.cilium\.io\//,

@@ -21,7 +21,10 @@ function earlyValue(argv: readonly string[], flag: RegExp): string | undefined {
   return at < 0 || argv[at] === '--' ? undefined : (argv[at]!.split('=')[1] ?? argv[at + 1] ?? '');
 }
 
-/** Loads the kuberc file. A problem with the default file is only added to `warnings`, without a final newline, as in the real kubectl. */
+/**
+ * Loads the kuberc file. If the default file is invalid, it adds a message to `warnings` instead of throwing. As in the real kubectl, that
+ * message has no final newline.
+ */
 function loadPreferences(process: Process, argv: readonly string[], flag: string, warnings: string[]): Preferences {
   const file = findKuberc(process, flag);
   if (!file) return {};

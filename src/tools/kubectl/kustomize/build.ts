@@ -72,7 +72,10 @@ interface Layer {
   readonly resources: Resource[];
 }
 
-/** A resource file isn't valid YAML, so its entry isn't tried as a base. */
+/**
+ * The error for a `resources` entry that is a file with invalid YAML. Unlike after other errors, the entry isn't retried as a base
+ * directory.
+ */
 class MalformedYamlError extends CommandError {}
 
 /** Reads a file's resources. Throws CommandError. */

@@ -47,7 +47,6 @@ export interface GeneratorArgs {
   readonly options?: GeneratorOptions;
 }
 
-/** A new name, tag or digest for an image. */
 export interface ImageChange {
   readonly name: string;
   readonly newName?: string;

@@ -165,7 +165,7 @@ export async function runPatches(process: Process, root: Root, kustomization: Ku
   for (const patch of patches) await runPatch(process, root, resources, patch);
 }
 
-/** patchesJson6902, which run after names, labels and annotations are set. */
+/** Applies `patchesJson6902`, which run after names, labels and annotations are set. */
 export async function runJsonPatches(
   process: Process,
   root: Root,

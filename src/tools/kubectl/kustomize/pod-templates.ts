@@ -1,6 +1,5 @@
 /** The paths to the pod template in each workload kind. */
 
-/** Path of the pod spec by kind. */
 export const podSpecPaths: Readonly<Record<string, string>> = {
   Pod: 'spec',
   PodTemplate: 'template/spec',

@@ -103,7 +103,7 @@ const endsAlike = (a: readonly string[], b: readonly string[]): boolean => {
   return short.every((text, at) => text === long[long.length - short.length + at]);
 };
 
-/** Whether `referrer` can refer to `candidate`: one of them is cluster-scoped, or a current or earlier namespace matches. */
+/** Whether `referrer` can refer to `candidate`: either of the two is cluster-scoped, or they share a current or earlier namespace. */
 function isInReach(referrer: Resource, candidate: Resource, namespace: string | undefined): boolean {
   const places = (one: Resource): string[] => identitiesOf(one).map(effectiveNamespace);
   const cluster = effectiveNamespace(identityOf(candidate)) === '' || effectiveNamespace(identityOf(referrer)) === '';

@@ -56,7 +56,8 @@ export function refuseOtherRepository(path: string): void {
 }
 
 /**
- * Returns a remote directory's kustomization. The browser downloads it only if the lab has no copy under any of the possible file names.
+ * Returns the text of a remote directory's kustomization file. It first looks for a copy in the lab under each possible file name, and only
+ * then asks the browser to download the file.
  */
 export async function downloadKustomization(process: Process, directory: string): Promise<string> {
   let cause = NO_INTERNET;

@@ -43,7 +43,7 @@ export function isClusterScoped(apiVersion: string, kind: string): boolean {
   return kindOf(apiVersion, kind)?.scope === 'Cluster';
 }
 
-/** Wraps a deep copy of the object. */
+/** Creates a Resource from a deep copy of the object. */
 export function resourceOf(object: JsonObject): Resource {
   const copy = deepCopy(object);
   const metadata = isObject(copy['metadata']) ? (copy['metadata'] as Metadata) : { name: '' };
@@ -72,7 +72,6 @@ export function effectiveNamespace({ apiVersion, kind, namespace }: Identity): s
   return namespace || 'default';
 }
 
-/** Whether two identities mean the same object. */
 export function isSameIdentity(a: Identity, b: Identity): boolean {
   return a.kind === b.kind && a.apiVersion === b.apiVersion && a.name === b.name && effectiveNamespace(a) === effectiveNamespace(b);
 }

@@ -148,7 +148,7 @@ export function setImages(resources: readonly Resource[], { images = [], imageTa
 
 const SCALED = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 
-/** Throws CommandError if no workload has an entry's name. */
+/** Applies a kustomization's `replicas`. Throws CommandError if an entry names no workload. */
 export function setReplicas(resources: readonly Resource[], { replicas = [] }: Kustomization): void {
   for (const { name, count } of replicas) {
     const found = resources.filter(

@@ -9,7 +9,9 @@ import { fixedOrder, keysInOrder, parseGroupVersion, type KeyOrder, type KubeObj
 const TYPED_COMMANDS =
   /^kubectl (?:create \w|(?:run|expose|autoscale|set|rollout|taint|auth|events|config|cluster-info|api-resources)\b)|kuberc/;
 
-/** The field order of the kinds that aren't API resources, such as a kubeconfig. One list covers all the nested structs of a kind. */
+/**
+ * The field order for kinds that aren't API resources, such as a kubeconfig. Each kind has one list, which also orders its nested structs.
+ */
 const CLIENT_FIELDS: Readonly<Record<string, string>> = {
   Config: `kind command args env apiVersion preferences clusters users contexts current-context name cluster user context namespace server
     tls-server-name insecure-skip-tls-verify certificate-authority certificate-authority-data proxy-url client-certificate

@@ -108,7 +108,6 @@ export function parseProfiles(source: string, files: Files): AppArmorProfile[] {
   return profiles;
 }
 
-/** Lists the files of a directory of profiles. */
 export const profileFiles = (files: Files, directory: string): string[] =>
   files
     .list(directory)

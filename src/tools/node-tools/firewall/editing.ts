@@ -10,7 +10,7 @@ const VERDICTS: readonly string[] = ['', 'ACCEPT', 'DROP', 'REJECT', 'RETURN'];
 export const noSuchChain = (): UsageError => new UsageError('No chain/target/match by that name.');
 export const chainInUse = (name: string): UsageError => new UsageError(` CHAIN_DEL failed (Device or resource busy): chain ${name}`, 4);
 
-/** Whether jumps form a loop, nest too deep, or branch too often. */
+/** Whether the jumps between chains form a loop, nest deeper than `FILTER_JUMPS_MAX`, or fan out to more than `ENTRIES_MAX` paths. */
 function hasTooManyLinks({ chains, rules }: FilterTable): boolean {
   const jumps = rules.filter(({ target }) => !VERDICTS.includes(target));
   let reached = chains.map(({ name }) => name);

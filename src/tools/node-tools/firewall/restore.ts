@@ -41,7 +41,7 @@ function atLine(number: number, { message, exitCode }: UsageError): UsageError {
   );
 }
 
-/** Returns the tables of the text, ready to commit. Throws UsageError. */
+/** Parses the text into one uncommitted transaction per table. With `flushes`, the filter table is emptied first. Throws UsageError. */
 export async function readSaved(process: Process, text: string, flushes: boolean): Promise<Section[]> {
   const lines = text
     .trimEnd()

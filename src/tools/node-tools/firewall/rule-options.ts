@@ -134,7 +134,7 @@ function checkModule(name: string, protocol: string, options: readonly RuleOptio
     misuse(`${name}: option "--${own[0]}" must be specified`);
 }
 
-/** Returns the options that are conditions, in order. */
+/** Returns a rule's match conditions, such as `-p tcp` or `--dport 22`, in order. */
 function matchesOf(chain: string, given: readonly RuleOption[]): RuleOption[] {
   const modules = given.filter(({ name }) => name === 'm').map(({ value }) => value);
   const protocol = given.filter(({ name, isNegated }) => name === 'p' && !isNegated).map(readValue)[0] ?? '';

@@ -98,7 +98,7 @@ async function subjectOf(process: Process, options: Options, sections: Sections)
   if (!section && (name || options.has('section')))
     throw new OpensslError("unable to find 'distinguished_name' in config\nError making certificate request");
   if (section && settingOf(options, sections, 'prompt') === 'no') return distinguishedName([...section]);
-  // Unless prompts are off, the section holds questions and their default answers.
+  // Without `prompt = no`, the section's entries are prompts, and its `…_default` entries are their default answers.
   const questions = section
     ? [...section]
         .filter(([type]) => !type.includes('_'))

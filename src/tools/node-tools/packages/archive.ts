@@ -22,7 +22,8 @@ export interface KnownPackage extends Package {
 export type Archive = ReadonlyMap<string, KnownPackage>;
 
 /**
- * Returns the package catalog for the release of the machine's kubectl, or else the lab's release. The release determines etcd's version.
+ * Returns the package catalog for the Kubernetes release of the machine's kubectl, or else for the lab's release. The catalog depends on
+ * the release because etcd's version does.
  */
 export const catalogOf = ({ files, installation }: Process): ReadonlyMap<string, Package> =>
   packageCatalog(releaseNamed(installedPackages(files).get('kubectl')?.version ?? installation?.kubernetesVersion));

@@ -1,6 +1,7 @@
 /**
  * Installs the packages and tools that a machine comes with. Each is installed only once, so anything that an administrator removes stays
- * removed. A machine saved by an earlier lab version has no executables, and gets them in the versions in its package list.
+ * removed. A machine saved by an earlier lab version has no executable files, so they're written in the versions that its package list
+ * records.
  */
 import type { management } from '#contracts';
 import type { Files } from '#host';
@@ -57,8 +58,8 @@ function prepareSystem(files: Files, release: Release, role: Role): void {
  */
 function preinstall(files: Files, offered: Package, old: PackageRecord | undefined, role: Role): PackageRecord {
   const version = (offered.origin === 'kubernetes' && old?.version) || offered.version;
-  // Give the workstation's preinstalled kubectl no version of its own. Scripts rely on the version that it prints by default, which on 1.33
-  // is an earlier patch than the package's.
+  // Don't record a version in the workstation's preinstalled kubectl, so that it reports its default version. Scripts rely on that default,
+  // which on 1.33 is an earlier patch release than the package's.
   const isOriginalClient = role === 'workstation' && offered.name === 'kubectl' && version === offered.version;
   const contents = isOriginalClient ? offered.programs!.map((name) => programFile('/usr/bin/', name)) : contentsOf({ ...offered, version });
   if (offered.name !== 'kubernetes-cni' || !files.stat(HAS_PLUGINS))
@@ -90,7 +91,7 @@ export function providePrograms(files: Files, release: Release, role: Role, tool
   if (newTools.length + newPackages.length === 0) return;
   if (isFirst) prepareSystem(files, release, role);
   const installed = installedPackages(files);
-  // Match etcd-client to the installed kubectl's release, because that's the version that etcd's tools had in earlier lab versions.
+  // Pick etcd-client by the installed kubectl's release, so that a machine from an earlier lab version keeps its etcdctl version.
   const etcdClient = packageCatalog(releaseNamed(installed.get('kubectl')?.version || release.version)).get('etcd-client')!;
   const offers = newPackages.map((name) => (name === etcdClient.name ? etcdClient : catalog.get(name)!));
   const records = offers.map((offer) => preinstall(files, offer, installed.get(offer.name), role));

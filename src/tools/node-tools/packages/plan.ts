@@ -19,8 +19,8 @@ export interface Plan {
 type HasOption = (option: string) => boolean;
 
 /**
- * Picks a substitute for an unavailable version. A Kubernetes release gets one only if its repository is configured, because forgetting to
- * add it is a real mistake.
+ * Picks a substitute for an unavailable version. kubeadm, kubectl and kubelet get a substitute only if that minor version's repository is
+ * configured, because forgetting the repository also fails on a real machine.
  */
 function substituteFor({ name, origin, version, offers }: KnownPackage, pattern: string): string | undefined {
   const minor = /^(?:\d:)?(\d+\.\d+)[.*]/.exec(pattern)?.[1];

@@ -1,4 +1,4 @@
-/** A machine's executable is a small file that names a program of the lab and its version, so any copy of it is the same program. */
+/** Executable files on a machine. Each is a small text that names a built-in program and its version, so a copy runs the same program. */
 import type { Files, Program } from '#host';
 import { etcdVersionOf, MINORS, RELEASE_VARIABLE, releaseNamed } from '#releases';
 import { DEFAULT_PATH, executableText, machineExecutable } from '#shell';

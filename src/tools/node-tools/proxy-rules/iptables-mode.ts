@@ -23,7 +23,7 @@ export function chainName(
   return prefix + base32(crypto.sha256(service + protocol + endpoint)).slice(0, 16);
 }
 
-/** A rule for packets to the address and port of `rule`. */
+/** Builds an iptables rule that matches the address and port of a Service rule. */
 function forPort(chain: string, target: string, rule: ServiceRule, text: string, matches: readonly Match[] = []): Rule {
   const protocol = rule.protocol.toLowerCase();
   const port: Match = [`-m ${protocol} --dport ${rule.port}`, `${protocol} dpt:${rule.port}`];

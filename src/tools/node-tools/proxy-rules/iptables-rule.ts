@@ -42,7 +42,6 @@ export const comment = (text: string): Match => [
   `/* ${text} */`,
 ];
 
-/** Builds a rule in `chain` that jumps to `target`. */
 export function jump(chain: string, target: string, matches: readonly Match[] = [], more: Partial<Rule> = {}): Rule {
   const words = (form: 0 | 1): string =>
     matches

@@ -9,7 +9,7 @@ export const ALIVE = 'Session/Alive';
 
 /** The certificate that sshd presents. */
 export const HOST_CERTIFICATE = '/etc/ssh/ssh_host_ecdsa_key-cert.pub';
-/** The private key of that certificate. */
+/** The private key for `HOST_CERTIFICATE`. */
 export const HOST_KEY = '/etc/ssh/ssh_host_ecdsa_key';
 /** The CA whose certificates sshd accepts. */
 export const USER_CA = '/etc/ssh/ca.pub';

@@ -52,7 +52,7 @@ async function unpack(
 ): Promise<void> {
   const root = resolvePath(cwd, target);
   const areSeveral = options.has('d') || entries.filter(({ name }) => !/\/./.test(name)).length > 1;
-  // As in OpenSSH 9, create a missing target directory for several files only on the remote side (-t).
+  // Create a missing target directory for several files. As in OpenSSH 9, only the remote side (-t) does that.
   if (areSeveral && options.has('t') && !files.stat(root)) files.makeDirectory(root);
   const isDirectory = files.stat(root)?.kind === 'directory';
   if (!isDirectory && (areSeveral || options.operands.length > 2)) throw new UsageError(`scp: ${target}: Not a directory`);

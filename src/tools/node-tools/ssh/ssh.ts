@@ -20,7 +20,7 @@ import { ALIVE, OPEN, type FromClient, type FromServer, type OpenRequest } from 
 import { readSettings } from './settings.ts';
 import { uplinkForServer } from './uplink.ts';
 
-/** ServerAliveInterval, and the timeout after three unanswered keepalives. */
+/** The interval between keepalives (ServerAliveInterval). The timeout below allows three of them to go unanswered. */
 const ALIVE_EVERY_MS = 15_000;
 const ALIVE_TIMEOUT_MS = 45_000;
 
@@ -52,8 +52,8 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   });
   const tty = request.terminal !== undefined;
   let stopInput: Stop | undefined;
-  // A download records whether the learner typed the command that started it. With a TTY, the remote side tracks that itself. Without one,
-  // use the ssh command's own value.
+  // A download request says whether the learner typed the command that started it. With a TTY, the remote shell has filled that in. Without
+  // a TTY, fill it in from whether the learner typed this ssh command.
   const forwardDownload = uplinkForServer(
     async (wanted, signal) => await process.uplink?.(tty ? wanted : { ...wanted, ...provenanceOf(process, wanted.url) }, signal),
     (message) => stream.send(message),

@@ -37,8 +37,8 @@ import {
 import { uplinkToClient } from './uplink.ts';
 
 /**
- * A marker file that means that ssh logins don't set KUBECONFIG. Machines saved by earlier lab versions lack it, and their logins still set
- * the variable, because root's own kubeconfig may be missing or outdated there.
+ * If this marker file exists, ssh logins don't set KUBECONFIG. Machines saved by earlier lab versions lack the file, so their logins still
+ * set the variable, because root's own kubeconfig may be missing or outdated there.
  */
 export const PLAIN_LOGINS_MARKER = '/var/lib/cloud/instance/plain-logins';
 
@@ -49,7 +49,6 @@ const systemVariables = (files: Files): [name: string, value: string][] =>
     return name ? [[name, value.replace(/^["'](.*?)["']?$/, '$1')]] : [];
   });
 
-/** The environment of a login on a machine. */
 function loginEnvironment(
   { files, installation }: Process,
   { user, home }: User,

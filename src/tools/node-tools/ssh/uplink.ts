@@ -1,6 +1,6 @@
 /**
- * Forwards downloads from outside the lab over ssh. A remote command's request goes to the ssh client, which passes it to its own uplink
- * (its channel to the outside).
+ * Lets a command that runs over ssh download files from outside the lab. sshd sends each download request to the ssh client, which fetches
+ * the file through its own uplink (its function for outside downloads) and sends the result back.
  */
 import type { downloads } from '#contracts';
 import { ignoreFailure, sendNumbered, serveNumbered } from '#stdlib';
@@ -8,7 +8,10 @@ import type { FromClient, FromServer } from './protocol.ts';
 
 const CLOSED: downloads.Result = { error: 'the ssh connection that started this command is closed' };
 
-/** Creates sshd's side of the forwarding. After `close`, the requests of processes that outlive the login fail. */
+/**
+ * Creates the uplink for sshd's processes, which sends their download requests to the ssh client. Call `close` when the login ends, so that
+ * downloads by any remaining background processes fail.
+ */
 export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
   const pending = new Map<number, (result: downloads.Result | undefined) => void>();
   let isClosed = false;
@@ -23,7 +26,7 @@ export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
       else send({ download: id, ...(wanted && { wanted }) }).catch(() => onResult(id, CLOSED));
     });
   const request = sendNumbered(ask);
-  // Once the connection is closed, report "no supplied file" instead of an error, so that the lab's built-in files can still be downloaded.
+  // After `close`, answer a lookup in the files given to the lab with "not found" instead of an error, so that built-in files still work.
   const uplink: downloads.Uplink = (wanted, signal) =>
     request(wanted, signal).then((result) => (result === CLOSED && wanted.kind === 'supplied' ? undefined : result));
   const close = (): void => {
@@ -33,7 +36,7 @@ export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
   return { uplink, onResult, close };
 }
 
-/** Creates the ssh client's side of the forwarding, which answers sshd's requests through `uplink`. */
+/** Returns the ssh client's handler for sshd's download requests. It fetches each file through `uplink`, and sends the result back. */
 export function uplinkForServer(uplink: downloads.Uplink, send: (message: FromClient) => Promise<void>) {
   const { receive } = serveNumbered(uplink);
   return (id: number, wanted: downloads.Request | undefined): void => {

@@ -74,7 +74,7 @@ async function run(process: Process, programs: Programs): Promise<number> {
   }
   const { user, home, credentials } = readTarget(process, options);
   const [command = options.last('i', 's') && 'bash', ...argv] = words;
-  // There's no password, so there's nothing to cache or forget.
+  // -v, -k and -K only manage a cached password. The lab's sudo has no password, so they just succeed.
   if (command === undefined && options.last('v', 'k', 'K')) return 0;
   if (command === undefined || options.last('h', 'V', 'K', 'v')) {
     await process.stderr.write(USAGE);

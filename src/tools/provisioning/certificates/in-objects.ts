@@ -58,9 +58,9 @@ async function updateAll<T extends KubeObject>(
 }
 
 /**
- * Renews a webhook CA that kube-webhook-certgen created. That tool stores the CA `NAME-ca` and the serving certificate in the Secret NAME,
- * but discards the CA's key, so this is the only CA that gets a new key. Returns the Secret's CA, or undefined if the bundle isn't from
- * such a Secret.
+ * Renews a webhook CA that kube-webhook-certgen created. That tool stores the CA `NAME-ca` and the serving certificate in the Secret NAME.
+ * It discards the CA's key, so unlike other CAs this one gets a new key. Returns the Secret's CA as PEM, or undefined if the webhook's
+ * `caBundle` isn't from such a Secret.
  */
 async function renewGeneratedCa({ process: { crypto }, client, policy, onChanged }: Renewal, trust: Trust): Promise<string | undefined> {
   const [trusted] = certificatesIn(crypto, decoded(trust.caBundle));

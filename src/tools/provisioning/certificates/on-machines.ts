@@ -13,7 +13,7 @@ interface CertificateFile {
   readonly path: string;
   /** The component that reads this file only at startup, and so must be restarted when it changes. */
   readonly reader?: string;
-  /** Another file that must exist for the expired-certificates fault to expire this one. */
+  /** If set, the expired-certificates fault affects `path` only when the file named here also exists. */
   readonly needs?: string;
 }
 

@@ -10,7 +10,7 @@ import { decodeBase64Text, encodeBase64 } from '#stdlib';
 const DAY_MS = 24 * 60 * 60 * 1_000;
 const YEAR_MS = 365 * DAY_MS;
 const BACKDATE_MS = 5 * 60 * 1_000;
-/** A certificate is reissued this long before it expires. The lab checks three times as often. */
+/** A certificate is reissued this long before it expires. The lab checks every 30 days, so three checks fall within this margin. */
 const MARGIN_MS = 90 * DAY_MS;
 /**
  * The shortest lifetime that is renewed automatically. Kubernetes issues certificates for a year or more, so a shorter one is deliberate.
@@ -28,7 +28,9 @@ export const isValidAt = ({ notBeforeMs, notAfterMs }: Validity, nowMs: number):
 /** The dates that kubeadm gives a certificate. */
 export const oneYearFrom = (nowMs: number): Validity => ({ notBeforeMs: nowMs - BACKDATE_MS, notAfterMs: nowMs + YEAR_MS });
 
-/** A validity period that ended yesterday. It's shorter than usual, so `renewal` leaves such a certificate expired. */
+/**
+ * Returns a validity period that ended yesterday. It's shorter than `USUAL_LIFE_MIN_MS`, so `renewal` leaves such a certificate expired.
+ */
 export const expiredAt = (nowMs: number): Validity => ({ notBeforeMs: nowMs - USUAL_LIFE_MIN_MS, notAfterMs: nowMs - DAY_MS });
 
 /**
@@ -37,7 +39,7 @@ export const expiredAt = (nowMs: number): Validity => ({ notBeforeMs: nowMs - US
 export const renewal =
   (nowMs: number): Policy =>
   ({ isCa, notBeforeMs, notAfterMs }) => {
-    // Renew a CA a year earlier, so that it outlives the one-year certificates that it signs today.
+    // Renew a CA a year earlier than other certificates, so that it outlives the one-year certificates that it signs today.
     const missingMs = nowMs + MARGIN_MS + (isCa ? YEAR_MS : 0) - notAfterMs;
     if (notAfterMs - notBeforeMs < USUAL_LIFE_MIN_MS || (missingMs <= 0 && notBeforeMs <= nowMs)) return undefined;
     if (!isCa) return oneYearFrom(nowMs);

@@ -34,7 +34,7 @@ function removeIfUntouched({ files, home, hashOf }: Home, path: string, { hash, 
 function updateFile({ files, home, hashOf }: Home, path: string, file: PublishedFile, before: Recorded | undefined): boolean {
   const target = `${home}/${path}`;
   const present = files.readBytes(target);
-  // The learner's chmod stays, unless the course has changed the mode too.
+  // Keep the file's current mode, which the learner may have changed, unless the course has published a new mode.
   const mode = before?.mode === file.mode ? files.stat(target)!.mode : file.mode;
   if (!isSameData(present, file.bytes)) {
     if (hashOf(present) !== before?.hash && !isUneditedSample(files, home, path)) return false;
@@ -68,8 +68,8 @@ export function copyCourse(
   try {
     for (const [path, before] of recorded) {
       if (!published.has(path)) removeIfUntouched(place, path, before);
-      // Forget files that are no longer published. Also forget a deleted file from a different course, so that this course's file is
-      // copied.
+      // Forget files that are no longer published. After a switch to another course, also forget files that the learner deleted, so that
+      // the new course's files at those paths are copied.
       if (!published.has(path) || (record?.id !== id && kindAt(files, home, path) === 'missing')) recorded.delete(path);
     }
     if (files.stat(COURSE_VERSIONS, { follow: false })) files.remove(COURSE_VERSIONS, { recursive: true });
@@ -80,11 +80,11 @@ export function copyCourse(
       if (kind === 'missing' || (kind === 'file' && updateFile(place, path, file, before))) recorded.set(path, now);
       else {
         writeProvided(files, `${COURSE_VERSIONS}/${path}`, file);
-        // If the path is blocked and the file was never copied, don't record it, so that a later update can still copy it.
+        // If the path is blocked, as by a link, and the file was never copied, don't record it, so that a later update can still copy it.
         if (before?.hash !== now.hash) kept.push([path, before || kind === 'file' ? now : undefined]);
       }
     }
-    // Record the kept files last, so that they're still reported to the learner when a failed copy is retried.
+    // Record the files that the learner's edits kept from updating last, so that a retry after a failed copy still reports them.
     for (const [path, now] of kept) if (now) recorded.set(path, now);
     isFinished = true;
   } finally {

@@ -28,8 +28,8 @@ function afterRef(published: Published, refAndPath: string, folder: string | und
 }
 
 /**
- * Returns a function that finds the course's file for a URL. Returns undefined for another site's URL, so the course's files needn't be
- * loaded.
+ * Returns a function that picks a URL's file from the course's published files. Returns undefined if the URL belongs to another site, so
+ * that the caller can skip loading those files.
  */
 export function matchCourseUrl(
   url: string,

@@ -1,7 +1,7 @@
 /** Atomic file changes, which either all reach the disk or are all rolled back. */
 import { FileError, parentOf, type Files } from '#host';
 
-/** Where a removed file is kept for a rollback until the sync succeeds. /run is only in memory. */
+/** A removed file is moved here until the sync succeeds, so that a rollback can restore it. /run is only in memory. */
 const TRASH = '/run/deleted-file';
 
 /** The changes that a transaction can make. Each creates missing parent directories. */

@@ -5,8 +5,8 @@ import { UploadError } from './refusals.ts';
 import type { Item } from './upload.ts';
 
 /**
- * Returns an archive's files and directories. `room` is the unused part of the upload's `limits`, and is checked before anything is
- * unpacked.
+ * Returns an archive's files and directories. Before unpacking anything, it checks that they fit in `room`, which is what remains of the
+ * upload's `limits`.
  */
 export function unzip(name: string, archive: Uint8Array, room: workstation.UploadLimits, limits: workstation.UploadLimits): Item[] {
   try {

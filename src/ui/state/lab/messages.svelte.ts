@@ -42,7 +42,7 @@ export class Messages {
   /** The marks of a calm cluster, which step instead of moving smoothly. `stop` is the position that they have all reached. */
   slowMarks = $state.raw<readonly Mark[]>([]);
   stop = $state(0);
-  /** The frames per second on each dense link. */
+  /** The network messages per second on each link that's too busy to animate (see `DENSE_PER_SECOND`). The map shows this rate instead. */
   dense = $state.raw<Readonly<Record<string, number>>>({});
   /** The user's setting for showing messages. */
   isOn = $state(true);

@@ -179,7 +179,7 @@ export const chroot = (programs: Programs): Program =>
         );
       if (options.has('skip') && path !== '/') throw new MisuseError("option --skip-chdir only permitted if NEWROOT is old '/'", 125);
       const command = words.length ? words : [process.env['SHELL'] ?? '/bin/sh', '-i'];
-      // The new root may be the node's file system, whose programs aren't in the container's registry.
+      // Also look up executables among the node's programs, because a container may chroot into the node's file system.
       const ofFile = (text: string): Program | undefined => process.machineProgram(text) ?? programs.ofFile?.(text);
       const there: Programs = programs.ofFile ? Object.assign(new Map(programs), { ofFile }) : programs;
       return runProgram(process, there, command, {

@@ -42,7 +42,6 @@ function maintainerProblem({ maintainers = [] }: UncheckedMetadata): string | un
   return undefined;
 }
 
-/** Checks the content of Chart.yaml. */
 export async function lintChartFile(content: Uint8Array): Promise<Finding[]> {
   const metadata = await attempt(() => decodeMetadata(content));
   if (metadata instanceof HelmError) return finding('ERROR', PATH, `unable to parse YAML\n\t${metadata.message}`);

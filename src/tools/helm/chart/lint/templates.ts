@@ -116,7 +116,7 @@ export async function lintTemplates(chart: Chart, options: LintOptions): Promise
     const { name } = template;
     const text = name.endsWith('.yaml') ? (rendered.get(`${chart.metadata.name}/${name}`) ?? '') : '';
     findings.push(...lintSource(template), ...finding('WARNING', name, indentProblem(text)));
-    // Split only at a `---` after a newline. One on the first line stays in the document, so that error line numbers include it.
+    // Split only at a `---` after a newline. A `---` on the first line stays in the document, so that line numbers in errors count it.
     for (const document of text.split(/(?<=\n)---[ \t]*(?:#.*)?\r?(?:\n|$)/)) {
       await options.process.yield();
       const found = await attempt(() => lintDocument(name, document, text, options.capabilities.kubeVersion));

@@ -11,7 +11,7 @@ const BCRYPT_PASSWORD_BYTES_MAX = 72;
 const BLOCK_BYTES = 16;
 const AES_KEY_BYTES = 32;
 
-/** The tables of the Master Password algorithm. Each letter of a pattern names a class of characters. */
+/** Constants of the Master Password algorithm. In a pattern such as `Cvcn`, each letter stands for a character class in `CLASSES`. */
 const SCOPE = 'com.lyndir.masterpassword';
 const LONG_SYLLABLES = [
   'Cvcv Cvcv Cvcv',

@@ -80,7 +80,7 @@ function readerOf(element: string): Reader {
   if (element.startsWith('M')) return [element === 'Mon' ? /^[a-z]{3}/i : /^[a-z]{3,9}/i, 'other'];
   if (/^pm$/i.test(element)) return [/^[ap]m/i, 'afternoon', (text) => Number(/p/i.test(text))];
   if (/^[-Z]/.test(element)) return [/^(?:Z|[-+]\d\d(?::?\d\d){0,2})/, 'offset', offsetOf];
-  // The reader for seconds has already consumed the fraction.
+  // Match nothing for a fractional-seconds element, because the reader for seconds has already consumed the fraction.
   if (/^[.,]/.test(element)) return [/^/, 'other'];
   if (Number(element) === 5) return [/^\d\d?(?:[.,]\d+)?/, 'second', (text) => Number(text.replace(',', '.'))];
   return [element.length === 2 ? /^\d\d/ : /^\d\d?/, (['month', 'day', 'hour', 'minute'] as const)[Number(element) - 1]!];

@@ -1,9 +1,15 @@
-/** A schema for schemas. It's shorter than the official ones, and finds the usual mistakes, such as `"type": "int"` or `"required": true`. */
+/**
+ * A JSON Schema that validates other schemas (a metaschema). It's shorter than the official metaschemas, and finds the usual mistakes, such
+ * as `"type": "int"` or `"required": true`.
+ */
 import type { Values } from '../../chart/chart.ts';
 
 const each = (keywords: string, schema: Values): Values => Object.fromEntries(keywords.split(' ').map((keyword) => [keyword, schema]));
 
-/** Returns the metaschema of a draft. From 2019 on, the official ones have a part for each vocabulary, which shows in their messages. */
+/**
+ * Returns the metaschema for a JSON Schema draft. From draft 2019 on, it's an `allOf` with one schema per keyword group, like the official
+ * metaschemas, because that structure shows up in error messages.
+ */
 export function metaschemaOf(draft: number): Values {
   const self = { $ref: '#' };
   const list = { type: 'array', minItems: 1, items: self };

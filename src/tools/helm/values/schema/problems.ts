@@ -14,7 +14,6 @@ export interface Problem {
 /** Puts a text in single quotes. */
 export const quote = (text: string): string => `'${quoteGo(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'")}'`;
 
-/** Quotes names and joins them with commas. */
 export const quoteAll = (names: readonly string[]): string => names.map(quote).join(', ');
 
 /** Formats a scalar for a message. */

@@ -11,7 +11,7 @@ import { grouped, pointerTo, quote, quoteAll, ungrouped, type Problem } from './
 const STEPS_MAX = 1_000_000;
 const DEPTH_MAX = 600;
 
-/** One schema applied to one value. */
+/** The state of one validation step, which applies one schema to one value. */
 interface Visit {
   readonly schema: Values;
   readonly value: unknown;

@@ -155,8 +155,8 @@ const FIELDS: Readonly<Record<Section, readonly string[]>> = {
 const BOOLEAN_FIELDS: readonly string[] = ['insecure-skip-tls-verify', 'disable-compression'];
 
 /**
- * Parses a property such as `users.admin.token`. The entry's name may contain dots, so only a known field name ends it. For `users` the
- * name is undefined, and for `users.` it's empty.
+ * Parses a property such as `users.admin.token` into its section, entry name and field. Entry names may contain dots, so the last segment
+ * counts as the field only if it's in `FIELDS`. For `users` the name is undefined, and for `users.` it's empty.
  */
 function propertyOf(property: string): { section: Section; name: string | undefined; field: string | undefined } {
   const [first = '', ...rest] = property.split('.');

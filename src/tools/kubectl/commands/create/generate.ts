@@ -12,7 +12,6 @@ import type { FlagSpec } from '../../flags.ts';
 import { recordFlag, withChangeCause } from '../../record.ts';
 import { asWrittenBy } from '../../typed-zeros.ts';
 
-/** Flags every generator takes. */
 export const generatorFlags: readonly FlagSpec[] = [
   ...outputFlags,
   dryRunFlag,
