@@ -52,8 +52,8 @@ export function checkKeepsQuorum(member: Connected, change: 'add' | 'promote' | 
   const after = before.filter(({ id }) => id !== target.id);
   if (change === 'promote' || (change === 'add' && !target.isLearner)) after.push(target);
 
-  // A majority of the new voters must have started. A member that has started has published its name. The exception is growing from one
-  // voter to two, because the second can't start before it's added.
+  // A majority of the new voters must have started, except when growing from one voter to two, because the second can't start before it's
+  // added. A member has a name only after it has started.
   const started = after.filter(({ name }) => name !== '').length;
   const isFirstJoin = change === 'add' && before.length === 1;
   if (after.length !== before.length && !isMajority(started, isFirstJoin ? 1 : after.length)) throw etcdError('notEnoughStarted');

@@ -45,8 +45,8 @@ export async function setPower({ askLab, print }: Invocation, { name, state }: L
 
 async function switchNode(invocation: Invocation, isOn: boolean): Promise<void> {
   const name = invocation.args[0]!;
-  // Allow starting any machine, even an etcd host that isn't a node. A learner can run `poweroff` on such a host, and in an exam `minikube
-  // node start` is the only way to turn it back on.
+  // Allow starting any machine, even an etcd host that isn't a node. A learner can run `poweroff` on such a host, and in an exam
+  // `minikube node start` is the only way to turn it back on.
   const machine = isOn ? (await listMachines(invocation)).find((each) => each.name === name) : undefined;
   const node = machine ?? (await namedNode(invocation, name));
   await setPower(invocation, node, isOn);

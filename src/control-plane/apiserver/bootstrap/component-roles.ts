@@ -58,7 +58,7 @@ const controllerManagerRules: readonly PolicyRule[] = [
 
 export const componentRoles: readonly ClusterRole[] = Object.freeze([
   // `system:node` has a few rules besides `nodeRules`, which the Node authorizer grants to every kubelet. The lab's Node authorizer omits
-  // them: a real one allows them only for the node's own objects, and the lab's kubelet never needs them.
+  // the extra rules: a real one allows them only for the node's own objects, and the lab's kubelet never needs them.
   clusterRole('system:node', [
     ...nodeRules,
     ...since(

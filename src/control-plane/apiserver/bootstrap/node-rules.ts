@@ -4,7 +4,7 @@ import { changedBy } from './policy.ts';
 
 const rule = (verbs: string[], apiGroups: string[], resources: string[]): PolicyRule => ({ verbs, apiGroups, resources });
 
-/** The rules, in the order of the real role. */
+/** The rules are in the same order as in the real `system:node` role. */
 export const nodeRules: readonly PolicyRule[] = Object.freeze([
   rule(['create'], ['authentication.k8s.io'], ['tokenreviews']),
   rule(['create'], ['authorization.k8s.io'], ['localsubjectaccessreviews', 'subjectaccessreviews']),

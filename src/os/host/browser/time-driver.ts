@@ -1,8 +1,11 @@
 /**
- * The time driver moves one machine's clock inside its worker. In paused mode, it runs nothing. In free mode, it follows real time: it sets
- * a real timer for the first deadline, and each wake-up runs all timers that are due, so timers with slack share wake-ups. In granted mode,
- * the time keeper (time-keeper.ts) says how far the clock may advance. The driver runs the timers up to that time, and then reports that
- * the machine is idle.
+ * The time driver moves one machine's clock inside its worker. In paused mode, it runs nothing.
+ *
+ * In free mode, it follows real time: it sets a real timer for the first deadline, and each wake-up runs all timers that are due. Timers
+ * with slack therefore share wake-ups.
+ *
+ * In granted mode, the time keeper (time-keeper.ts) says how far the clock may advance. The driver runs the timers up to that time, and
+ * then reports that the machine is idle.
  */
 import type { Machine } from '../machine/machine.ts';
 import type { IdleWatch } from '../machine/run-queue.ts';

@@ -41,7 +41,10 @@ function atLine(number: number, { message, exitCode }: UsageError): UsageError {
   );
 }
 
-/** Parses the text into one uncommitted transaction per table. With `flushes`, the filter table is emptied first. Throws UsageError. */
+/**
+ * Parses the text into one uncommitted transaction per table. With `flushes`, the text replaces the existing rules instead of adding to
+ * them. Throws UsageError.
+ */
 export async function readSaved(process: Process, text: string, flushes: boolean): Promise<Section[]> {
   const lines = text
     .trimEnd()

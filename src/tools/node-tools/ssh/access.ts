@@ -1,4 +1,4 @@
-/** Reads sshd_config, which sshd does once at startup, and decides who may log in. The lab has no password logins. */
+/** Reads sshd_config and decides who may log in. sshd reads the file only at startup. The lab has no password logins. */
 import type { Files } from '#host';
 import { expandPathname, matchesPattern, resolvePath } from '#shell';
 import { fileLines, findUser, type User } from '../system/accounts.ts';

@@ -53,7 +53,7 @@ async function session(process: Process, client: RpcClient, request: OpenRequest
   const tty = request.terminal !== undefined;
   let stopInput: Stop | undefined;
   // A download request says whether the learner typed the command that started it. With a TTY, the remote shell has filled that in. Without
-  // a TTY, fill it in from whether the learner typed this ssh command.
+  // a TTY, the download counts as typed if the learner typed this ssh command.
   const forwardDownload = uplinkForServer(
     async (wanted, signal) => await process.uplink?.(tty ? wanted : { ...wanted, ...provenanceOf(process, wanted.url) }, signal),
     (message) => stream.send(message),

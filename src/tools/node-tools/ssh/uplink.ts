@@ -26,7 +26,8 @@ export function uplinkToClient(send: (message: FromServer) => Promise<void>) {
       else send({ download: id, ...(wanted && { wanted }) }).catch(() => onResult(id, CLOSED));
     });
   const request = sendNumbered(ask);
-  // After `close`, answer a lookup in the files given to the lab with "not found" instead of an error, so that built-in files still work.
+  // A `supplied` request searches the files that the lab was given. After `close`, report that it found nothing instead of an error, so
+  // that the lab's built-in files can still be downloaded.
   const uplink: downloads.Uplink = (wanted, signal) =>
     request(wanted, signal).then((result) => (result === CLOSED && wanted.kind === 'supplied' ? undefined : result));
   const close = (): void => {

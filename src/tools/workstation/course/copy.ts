@@ -80,11 +80,12 @@ export function copyCourse(
       if (kind === 'missing' || (kind === 'file' && updateFile(place, path, file, before))) recorded.set(path, now);
       else {
         writeProvided(files, `${COURSE_VERSIONS}/${path}`, file);
-        // If the path is blocked, as by a link, and the file was never copied, don't record it, so that a later update can still copy it.
+        // If something else, such as a link, is in the way of a file that was never copied, don't record the file. A later update can then
+        // still copy it.
         if (before?.hash !== now.hash) kept.push([path, before || kind === 'file' ? now : undefined]);
       }
     }
-    // Record the files that the learner's edits kept from updating last, so that a retry after a failed copy still reports them.
+    // Record the files that weren't updated only at the end, so that a retry after a failed copy still reports them to the learner.
     for (const [path, now] of kept) if (now) recorded.set(path, now);
     isFinished = true;
   } finally {

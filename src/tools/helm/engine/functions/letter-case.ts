@@ -34,7 +34,10 @@ function excerpt(offset: number, width: number, text: string): string {
   return before + sliceBytes(text, start + before.length, start + width - after.length) + after;
 }
 
-/** Wraps a text at spaces into lines of `width` characters. The last line keeps as many of its leading spaces as fit. */
+/**
+ * Wraps a text at spaces into lines of at most `width` characters. `longWords` says whether a longer word is cut or kept whole. The last
+ * line keeps as many of its leading spaces as fit.
+ */
 function splitLines(text: string, width: number, longWords: 'keep' | 'cut'): string[] {
   const fitsFrom = text.length - width;
   if (fitsFrom <= 0) return [text];
