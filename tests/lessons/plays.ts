@@ -3,7 +3,7 @@ import { allSteps, commandsIn, lessonOf, marksOf, type Command, type Lesson } fr
 import { afterAll, describe, expect, it } from 'vitest';
 import { LessonTrials, playThrough } from '../../src/authoring/check/lessons/lesson-trials.ts';
 import { followText, type Ran } from '../../src/authoring/check/lessons/run-buttons.ts';
-import { isSampled } from '../simulation/sample.ts';
+import { isInSample, isSampled } from '../simulation/sample.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 import { beginLesson, failOnFinding, leave } from './player.ts';
 import { testMistakes } from './mistakes.ts';
@@ -32,6 +32,7 @@ function testSolutionsAndTricks(lesson: Lesson): void {
     const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
     if (hasCommands) expect(problems).toEqual([]);
   });
+  if (!isInSample(lesson.id, 3)) return;
   for (const { name, run } of trials.tricksAndOtherSolutions) it(name, () => run(failOnFinding));
 }
 
@@ -39,7 +40,7 @@ function testSolutionsAndTricks(lesson: Lesson): void {
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
   describe('solutions and tricks', () => testSolutionsAndTricks(lesson));
-  // In the full suite, `tests/page/ui/features/course/lesson/marks-in-view.test.ts` follows these lessons, because it needs their output.
+  // In the full suite, `tests/page/ui/features/course/lesson/marks-in-view.test.ts` follows a sample of these, because it needs their output.
   const isFollowedThere = isSampled && markedCommands(lesson).length > 0;
   // A lesson with variants leaves the commands to the learner, so its text alone doesn't pass it.
   if (!lesson.variant && !isFollowedThere) it('shows each proof line to a learner who follows its text', () => followLesson(lesson));

@@ -3,6 +3,7 @@ import type { JSHandle, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, trackOf, type Course, type Step } from '#lessons';
 import { PARTS } from '../../../../../../src/lessons/engine/file/lesson.ts';
+import { isSampled } from '../../../../../simulation/sample.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 
@@ -13,6 +14,9 @@ const RATE = 20;
 const core = (await lessonHeads())
   .filter((head) => head.core && trackOf(head.part) === 'architecture')
   .sort((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part) || a.core! - b.core!);
+
+/** The full suite plays only the start of the track. */
+const chosen = isSampled ? core.slice(0, 5) : core;
 
 /** `DEEPER=1` plays the other lessons instead, which takes too long for every run. */
 const deeper = process.env['DEEPER'] ? (await lessonHeads()).filter(({ id }) => !core.some((head) => head.id === id)) : undefined;
@@ -96,13 +100,13 @@ describe('the path, played in the page', () => {
   /** A finished lesson opens at its end, so each is played only once, for the first test that needs it. */
   const played = (id: string, place: number): Promise<void> => (plays[place] ??= playLesson(id, place));
 
-  test.each((deeper ?? core).map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
+  test.each((deeper ?? chosen).map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
 
   test.skipIf(deeper)(
     'all are ticked and keep their results, and the own cluster gets ready',
     { timeout: core.length * LESSON_LIMIT_MS },
     async () => {
-      for (const [place, head] of core.entries()) await played(head.id, place);
+      for (const [place, head] of chosen.entries()) await played(head.id, place);
 
       // A lesson that is done keeps its results when it's only opened again.
       const { id } = core[0]!;
@@ -113,7 +117,7 @@ describe('the path, played in the page', () => {
       await shown.choose('Leave the lesson');
       await open.ready();
       expect(open.errors).toEqual([]);
-      await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${core.length} of ${core.length} core lessons done`);
+      await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${chosen.length} of ${core.length} core lessons done`);
     },
   );
 });
