@@ -5,6 +5,9 @@ import { openTerminal } from '../../lab/snapshots/resumed.ts';
 import { BOOT_LIMIT_MS, resumedCluster } from '../../student.ts';
 import { on, UPGRADE_LIMIT_MS } from '../../tools/kubeadm/upgrade/upgrade-steps.ts';
 
+/** The helpers would otherwise name the current release. */
+const UNNAMED = { kubernetesVersion: undefined };
+
 test('kubeadm join skips the work that a phase had in 1.33', { timeout: BOOT_LIMIT_MS }, async () => {
   const { sh, lab } = await resumedCluster('old phases', { controlPlanes: 1, workers: 1, kubernetesVersion: '1.35', keepsRemoved: true });
   const worker = (line: string): Promise<string> => sh(on('worker-1', `${line} 2>&1`), UPGRADE_LIMIT_MS);
@@ -25,14 +28,14 @@ test('kubeadm join skips the work that a phase had in 1.33', { timeout: BOOT_LIM
 });
 
 test("a kubectl image without a tag has the cluster's release", { timeout: BOOT_LIMIT_MS }, async () => {
-  const { sh, lab } = await resumedCluster('old image', { controlPlanes: 1, workers: 1 });
+  const { sh, lab } = await resumedCluster('old image', { controlPlanes: 1, workers: 1, ...UNNAMED });
   expect(await sh('kubectl run k --attach --restart=Never --image=bitnami/kubectl -- version')).toContain('Client Version: v1.33.');
   lab.close();
 });
 
 const PLAIN = { kubernetesVersion: CURRENT, keepsRemoved: true };
 
-test.each([{}, PLAIN])('kubectl works after your own kubeadm init with %o', { timeout: BOOT_LIMIT_MS }, async (spec) => {
+test.each([UNNAMED, PLAIN])('kubectl works after your own kubeadm init with %o', { timeout: BOOT_LIMIT_MS }, async (spec) => {
   const student = await resumedCluster('old logins', spec);
   const plane = (line: string): Promise<string> => student.sh(`ssh control-plane '${line}' 2>&1`, UPGRADE_LIMIT_MS);
   const get = 'kubectl get ns default -o name';
