@@ -100,7 +100,7 @@ async function bootstrapNew(config: EtcdConfig, parts: BootstrapParts): Promise<
     parts,
     others.map(({ peerUrls }) => peerUrls[0]!),
   )) {
-    // Refuse to start afresh under an ID that has run before. A member that lost its data could vote twice in one term, so it must be
+    // Refuse to start empty under an ID that has run before. A member that lost its data could vote twice in one term, so it must be
     // removed and added again with a new ID.
     const known = answer.members.find(({ id }) => id === memberId);
     if (answer.clusterId === clusterId && known && known.clientUrls.length > 0)
