@@ -1,4 +1,4 @@
-/** The clock worker keeps the time of a page's labs. It's a worker because browsers throttle the timers of a hidden page. */
+/** The Web Worker that advances the time of a page's labs. It can't run in the page, because browsers throttle a hidden page's timers. */
 import { createTimeKeeper, referenceWork } from '#host/browser';
 import { exposeService } from './expose-service.ts';
 

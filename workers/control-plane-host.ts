@@ -1,4 +1,4 @@
-/** The worker for a control plane node, an etcd host or a blank host. */
+/** The Web Worker for a control plane node, an etcd host or a blank host. */
 import { startClusterMachine } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

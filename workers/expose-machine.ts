@@ -24,7 +24,10 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
     if (!host || !control) throw new Error('this machine has not booted');
     return { host, control };
   };
-  /** Enqueues a no-op to trigger a new idle report to the time keeper, because a management call can start work outside the run queue. */
+  /**
+   * Enqueues a no-op, so that the machine reports to the clock worker again when it's idle. A management call can start work outside the
+   * run queue, which the clock wouldn't otherwise learn about.
+   */
   const nudge = <T>(answer: Promise<T>): Promise<T> => {
     host?.machine.queue.enqueue(() => undefined);
     return answer;
@@ -44,7 +47,7 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
         ports.telemetry.close();
         releaseCallbacks([requestLink, requestMemoryDisk, onFailure]);
       };
-      // Send the watchdog an empty message now, to show that this worker is running, and another for each ping.
+      // Show the page's watchdog that this worker is running: send an empty message now, and another for each ping.
       const pong = (): void => ports.telemetry.postMessage(undefined);
       ports.telemetry.onmessage = pong;
       pong();

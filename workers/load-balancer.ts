@@ -1,4 +1,4 @@
-/** The worker for the load balancer. */
+/** The Web Worker for the load balancer. */
 import { startLoadBalancer } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

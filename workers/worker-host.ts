@@ -1,4 +1,4 @@
-/** The worker for a Kubernetes worker node. */
+/** The Web Worker for a Kubernetes worker node. */
 import { startWorkerNode } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

@@ -1,4 +1,4 @@
-/** The worker for the workstation, which has the learner's shell and kubectl. */
+/** The Web Worker for the workstation, which has the learner's shell and kubectl. */
 import { startWorkstation } from '#cluster';
 import { exposeMachine } from './expose-machine.ts';
 

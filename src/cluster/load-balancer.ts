@@ -41,7 +41,7 @@ interface BackendState extends Backend {
   finding: Finding;
   /** The number of consecutive `silent` checks. */
   silences?: number;
-  /** Whether the backend went down while another was up, and its connections haven't been reset yet. */
+  /** Whether the backend went down while another backend was up, and its connections still have to be reset. */
   isLeaving?: boolean;
   /** The last logged reason for being down, so that each reason is logged only once. */
   logged?: string;
@@ -82,7 +82,7 @@ async function probeBackend(
   return Promise.all([requestReadyz(process, backend), backend.finding === 'ready' ? undefined : dial()]);
 }
 
-/** Lists the backends from the flags and the file. Known backends keep their state. */
+/** Lists the backends from `--backend` and `--backends-file`. Those that are already in `before` keep their health state. */
 function backendsNamed(
   process: Process,
   given: readonly string[],

@@ -14,7 +14,7 @@ type FindStart = (line: string, index: number, previous: Command | undefined) =>
 /** Matches shell prompts: `$`, `user@host:~$`, `[root@host ~]#`, `/ #`, `bash-5.2#` and `controlplane $`, each also after `(venv)`. */
 const PROMPT =
   /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:](?!#)\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
-/** Prompts that can also start a line of output, as with `curl -v`. */
+/** Matches prompts that can also start a line of output, such as the `>` that `curl -v` prints. */
 const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
 const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(line)?|execute.*)$/;
 const UNLABELED = /^(|te?xt|plain(text)?|none|default|fallback)$/;
@@ -39,7 +39,7 @@ function afterRootPrompt(line: string): number | undefined {
   return column && isLikely(line.slice(column)) ? column : undefined;
 }
 
-/** Reads one command with all its lines. */
+/** Returns the lines of the command that starts at line `first`, including continuation lines and here-documents. */
 function readCommand(lines: readonly string[], first: number, column: number): string[] {
   const indent = indentOf(lines[first]!);
   const hasSecondPrompt = column > indent && /^ *>( |$)/.test(lines[first + 1] ?? '');

@@ -18,7 +18,7 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     // Skip the `<name>` in `sed s/<name>/web/`. It's text in the file being edited, so the reader has nothing to fill in.
     if (/\bsed\b.*\bs[/|#,@]$/.test(before)) return false;
     const isOperand = /^(kubectl|helm|curl|wget|ssh) /.test(before) && !/\|| -- |columns| env /.test(before);
-    // A generated name, such as web-4qk96, is a placeholder only where a pod name is expected. It's then from the author's cluster.
+    // A generated pod name, such as web-4qk96, exists only in the author's cluster. Treat it as a placeholder where a pod name is expected.
     if (/^[a-z](?!.*xxx)/.test(found) && !/ (logs|exec|port-forward|attach|cp|pods?|po)[ /]/.test(before)) return false;
     if (/^(<[< ]|[a-z])/.test(found)) return isOperand && contexts[at] === '.' && !before.endsWith('=');
     if (found[0] === '<') {
@@ -28,7 +28,8 @@ function replacePlaceholders(command: string, replace: (placeholder: string, con
     if (/^(YOUR[_-]|(REPLACE|CHANGE)[_-]?(ME|WITH))|[_-]HERE$/.test(found)) return true;
     if (contexts[at] !== '.') return false;
     if (!/^\w/.test(found)) return !/(jsonpath|template|--set \S+)=$/.test(before);
-    // An uppercase word counts only as a client's argument. After a pipe or `--`, it's a variable name, as in `printenv POD_NAME`.
+    // An uppercase word is a placeholder only as an argument of kubectl, helm, curl, wget or ssh. After a pipe or `--`, it's a variable
+    // name, as in `printenv POD_NAME`.
     return isOperand && /(NAME|^POD|^NAMESPACE|[_-](IP|ID|PORT))$/.test(found);
   }
 

@@ -28,7 +28,7 @@ export class Scanner {
 
   /**
    * Takes the next line, and returns the context of each character: `.` for unquoted text, `'` or `"` inside quotes, `#` in a comment,
-   * and `h` in a here-document, or `H` if that expands nothing.
+   * and `h` in a here-document, or `H` if its delimiter is quoted, which turns off expansion.
    */
   read(line: string): string {
     if (this.#isInDocument) {
@@ -85,7 +85,7 @@ export function unquotedPart(command: string): string {
   return command.replace(/[^]/g, (character, at: number) => (contexts[at] === '.' ? character : contexts[at] === '#' ? '' : '_')).trim();
 }
 
-/** Splits a script into whole commands, and leaves nothing out. */
+/** Splits a script into complete commands. Blank lines and comments become entries too. */
 export function splitCommands(script: string): string[] {
   const scanner = new Scanner();
   const commands: string[][] = [];

@@ -4,7 +4,7 @@
  * - `catalog/` takes the place of the registries. `catalog/entries/` has one file for each image or family of images.
  * - `nginx/`, `redis/`, `databases/` and `agnhost/` are the larger programs.
  * - `facts/` is the table of what the real, well-known images contain and need.
- * - `stand-in/` runs for any published image that has no program here.
+ * - `stand-in/` is the generic program that replaces any published image that the lab doesn't simulate.
  * - `own-image/` is the application that a ConfigMap defines in the registry lab.local.
  * - `base/` holds what the images are built from: system files, a userland, an entry point and a small HTTP server.
  */

@@ -2,6 +2,9 @@
  * The lessons, practice tasks and mock exams. content/ has their Markdown files, and engine/ parses them and runs them on a cluster.
  * Start with engine/file/lesson.ts for the data model, then engine/session.ts, which runs one lesson, and engine/course/course.ts, which
  * opens lessons and saves progress.
+ *
+ * Terms: a "play" is one scripted action, such as a command or a fault. A "guess" is a step's prediction question. A "trick" is a wrong
+ * solution that tests expect to fail. A "head" is the metadata of a lesson, task or attempt. "Own" content comes from a teacher's file.
  */
 export { Course } from './engine/course/course.ts';
 export { isOwnLesson } from './engine/course/course-options.ts';

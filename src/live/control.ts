@@ -57,7 +57,7 @@ export class Control {
     for (const { host } of this.#fields) host.replaceWith(...host.childNodes);
   }
 
-  /** Reads the layout, and returns a function that applies the result. A page with many blocks is then laid out only once. */
+  /** Reads the layout, and returns a function that positions the control. With all reads before all writes, the page is laid out once. */
   measure(appearance: Appearance): () => void {
     const { code } = this.#options;
     const inner = wrappersOf(code)[0]!;

@@ -15,7 +15,7 @@ function createControl(code: HTMLElement, text: string, shared: Shared): Control
   return new Control({ ...shared, code, text, block, isMeantToFail });
 }
 
-/** Returns a function that brings the controls up to date. */
+/** Returns a function that rescans the page's code blocks, and adds, removes and repositions their buttons. */
 export function trackControls(shared: Shared): () => void {
   const known = new Map<HTMLElement, { readonly text: string; readonly control: Control | undefined }>();
   // Observe sizes, because a block in a hidden tab gets its size only when the tab opens.

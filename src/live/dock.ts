@@ -164,8 +164,8 @@ export class Dock {
   }
 
   /**
-   * Makes a first call, whose reply shows whether the lab accepts this origin. It runs on every `hello`, including after a reload or
-   * takeover.
+   * Makes a first call, whose reply shows whether the lab accepts this origin. It runs on every `hello`, which the frame sends again after
+   * a reload, or after another tab has taken over its cluster.
    */
   #greet(): void {
     const onReply = ({ result, error }: Reply): void => {

@@ -25,7 +25,7 @@ export class FrameLink {
     this.#post = post;
   }
 
-  /** Sends a call ahead of those that are waiting. */
+  /** Sends a call immediately, bypassing the queue. */
   send(call: Call): void {
     this.#sent.set(++this.#lastId, call);
     this.#post({ tabernetes: PROTOCOL, id: this.#lastId, method: call.method, params: call.params });

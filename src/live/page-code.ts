@@ -1,4 +1,4 @@
-/** Reads code out of the markup that site generators make: its text, language and file name, and the author's marker. */
+/** Reads code out of the markup that site generators make: its text, language, file name and `tabernetes:` marker. */
 import { fileNameNear, markerIn } from '#code-blocks';
 
 /** Selects the parts of a code block that aren't code: line numbers, annotations and buttons. */
@@ -6,7 +6,7 @@ const NOT_CODE = 'button,.linenos,.lineno,.ln,.line-number,.line-numbers-rows,.m
 const WRAPPER = /highlight|chroma|language-|code-?block|literal-block|sourceCode/i;
 const TITLE = '.filename,.caption-text,figcaption,[class*=title i]';
 
-/** Returns every block, and the inline code that isn't part of a link, a heading or another control. */
+/** Returns the page's code blocks and inline code, except inside links, buttons, headings, navigation and editable text. */
 export const findCode = (): HTMLElement[] =>
   [...document.querySelectorAll<HTMLElement>('pre,code:not(pre *)')].filter(
     (element) => !element.querySelector('pre') && !element.closest('a[href],button,summary,label,nav,h1,h2,h3,h4,h5,h6,[contenteditable]'),

@@ -10,7 +10,7 @@ const RETRY_AFTER_MS = 300;
  */
 const restarts = new Set<() => void>();
 
-/** Creates the error for a failed download. Keep its message, which src/ui/components/missing-files.ts matches. */
+/** Creates the error for a failed download. Don't reword its message: src/ui/components/missing-files.ts matches it. */
 export const missingFile = (url: string, cause?: unknown): Error => new Error(`the file ${url} could not be loaded`, { cause });
 
 async function fetchWhole(url: string, init: RequestInit, limitMs: number): Promise<Response> {

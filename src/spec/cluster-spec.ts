@@ -49,7 +49,7 @@ export const DEFAULT_SPEC: ClusterSpec = {
 /** The values that a new cluster supports. A stored spec may have others. */
 export const SUPPORTED = { proxyMode: ['iptables', 'ipvs', 'nftables'], runtime: ['containerd'], cloudProvider: ['none', 'lab'] } as const;
 
-/** The cluster that the page creates unless its URL says otherwise. The build prepares it. */
+/** The cluster that the page creates unless its URL says otherwise. The build ships a snapshot of it, already booted. */
 export const FIRST_CLUSTER: Partial<ClusterSpec> = { controlPlanes: 3, workers: 3 };
 
 /** The values that the cluster's settings must have with `controlPlanes: 0`, where the lab builds no cluster. */

@@ -28,7 +28,7 @@ export const withStoredVersion = (stored: ClusterSpec): ClusterSpec => ({
   kubernetesVersion: stored.kubernetesVersion ?? UNVERSIONED,
 });
 
-/** Whether a stored attempt may resume under the version that the URL names. Without one, every attempt may. */
+/** Whether a stored lesson or task attempt may resume under the Kubernetes version in the URL. It always may if the URL names none. */
 export const matchesVersion = (stored: ClusterSpec, kubernetesVersion: string | undefined): boolean =>
   kubernetesVersion === undefined || kubernetesVersion === stored.kubernetesVersion;
 
@@ -36,7 +36,7 @@ export const matchesVersion = (stored: ClusterSpec, kubernetesVersion: string | 
 export const neededVersion = (written: Spec, actual: Spec): string | undefined =>
   written.keepsRemoved || written.kubernetesVersion === actual.kubernetesVersion ? undefined : written.kubernetesVersion;
 
-/** What a page's URL says about its clusters. */
+/** The cluster settings from a page's URL. */
 export interface UrlSpec {
   /** The fields that the URL sets for the user's own cluster. */
   readonly spec: Spec;

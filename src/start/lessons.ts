@@ -24,8 +24,8 @@ function deviceOf({ ephemeral, keepAttempts, readonly }: PageParameters, page: M
   return {
     keepsAttempts: !readonly && (isInPlatform ? Boolean(platformStudent()) : !ephemeral || keepAttempts),
     link: page.attemptName,
-    // In a frame, don't ask before replacing an attempt. Frames store one attempt per step or seed, and a dialog would steal the host's
-    // focus.
+    // In a frame, don't ask before replacing an attempt. Frames store one attempt per step or seed, and a dialog would steal the focus
+    // from the host page.
     mayReplace: parent === window && !page.isReturning ? mayFollowLink : undefined,
     values: attemptsIn(scoped('tabernetes-attempts')),
     runningExam: localText(scoped(EXAM)),

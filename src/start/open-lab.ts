@@ -22,10 +22,10 @@ declare global {
   }
 }
 
-/** How long a cluster takes to become idle after it's ready. */
+/** How long to wait after the cluster is ready, and between retries, before checking whether the page is idle. */
 const IDLE_AFTER_MS = 2_000;
 
-/** The most rounds to wait for the cluster to become idle, so that the offline copy is made even if it never does. */
+/** The most times to check. The downloads for offline use wait until the page is idle, and have to start even if it stays busy. */
 const IDLE_WAITS_MAX = 10;
 
 async function untilIdle(page: MountedPage): Promise<void> {
@@ -91,7 +91,7 @@ export async function buildLab(
 }
 
 /**
- * Opens in-memory clusters for a comparison. They share a time keeper and a start time, so their clocks match. They always boot, because a
+ * Opens in-memory clusters for a comparison. They share one clock and one start time, so their times match. They always boot, because a
  * prepared cluster would start at a different time.
  */
 export async function openAside(

@@ -85,7 +85,7 @@ export interface Hunk {
   readonly edits: readonly Edit[];
 }
 
-/** Cuts a script into hunks with `context` equal lines around changes. */
+/** Splits an edit script into hunks, with `context` unchanged lines around each change. */
 export function hunksOf(edits: readonly Edit[], context: number): Hunk[] {
   const changed = edits.flatMap(({ kind }, at) => (kind === 'same' ? [] : [at]));
   const hunks: Hunk[] = [];

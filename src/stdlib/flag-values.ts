@@ -5,7 +5,7 @@ import { quoteGo } from './quote.ts';
 import { parseGoBool, parseGoFloat, parseGoInteger } from './strconv.ts';
 
 /**
- * What a flag holds. `list` may be repeated and is split at commas (pflag's stringSlice); `array` may be repeated and is not split
+ * The type of a flag. `list` may be repeated and is split at commas (pflag's stringSlice); `array` may be repeated and is not split
  * (stringArray). `int` and `uint` have 64 bits, and `level` is the verbosity of klog's `-v`.
  */
 export type FlagType = 'string' | 'bool' | 'int' | 'int32' | 'uint' | 'level' | 'float' | 'duration' | 'ip' | 'list' | 'array';

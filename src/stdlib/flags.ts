@@ -77,8 +77,8 @@ export function declareFlags(namesByType: FlagNames): FlagSpec[] {
 export const withDashes = (name: string): string => `${name.length > 1 ? '--' : '-'}${name}`;
 
 /**
- * The end of a help text, which names what the real program has and the lab refuses or ignores. Pass the lists that produce the errors and
- * warnings, so that the help can't differ from them.
+ * Formats the last part of a help text: the real program's options that the lab refuses or ignores. Pass the same lists that produce the
+ * errors and warnings, so that the help always matches them.
  */
 export function limitsHelp(refused: readonly string[], ignored: readonly string[] = []): string {
   const section = (heading: string, names: readonly string[]): string =>
@@ -200,7 +200,7 @@ function flagsOf({ specs, values, entries }: Reading, args: readonly string[], d
 }
 
 /**
- * Reads a command line, without the program's name. Where two specs have the same name, the first one counts.
+ * Reads a command line, without the program's name. If two specs have the same name, the first one is used.
  * `--help` is a flag like any other: declare it to accept it. Throws FlagError and nothing else.
  */
 export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[], options: FlagOptions = {}): Flags {

@@ -157,7 +157,7 @@ class Walk {
     private readonly budget = new Budget(STEPS_MAX + STEPS_PER_CHARACTER * text.length),
   ) {}
 
-  /** The character at a position; empty at the far end. */
+  /** Returns the next character in the walk's direction, or '' at the end of the text. */
   private characterAt(at: number): string {
     const { text } = this;
     const index = this.isBackward ? text.length - at : at;

@@ -6,7 +6,7 @@ export function isIpv4(text: string): boolean {
   return octets.length === 4 && octets.every((octet) => /^(0|[1-9]\d{0,2})$/.test(octet) && Number(octet) <= 255);
 }
 
-/** Returns whether the text is four numbers with dots between them, so that a program takes it as an address instead of a host name. */
+/** Returns whether the text is four numbers joined by dots, even out of range. Programs treat that as an IP address, not a host name. */
 export const isDottedQuad = (text: string): boolean => /^\d+\.\d+\.\d+\.\d+$/.test(text);
 
 export function isIpv6(text: string): boolean {
@@ -64,7 +64,7 @@ export interface Ipv4Range {
   readonly size: number;
 }
 
-/** Returns the range that an IPv4 CIDR such as `10.96.0.0/12` stands for. The caller has validated it. */
+/** Returns the address range of an IPv4 CIDR such as `10.96.0.0/12`. The CIDR must be valid. */
 export function ipv4Range(cidr: string): Ipv4Range {
   const [address = '', length = '32'] = cidr.split('/');
   const size = 2 ** (32 - Number(length));

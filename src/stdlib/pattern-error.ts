@@ -1,9 +1,9 @@
 /** The one error that regular expressions and globs throw. */
 
-/** The syntax errors in a POSIX expression that sed or awk report in their own way. */
+/** The syntax errors in a POSIX expression for which sed or awk print their own message. */
 export type PatternMistake = 'unclosed-group' | 'nothing-to-repeat' | 'bad-brackets' | 'class-outside-brackets';
 
-/** A pattern is malformed (`syntax`), too large (`size`), or took too long to match (`steps`). The message is in its dialect's words. */
+/** A pattern is malformed (`syntax`), too large (`size`), or took too long to match (`steps`). The message is the real library's. */
 export class PatternError extends Error {
   constructor(
     readonly kind: 'syntax' | 'size' | 'steps',

@@ -24,7 +24,7 @@ export interface PatternOptions {
   readonly freeSpacing?: boolean;
   /** Prefers the longest match, in a dialect that would otherwise take the first alternative that matches. */
   readonly longest?: boolean;
-  /** The match must begin the text, be all of it, or have no word character on either side. */
+  /** The match must begin the text (`start`), be the entire text (`whole`), or have no word character on either side (`word`). */
   readonly anchor?: 'start' | 'whole' | 'word' | undefined;
   /** Falls back to PCRE for a pattern that Go's syntax rejects. Earlier lab versions stored such patterns, and they must keep working. */
   readonly acceptsPerl?: boolean;
@@ -40,9 +40,9 @@ export interface PatternOptions {
 export interface Match {
   readonly start: number;
   readonly end: number;
-  /** The whole match, then each group; undefined for a group that took no part. */
+  /** The whole match, then each capture group. A group that didn't match is undefined. */
   readonly groups: readonly (string | undefined)[];
-  /** The start and end of each entry of `groups`, in pairs; -1 for a group that took no part. */
+  /** The start and end of each entry of `groups`, in pairs. A group that didn't match has -1. */
   readonly offsets: readonly number[];
 }
 
@@ -50,7 +50,7 @@ export interface Match {
 export interface Pattern {
   /** The name of each group by its number; the length is the number of groups plus one. */
   readonly names: readonly (string | undefined)[];
-  /** What GNU grep warns about in this pattern. */
+  /** The warnings that GNU grep prints for this pattern. */
   readonly warnings: readonly string[];
   test(text: string): boolean;
   /** The first match that starts at `from` or later. */

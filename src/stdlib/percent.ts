@@ -1,4 +1,4 @@
-/** Decodes the escapes in a URL's path. A stray percent sign, and escapes that aren't UTF-8, stay as part of the name. */
+/** Decodes the percent escapes in a URL's path. A stray percent sign, and escapes that aren't UTF-8, are left unchanged. */
 export const decodePercent = (path: string): string =>
   path.replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
     try {
@@ -8,5 +8,5 @@ export const decodePercent = (path: string): string =>
     }
   });
 
-/** Works like `encodeURIComponent`, which would throw on the raw bytes that a shell's word may hold. They become U+FFFD. */
+/** Like `encodeURIComponent`, but doesn't throw on lone surrogates, which hold raw bytes (see raw-text.ts). They become U+FFFD. */
 export const encodePercent = (text: string): string => encodeURIComponent(text.replace(/\p{Cs}/gu, '\ufffd'));

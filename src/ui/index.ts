@@ -56,7 +56,7 @@ export const ownText = async (id: string): Promise<string> => (await import('./f
 export const mayFollowLink = async (title: string): Promise<boolean> =>
   (await import('./state/course/leave-task.ts')).confirmDiscard(title, true);
 
-/** Loads the code for `teach`, which isn't needed for the first paint. */
+/** Loads the code for `MountedPage.teach`, which isn't needed for the first paint. */
 export const loadFollowCourse = () => import('./state/course/follow-course.svelte.ts');
 
 export async function mountErasedPage(target: HTMLElement): Promise<void> {
@@ -91,7 +91,7 @@ export interface MountedPage {
   attach(lab: Lab, idle?: Promise<void>, joined?: Joined): void;
   /** Lists the stored clusters in Settings. */
   list(stored: LoadStoredClusters): void;
-  /** Shows the lessons of this course. */
+  /** Connects the page to the lab's course, so that it shows the lessons and tasks that open. */
   teach(course: Course): Promise<void>;
   /** Adds files to Recovered files. */
   recover(files: readonly HomeFile[], origin: string): Promise<void>;
@@ -187,7 +187,7 @@ export function mountPage(
       lab.attach(attached);
       // If Back leads to a lesson or task before the course has loaded, reload the page to open it.
       if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && reloadIfPossible()));
-      // Only the hosted site has a service worker. It's recognized by its manifest link.
+      // Only the hosted build has a service worker, and only that build links to a web app manifest.
       if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
       void applyWhenReady(attached, views, linesToRun(views, isFresh, joined));

@@ -50,7 +50,8 @@ async function downloadFile(path: string): Promise<Response> {
 }
 
 /**
- * Caches this build's missing files. index.html is stored last, so its presence marks a complete copy. Rejects for a half-uploaded site.
+ * Caches this build's missing files. index.html is stored last, so its presence marks a complete copy. Rejects if the server's index.html
+ * is from another build, as on a half-uploaded site.
  */
 export async function keepBuild(): Promise<void> {
   if (await keptFile(PAGE)) return;

@@ -1,7 +1,7 @@
 /**
  * The service worker for offline use. The page is network-first, so each load gets the newest build. Its files have hashed names, and older
- * builds stay cached while a lab is open, so a running lab's code never changes. A teacher's files are cached too (own-files.ts). Other
- * requests, such as the bridge's, pass through.
+ * builds stay cached while a lab is open, so a running lab's code never changes. A teacher's files are cached too (teacher-files.ts).
+ * Other requests, such as the bridge's, pass through.
  */
 import { isTemporaryFailure, succeedsWithin } from '#loader';
 import { dropOtherBuilds, isHashed, isOfBuild, keepBuild, keptFile, openLabs, pathOf } from './kept-builds.ts';

@@ -11,7 +11,7 @@ const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';
 /** How often to poll the cloud API, which has no watch. */
 const MONITOR_PERIOD_MS = 5_000;
 
-/** The controller. It deletes no Node while the cloud API is unreachable. */
+/** While the cloud API is unreachable, this controller retries and doesn't delete any Node. */
 export const cloudNodeLifecycleController: Controller<Cloud> = {
   name: 'cloud-node-lifecycle-controller',
   workers: 1,

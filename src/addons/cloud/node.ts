@@ -9,7 +9,7 @@ const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 
 /**
  * Whether the Node still needs initializing: it has the `uninitialized` taint, or the kubelet's annotation but no providerID. The taint
- * alone isn't enough, because marking a control plane node replaces its taints.
+ * alone isn't enough, because kubeadm's mark-control-plane phase replaces the Node's taints.
  */
 const waitsForCloud = (node: Node): boolean =>
   hasTaint(node, UNINITIALIZED) || (!node.spec?.providerID && 'alpha.kubernetes.io/provided-node-ip' in (node.metadata.annotations ?? {}));

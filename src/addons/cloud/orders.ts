@@ -1,4 +1,4 @@
-/** Validates untrusted requests ("orders") to the cloud API. Each results in the item to store or an error message. Pure. */
+/** Validates untrusted requests to the cloud API. Each results in the item to store or an error message. Pure. */
 import { isIpv4Cidr } from '#stdlib';
 import { BALANCER_RANGE, type Balancer, type CloudRoute } from './cloud-api.ts';
 

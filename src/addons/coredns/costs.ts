@@ -9,7 +9,7 @@ const IN_FLIGHT_BYTES = 8_192;
 /** The memory that an answered query holds until Go's garbage collector frees it. */
 const GARBAGE_BYTES = 2_048;
 const GARBAGE_MS = 4_000;
-/** Garbage memory is accounted for in steps of this size, so that a server with little traffic needs no timer to free it. */
+/** Garbage counts as used memory only once this much has built up, so a server with little traffic rarely needs a timer to free it. */
 const GARBAGE_STEP_BYTES = 1024 ** 2;
 /** With this many queries or messages waiting for CPU time, the server no longer reads its socket in time and loses new ones. */
 const WAITING_QUERIES_MAX = 90_000;

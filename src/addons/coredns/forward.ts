@@ -8,8 +8,8 @@ const READ_TIMEOUT_MS = 2_000;
 /** The most upstream messages in flight. It stops a forwarding loop when the loop plugin isn't enabled. */
 const MESSAGES_MAX = 200;
 /**
- * If the upstream takes at least this long, the queries of a batch count toward `max_concurrent`. Otherwise they count as arriving one
- * after another.
+ * One message can stand for a batch of queries. It counts as one query toward `max_concurrent` until the upstream has taken this long,
+ * and then as the whole batch.
  */
 const BATCH_OVERLAP_MS = 100;
 

@@ -25,7 +25,7 @@ function controllerBody(context: ReconcileContext): ControllerBody {
     watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), GATHER_MS),
   ];
   return {
-    // Wait for the store's `synced()` instead of each informer's, because the store skips the optional GRPCRoute informer.
+    // Wait for the store's `synced()` instead of each informer's, because the GRPCRoute informer never syncs if its CRD is missing.
     watches: watches.map((watch) => ({ ...watch, informer: store })),
     reconcile: () => reconcile(context),
     backOff: { baseDelayMs: 500, maxDelayMs: 30_000 },

@@ -1,4 +1,4 @@
-/** Hostnames of listeners and routes. A wildcard stands for one or more labels, and the empty name stands for every host. Pure. */
+/** Matches the hostnames of listeners and routes. A wildcard matches one or more labels, and the empty name matches every host. Pure. */
 
 /** Whether `pattern` matches every host that `name` matches. For example, `*.example.com` covers `a.example.com`. */
 export const covers = (pattern: string, name: string): boolean =>

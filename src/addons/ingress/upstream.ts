@@ -41,8 +41,8 @@ function forwardingOf(visit: Visit, location: Location, { ingress, backend }: De
 }
 
 /**
- * Forwards to the pod that the affinity cookie names, or else round-robin with the counters in `turns`. A streamed response is logged when
- * it ends.
+ * Forwards a request to the pod that its affinity cookie names, or else to the next pod in round-robin order. `turns` holds each
+ * backend's round-robin counter.
  */
 export async function proxyToBackend(visit: Visit, store: Store, location: Location, turns: WeakMap<object, number>): Promise<HttpAnswer> {
   const { ingress, canary } = location;

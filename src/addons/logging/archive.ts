@@ -19,7 +19,7 @@ export interface Line {
 
 export class Archive {
   readonly lines: Line[] = [];
-  /** For each container ID with stored lines: the number of lines received, and the last line's ID. */
+  /** For each container ID with stored lines: the number of lines received, and the last line's ID. A restart gives a new container ID. */
   readonly runs = new Map<string, { readonly source: Source; readonly count: number; readonly lastId: number }>();
   readonly history: { readonly beganMs: number; dropped: number; gaps: Gap[] };
   bytes = 0;

@@ -9,7 +9,7 @@ export interface Source {
   readonly node: string;
 }
 
-/** Lines of one run of a container. */
+/** Consecutive lines from one container's log. */
 export interface Chunk {
   readonly source: Source;
   readonly containerId: string;

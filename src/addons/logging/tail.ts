@@ -55,7 +55,7 @@ function readChunk({ link, source }: Log, content: string, { offset, count }: Po
   ];
 }
 
-/** The logs of one node. */
+/** Follows all container logs on one node, and batches their unsent lines. */
 export class Tail {
   /** Keyed by link name. */
   readonly #logs = new Map<string, Log & { readonly path: string }>();

@@ -74,7 +74,7 @@ export function parseMetricsPath(path: string): Record<'namespace' | 'resource' 
   return path.startsWith(ROOT) && resource ? { namespace, resource, name } : undefined;
 }
 
-/** Answers a request for metrics. Throws StatusError, RequestError. */
+/** Answers a request for metrics. Rejects with StatusError or RequestError. */
 export async function serveMetrics(client: RestClient, scrapes: NodeScrapes, target: string): Promise<HttpAnswer> {
   const [path = '', queryText = ''] = target.split('?');
   if (path === ROOT) return json(200, RESOURCES);

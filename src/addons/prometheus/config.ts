@@ -52,7 +52,7 @@ export function within<T>(context: string, act: () => T): T {
   }
 }
 
-/** Throws a Go-style `open PATH: …` error. */
+/** Reads a text file, or throws a Go-style `open PATH: …` error. */
 export const readFile = (files: Files, path: string): string => within(`open ${path}`, () => files.readText(path));
 
 export const resolvePath = (directory: string, path: string): string =>

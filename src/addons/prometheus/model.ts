@@ -64,7 +64,7 @@ export const readNumber = (text: string): number => Number(text.replace(/inf$/i,
 /** Formats a number, with `+Inf` and `-Inf` for the infinities. */
 export const showNumber = (value: number): string => (value === Infinity ? '+Inf' : value === -Infinity ? '-Inf' : String(value));
 
-/** Writes a line of the server's log. */
+/** Writes a line to the server's log. */
 export type Log = (level: 'INFO' | 'WARN' | 'ERROR', message: string, fields?: Readonly<Record<string, string | number>>) => void;
 
 /** The shortest scrape and rule evaluation interval, regardless of the configuration. */

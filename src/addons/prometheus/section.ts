@@ -5,7 +5,7 @@ import { durationMs, fail, own, Unsupported, type Labels } from './model.ts';
 
 interface Source {
   readonly text: string;
-  /** For each section, its unread fields and its skipped entries. */
+  /** One set for each section, with the names of its unread fields, or the reason why the whole section was skipped. */
   readonly ignored: Set<string>[];
 }
 

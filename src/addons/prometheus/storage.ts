@@ -32,7 +32,10 @@ export interface Samples {
 
 /** Writes the samples of one target or rule. */
 export interface Appender {
-  /** Finds or creates a series. The reference is only safe to keep if `next` is set before every commit. Throws at the series limit. */
+  /**
+   * Finds or creates a series. Throws at the series limit, unless `isReport` is set. Storage may delete a series that gets no values,
+   * so keep the result only if you set its `next` before every commit.
+   */
   series(labels: Labels, isReport?: boolean): Series;
   commit(timeMs: number): void;
   /** Marks all series of this target or rule as stale. */

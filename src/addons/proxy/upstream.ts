@@ -27,7 +27,7 @@ export interface Forwarding {
   readonly triesMax?: number | undefined;
 }
 
-/** The request's headers with those that a proxy adds. `port` is the one that the client connected to. */
+/** Returns the headers to send upstream, including `X-Forwarded-*`. `port` is the port that the client connected to. */
 export function forwardedHeaders({ request: { headers, peer }, scheme, id }: Visit, port: number, upstreamHost?: string): HeaderPairs {
   const host = header(headers, 'host') ?? '';
   const claimed = header(headers, 'x-forwarded-for');

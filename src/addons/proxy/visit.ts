@@ -1,4 +1,4 @@
-/** One request on its way through the proxy of the ingress and gateway add-ons: its state, nginx's own pages, and its log lines. */
+/** Request handling that the ingress and gateway add-ons share: a request's state, nginx's default pages, and the access and error logs. */
 import {
   header,
   HTTP_REASONS,
@@ -77,7 +77,7 @@ export function logAccess(visit: Visit, status: number, bytes: number): Promise<
   return process.stdout.write(`${fields.join(' ')}\n`);
 }
 
-/** Reads the request's body into `visit.body`. Returns an error response if the body is too large. */
+/** Reads the request's body into `context.body`. Returns an error response if the body is too large. */
 export async function readBody(visit: Visit): Promise<HttpAnswer | undefined> {
   try {
     visit.body = await visit.request.text(BODY_BYTES_MAX);
@@ -89,8 +89,8 @@ export async function readBody(visit: Visit): Promise<HttpAnswer | undefined> {
 }
 
 /**
- * Creates an HTTP handler that passes each request's state to `respond`. It logs the proxy's own responses, and a streamed response logs
- * itself when it ends.
+ * Creates an HTTP handler that passes each request's state to `respond`. It logs the responses that the proxy generates. A response
+ * from a backend is streamed, so upstream.ts logs it when it ends.
  */
 export const proxyHandler =
   (process: Process, scheme: Visit['scheme'], respond: (visit: Visit) => Promise<HttpAnswer>): HttpHandler =>

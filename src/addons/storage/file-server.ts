@@ -48,7 +48,7 @@ const pathOf = (share: string): string => cleanPath(cleanPath(share).replace(/^\
 class FileServer {
   readonly #files: Files;
   readonly #state: State;
-  /** The sequence number of each path's last change. The history is complete from `#oldest` on. */
+  /** The sequence number of each path's last change. Changes up to the number `#oldest` have been dropped. */
   readonly #changed = new Map<string, number>();
   readonly #waiting = new Set<(path: string) => void>();
   readonly #epoch: string;
@@ -72,7 +72,7 @@ class FileServer {
     if (batch && !batches.some(([client, number]) => client === batch.client && number >= batch.number)) {
       for (const change of batch.changes.filter(({ path }) => isShown(path))) {
         applyNfsEntry(files, change);
-        // Record the change even if it had no effect, so that the writer gets the actual state.
+        // Record the path as changed even if the write had no effect, so that the reply corrects the client's copy.
         this.#note(cleanPath(root + change.path));
       }
       this.#state.batches = [...batches.filter(([client]) => client !== batch.client).slice(1 - CLIENTS_MAX), [batch.client, batch.number]];

@@ -43,7 +43,7 @@ const CLASSES: Resource<SnapshotClass> = {
   scope: 'Cluster',
 };
 
-/** Where a snapshot's files are. Rejects while it is not ready. */
+/** Returns the share that holds a snapshot's files, and its size. Rejects if the snapshot isn't ready. */
 export async function snapshotOrigin(client: RestClient, name: string, namespace: string | undefined): Promise<Origin> {
   const { status } = await client.get(SNAPSHOTS, name, namespace);
   if (!status?.readyToUse || !status.boundVolumeSnapshotContentName) throw new Error(`snapshot ${name} is not Ready`);

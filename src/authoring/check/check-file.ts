@@ -27,7 +27,7 @@ export interface CheckedFile {
  */
 const PLAYED_SESSIONS = ['lesson', 'solution', 'learner'];
 
-/** Reports any error from `work` instead of throwing, so that the check can continue. Returns whether it succeeded. */
+/** Reports any error from `work` instead of throwing, so that the check can continue. Returns whether `work` succeeded. */
 export async function completes(report: FileReport, work: () => unknown): Promise<boolean> {
   try {
     await work();

@@ -4,7 +4,7 @@
 export type Landmarks = readonly string[];
 
 export interface Finding {
-  /** Only an error fails the check. A note is printed with `--verbose`. */
+  /** Only an error fails the check. `lacks` is a feature that the lab doesn't simulate. A note is printed only with `--verbose`. */
   readonly level: 'error' | 'lacks' | 'warning' | 'skipped' | 'note';
   /** A 1-based line number, or landmarks to search for. */
   readonly at: number | Landmarks;
@@ -41,7 +41,7 @@ export function lineOf(text: string, landmarks: Landmarks): number {
   );
   let found = 0;
   for (const landmark of landmarks.filter(Boolean)) {
-    // The landmark has its `[[ ]]` and `{{ }}` values filled in, so compare only the text before the first one.
+    // The file has `[[ ]]` and `{{ }}` placeholders where the landmark has values, so compare only the text before the first placeholder.
     const fits = (line: string): boolean => {
       const valueAt = line.search(/\[\[|\{\{/);
       return line.startsWith(landmark) || (valueAt > 0 && landmark.startsWith(line.slice(0, valueAt)));

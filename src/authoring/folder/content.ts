@@ -48,7 +48,7 @@ function addImages(scan: Scan, files: Map<string, Uint8Array>): Problem[] {
   return warnings;
 }
 
-/** Finds the lessons and tasks. If the author has `listed` them, that list decides. Otherwise they're sorted by `number`, then by path. */
+/** Finds the lessons and tasks. `listed` is the list from course.yaml, if any. Without it, they're sorted by `number`, then by path. */
 export function findContent(root: string, scan: Scan, listed: readonly string[] | undefined): Content {
   const markdown = [...scan.files].flatMap(([path, { source }]) => {
     const bytes = isMarkdown(path) && readAllowed(scan, path);

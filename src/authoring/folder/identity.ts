@@ -1,4 +1,4 @@
-/** Derives a course's ID and repository from things that are the same in every checkout. */
+/** Derives a course's ID and repository from its Git origin and its path in the repository, so that every checkout gets the same ones. */
 import { createHash } from 'node:crypto';
 import { basename } from 'node:path';
 import type { CourseFiles, CourseSettings } from '#course';

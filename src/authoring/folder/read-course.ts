@@ -21,7 +21,7 @@ export interface ReadOptions extends Pick<ScanOptions, 'out' | 'onFolder'> {
 export interface FolderCourse extends AuthorCourse {
   readonly folder: string;
   readonly filesFolder: string;
-  /** The other Markdown files, relative to `folder` and sorted. */
+  /** The Markdown files that aren't lessons, tasks or their translations, relative to `folder` and sorted. */
   readonly pages: string[];
   /** The paths in `filesFolder` that aren't copied to the home directory, each with the reason. */
   readonly leftOut: ReadonlyMap<string, string>;
@@ -61,7 +61,7 @@ function outputFolderOf(out: string, sources: readonly string[]): string {
 function dropExcluded(scan: Scan, root: string, filesFolder: string, { files }: CourseFile): void {
   const isExcluded = matcherOf(files.exclude, '');
   for (const [path, { source, isListed }] of scan.files) {
-    // A link is excluded by its own name or by its target's.
+    // A symbolic link is excluded if a pattern matches either its own path or its target's.
     const names = [join(root, path), source].map((each) => pathInside(filesFolder, each));
     if (isListed || !names.some((name) => name && isExcluded(name))) continue;
     scan.files.delete(path);

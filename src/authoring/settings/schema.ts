@@ -1,4 +1,4 @@
-/** Reads YAML by a JSON Schema, and reports every violation with its line. It knows only the keywords that course.schema.json uses. */
+/** Validates YAML against a JSON Schema, and reports each violation with its line. It supports only the keywords in course.schema.json. */
 import { isAlias, isMap, isScalar, isSeq, LineCounter, parseDocument, type Node, type YAMLMap } from 'yaml';
 import type { Problem } from '#lessons';
 
@@ -45,10 +45,10 @@ export function violationOf(value: unknown, schema: Schema): string | undefined 
 }
 
 interface SchemaResult {
-  /** The valid parts, so that the caller can look for further mistakes. */
+  /** The document without its invalid fields, so that the caller can check the rest for further mistakes. */
   readonly value: unknown;
   readonly problems: Problem[];
-  /** Each valid value with its dotted name. */
+  /** Each valid value with its line and its field path, such as `cluster.workers`. */
   readonly places: { readonly name: string; readonly value: unknown; readonly line: number }[];
 }
 

@@ -63,8 +63,8 @@ function writeWhole(out: string, path: string, content: Buffer | string): void {
 }
 
 /**
- * Writes the files of each format in `outputs`, and keeps what earlier builds wrote for other formats. If a foreign or modified file is in
- * the way, it throws before writing anything.
+ * Writes the files of each format in `outputs`, and keeps what earlier builds wrote for other formats. It throws before writing anything
+ * if it would overwrite a file that no build wrote, or that was edited after the last build.
  */
 export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFiles>>): void {
   if (existsSync(out) && !isFolder(out)) throw new CourseError(`--out: "${out}" isn't a folder.`);

@@ -1,4 +1,4 @@
-/** The images of add-ons. Unlike what kubeadm installs, a node has to pull them. */
+/** The images of add-ons. Unlike kubeadm's images, they aren't pre-pulled, so a node has to pull them. */
 import { checkedServer, imageConfig, imageFactsOf, userland, type CatalogImage } from '#images';
 import { lazyAddon, lazyGatewayController, lazyPatternAddon } from '../lazy/programs.ts';
 import { componentImage, type ComponentImage } from './component-image.ts';

@@ -43,6 +43,6 @@ export const PROXY: Omit<ComponentManual, 'flags'> = {
   printsUsage: true,
 };
 
-/** Adds --help and --version. */
+/** Wraps a Kubernetes component's program so that it handles --help and --version. */
 export const kubernetesCommand = (program: Program, manual: ComponentManual): Program =>
   withManual(program, manual, (process) => `Kubernetes ${releaseOf(process).version}`);

@@ -19,8 +19,8 @@ function etcdTools(): Record<string, Program> {
 }
 
 /**
- * Builds the etcd image. The tag selects the version that etcd and its tools simulate. An older patch version behaves like the next one
- * that a Kubernetes release uses.
+ * Builds the etcd image. The tag selects the version that etcd and its tools simulate. A patch version that no Kubernetes release
+ * ships behaves like the newer patch version that one does ship.
  */
 function etcdImage(program: Program): CatalogImage {
   const releases = MINORS.map((minor) => releaseNamed(minor));

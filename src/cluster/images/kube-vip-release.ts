@@ -1,4 +1,4 @@
-/** The answer when a setup guide asks GitHub for kube-vip's latest release: the one that was current with Kubernetes 1.35. */
+/** Simulates GitHub's list of kube-vip releases, which setup guides query. The latest is the one that was current with Kubernetes 1.35. */
 
 export const KUBE_VIP_VERSION = 'v1.0.3';
 

@@ -53,7 +53,7 @@ const hubCoreDnsImage: CatalogImage = {
   versions: { lines: COREDNS_LINES, isExact: true },
 };
 
-/** The images of every node, for `kubernetesVersion`. */
+/** The images that every node runs: pause, CoreDNS and kube-proxy. */
 const nodeImages = (kubernetesVersion: string): readonly CatalogImage[] => [
   pause,
   coreDnsImage,

@@ -1,4 +1,4 @@
-/** Starts a machine's services and implements the lab's management calls, for both workers and the simulation. */
+/** Starts a machine's services and implements the lab's management calls. It's used both in Web Workers and in the simulation. */
 import type { management } from '#contracts';
 import { type Machine, type Process, resumeNfsMounts } from '#host';
 import {
@@ -24,7 +24,7 @@ import { machineDaemons, type RuntimeFactory } from './machine-daemons.ts';
 import { setOutsideRoutes } from './outside-routes.ts';
 import { followRetiredRole } from './retired-role.ts';
 
-/** The platform-independent management calls. Each platform adds links, disk faults and time. */
+/** The platform-independent management calls. Each platform adds its own calls for network links, disk faults and time. */
 export type MachineControl = Pick<
   management.MachineManagement,
   | 'signal'
@@ -93,7 +93,7 @@ export interface MachineKind {
   units(boot: management.BootMessage, cluster: PlannedCluster): readonly LabUnit[];
   /** The container runtime, for a node that has it loaded at boot. Other machines load it on first use. */
   readonly runtime?: RuntimeFactory;
-  /** The machine's preinstalled tools, if they differ from a server's defaults. */
+  /** The names of the machine's preinstalled tools. The default is `TOOL_NAMES`. */
   readonly tools?: readonly string[];
   offers?(init: Process, cluster: PlannedCluster): Promise<Partial<Workstation>>;
 }
@@ -125,7 +125,7 @@ function planFollower({ files }: Machine, init: Process, boot: management.BootMe
 const acceptsLogins = ({ role, provisioning }: management.BootMessage): boolean =>
   role !== 'workstation' || (provisioning as unknown as Provisioning).machines.some((machine) => machine.role === 'host');
 
-/** Provisions the machine if needed, starts its units and returns its management calls. A resumed machine stays held until `release`. */
+/** Provisions the machine if needed, starts its units and returns its management calls. A resumed machine is paused until `release`. */
 export async function bootMachine(kind: MachineKind, machine: Machine, boot: management.BootMessage): Promise<MachineControl> {
   const { isResumed } = machine.origin;
   const cluster = await provision(machine, boot, kind.tools ?? TOOL_NAMES);

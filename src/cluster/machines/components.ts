@@ -33,7 +33,7 @@ class Component {
   /** The unit whose state is published for the component, if any. */
   #service: Service | undefined;
   #lastExit: { readonly containerId: string | undefined; readonly exitCode: number } | undefined;
-  /** The name of the container state machine that the actor follows while there is no process. */
+  /** The name of the kubelet's state machine for the container that last exited. Its back-off is reported as this component's. */
   #followed: string | undefined;
 
   constructor(

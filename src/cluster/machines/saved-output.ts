@@ -1,6 +1,6 @@
 /**
- * Delays the workstation's output until the autosave has stored the workstation's disk writes. That output goes straight to the page, so it
- * bypasses the network interface, which delays the machine's other output.
+ * Delays the workstation's output until the autosave has stored the workstation's disk writes. The network interface does the same for
+ * packets, but this output bypasses it and goes straight to the page.
  */
 import type { Machine } from '#host';
 import type { Workstation } from '#workstation';

@@ -1,4 +1,4 @@
-/** Starts any machine except the workstation. This file is separate so that its worker bundles only the code that it runs. */
+/** Starts any machine except the workstation. This file is separate so that its Web Worker bundles only the code that it runs. */
 import { kubeApiserver } from '#apiserver';
 import type { management } from '#contracts';
 import { kubeControllerManager } from '#controllers';

@@ -1,4 +1,4 @@
-/** Starts the load balancer. This file is separate so that its worker loads neither the kubelet nor containerd. */
+/** Starts the load balancer. This file is separate so that its Web Worker loads neither the kubelet nor containerd. */
 import type { management } from '#contracts';
 import type { Machine } from '#host';
 import { loadBalancerUnits } from '../units/load-balancer-units.ts';

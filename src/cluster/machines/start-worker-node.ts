@@ -1,4 +1,4 @@
-/** Starts a worker node. This file is separate so that its worker loads none of the control plane's programs. */
+/** Starts a worker node. This file is separate so that its Web Worker loads none of the control plane's programs. */
 import type { management } from '#contracts';
 import type { Machine } from '#host';
 import { workerUnits } from '../units/node-units.ts';

@@ -1,4 +1,4 @@
-/** Starts the workstation. This file is separate so that its worker bundles the shell and kubectl, but no servers. */
+/** Starts the workstation. This file is separate so that its Web Worker bundles the shell and kubectl, but no servers. */
 import type { management, workstation } from '#contracts';
 import type { Machine } from '#host';
 import { createWorkstation } from '#workstation';

@@ -13,7 +13,7 @@ import { helm, withHelmCompletion } from './helm-tools.ts';
 import { asInstalledKubectl } from './installed-kubectl.ts';
 import { nodeHint } from './missing-commands.ts';
 
-/** The tools with which an administrator examines a machine. */
+/** The tools with which an administrator examines a machine. Each run of one is recorded as a span. */
 const EXAMINING =
   `systemctl journalctl crictl kubeadm openssl iptables iptables-save ipvsadm nft ps ss df ls cat less head tail grep vi nano edit
   sysctl swapon free hostname hostnamectl ip ifconfig`.split(/\s+/);

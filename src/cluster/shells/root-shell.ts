@@ -5,7 +5,7 @@ import type { Programs } from '#shell';
 import type { NodeServices } from '#systemd';
 import { lazyTool } from '../lazy/programs.ts';
 
-/** The names in `nodePrograms`. A test keeps the two lists in sync. */
+/** The names in `nodePrograms`, repeated here so that they're known before its code loads. A test keeps the two lists in sync. */
 const NAMES = `[ aa-status add-apt-repository apk apparmor_parser apparmor_status
 apt apt-add-repository apt-cache apt-get apt-key apt-mark arp awk base64 basename bash bc benchmark bridge cat chgrp chmod chown chroot cksum
 clear cmp column comm conntrack cp crictl ctr curl cut date dd df diff dig dirname dmesg download dpkg du echo edit egrep env envsubst

@@ -62,7 +62,7 @@ function write(files: Files, path: string, text: string, mode = 0o644): void {
   files.write(path, text, { mode });
 }
 
-/** Writes a new version of a file, unless an administrator has changed the last one. Returns whether it did. */
+/** Writes a new version of a file, unless an administrator has edited the installed version. Returns whether it wrote the file. */
 function ship(files: Files, path: string, text: string, mode?: number): boolean {
   const before = textAt(files, SHIPPED + path);
   if (before === text) return false;
@@ -86,8 +86,8 @@ function install({ files, facts }: Machine, { name, text, executable, files: mor
 }
 
 /**
- * Installs and enables each unit only once, so units that an administrator disables or removes don't come back. Returns the units whose
- * file is new.
+ * Installs and enables each unit only once, so units that an administrator disables or removes don't come back. Returns the names of the
+ * units whose unit file was created or updated.
  */
 export function installUnits(machine: Machine, units: readonly LabUnit[]): string[] {
   return units.flatMap((unit) => {

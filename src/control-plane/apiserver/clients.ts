@@ -23,8 +23,8 @@ export function podOf(user: User | undefined): string | undefined {
 }
 
 /**
- * Returns the span attributes that tell the page who the client is and what was decided. For the cluster's own pods, they're normally only
- * set on a 403.
+ * Returns the span attributes from which the page shows the client and the authorization and admission results. A request from a system
+ * pod, such as one in kube-system, only gets them if it's forbidden, has a traceparent or comes through the bridge.
  */
 export function clientAttributes({ headers, peer }: IncomingRequest, user: User | undefined, trace: Trace, status: number): Attributes {
   const [pod, connection] = [podOf(user), bridgeConnectionOf(headers)];

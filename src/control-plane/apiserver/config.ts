@@ -1,9 +1,9 @@
-/** The settings of one API server as its flags give them, decoded: certificates and keys are parsed, durations are milliseconds. */
+/** The settings of one API server, parsed from its flags and from the certificate and key files that they name. */
 import type { FrontProxyRules } from '#client';
 import { releaseNamed, type Release } from '#releases';
 import type { Certificate, PrivateKey } from '#host';
 
-/** An entry of --token-auth-file (static tokens, for labs). */
+/** An entry of the static token file, --token-auth-file. */
 export interface StaticToken {
   readonly token: string;
   readonly user: string;
@@ -52,7 +52,7 @@ export interface ApiServerConfig {
   readonly kubeletAddressTypes: readonly string[];
   /** --allow-privileged. */
   readonly allowPrivileged: boolean;
-  /** --request-timeout, 60 s. */
+  /** --request-timeout (default 60 s). */
   readonly requestTimeoutMs: number;
   /** --min-request-timeout (default 1800 s): the minimum duration of a watch that doesn't set timeoutSeconds. */
   readonly minRequestTimeoutSeconds: number;

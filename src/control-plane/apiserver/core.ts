@@ -93,7 +93,7 @@ export interface ApiServerOptions {
   readonly probe?: (port: number, path: string) => Promise<{ readonly status: number; readonly text: string }>;
   /** Loads the OpenAPI descriptions of types and fields, as JSON. Without it, the documents have no descriptions. */
   readonly descriptions?: () => Promise<string>;
-  /** Loads code that a boot doesn't need. If that fails, the request gets a 500, and the next one tries again. */
+  /** Imports a lazily loaded module. If that fails, the request gets a 500, and the next request tries again. */
   readonly load: Process['load'];
   /** Set only if audit logging is configured. */
   readonly audit?: Auditor;
@@ -148,7 +148,7 @@ export interface Exchange {
   readonly user: User;
   /** Resource versions below this one count as expired, because they may predate a restore of the lab. See revision-floor.ts. */
   readonly revisionFloor: number;
-  /** Wall time at which the request came. */
+  /** The wall time at which the request arrived. */
   readonly nowMs: number;
   /** Texts for Warning headers, in order, each once. */
   readonly warnings: Set<string>;
@@ -170,7 +170,7 @@ export interface Exchange {
 export interface ObjectReply {
   readonly status: number;
   readonly object: object;
-  /** The kind of the object or of the list's items: lets it be rendered as a Table. */
+  /** The kind of the object or of the list's items, which is needed to render the response as a Table. */
   readonly kind?: Kind;
   /** The cached JSON for `object`, if any. */
   readonly json?: string;

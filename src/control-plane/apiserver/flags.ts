@@ -1,4 +1,4 @@
-/** kube-apiserver's command line, read into settings. Files are read and keys parsed here. */
+/** Parses kube-apiserver's command line into settings, and reads the certificates, keys and configuration files that its flags name. */
 import { configuredRelease, flagzText, parseComponentFlags, SERVING_FLAGS, unusedFlagsWarning, frontProxyRules } from '#client';
 import { releaseOf, type Release } from '#releases';
 import { PemError, type Certificate, type Identity, type PrivateKey, type Process } from '#host';
@@ -38,7 +38,7 @@ export interface ServerSettings {
   readonly kubelet: { readonly identity: Identity | undefined; readonly rootCas: readonly Certificate[] };
 }
 
-/** A line of --token-auth-file: token,user,uid,"group1,group2". */
+/** Parses --token-auth-file, whose lines have the form token,user,uid,"group1,group2". */
 function parseTokenFile(text: string): StaticToken[] {
   const tokens: StaticToken[] = [];
   for (const line of text.split('\n')) {
@@ -133,7 +133,7 @@ function inFlightErrors({ maxInFlight, maxMutatingInFlight, hasPriorityAndFairne
   ].filter((error) => error !== false);
 }
 
-/** Returns the warnings about the defaults of flags that weren't given. */
+/** Returns the startup warnings about settings that the server chose itself: the Service CIDR, and turning off anonymous access. */
 const defaultWarnings = (flags: Flags, config: ApiServerConfig): string[] =>
   [
     !flags.get('service-cluster-ip-range') &&

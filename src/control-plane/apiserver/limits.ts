@@ -5,7 +5,6 @@ import { isProtobuf, loadProtobuf } from './media-types.ts';
 import type { RequestInfo } from './request-info.ts';
 import type { ApiServerOptions } from './core.ts';
 
-/** The largest body, 3 MiB. */
 const BODY_BYTES_MAX = 3 * 1024 * 1024;
 
 const longRunningSubresources = new Set(['log', 'exec', 'attach', 'portforward', 'proxy']);

@@ -7,7 +7,7 @@ import type { RequestInfo } from './request-info.ts';
 
 const STARVED_SHARE = 0.5;
 const SLOW_REQUEST_MS = 200;
-/** How many similar requests from pods get a span in a burst. After that, only one per SPAN_INTERVAL_MS does. */
+/** Pod requests with the same user, verb, resource and status get at most SPAN_BURST spans in a burst, then one per SPAN_INTERVAL_MS. */
 const SPAN_BURST = 200;
 const SPAN_INTERVAL_MS = 500;
 const SPAN_KINDS_MAX = 256;
@@ -15,8 +15,8 @@ const SPAN_KINDS_MAX = 256;
 type Totals = Readonly<Record<'atMs' | 'cpuWaitMs' | 'rejected' | 'finished' | 'executedMs' | 'waiting', number>>;
 
 /**
- * Whether the server was short of CPU between two samples, or requests piled up behind slow ones. Throttling a client to its share doesn't
- * count.
+ * Whether, between two samples, the server was short of CPU, or it queued or rejected requests while they were slow. Queuing or rejecting
+ * fast requests only means that flow control is limiting a client, so it doesn't count.
  */
 export function isOverloaded(before: Totals, now: Totals): boolean {
   const added = (key: keyof Totals): number => now[key] - before[key];

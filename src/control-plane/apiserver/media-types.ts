@@ -56,7 +56,7 @@ function isPretty(headers: HeaderPairs, query: URLSearchParams): boolean {
     : prettyUserAgents.test(header(headers, 'user-agent') ?? '');
 }
 
-/** Chooses the response format. `transforms` and `hasProtobuf` describe the endpoint's capabilities. Throws 406. */
+/** Chooses the response format. `transforms` lists the `as=` values, such as Table, that the endpoint supports. Throws 406. */
 export function negotiate(
   headers: HeaderPairs,
   query: URLSearchParams,

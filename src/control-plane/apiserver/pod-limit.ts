@@ -1,6 +1,6 @@
 /**
  * The lab's own admission rule: a cluster holds at most 6,000 pods, because all of them live in one browser tab. It is not a plugin,
- * so no flag turns it off. Each API server counts what its watch cache holds plus what it has admitted and not yet seen there.
+ * so no flag turns it off. Each API server counts the pods in its watch cache, plus those it has admitted that aren't cached yet.
  */
 import type { AdmissionAttributes } from './admission/chain.ts';
 import type { WatchCache } from './watch-cache/cache.ts';
@@ -10,7 +10,7 @@ const PODS_MAX = 6_000;
 
 export const POD_LIMIT_TEXT = `exceeded the lab's limit of ${PODS_MAX} pods per cluster: scale down or delete pods to make room`;
 
-/** A callback to call when the write of an admitted pod ends: with the write's revision, or without one if the pod wasn't stored. */
+/** Settles a pod's reserved slot after the write. Pass the write's revision, or nothing to free the slot if the pod wasn't stored. */
 export type PodPlace = (revision?: number) => void;
 
 export interface PodLimit {

@@ -1,4 +1,4 @@
-/** kube-apiserver as a program: reads its flags, connects to etcd, listens with its certificate, runs until SIGTERM. */
+/** Starts and stops kube-apiserver: it reads its flags, connects to etcd, and serves HTTPS until it gets SIGTERM. */
 import { withRelativePaths } from '#client';
 import { createEtcdClient } from '#etcd/client';
 import {
@@ -30,7 +30,7 @@ import { withRevisionWatch } from './store/revision-watch.ts';
 /** How long the server keeps listening after it has left the `kubernetes` Service, so that clients can see the EndpointSlice change. */
 const SHUTDOWN_GRACE_MS = 1_000;
 
-/** How long a resumed server waits for its caches before it listens. */
+/** The longest that a server resumed from a lab snapshot waits for its watch caches to fill before it listens. */
 const RESUME_WAIT_MS = 900;
 /** Exit code of klog.Fatal. */
 const FATAL_EXIT_CODE = 255;

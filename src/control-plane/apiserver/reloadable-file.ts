@@ -20,8 +20,8 @@ export function reloadableFile<Value>(
     path,
     ...first,
     reload(): boolean {
-      // Parse the raw bytes first, and call `readText` only if they're valid. A server that resumes from a snapshot starts with the last
-      // text that `readText` returned, so that text must be usable.
+      // A lab snapshot records what `readText` last returned, and a resumed server starts with that text. So check the content through
+      // `readBytes` first, and call `readText` only if it's valid.
       const text = new TextDecoder().decode(files.readBytes(path));
       if (text === file.text) return false;
       file.value = parse(text);

@@ -3,7 +3,7 @@
 export interface RequestInfo {
   readonly isResource: boolean;
   readonly method: string;
-  /** Without the query. */
+  /** The URL path, without the query. */
   readonly path: string;
   readonly query: URLSearchParams;
   /** The query as the client wrote it. */
@@ -52,7 +52,7 @@ function nameOfFieldSelector(selector: string | null): string {
   return '';
 }
 
-/** Reads a request's method and target. */
+/** Parses a request. `target` is the URL path with its query. */
 export function requestInfoOf(method: string, target: string): RequestInfo {
   const mark = target.indexOf('?');
   const path = mark < 0 ? target : target.slice(0, mark);

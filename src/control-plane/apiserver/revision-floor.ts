@@ -23,8 +23,8 @@ export function revisionFloorOf(headers: HeaderPairs, { isResource, subresource 
 }
 
 /**
- * Adds x-lab-revision, the newest revision that the client may have seen. A proxied pod's header of that name is removed, to prevent
- * spoofing.
+ * Adds X-Lab-Revision, the newest revision that the client may have seen, to the response for a client outside the lab. An existing header
+ * of that name is removed, so that a pod behind the proxy subresource can't forge it.
  */
 export function withRevision({ caches }: Core, sent: HeaderPairs, info: RequestInfo, answer: HttpAnswer): HttpAnswer {
   if (header(sent, 'x-revision-floor') === undefined) return answer;

@@ -53,7 +53,7 @@ import { createWatchCaches } from './watch-cache/caches.ts';
 import type { OpenApiDocuments } from './openapi/documents.ts';
 import { loadEndpoints } from './subresources/index.ts';
 
-/** The etcd key prefix for the Events of both API groups, which expire after --event-ttl. */
+/** The etcd key prefix that core and events.k8s.io Events share. Its keys expire after --event-ttl. */
 const EVENTS_PREFIX = '/registry/events';
 
 export interface ApiServer {

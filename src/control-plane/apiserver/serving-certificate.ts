@@ -41,8 +41,8 @@ export function followServingCertificate(
       problem = `key failed with : ${errorMessage(error)}`;
     }
   };
-  // Reload on every change rather than at the next handshake, because a server resumed from a snapshot starts with the files as they were
-  // last read.
+  // Reload on every change rather than at the next handshake. A lab snapshot records the files as this process last read them, so a resumed
+  // server would otherwise start with the old certificate.
   for (const path of [paths.certificate, paths.key]) files.watch(path, reload);
   return () => {
     if (problem !== undefined) onProblem(problem);

@@ -1,4 +1,4 @@
-/** Writes the `Trace[…]` lines of a slow request, and serves /debug/flags/v, which turns them on without a restart. */
+/** Writes the `Trace[…]` lines of a slow request, and serves /debug/flags/v, which changes the log verbosity without a restart. */
 import { hashText, header, type HttpAnswer } from '#host';
 import { formatDuration, quoteGo } from '#stdlib';
 import type { Core, Exchange } from './core.ts';

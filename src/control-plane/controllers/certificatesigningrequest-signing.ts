@@ -1,4 +1,4 @@
-/** certificatesigningrequest-signing-controller: signs approved requests for the API server's clients and kubelets with the cluster's authority. */
+/** certificatesigningrequest-signing-controller: issues certificates for approved client and kubelet CSRs, signed by the cluster's CA. */
 import type { CertificateSigningRequest } from '#api';
 import { formatTime, isConflict, isNotFound } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';

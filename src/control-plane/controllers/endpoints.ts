@@ -1,4 +1,4 @@
-/** endpoints-controller: the older form of a Service's endpoints, one Endpoints object per Service, at most 1000 addresses. */
+/** endpoints-controller: lists up to 1000 of a Service's pod addresses in an Endpoints object, the predecessor of EndpointSlices. */
 import type { Endpoints, Pod, Service } from '#api';
 import { deepEqual, isAlreadyExists, isConflict, isNotFound } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';

@@ -11,7 +11,7 @@ const SKIP_MIRROR = 'endpointslice.kubernetes.io/skip-mirror';
 const LEADER = 'control-plane.alpha.kubernetes.io/leader';
 const CONTROLLER = 'endpointslicemirroring-controller.k8s.io';
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
-/** --mirroring-max-endpoints-per-subset. */
+/** The default of --mirroring-max-endpoints-per-subset. */
 const MAX_ENDPOINTS = 1000;
 
 type Subset = NonNullable<Endpoints['subsets']>[number];

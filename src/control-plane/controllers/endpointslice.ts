@@ -1,4 +1,4 @@
-/** endpointslice-controller: the addresses and states of the pods behind a Service, in slices of at most 100 endpoints. */
+/** endpointslice-controller: lists the addresses and readiness of a Service's pods in EndpointSlices of up to 100 endpoints each. */
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '#api';
 import { deepEqual, isAlreadyExists, isConflict, isNotFound, newControllerRef, semanticEqual } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
@@ -188,7 +188,7 @@ export const endpointSliceController: ManagerController = defineController({
         : [],
     );
     const nodeOf = (name: string): Node | undefined => nodes.lister.get(name);
-    /** The last hints Event message for each Service, to avoid repeating it. */
+    /** The message of each Service's last Event about topology aware hints, so that the Event isn't repeated. */
     const said = new Map<string, string>();
     const hintsFor = (key: string, service: Service, own: readonly Pod[]): Hints => {
       const endpoints = own.map((pod) => endpointOf(pod, service, nodeOf(pod.spec?.nodeName ?? '')));

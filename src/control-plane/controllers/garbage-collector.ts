@@ -49,8 +49,8 @@ function monitors(context: ManagerContext) {
     byKind.set(`${resource.group}/${resource.kind}`, { resource, informer });
     informer.addIndex(OWNER_INDEX, (object) => (object.metadata.ownerReferences ?? []).map(({ uid }) => uid));
     const addIfConcerned = (object: KubeObject): void => {
-      // Only an owner that's uncached or in foreground deletion is a reason to queue the object. The deletion of any other owner queues it
-      // later.
+      // Queue the object if an owner is missing from the cache or in foreground deletion. If all owners are cached and live, there's
+      // nothing to do yet: the handlers below queue the object when an owner is deleted.
       const isInDoubt = object.metadata.ownerReferences?.some((reference) => {
         const owner = ownerOf(reference, object.metadata.namespace)?.object;
         return !owner || isDeletingDependents(owner);
@@ -162,8 +162,8 @@ class Collector {
   }
 
   /**
-   * Deletes, unlinks or finalizes one object as its owners require. Returns true if it must be requeued, because the deletion of an
-   * uncached owner could be missed.
+   * Handles an object's orphan or foregroundDeletion finalizer. Otherwise it deletes the object if its owners are gone, or removes stale
+   * owner references. Returns true if the object must be requeued, because the deletion of an uncached owner could be missed.
    */
   async collect(resource: Resource<KubeObject>, object: KubeObject, queue: WorkQueue | undefined): Promise<boolean> {
     if (isOrphaning(object) || isDeletingDependents(object)) {

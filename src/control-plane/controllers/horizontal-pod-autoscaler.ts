@@ -9,7 +9,7 @@ import type { Selectors } from './horizontal-pod-autoscaler/sync.ts';
 import type { Memory } from './horizontal-pod-autoscaler/pace.ts';
 
 const loadSync = () => import('./horizontal-pod-autoscaler/sync.ts');
-/** --horizontal-pod-autoscaler-sync-period. */
+/** The default of --horizontal-pod-autoscaler-sync-period. */
 const SYNC_MS = 15_000;
 
 export const horizontalPodAutoscalerController: ManagerController = defineController({

@@ -6,7 +6,7 @@ import { ipv4Range, isIpv4Cidr, numberToIpv4 } from '#stdlib';
 import { nodeReference } from './node-lifecycle/reference.ts';
 import type { ManagerController } from './manager/settings.ts';
 
-/** The first block of `maskSize` bits of the cluster's range that neither a node nor Services use; undefined when all are taken. */
+/** Returns the first subnet of `clusterCidr` with prefix length `maskSize` that neither a node nor a Service CIDR uses, if any. */
 export function nextCidr(
   clusterCidr: string,
   maskSize: number,

@@ -1,6 +1,6 @@
 /**
  * node-lifecycle-controller: when a node's heartbeats stop for the grace period, it marks the node Unknown and its pods not Ready. It adds
- * NoSchedule taints immediately, and NoExecute taints at the zone's rate. taint-eviction.ts then deletes the pods.
+ * NoSchedule taints immediately, and rate-limits NoExecute taints per zone. taint-eviction.ts then deletes the pods.
  */
 import type { Lease, Node, Pod } from '#api';
 import { formatTime, isConflict, isNotFound } from '#apimachinery';

@@ -1,4 +1,7 @@
-/** pod-garbage-collector-controller: removes pods of nodes that no longer exist, terminating pods that never got a node, and ended pods beyond the threshold. */
+/**
+ * pod-garbage-collector-controller: deletes pods whose node no longer exists, terminating pods that were never scheduled, and the oldest
+ * finished pods once there are more than --terminated-pod-gc-threshold.
+ */
 import type { Pod } from '#api';
 import { isNotFound, objectKey } from '#apimachinery';
 import { defineController, observedGenerationOf, resources, watchObjects } from '#client';

@@ -1,4 +1,4 @@
-/** replicationcontroller-controller: the ReplicaSet logic for the older kind, whose selector is a plain label map. */
+/** replicationcontroller-controller: runs the ReplicaSet logic for ReplicationControllers, whose selector is a plain label map. */
 import { nothing, selectorFromMap } from '#apimachinery';
 import { defineController, resources } from '#client';
 import type { ManagerController } from './manager/settings.ts';

@@ -1,18 +1,18 @@
 /**
  * resourcequota-controller: counts each namespace's usage and writes it to the status of its quotas.
  *
- * Admission adds an object's usage in the transaction that stores the object. So a count is safe to write if the objects were listed after
- * the quota was read, and the quota hasn't changed since. A count from the informers may be older than the quota, so it's only used to
- * decide whether to list.
+ * Admission adds a new object's usage to the quota in the transaction that stores the object, and a recount must not undo that. The
+ * informers may lack that object, so their count only shows whether the status looks wrong. If it does, the controller lists the objects
+ * from the API server and writes that count. The write conflicts if admission has changed the quota in the meantime.
  */
 import { addUsage, hasSchema, isInScope, kinds, usageOf, usageUnder, type ResourceQuota, type Usage } from '#api';
 import { canonicalQuantity, deepEqual, formatQuantity, isConflict, isNotFound, objectKey, type KubeObject } from '#apimachinery';
 import { defineController, resources, watchObjects, type Informer, type Watch } from '#client';
 import type { ManagerContext, ManagerController } from './manager/settings.ts';
 
-/** --resource-quota-sync-period. */
+/** The default of --resource-quota-sync-period. */
 const SYNC_MS = 300_000;
-/** How often a quota is recounted while it counts objects that no informer follows. */
+/** How often a quota is recounted while it counts a resource without an informer, whose deletions would otherwise go unnoticed. */
 const POLL_MS = 10_000;
 /**
  * The delay before a recount after admission has added usage or a write has conflicted, so that a burst of new objects causes few recounts.
@@ -52,7 +52,7 @@ function resourceOf(name: string): Counted {
   return { group: '', plural: followed.find((each) => each.group === '' && each.plural === first)?.plural ?? 'pods' };
 }
 
-/** Lists objects from etcd. A resource that isn't served has none. */
+/** Lists a namespace's objects from the API server, bypassing the informers. Returns an empty list if the resource isn't served. */
 async function listStored(
   { client, settings }: ManagerContext,
   namespace: string,

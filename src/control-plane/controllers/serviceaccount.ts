@@ -1,4 +1,4 @@
-/** serviceaccount-controller: every live namespace has the ServiceAccount `default`. */
+/** serviceaccount-controller: creates the ServiceAccount `default` in every namespace that isn't terminating. */
 import { isAlreadyExists } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
 import type { ManagerController } from './manager/settings.ts';

@@ -21,7 +21,7 @@ import { planStatefulSet, statusOf, type StatefulSetPlan } from './statefulset/p
 import { isTerminating, ordinalOf, ordinalRange, podOf, REVISION } from './statefulset/pods.ts';
 import { keepRevisions, revisionResource, type Revisions } from './statefulset/revisions.ts';
 
-/** Creates a pod and its claims. Ordinals below the partition get the old revision. */
+/** Creates a pod and its PersistentVolumeClaims. Ordinals below `rollingUpdate.partition` get the old revision. */
 async function createPod(control: ClaimControl, set: StatefulSet, ordinal: number, revisions: Revisions): Promise<void> {
   const { client, events } = control;
   const partition = set.spec?.updateStrategy?.type === 'OnDelete' ? 0 : (set.spec?.updateStrategy?.rollingUpdate?.partition ?? 0);

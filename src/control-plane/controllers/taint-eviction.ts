@@ -1,4 +1,4 @@
-/** taint-eviction-controller: pods that do not tolerate a NoExecute taint of their node are deleted, at once or when their tolerationSeconds are over. */
+/** taint-eviction-controller: deletes pods that don't tolerate a NoExecute taint on their node, or whose tolerationSeconds have passed. */
 import type { Pod, Taint } from '#api';
 import { asDouble, isNotFound, objectKey } from '#apimachinery';
 import { defineController, observedGenerationOf, resources, toleratesTaint, watchObjects } from '#client';

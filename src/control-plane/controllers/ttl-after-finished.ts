@@ -1,4 +1,4 @@
-/** ttl-after-finished-controller: deletes Jobs ttlSecondsAfterFinished after their end, with their pods. */
+/** ttl-after-finished-controller: deletes a finished Job and its pods once its ttlSecondsAfterFinished have passed. */
 import type { Job } from '#api';
 import { isNotFound, maybeParseTime } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';

@@ -44,7 +44,10 @@ interface PeriodicCompaction {
   check(revision: number, nowMs: number): number | undefined;
 }
 
-/** Keeps `retentionMs` of history. Revisions have no timestamps, so a ring buffer delays each sampled revision by that long. */
+/**
+ * Schedules compactions that keep `retentionMs` of history. Revisions have no timestamps, so each check saves the current revision in a
+ * ring buffer, whose oldest entry is then the revision from `retentionMs` ago.
+ */
 export function periodicCompaction(retentionMs: number, startedMs: number): PeriodicCompaction {
   const periodMs = Math.min(retentionMs, HOUR_MS);
   const checkIntervalMs = Math.max(1, periodMs / CHECKS_PER_PERIOD);

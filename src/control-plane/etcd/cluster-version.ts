@@ -1,7 +1,7 @@
 /**
  * The cluster version is the minor version that every member runs. During a rolling upgrade it stays behind until the last member is
  * upgraded, and after that an older etcd refuses to run. A real leader polls its peers for their versions. Here each member publishes its
- * version through the log when it starts. etcd 3.5 publishes none, so data that it wrote needs no migration.
+ * version through the log when it starts. A member that runs etcd 3.5 publishes no version, so existing 3.5 data needs no migration.
  */
 import { etcdVersionOf, releaseNamed } from '#releases';
 import type { Membership } from './membership.ts';

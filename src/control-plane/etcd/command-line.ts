@@ -1,4 +1,4 @@
-/** Reads etcd's command line as its release does. etcd 3.6 replaced the `--experimental-` flags with plain ones and with feature gates. */
+/** Parses etcd's command line. It varies by version: etcd 3.6 replaced the `--experimental-` flags with plain flags and feature gates. */
 import { removalWarning, type Release } from '#releases';
 import { declareFlags, errorMessage, FlagError, parseFlags, parseGoBool, quoteGo, type Flags, type FlagSpec } from '#stdlib';
 import { ADDED_FLAGS, ETCD_FLAGS, V2_FLAGS } from './flag-types.ts';

@@ -1,4 +1,4 @@
-/** etcd's configuration comes from the flags that kubeadm and the documentation use, with their defaults and error texts. */
+/** Builds a member's configuration from its flags, with etcd's defaults and error messages. */
 import type { Release } from '#releases';
 import { parseDuration, type Flags } from '#stdlib';
 import { flagWarnings, gatesOf } from './command-line.ts';

@@ -29,7 +29,7 @@ function countConnected(member: Connected, peers: readonly RaftId[], sinceMs: nu
 
 const raftIdsOf = (members: readonly etcd.Member[]): RaftId[] => members.map(({ id }) => raftIdOf(id));
 
-/** The error for a proposal that was made at `sinceMs` and has timed out. */
+/** Chooses the error for a timed-out proposal made at `sinceMs`: a leader election, a lost connection, or just a timeout. */
 export function timeoutCause(
   member: Connected,
   sinceMs: number,

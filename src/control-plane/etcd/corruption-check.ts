@@ -16,8 +16,8 @@ interface PeerHash {
 }
 
 /**
- * Returns this member's hash for a peer's corruption check. It refuses while it's still starting, so members that boot together skip the
- * hashing.
+ * Returns this member's hash for a peer's corruption check. A member that's still starting returns an error instead, so members that
+ * start at the same time don't spend time on hashing.
  */
 export function hashForPeer({ settings, state: { store }, hasStarted }: EtcdMember, { clusterId, revision }: HashRequest): PeerHash {
   if (clusterId !== settings.clusterId) throw etcdError('clusterIdMismatch');

@@ -1,8 +1,9 @@
 /**
- * Opens and creates a member's data directory. Its WAL file and its database file are both views of one log store on the simulated disk.
+ * Opens and creates a member's data directory. The data lives in one log store (`OpenStore`) on the simulated disk. The WAL file and the
+ * database file are normally "backed" by that store: reading either file returns the store's current contents.
  *
- * If the files were copied or edited, their contents are loaded into a new store. That store only replaces them once it's complete, so an
- * interruption or a full disk leaves the files as they were.
+ * If the files were copied or edited, their contents are loaded into a new store. The files only switch to that store once it's complete,
+ * so an interruption or a full disk leaves them as they were.
  */
 import { batchText, cleanPath, DiskError, parentOf, pointerAt, randomUid, storeText } from '#host';
 import type { Durability, Log, OpenStore, Process, Records, StoreContents } from '#host';
@@ -23,7 +24,7 @@ export interface DataDirectory {
   readonly log: Log;
   readonly snapshots: Records;
   readonly store: OpenStore;
-  /** The contents of a database that has no WAL. */
+  /** The state in the database file, set only if that file exists without a WAL. A member that starts a new cluster keeps this data. */
   readonly leftover?: StateMachine | undefined;
 }
 
@@ -58,7 +59,7 @@ async function load(store: OpenStore): Promise<void> {
 }
 
 /**
- * Whether the data files can be views of the store, which only works on a machine's own file system. On NFS and in a container's layer,
+ * Whether the data files can be backed by the store, which only works on a machine's own file system. On NFS and in a container's layer,
  * each write has to go to plain files too.
  */
 function supportsBacking({ files }: Process, paths: DataPaths, store: OpenStore): boolean {
@@ -95,7 +96,7 @@ async function publish(process: Process, paths: DataPaths, store: OpenStore, dur
       const isConsecutive = firstIndex === end;
       end = firstIndex + entries.length;
       await log.append(firstIndex, entries, meta);
-      // Entries only skip indexes after a snapshot from the leader. Rewrite both files then, so that the database gets that snapshot too.
+      // The indexes jump after a snapshot from the leader. Rewrite both files on any jump, so that the database gets that snapshot too.
       if (!isConsecutive) return writeFiles();
       for (const path of [paths.wal, paths.database]) files.append(path, batchText({ firstIndex, entries, meta }));
       await files.sync();

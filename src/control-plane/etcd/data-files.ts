@@ -1,7 +1,7 @@
 /**
- * Parses `member/wal` and `member/snap/db` from their text, which is necessary once they have been copied or edited. The database file
- * holds the newest snapshot and the log entries after it, so it's as current as real etcd's without a second write. Damaged files cause
- * etcd's error messages.
+ * Parses `member/wal` and `member/snap/db` from their text, which is necessary once they have been copied or edited. Real etcd writes
+ * each change to both files. Here the database file holds the newest snapshot and the log entries after it, so it's just as up to date
+ * without the second write. Damaged files cause etcd's error messages.
  */
 import { parseStore, type LogBatch, type StoreContents, type Telemetry } from '#host';
 import { logAfter } from './bootstrap.ts';
@@ -17,8 +17,8 @@ import { WalCorruptError, walOf } from './wal.ts';
  * Rebuilds a stopped member's state from its log.
  *
  * With `committed`, it stops at the stored commit index. That may omit acknowledged writes, because the index is only stored with the next
- * write. With `applied`, it includes them, and stops where the member was waiting for a commit. A single voter's log is always applied in
- * full.
+ * write. With `applied`, it includes them, and stops before the first entry that the member recorded as waiting for a commit. If the
+ * cluster has only one voter, the whole log is applied either way.
  */
 export function replay({ batches, records }: StoreContents, extent: 'applied' | 'committed'): EntryApplier {
   const { snapshot, entries, hardState } = logAfter(snapshotIn(records), walOf(batches));

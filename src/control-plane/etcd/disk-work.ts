@@ -1,6 +1,6 @@
 /**
  * Times a member's two kinds of disk work: syncing the WAL, and committing the database. The lab's database is in memory and is rebuilt
- * from the WAL, so its commit stores nothing. It only takes the disk's time, and holds up applies and reads as bbolt's lock does.
+ * from the WAL, so its commit stores nothing. It only occupies the disk, and meanwhile blocks applies and reads as bbolt's lock does.
  */
 import type { load } from '#contracts';
 import type { Process } from '#host';
@@ -33,7 +33,7 @@ export class DiskWork {
     this.#warnOfSync = slowWorkWarning(member, 'slow fdatasync', SYNC_EXPECTED_MS);
   }
 
-  /** Whether the WAL is waiting for the simulated disk. The browser's own storage doesn't count, so it can't cause an election. */
+  /** Whether the WAL is waiting for the simulated disk. Waiting for browser storage doesn't count, or it could cause an election. */
   get isStalled(): boolean {
     return this.#syncingSinceMs !== undefined && this.disk.isBusy;
   }

@@ -1,7 +1,7 @@
 /**
  * Records a leader election as spans, from the old leader's last heartbeat to the first write of the new term. Real etcd only logs some of
  * this. A recorded message carries its span's traceparent, and its receiver adds a child span, so a span without a child shows a lost
- * message. Between elections, a message costs a few comparisons and no span.
+ * message. Messages that aren't part of an election get no span.
  */
 import type { Attributes, Peer } from '#host';
 import type { Message, RaftId } from '#raft';
@@ -56,7 +56,7 @@ export class ElectionTracing {
     this.#member = member;
   }
 
-  /** Records the messages that belong to an election, and returns what has to be sent in place of `messages`. */
+  /** Records a span for each message that belongs to an election. Returns the messages to send, with a traceparent added to those. */
   sending(messages: readonly Message[]): readonly Message[] {
     let traced: TracedMessage[] | undefined;
     messages.forEach((message, at) => {

@@ -41,7 +41,7 @@ export class EntryApplier {
     return { index, term, conf: state.membership.configuration(), data: encodeState(state) };
   }
 
-  /** Like `snapshot`, but awaits `rest` between chunks so that other tasks can run. */
+  /** Like `snapshot`, but awaits `pause` between chunks so that other tasks can run. */
   async snapshotAtLeisure(rest: () => Promise<void>): Promise<Snapshot> {
     const { appliedIndex: index, appliedTerm: term, state } = this;
     return { index, term, conf: state.membership.configuration(), data: await encodeStateAtLeisure(state, rest) };

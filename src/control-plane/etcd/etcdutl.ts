@@ -1,4 +1,4 @@
-/** etcdutl works on this machine's files and needs no running etcd. It lacks `backup` and `migrate`. */
+/** etcdutl inspects and restores backups, and defragments a data directory, without a running etcd. It lacks `backup` and `migrate`. */
 import type { etcd } from '#contracts';
 import { FileError, type Process, type Program } from '#host';
 import { etcdVersionOf, releaseOf, type Release } from '#releases';
@@ -9,7 +9,7 @@ import { saveSnapshot, snapshotIn } from './snapshot.ts';
 import { restoreSnapshot, snapshotStatus, type SnapshotStatus } from './restore.ts';
 import { hasHash, SnapshotCorruptError } from './state-image.ts';
 
-/** Returns the printer for a format of `-w`, and throws for a format that doesn't exist. */
+/** Returns the printer for a `--write-out` format, and throws for an unknown format. */
 type PrinterOf = (
   format: string,
   isHex: boolean,

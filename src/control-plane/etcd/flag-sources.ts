@@ -9,7 +9,7 @@ import { readNamedFile } from './tls.ts';
 
 type Note = Parameters<Process['telemetry']['log']>;
 
-/** The parsed flags, and log messages (`notes`) to write once the flags have configured the log. */
+/** The parsed flags, and the log messages from parsing them (`notes`). The caller writes those once logging is configured. */
 interface Settings {
   readonly flags: Flags;
   readonly notes: readonly Note[];

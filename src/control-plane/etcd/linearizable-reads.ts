@@ -1,6 +1,6 @@
 /**
- * Linearizable reads with Raft's ReadIndex, like etcd's linearizableReadLoop. Reads that arrive during one confirmation round share the
- * next one. They proceed once this member has applied the confirmed index.
+ * Linearizable reads with Raft's ReadIndex, like etcd's linearizableReadLoop. In each round, the leader confirms its commit index for
+ * a batch of reads, which proceed once this member has applied that index. Reads that arrive during a round wait for the next round.
  */
 import { etcdError } from '#etcd/errors';
 import type { ConfirmedRead } from '#raft';
@@ -19,7 +19,7 @@ interface Round {
 
 export type ReadTrouble = 'retry' | 'timeout' | 'leaderChanged';
 
-/** How long a confirmation may take before it is asked for again (the request or its answer may be lost). */
+/** How long to wait before resending a ReadIndex request, because the request or its response may have been lost. */
 export const RETRY_MS = 500;
 
 export class LinearizableReads {

@@ -27,7 +27,7 @@ export async function recoverMember(
     await seedDirectory(process, directory, directory.leftover, { ...start.identity, members, bumpRevision: 0 });
     start = await bootstrap(config, directory, parts);
   }
-  // Skip --force-new-cluster when resuming from a lab snapshot, because it would remove the members that have been added since the start.
+  // Skip --force-new-cluster when resuming from a lab snapshot. It has already run, and would now remove the members added since.
   const isForced = config.isForcedNew && !start.isFirst && !reopened;
   function onRunning(member: EtcdMember): void {
     if (!reopened) kept = { name: directory.store.name, isBacked: directory.store.hasFiles() };

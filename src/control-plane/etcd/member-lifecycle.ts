@@ -1,4 +1,4 @@
-/** Runs the member's state machine, which decides its Raft role, and publishes the member's state and facts for the map. */
+/** Runs the member's XState lifecycle machine, which decides its Raft role, and publishes the member's state for the cluster map. */
 import type { management } from '#contracts';
 import type { Clock, ComponentFacts, Telemetry } from '#host';
 import { etcdMemberMachine, startProcessLifecycle, type LifecycleActor } from '#lifecycle';

@@ -187,8 +187,8 @@ export class EtcdMember implements MemberCore {
   }
 
   /**
-   * Returns how long the next tick may be delayed. A follower that hears from its leader can defer its tick until the next heartbeat wakes
-   * it.
+   * Returns how long the clock may delay the next Raft tick. A follower that's receiving heartbeats lets its tick wait until the next
+   * heartbeat arrives, which saves a separate wake-up.
    *
    * After a missed heartbeat, ticks are on time again, long before the election timeout. If they stayed deferred, one candidate's request
    * would wake the other followers and make them campaign too.

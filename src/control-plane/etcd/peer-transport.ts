@@ -46,7 +46,7 @@ class Peer {
   #client: RpcClient | undefined;
   #queue: PeerEnvelope[] = [];
   #isSending = false;
-  /** When the send under way began; undefined between sends. */
+  /** When the send in progress began, or undefined between sends. */
   #sendingSinceMs: number | undefined;
   #sentMs = -Infinity;
   #redialMs = REDIAL_MS_MIN;
@@ -170,7 +170,7 @@ export class PeerTransport {
     this.#events = events;
   }
 
-  /** Opens, or after a change of address reopens, the stream to a peer. */
+  /** Opens the stream to a peer, or reopens it if the peer's URL has changed. */
   setPeer(id: string, raftId: RaftId, peerUrls: readonly string[]): void {
     const url = peerUrls[0];
     const present = this.#peers.get(raftId);
@@ -184,7 +184,7 @@ export class PeerTransport {
     this.#peers.delete(raftId);
   }
 
-  /** Sends messages, those for one peer together and in order. */
+  /** Sends the messages in order, as one batch per peer. */
   send(messages: readonly Message[]): void {
     if (messages.length === 0) return;
     const byPeer = new Map<RaftId, Message[]>();

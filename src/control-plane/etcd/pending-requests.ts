@@ -77,7 +77,7 @@ export class PendingRequests {
   async linearize(): Promise<void> {
     const { hasEnded, loop, clock } = this.#member;
     if (hasEnded) throw etcdError('stopped');
-    // Start the round after the current turn, so that simultaneous reads, such as those of the health checks, share it.
+    // Let other ready tasks run before starting the ReadIndex round, so that simultaneous reads, such as health checks, share one round.
     if (this.#reads.isIdle) loop.afterTurn(() => this.#reads.begin(clock.monotonicMs()));
     await this.#reads.wait();
   }

@@ -1,4 +1,4 @@
-/** The etcd program: reads its flags and certificates, opens its ports, runs one member until it is told to stop or removed. */
+/** Starts and stops etcd: it reads its flags and certificates, opens its ports, and runs one member until it's stopped or removed. */
 import type { etcdInside } from '#contracts';
 import {
   exposeProcessMetrics,

@@ -6,7 +6,7 @@ import { etcdError } from '#etcd/errors';
 import { RpcError } from '#host';
 import type { ProposalOutcome } from '#raft';
 
-/** Hands one request to Raft. */
+/** Proposes one request to the Raft core. */
 export type Submit = () => ProposalOutcome;
 
 interface Waiter {
@@ -20,7 +20,7 @@ interface Waiter {
 export type TimeoutCause = (sinceMs: number) => 'timeout' | 'timeoutLeaderFail' | 'timeoutConnectionLost';
 
 export class Proposals {
-  /** Callers by request id, oldest first. */
+  /** The callers that are waiting for their request to be applied, by request ID, oldest first. */
   readonly #waiters = new Map<string, Waiter>();
   /** Requests made while no leader was known, by id. */
   #withoutLeader = new Map<string, Submit>();

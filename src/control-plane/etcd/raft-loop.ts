@@ -1,9 +1,9 @@
 /**
  * Connects the Raft core to the network, the disk and the replicated state. The core decides what may be sent, written and applied, and
- * this loop asks it after each input. Sending and applying continue during a write to a disk that keeps up.
+ * this loop asks it after each input. Sending and applying continue during a WAL write, unless the simulated disk is slow.
  *
- * etcd ticks, sends and syncs its WAL in one goroutine, so a member that waits for a slow disk falls silent and its election timer stops.
- * A slow leader is therefore replaced by fast followers, but stays if they wait as long as it does.
+ * Real etcd ticks, sends and syncs its WAL in one goroutine, so a member that waits for a slow disk sends nothing and its election timer
+ * stops. A leader with a slow disk is therefore replaced if the followers' disks are fast, but stays the leader if theirs are as slow.
  */
 import type { Records } from '#host';
 import type { Configuration, ConfirmedRead, Entry, Message, Raft, Snapshot, Write } from '#raft';
@@ -27,7 +27,7 @@ interface RaftLoopParts {
   /** Called when a WAL write begins. The returned function is called once the write is durable. */
   writing(entries: readonly Entry[]): () => void;
   snapshotSaved(index: number): void;
-  /** Resolves when everything else that is ready to run has had its turn. */
+  /** Resolves after the other tasks that are ready to run have run. */
   yield(): Promise<void>;
   fatal(message: string, error: unknown): void;
 }
@@ -42,7 +42,10 @@ export class RaftLoop {
   #isStopped = false;
   /** The last index of the write in progress, or 0 between writes. */
   #writingIndex = 0;
-  /** The commit index when messages were last sent. An entry is only applied once the peers could have learned that it's committed. */
+  /**
+   * The commit index when messages were last sent. `resumeApplying` stops there, so that it applies no entry before the peers could have
+   * learned that it's committed.
+   */
   #sentCommit = 0;
   #snapshotIndex: number;
   #savingSnapshot: Promise<void> | undefined;
@@ -72,7 +75,7 @@ export class RaftLoop {
     if (!this.#isScheduled) this.#runAfter(this.#parts.yield());
   }
 
-  /** Calls `act` when everything that is ready to run now has had its turn. */
+  /** Calls `act` after the other tasks that are ready to run have run. */
   afterTurn(act: () => void): void {
     this.#parts.yield().then(act).catch(this.#fail);
   }
@@ -109,7 +112,7 @@ export class RaftLoop {
     return this.#parts.applier.apply(entry);
   };
 
-  /** Applies the entries that waited for a commit of the database, even if the WAL is stalled. */
+  /** Applies the entries that were held back while `DiskWork.commit` waited for the disk. It does so even if the WAL is stalled. */
   resumeApplying(): void {
     if (this.#isStopped) return;
     this.#parts.raft.applyCommitted(this.#apply, this.#sentCommit);
@@ -152,7 +155,7 @@ export class RaftLoop {
     wal.restartAfter(snapshot.index);
   }
 
-  /** Rewrites the database file, which drops what has been compacted. */
+  /** Saves a snapshot now, for defragmentation. That rewrites the database file without the compacted revisions. */
   async snapshotNow(): Promise<void> {
     await this.#savingSnapshot;
     this.#snapshotIfDue(0);

@@ -5,8 +5,8 @@ import { raftIdOf } from './membership.ts';
 
 /**
  * A request as stored in a log entry. The proposing member uses the unique `id` to find the waiting client. `caller` only matters while
- * auth is enabled. `trace` is a traceparent that doesn't affect the state. It's encoded first, so that members can detect it without
- * decoding.
+ * auth is enabled. `trace` is a traceparent that doesn't affect the state. It's encoded first, so that members can recognize a
+ * traced entry by its prefix.
  */
 export type LogRequest = { readonly trace?: string | undefined; readonly id: string; readonly caller?: AuthInfo | undefined } & (
   | { readonly put: etcd.PutRequest }
@@ -28,10 +28,10 @@ export type LogRequest = { readonly trace?: string | undefined; readonly id: str
     }
 );
 
-/** A request without its id, as it is handed to the member. */
+/** A request before it's proposed, when it has no `id` yet. */
 export type NewRequest = LogRequest extends infer Request ? (Request extends unknown ? Omit<Request, 'id'> : never) : never;
 
-/** A change of the membership, as the log holds it. */
+/** A membership change, as it's stored in a log entry. */
 export interface ChangeContext {
   readonly id: string;
   readonly kind: 'add' | 'promote' | 'remove' | 'update';

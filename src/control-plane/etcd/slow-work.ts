@@ -13,7 +13,7 @@ const APPLY_EXPECTED_MS = 100;
 type Logger = Pick<Process, 'clock' | 'telemetry'>;
 type DurationWarning = (tookMs: number, details?: () => Attributes) => void;
 
-/** Returns a function that logs the warning, unless it has just done so. */
+/** Returns a function that logs `message` as a warning, at most once every QUIET_MS. */
 function limitedWarning({ clock, telemetry }: Logger, message: string): (details: () => Attributes) => void {
   let quietUntilMs = 0;
   return (details) => {

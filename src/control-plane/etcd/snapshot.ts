@@ -6,7 +6,7 @@ import { hashText, type Records } from '#host';
 import type { Configuration, Snapshot } from '#raft';
 import { SnapshotCorruptError } from './state-image.ts';
 
-/** The size of each record of a snapshot. It's a compromise: larger records are faster, but must fit in any database. */
+/** The size of each record of a snapshot. Larger records are faster, but each must fit in whatever storage backs the simulated disk. */
 const CHUNK_CHARACTERS = 256 * 1024;
 
 interface Description {
@@ -32,7 +32,7 @@ export function chunksOf(text: string, size: number = CHUNK_CHARACTERS): string[
   return chunks;
 }
 
-/** Durably replaces the previous snapshot. It awaits `rest` between chunks so that other tasks can run. */
+/** Durably replaces the previous snapshot. It awaits `pause` between chunks so that other tasks can run. */
 export async function saveSnapshot(records: Records, snapshot: Snapshot, isReceived: boolean, rest: () => Promise<void>): Promise<void> {
   const { index, term, data } = snapshot;
   // Add the empty fields of a joint configuration, because earlier releases of the lab expect them when they open this snapshot.
@@ -53,7 +53,7 @@ export async function saveSnapshot(records: Records, snapshot: Snapshot, isRecei
   await records.put(changes);
 }
 
-/** The newest snapshot, or undefined where none was ever made; throws SnapshotCorruptError. */
+/** Reads the newest snapshot from the records, or returns undefined if there is none. Throws SnapshotCorruptError. */
 export function snapshotIn(records: ReadonlyMap<string, string>): StoredSnapshot | undefined {
   const current = records.get('current');
   if (current === undefined) return undefined;

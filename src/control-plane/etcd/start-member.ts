@@ -1,4 +1,4 @@
-/** Puts a member together from its configuration, its disk and its network, and keeps its clock ticking. */
+/** Starts a member: recovers its state, creates its Raft core, loop and peer transport, and publishes its name and URLs to the cluster. */
 import type { DialOptions, Process } from '#host';
 import { Raft } from '#raft';
 import { etcdVersionOf } from '#releases';
@@ -266,7 +266,7 @@ export async function runMember(
   return { member, loop, published: begin(process, config, member, onReplayed) };
 }
 
-/** Starts the member's clock. Resolves when it may serve clients, which a resumed member does even without a quorum. */
+/** Starts the Raft ticks. Resolves when the member may serve clients, which needs a quorum unless it resumes from a lab snapshot. */
 async function begin(
   process: MemberEnvironment,
   config: EtcdConfig,

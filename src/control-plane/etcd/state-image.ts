@@ -67,7 +67,7 @@ function piecesOf(state: StateMachine): Generator<string> {
 
 export const encodeState = (state: StateMachine): string => [...piecesOf(state)].join('');
 
-/** Like `encodeState`, but awaits `rest` between chunks so that other tasks can run. */
+/** Like `encodeState`, but awaits `pause` between chunks so that other tasks can run. */
 export async function encodeStateAtLeisure(state: StateMachine, rest: () => Promise<void>): Promise<string> {
   const pieces: string[] = [];
   for (const piece of piecesOf(state)) {

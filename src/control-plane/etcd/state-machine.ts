@@ -112,7 +112,7 @@ export class StateMachine {
     return { header: headerAt(this.store.revision) };
   }
 
-  /** Checks a membership change against the members there are now; throws its error, which is the same on every member. */
+  /** Throws if a membership change is invalid for the current members. Every member reaches the same result. */
   checkChange(change: ChangeContext): void {
     const { membership } = this;
     if (change.kind === 'add') return membership.checkAdd(change.member);

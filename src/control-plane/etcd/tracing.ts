@@ -1,6 +1,6 @@
 /**
- * Records spans when a traced request's entry is written and applied on each member. The entry carries the traceparent, so followers need
- * nothing else. An untraced entry costs one comparison.
+ * Records spans when a traced request's entry is written and applied on each member. The entry carries the traceparent, which is how
+ * followers join the trace.
  */
 import type { Entry } from '#raft';
 import type { EtcdMember, MemberListener } from './member.ts';

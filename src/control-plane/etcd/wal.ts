@@ -13,7 +13,7 @@ export interface WalIdentity {
 /** The metadata stored with each batch. */
 interface WalMeta extends WalIdentity {
   readonly hardState: PersistentState;
-  /** Hash over the entries of the batch, chained from their first index. */
+  /** The checksum of the batch's first index and its entries. */
   readonly crc: number;
   /** Index of the newest snapshot received from a leader, which replaced everything before. */
   readonly base: number;
@@ -33,7 +33,7 @@ export interface WalContent {
   readonly hardState: PersistentState;
   /** Index of the received snapshot that the log begins after; 0 if it never received one. */
   readonly base: number;
-  /** Consecutive entries; may begin before the snapshot's end. */
+  /** Consecutive log entries. The first ones may already be covered by the stored snapshot. */
   readonly entries: readonly Entry[];
 }
 
@@ -126,7 +126,7 @@ export class Wal {
     await this.#log.append(firstIndex, texts, JSON.stringify(meta));
   }
 
-  /** Forgets batches below `index`, which a durable snapshot covers. */
+  /** Deletes the batches below `index`. Call it only once a snapshot that covers them is durable. */
   async compactTo(index: number): Promise<void> {
     await this.#log.compactTo(Math.min(index, this.#newestFirstIndex));
   }

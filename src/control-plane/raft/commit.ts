@@ -1,4 +1,4 @@
-/** Committing and applying entries (§5.3, §5.4.2). Every future leader has a committed entry, so the application can act on it. */
+/** Committing and applying entries (§5.3, §5.4.2). Once an entry is committed, every future leader has it, so it's safe to apply. */
 import { reachedByMajority } from './majority.ts';
 import type { Member } from './member.ts';
 import { adoptConfiguration, reportMembership } from './membership.ts';

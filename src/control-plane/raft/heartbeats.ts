@@ -1,6 +1,6 @@
 /**
  * The leader's heartbeats, which keep the others from campaigning (§5.2). The paper uses empty appends. Here they're separate
- * messages whose replies don't wait for a disk, unless the host holds them back.
+ * messages, so the Raft core can reply to them without waiting for a disk write.
  */
 import { hasMajority } from './majority.ts';
 import { send, type Leadership, type Member } from './member.ts';

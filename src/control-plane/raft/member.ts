@@ -92,7 +92,7 @@ export interface Follower {
   sentTerm: number;
   /** The commit index that the follower will have if the last append arrives. */
   sentCommit: number;
-  /** Whether it has answered during this election period. */
+  /** Whether the follower has replied since the leader's last quorum check. */
   hasAnswered: boolean;
   answeredRound: number;
 }

@@ -3,7 +3,8 @@
  * The host then collects the results with `applyCommitted`, `takeMessages`, `takeWrite` and `takeReads`. Any order is safe, but that order
  * leaves nothing to do until the next input.
  *
- * A host also calls `takeMessages` before it applies entries, so that a removed member still learns that its removal is committed.
+ * A host should also call `takeMessages` before `applyCommitted`. A leader that applies a member's removal stops sending to that member,
+ * which would then never learn that its removal is committed.
  */
 import { advanceCommit, applyCommitted, matchIndexOf } from './commit.ts';
 import { finishWrite, startWrite } from './durability.ts';

@@ -56,8 +56,8 @@ function restartTimeout(member: Member): void {
 }
 
 /**
- * Sets up the leader's state and appends an empty entry. A new leader doesn't know which of its entries are committed, and committing one
- * after them settles that (§8).
+ * Sets up the leader's state and appends an empty entry. A new leader doesn't know which of its entries are committed. Committing the
+ * empty entry commits all the entries before it too (§8).
  */
 function startLeading(member: Member): void {
   const index = member.log.lastIndex + 1;

@@ -7,7 +7,7 @@ import { isVoter } from './majority.ts';
 import { send, type Leadership, type Member } from './member.ts';
 import type { RaftId } from './types.ts';
 
-/** Starts a transfer to a voter, or cancels one if `to` is the leader. Naming the same target again doesn't give it more time. */
+/** Starts a transfer to a voter, or cancels one if `to` is the leader. Repeating a transfer in progress doesn't reset its timeout. */
 export function startTransfer({ id, leadership, configuration }: Member, to: RaftId): void {
   if (!leadership || leadership.transfer?.to === to) return;
   if (to === id) leadership.transfer = undefined;

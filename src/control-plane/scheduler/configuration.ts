@@ -6,7 +6,7 @@ import type { Plugin, PluginRegistration } from './framework.ts';
 import { plugins } from './plugins/index.ts';
 import { nodeResourcesFit } from './plugins/node-resources-fit.ts';
 
-/** The plugins for pods with this spec.schedulerName. */
+/** A scheduling profile: the plugins that schedule the pods whose spec.schedulerName is `schedulerName`. */
 export interface ProfileConfiguration {
   readonly schedulerName: string;
   readonly plugins: readonly PluginRegistration[];

@@ -9,7 +9,7 @@ import type { Storage } from './storage.ts';
 /** Why a plugin didn't succeed. UnschedulableAndUnresolvable means that preempting pods on the node wouldn't help. */
 export type StatusCode = 'Unschedulable' | 'UnschedulableAndUnresolvable' | 'Wait' | 'Skip' | 'Error';
 
-/** A plugin's result other than success, for which it returns undefined. The framework fills in `plugin`. */
+/** An unsuccessful result. On success, a plugin returns undefined instead. The framework fills in `plugin`. */
 export interface PluginStatus {
   readonly code: StatusCode;
   readonly reasons: readonly string[];
@@ -35,7 +35,7 @@ export interface EventInterest {
   readonly hint?: (pod: Pod, event: ClusterEvent) => boolean;
 }
 
-/** Outcome of postFilter: a node freed for the pod, or why none could be. */
+/** The result of postFilter: the node on which preemption made room for the pod, or a message that says why it couldn't. */
 export interface PostFilterResult {
   readonly nominatedNodeName?: string;
   readonly message: string;
@@ -43,7 +43,7 @@ export interface PostFilterResult {
   readonly isError?: boolean;
 }
 
-/** A scheduler plugin: any of the extension points. Filters and scores are pure functions of their arguments. */
+/** A scheduler plugin, which implements any subset of the extension points. Filters and scores are pure functions of their arguments. */
 export interface Plugin {
   readonly name: string;
   readonly interests?: readonly EventInterest[];
@@ -59,7 +59,7 @@ export interface Plugin {
    */
   preScore?(state: CycleState, pod: Pod, feasible: readonly NodeInfo[], nodes: readonly NodeInfo[]): PluginStatus | undefined;
   score?(state: CycleState, pod: Pod, node: NodeInfo): number;
-  /** Brings raw scores to 0…100, in place. */
+  /** Scales raw scores to the range from 0 to 100, in place. */
   normalizeScore?(state: CycleState, pod: Pod, scores: Map<string, number>): void;
   reserve?(state: CycleState, pod: Pod, nodeName: string): PluginStatus | undefined;
   unreserve?(state: CycleState, pod: Pod, nodeName: string): void;
@@ -94,7 +94,7 @@ export interface Handle {
   readonly check: (pod: Pod, node: NodeInfo, nodes: readonly NodeInfo[]) => PluginStatus | undefined;
   /** Returns the pending pods nominated for a node. */
   readonly nominated: (nodeName: string) => readonly Pod[];
-  /** Records a LabLimitation Event. */
+  /** Records a LabLimitation Event, which warns that the lab behaves differently from a real cluster. */
   readonly reportLimitation: (pod: Pod, message: string) => void;
   /** Records a Preempted Event. */
   readonly preempted: (victim: Pod, by: Pod, nodeName: string) => void;
@@ -102,7 +102,7 @@ export interface Handle {
 
 export interface PluginRegistration extends Availability {
   readonly name: string;
-  /** Weight of its score; default 1. */
+  /** The weight of the plugin's score. It defaults to 1. */
   readonly weight?: number;
   readonly build: (handle: Handle) => Plugin;
 }

@@ -37,7 +37,7 @@ function configurationOf(process: Process, path: string): Configuration | undefi
 /**
  * kube-scheduler. Flags: `--config`, `--kubeconfig`, `--authentication-kubeconfig`, `--authorization-kubeconfig`, `--bind-address`,
  * `--secure-port` (10259), `--leader-elect` and its durations, `--client-ca-file`, `--tls-cert-file`, `--tls-private-key-file`.
- * Ends with 0 after SIGTERM, with 1 when it lost its Lease or could not start. Throws FlagError for a bad command line.
+ * It exits with 0 after SIGTERM, and with 1 if it loses its Lease or can't start. Throws FlagError for a bad command line.
  */
 export const kubeScheduler: Program = async (started) => {
   const process = withRelativePaths(started);

@@ -2,7 +2,7 @@
 import type { Container, Node, Pod } from '#api';
 import { milliValue, quantityValue } from '#apimachinery';
 
-/** CPU is in millicores, and other resources are in their base units. */
+/** Amounts by resource name. CPU is in millicores, and other resources are in their base units. */
 export type Resources = Record<string, number>;
 
 /** A node with its pods and resource totals. Plugins must treat it as read-only. */

@@ -1,4 +1,4 @@
-/** A scheduling profile: the enabled plugins sorted by extension point, and how each point is run (framework runtime). */
+/** A scheduling profile, which calls its enabled plugins at each extension point (kube-scheduler's framework/runtime). */
 import type { Pod } from '#api';
 import { availableIn } from '#releases';
 import {
@@ -36,7 +36,7 @@ export interface Profile {
   compare(a: QueuedPod, b: QueuedPod): number;
   preEnqueue(pod: Pod): PluginStatus | undefined;
   interestsOf(plugin: string): readonly EventInterest[];
-  /** preFilter and filter over all nodes. */
+  /** Runs preFilter once, and then filter for each node. */
   filter(state: CycleState, pod: Pod, nodes: readonly NodeInfo[]): FilterOutcome;
   /** Runs preScore, score and normalizeScore, and applies the weights. The results are in the order of `feasible`. */
   score(state: CycleState, pod: Pod, feasible: readonly NodeInfo[], nodes: readonly NodeInfo[]): NodeScore[];

@@ -36,8 +36,8 @@ export interface SchedulingQueue {
   /** Ends a pod's scheduling attempt, because it was placed or no longer exists. */
   done(pod: Pod): void;
   /**
-   * Parks a pod until a relevant event. If one arrived during its cycle, or no plugin rejected the pod, it's retried after its backoff
-   * instead.
+   * Keeps a pod in the unschedulable queue until a cluster event may help it. If such an event already arrived during its scheduling
+   * attempt, or no plugin rejected the pod, it's retried after its backoff instead.
    */
   addUnschedulable(queued: QueuedPod, rejectedBy: ReadonlySet<string>): void;
   /** Requeues the unschedulable pods that this event might help. */
@@ -150,7 +150,7 @@ class PodQueue implements SchedulingQueue {
   }
 
   private flushOld(): void {
-    // Iterate over a copy, here and in `moveOn`, because `requeue` puts a pod with scheduling gates straight back into the map.
+    // Iterate over a copy, here and in `handleEvent`, because `requeue` puts a pod with scheduling gates straight back into the map.
     for (const [key, queued] of [...this.unschedulable]) {
       if (this.options.clock.monotonicMs() - queued.queuedMs < MAX_UNSCHEDULABLE_MS) continue;
       this.unschedulable.delete(key);

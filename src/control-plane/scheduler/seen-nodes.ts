@@ -1,6 +1,6 @@
 /**
- * Records the node facts behind a scheduling decision for the page's Scheduling scene, because the nodes may have changed by the time it's
- * opened.
+ * Takes a snapshot of the nodes' taints, labels and resources when a pod is scheduled. The page's Scheduling scene explains the decision
+ * from this snapshot, because the nodes may have changed by the time a user opens the scene.
  */
 import type { Pod } from '#api';
 import type { decisions } from '#contracts';

@@ -9,7 +9,7 @@ export interface Storage {
   readonly claims: Lister<PersistentVolumeClaim>;
   readonly volumes: Lister<PersistentVolume>;
   readonly classes: Lister<StorageClass>;
-  /** Resolves with true when `isDone` holds after a change of a claim, with false after `timeoutMs`. */
+  /** Checks `isDone` now and whenever a claim changes. Resolves to true once it holds, or to false after `timeoutMs`. */
   untilClaims(isDone: () => boolean, timeoutMs: number): Promise<boolean>;
 }
 

@@ -26,7 +26,7 @@ interface Surroundings {
   isShuttingDown: boolean;
 }
 
-/** Runs a line in a shell of the image and gives its combined output. */
+/** Runs a command line in the image's shell, and responds with its combined stdout and stderr. */
 async function runShell({ process, shell }: Surroundings, line: string): Promise<HttpAnswer> {
   const pipe = createPipe();
   const reading = readAll(pipe.reader);

@@ -20,7 +20,7 @@ export const pause: Program = async (process) => {
   return 0;
 };
 
-/** Prints the arguments it got, as Go prints a list of words. */
+/** Prints its arguments in Go's format for a slice, `[a b c]`. */
 export const entrypointTester: Program = async (process) => {
   await process.stdout.write(`[/agnhost ${['entrypoint-tester', ...process.argv].join(' ')}]\n`);
   return 0;

@@ -1,6 +1,6 @@
 /**
- * An image's userland: a shell and its distribution's programs, at their usual paths. Other programs have no file until a package manager
- * installs them. A copy of a program's file runs the same program.
+ * An image's userland: a shell and its distribution's programs, at their usual paths. Each program is a stub file, so a copy of that file
+ * runs the same program. The lab's other programs have no file until a package manager installs them.
  */
 import { FileError, type Files, type Program } from '#host';
 import { baseName, resolvePath, busyboxPrograms, executableKey, genericPrograms, machineExecutable, shell, type Programs } from '#shell';

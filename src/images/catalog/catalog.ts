@@ -22,7 +22,7 @@ import { allReleases, releaseOfTag } from './version-lines.ts';
 export interface CatalogOptions {
   /** Returns a generic placeholder image for a repository that isn't in the catalog. */
   readonly fallback?: (reference: ImageReference, toleratesMistakes?: boolean) => CatalogImage | undefined;
-  /** See `Release.toleratesMistakes` in the table of releases. */
+  /** The cluster's `toleratesMistakes` setting, which is passed on to `fallback`. */
   readonly toleratesMistakes?: boolean;
   /** More images, in parts that are loaded one after another until the requested image is found. Only the last part may have a fallback. */
   readonly lazy?: readonly Importer<{ readonly images: readonly CatalogImage[] } & Pick<CatalogOptions, 'fallback'>>[];

@@ -1,5 +1,5 @@
 /**
- * Decides whether a version that is newer than the lab is plausible, so that manifests keep working as years pass.
+ * Decides whether an image version that's newer than any in the catalog is plausible, so that manifests with future tags still work.
  * The rule doesn't depend on the date, because a seed must replay in the same way every day.
  */
 

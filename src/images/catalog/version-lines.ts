@@ -108,7 +108,7 @@ const releaseFor = ({ software, variant }: TagParts, tags: readonly string[]): R
   return { version: plain === '' ? software : `${software}-${plain}`, tags, software };
 };
 
-/** The release a tag points at; undefined where there is no such tag. */
+/** Returns the release that a tag points to, or undefined if there is no such tag. */
 export function releaseOfTag(tag: string, versions: VersionLines): Release | undefined {
   const parts = partsOf(tag, versions);
   return parts && releaseFor(parts, [tag]);

@@ -50,7 +50,7 @@ function memcachedTalk({ clock }: Process, version: string): (connection: Connec
   };
 }
 
-/** memcached: set, get, delete, stats, version. Like the real one it logs nothing. */
+/** A memcached server that supports set, get, delete, stats and version. Like the real one, it logs nothing. */
 export const memcached = (edition: Edition): Software => ({
   name: 'memcached',
   ports: [mainPortOf(edition)],

@@ -6,7 +6,7 @@ import { Refusal } from './wire.ts';
 
 export const optionNames = (list: string): string[] => list.trim().split(/\s+/);
 
-/** Reads the command line of a client or a server. Throws Refusal for what the spec doesn't allow. */
+/** Reads the command line of a client or a server. Throws DatabaseError for what the spec doesn't allow. */
 export function readCommandLine({ name, argv }: Pick<Process, 'name' | 'argv'>, spec: OptionSpec): GivenOptions {
   try {
     return readOptions(argv, spec);
@@ -36,14 +36,14 @@ export function partsOfUri(uri: string): Record<'user' | 'password' | 'host' | '
   return { user, password, host, port, database };
 }
 
-/** The text of a file that the user named. Throws Refusal. */
+/** Reads a script file named on the command line. Throws DatabaseError if it's missing. */
 export function scriptAt({ files, cwd }: Process, name: string): string {
   const path = resolvePath(cwd, name);
   if (files.stat(path)?.kind !== 'file') throw new Refusal('file', `${name}: No such file or directory`);
   return files.readText(path);
 }
 
-/** Asks the terminal for a password, without echo; empty without a terminal. */
+/** Prompts for a password without echoing it. Returns an empty string if there is no terminal. */
 export async function promptPassword(process: Process, prompt: string): Promise<string> {
   if (process.terminal) return readPassword(process.terminal, prompt);
   await process.stderr.write(`${prompt}\n`);

@@ -15,7 +15,7 @@ export interface Store<Data> {
   transact<Result>(work: (data: Data) => Result): Promise<Result>;
 }
 
-/** Opens the store in a directory. `initial` supplies the data if it's new. Throws Refusal. */
+/** Opens the store in a directory. `initial` supplies the data if it's new. Throws DatabaseError. */
 export async function openStore<Data>(process: Process, given: string, name: string, initial: () => Data): Promise<Store<Data>> {
   const { files } = process;
   const directory = resolvePath(process.cwd, given);

@@ -38,7 +38,7 @@ const NO_FACTS: ImageFacts = { source: 'unconfirmed', memoryMiB: 0 };
 /** Matches applications that only use a database, such as gb-frontend-php-redis or ui-for-kafka. */
 const USES_IT = /\b(php|node(js)?|flask|django|python|spring|app|api|frontend|backend|for|with|exporter|operator)\b[^/]*$/;
 
-/** Wraps a program so that an uncaught Refusal prints its message and exits with an error. */
+/** Wraps a program so that an uncaught DatabaseError prints its message and exits with an error. */
 const reportingRefusals =
   <Code>(program: (process: Process) => Promise<Code>) =>
   (process: Process): Promise<Code | number> =>
@@ -113,7 +113,7 @@ export interface Login {
   readonly database: string | undefined;
 }
 
-/** Logs in to a database and hangs up. Returns the refusal, if there is one. */
+/** Logs in to a database and disconnects. Returns the error if that fails. */
 export async function logIn(
   process: Process,
   address: string,

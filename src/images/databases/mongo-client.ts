@@ -26,7 +26,7 @@ interface Shell {
 
 const ABOUT = 'SIMULATED: it knows the common methods of a collection, and no other JavaScript.';
 const HONORED = 'u p f host port eval nodb norc quiet disableImplicitSessions';
-/** How many arguments the server supports for each of these methods. The next argument would hold options. */
+/** How many arguments the lab supports for each method. In MongoDB, one more holds options, which the lab ignores with a warning. */
 const ARGUMENT_COUNTS: ReadonlyMap<string, number> = new Map([
   ...optionNames('insert insertOne insertMany count countDocuments createCollection createUser').map((name) => [name, 1] as const),
   ['find', 2],

@@ -13,7 +13,7 @@ const CONNECTION = { host: 'h', port: 'p', username: 'U', 'no-password': 'w', pa
 const ABOUT = 'SIMULATED: it knows a small part of SQL, and \\l \\c \\d \\dt \\du \\q.';
 const HONORED = '1 A F U X c d f h l p q t v w';
 
-/** psql's options. Those about display and logs only cause a warning. -s (confirm each statement) is refused. */
+/** psql's options. Those about display and logs only cause a warning. `-s` (single-step mode) is left out, so it's an error. */
 const PSQL_OPTIONS: OptionSpec = {
   flags: '01?AEHSVWXabelnqtwxz',
   values: 'FLPRTUcdfhopv',

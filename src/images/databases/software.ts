@@ -35,13 +35,13 @@ export interface Edition {
   readonly facts: ImageFacts;
 }
 
-/** Names of the scripts by which images start their server. */
+/** The usual names of the entrypoint scripts that start an image's server. */
 export const ENTRY_SCRIPTS = ['docker-entrypoint.sh', 'entrypoint.sh', 'run.sh'] as const;
 
 /** A directory in which the server may write, whichever user it runs as. */
 export const WRITABLE: ImageFile = { directory: true, mode: 0o777 };
 
-/** Installs programs in each directory. A key can have several space-separated names. */
+/** Returns the programs by path, with a copy in each directory. A key can have several space-separated names. */
 export const installed = (programs: Executables, directories: readonly string[] = ['/usr/bin']): Executables =>
   Object.fromEntries(
     Object.entries(programs).flatMap(([names, program]) =>
@@ -68,11 +68,11 @@ export const isoTime = ({ clock }: Process): string => new Date(clock.wallMs()).
 /** Like `isoTime`, with a space instead of the T and without the Z. */
 export const plainTime = (process: Process): string => isoTime(process).replace('T', ' ').slice(0, -1);
 
-/** Writes lines to standard output and gives exit code 0. */
+/** Writes lines to standard output, and returns the exit code 0. */
 export const print = (process: Process, ...lines: readonly string[]): Promise<number> =>
   process.stdout.write(lines.map((line) => `${line}\n`).join('')).then(() => 0);
 
-/** Writes a line to standard error and gives the exit code. */
+/** Writes a line to standard error, and returns `code` as the exit code. */
 export const complain = (process: Process, line: string, code = 1): Promise<number> => process.stderr.write(`${line}\n`).then(() => code);
 
 /** Returns the directory in which an edition keeps its data. */

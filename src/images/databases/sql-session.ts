@@ -14,7 +14,7 @@ const CHANGES_MAX = 20_000;
 const DRAFT_MAX_BYTES = 1024 ** 2;
 const ID_RANGE = 2 ** 30;
 
-/** A function that runs one statement on the data, and may modify it. Throws Refusal. */
+/** A function that runs one statement on the data, and may modify it. Throws DatabaseError. */
 type Work<Data> = (data: Data) => Outcome;
 
 interface Transaction<Data> {
@@ -25,7 +25,7 @@ interface Transaction<Data> {
   isReadOnly: boolean;
   /** Whether a statement in the transaction has failed. PostgreSQL then rolls back instead of committing. */
   isAborted: boolean;
-  /** Whether the transaction had a statement that the lab doesn't support, in which case a later error may not be the user's fault. */
+  /** Whether a statement was one that the lab doesn't support. That may cause later errors, so they don't abort the transaction. */
   hasGaps: boolean;
 }
 
@@ -62,8 +62,8 @@ export class Sessions<Data> {
   ) {}
 
   /**
-   * Runs a statement and returns the outcome with the new session state. `logIn` authenticates statements that don't run `work`. Throws
-   * Refusal.
+   * Runs a statement and returns the outcome with the new session state. Control statements such as BEGIN skip `work`, so they
+   * run `logIn` to authenticate the user. Throws DatabaseError.
    */
   async run(tokens: Tokens, given: SessionState, work: Work<Data>, logIn: Work<Data>): Promise<Outcome> {
     const state = { ...given };

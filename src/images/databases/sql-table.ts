@@ -110,7 +110,7 @@ function scaleOf(type: string): number | null {
   return digits ? Number(digits) : /^(tiny|small|medium|big)?(int(eger|\d)?|serial)\b/.test(type) ? 0 : null;
 }
 
-/** Coerces a value to its column's type, or throws Refusal. */
+/** Coerces a value to its column's type, or throws DatabaseError. */
 function fitted(scope: Scope, table: Table, { name, type, isRequired }: Column, value: Value): Value {
   if (value === null)
     return isRequired

@@ -14,7 +14,7 @@ export class Refusal extends Error {
   }
 }
 
-/** Converts a caught network error or Refusal to a Refusal, and rethrows anything else. */
+/** Converts a caught network error or DatabaseError to a DatabaseError, and rethrows anything else. */
 export function refusalOf(error: unknown): Refusal {
   if (error instanceof Refusal) return error;
   if (error instanceof DnsError) return new Refusal('name', 'Name or service not known');
@@ -37,13 +37,13 @@ export interface Protocol<Request> {
   readonly banner?: string;
   /** Returns the greeting for a client that isn't one of the lab's, and so sent no JSON frame. The connection then closes. */
   hello(text: string): string | Promise<string>;
-  /** Handles a request from the address `from`. Throws Refusal to send an error. */
+  /** Handles a request from the address `from`. Throws DatabaseError to send an error. */
   answer(request: Request, from: string): unknown;
 }
 
 const REQUEST_CPU_MS = 0.3;
 const ANSWER_TIMEOUT_MS = 10_000;
-/** Matches the SQL statements and MongoDB methods that write, which are reported to the lab as a user's change. */
+/** Matches the SQL statements and MongoDB methods that modify data. The lab counts each of them as a change that the user made. */
 const WRITING = /(?:^|;)\s*(?:insert|update|replace|delete|remove|create|drop|alter|truncate|grant|revoke)/i;
 
 /** Decodes a text or binary message. Returns undefined for an object. */
@@ -68,7 +68,7 @@ function fieldsIn(message: Message): { to?: string; request?: unknown; answer?: 
   }
 }
 
-/** Listens, runs `talk` for each connection, and then closes it. Rejects with Refusal if the port can't be bound. */
+/** Listens, runs `handle` for each connection, and then closes it. Rejects with DatabaseError if the port can't be bound. */
 export function accept(
   process: Process,
   port: number,
@@ -121,7 +121,7 @@ export function nextMessage({ clock }: Process, connection: Connection, timeoutM
   });
 }
 
-/** A client of the server named `to`. It connects at its first call, and again after a call that broke the connection. */
+/** A client for the protocol named `to`. It connects at its first call, and again after a call that broke the connection. */
 export function clientOf<Request, Answer>(process: Process, to: string, host: string, port: number, timeoutMs = ANSWER_TIMEOUT_MS) {
   let connection: Connection | undefined;
   const close = (): void => {

@@ -41,7 +41,7 @@ function command(tree: Tree, args: readonly string[]): string[] {
   const [verb = '', path = '', data = ''] = args;
   if (!['create', 'get', 'set', 'ls', 'delete'].includes(verb) || path.startsWith('-'))
     throw unknown(args.join(' '), 'create, get, set, ls and delete, without flags');
-  // Refuse an extra argument. In ZooKeeper it's the expected version, which the lab doesn't support.
+  // Reject a wrong number of arguments. In ZooKeeper, an extra one is the znode's expected version, which the lab doesn't support.
   if (args.length > (verb === 'delete' ? 2 : verb === 'set' ? 3 : Infinity) || (verb === 'set' && args.length < 3))
     throw unknown(args.join(' '), 'set PATH DATA and delete PATH');
   if (!path.startsWith('/')) throw new Refusal('path', 'Path must start with / character');

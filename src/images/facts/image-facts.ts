@@ -5,7 +5,7 @@ export interface WritablePath {
   readonly path: string;
   /** The flag or variable that overrides this path. */
   readonly setting?: string;
-  /** Matches the arguments and variables that make this directory unnecessary. A configuration file may do that too. */
+  /** Matches the arguments and variables that make the server use another path. The check is then skipped, as with a configuration file. */
   readonly movedBy?: RegExp;
   /** Whether the server must own the directory, because it changes the directory's mode. */
   readonly mustOwn?: boolean;
@@ -68,7 +68,10 @@ export interface ImageFacts {
   readonly programDirectories?: readonly string[];
   /** The TCP ports on which the server listens, the main one first. If unset, the user's code or configuration chooses them. */
   readonly ports?: readonly number[];
-  /** The flags and variables that set a port, each with the default port that it replaces, or with 0 if it adds a port. `NAME_*` is a family of variables. */
+  /**
+   * The flags and variables that set a port, each with the default port that it replaces, or with 0 if it adds a port. `NAME_*` matches
+   * all variables with that prefix.
+   */
   readonly portSettings?: Readonly<Record<string, number>>;
   /** The configuration files and directories that can change the server's ports, paths and logins. */
   readonly configuration?: readonly string[];

@@ -19,8 +19,8 @@ const boutique = (port: number, memoryMiB: number, workingDir: string, ...entryp
 });
 
 /**
- * Requires `NAME_SERVICE_ADDR` for each name. It also accepts the name without its first underscore, as the lab's own example shop spells
- * it.
+ * Requires `NAME_SERVICE_ADDR` for each name. It also accepts `PRODUCTCATALOG` for `PRODUCT_CATALOG`, because the lab's example shop
+ * spells it that way.
  */
 const addresses = (names: string): RequiredVariable[] =>
   names.split(' ').map((name) => ({

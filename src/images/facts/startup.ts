@@ -35,7 +35,7 @@ function writeError({ files, credentials }: Process, path: string, mustOwn = fal
     // Ignore a permission error for root, because the real entrypoint would take ownership of the directory before switching users.
     return error.code === 'EACCES' && credentials.uid === 0 ? undefined : error;
   }
-  // Check ownership, unless the pod has an fsGroup. Whether an fsGroup is enough depends on the storage, so the lab trusts it.
+  // Skip the ownership check if the pod has an extra group, such as an fsGroup. That works on some real storage, so the lab accepts it.
   const isForeign = mustOwn && credentials.uid !== 0 && credentials.groups.length === 1 && files.stat(path)?.uid !== credentials.uid;
   return isForeign && files.list(path).length === 0 ? new FileError('EPERM', path) : undefined;
 }

@@ -12,8 +12,8 @@ const BUILT_IN: readonly string[] = [IPV6_SCRIPT, '15-local-resolvers.envsh', TE
 const TEMPLATE_DEPTH_MAX = 8;
 
 /**
- * Whether a file is writable. For root, only a read-only mount prevents that. It's detected by removing a nonexistent path, because a test
- * write would copy the file into the container's layer.
+ * Whether a file is writable. For root, only a read-only mount prevents that. To detect one, try to remove a nonexistent path and look
+ * for EROFS, because a test write would copy the file into the container's writable layer.
  */
 function isWritable({ files, credentials }: Process, path: string): boolean {
   if (credentials.uid !== 0) return !(attempt(() => files.append(path, '')) instanceof FileError);

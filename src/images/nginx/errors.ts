@@ -1,10 +1,10 @@
-/** The errors that keep nginx from starting, and the way in which it prints a failed system call. */
+/** The errors that keep nginx from starting, and nginx's message format for a failed system call. */
 import { FileError, type FileErrorCode } from '#host';
 
 /** An error that keeps nginx from starting. Its message is what nginx prints after `[emerg]`. */
 export class ConfigurationError extends Error {}
 
-/** Reports something that doesn't keep nginx from starting. */
+/** Reports a configuration warning, which doesn't keep nginx from starting. */
 export type Warn = (message: string) => void;
 
 const ERROR_NUMBERS: Readonly<Record<FileErrorCode, number>> = {

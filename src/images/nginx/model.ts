@@ -71,7 +71,7 @@ export interface Configuration {
   readonly directives: readonly Directive[];
   readonly ports: ReadonlyMap<number, Port>;
   readonly upstreams: Upstreams;
-  /** The compiled patterns, by their source with `~` or `~*` before it. */
+  /** The compiled regular expressions, keyed by their operator and source, such as `~*^/a`. */
   readonly patterns: ReadonlyMap<string, Pattern>;
   /** The `map` blocks by the name of their variable. */
   readonly maps: ReadonlyMap<string, Directive>;

@@ -27,7 +27,7 @@ const CONNECTIONS_MAX = 1_024;
 /** The statuses that get the headers of `add_header` without `always`. */
 const SUCCESSFUL: readonly number[] = [200, 201, 204, 206, 301, 302, 303, 304, 307, 308];
 
-/** Decodes a path and resolves its dots. Returns undefined if it is malformed or leaves the root. */
+/** Percent-decodes a path and resolves `.` and `..`. Returns undefined if it is malformed or leaves the root. */
 function normalize(path: string): string | undefined {
   if (!path.startsWith('/') || /%(?![\da-f]{2})|%00/i.test(path)) return undefined;
   if (!/%|\/[./]/.test(path)) return path;

@@ -1,4 +1,4 @@
-/** nginx's rewrite module: `return`, `rewrite`, `set`, `if` and `break`, which run in the order of the text. */
+/** nginx's rewrite module: `return`, `rewrite`, `set`, `if` and `break`, which run in the order in which they're written. */
 import { cleanPath, FileError } from '#host';
 import { ABSOLUTE_URL, conditionOf } from './arguments.ts';
 import { conditionPattern } from './configuration.ts';

@@ -105,7 +105,7 @@ function startWorkers({ process, configuration, logs, workerCredentials: credent
   return Array.from({ length: Math.min(count, WORKERS_MAX) }, () => process.spawn(worker, { name: 'nginx', argv: [], credentials }));
 }
 
-/** Starts to serve. Returns once the ports are bound, with a promise for the end of the master. Throws ConfigurationError. */
+/** Starts the master, and returns once its ports are bound. `ended` resolves when it shuts down. Throws ConfigurationError. */
 export async function startMaster(
   process: Process,
   origin: Origin,
@@ -117,7 +117,7 @@ export async function startMaster(
     costingCpu(process, (request) => {
       const port = instance.configuration.ports.get(number);
       if (!port) return Promise.reject(new NetworkError('ECONNRESET', 'EOF', 'eof'));
-      // Let the request hang if there are no workers, although its connection was accepted.
+      // Without workers, the request hangs, as in the real nginx: the port is open, but nothing reads from it.
       return workers.length > 0 ? handleRequest(instance, port, request) : new Promise(() => undefined);
     });
   let listeners = await bind(instance, handlerOf);

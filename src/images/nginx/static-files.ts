@@ -32,7 +32,7 @@ function failure(exchange: Exchange, call: string, error: FileError): Reply {
   return statusReply(isMissing ? 404 : error.code === 'EACCES' ? 403 : 500);
 }
 
-/** Points the URI at the first file that exists. Returns the fallback if there is none. */
+/** Implements `try_files`: sets the URI to the first file that exists. If none does, it returns the last argument's status or URI. */
 export function tryFiles(exchange: Exchange, names: readonly string[]): Outcome | undefined {
   const prefix = exchange.uri.slice(0, rootOf(exchange).skipped);
   for (const name of names.slice(0, -1)) {
@@ -81,7 +81,7 @@ function serveDirectory(exchange: Exchange, directory: string): Outcome {
   return statusReply(403);
 }
 
-/** Answers with the file or directory that the URI stands for. */
+/** Serves the file or directory that the URI maps to. */
 export function serveFile(exchange: Exchange): Outcome {
   const { uri, args, method, scope, request, instance } = exchange;
   if (!['GET', 'HEAD', 'POST'].includes(method)) return statusReply(405);

@@ -34,7 +34,7 @@ const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
 
 const unescape = (text: string): string => text.replace(/\\([nrt"'\\])/g, (_whole, letter: string) => ESCAPES[letter] ?? letter);
 
-/** Returns a function that reads the next statement. Text without a path comes from the option -g. */
+/** Returns a function that reads the next statement. `path` is undefined for the directives given with `nginx -g`. */
 function statementsOf(text: string, path: string | undefined): () => Statement {
   const tokens = /\s+|#.*|[{};]|"(?:\\[^]|[^"\\])*"|'(?:\\[^]|[^'\\])*'|(?!["'])(?:\\[^]|\$\{|[^\s{;\\])+|[^]+/y;
   let [at, line] = [0, 1];

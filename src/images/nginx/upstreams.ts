@@ -18,7 +18,7 @@ export interface Backend {
 }
 
 export interface Upstreams {
-  /** The backends of each `upstream` block by its name, and those of each other `proxy_pass` by `host:port`. */
+  /** The backends, keyed by the name of their `upstream` block, or by `host:port` if a `proxy_pass` names a host directly. */
   readonly backends: ReadonlyMap<string, readonly Backend[]>;
   /** The address of each `resolver` by its first argument. */
   readonly resolvers: ReadonlyMap<string, string>;

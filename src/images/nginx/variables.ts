@@ -1,4 +1,4 @@
-/** nginx's variables: the built-in ones, those of `set` and `map`, and the groups of patterns. */
+/** nginx's variables: the built-in ones, those that `set` and `map` define, and regular expression captures. */
 import { header } from '#host';
 import type { Pattern } from '#stdlib';
 import { ConfigurationError, type Warn } from './errors.ts';
@@ -22,7 +22,7 @@ function documentRoot(exchange: Exchange): string {
   return root.startsWith('/') ? root : `${exchange.instance.configuration.prefix}/${root}`;
 }
 
-/** Returns the file that a URI stands for. */
+/** Maps a URI to a file path, according to `root` or `alias`. */
 export const fileOf = (exchange: Exchange, uri: string): string => documentRoot(exchange) + uri.slice(rootOf(exchange).skipped);
 
 const BUILT_IN: ReadonlyMap<string, (exchange: Exchange) => string | number | undefined> = new Map(

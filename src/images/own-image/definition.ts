@@ -1,6 +1,6 @@
 /**
- * The ConfigMap that defines a user's own image. Each key becomes an environment variable (`failAfter` becomes APP_FAIL_AFTER), like ENV in
- * a Dockerfile.
+ * Validates the ConfigMap that defines a user's own image. Each key becomes an environment variable (`failAfter` becomes
+ * APP_FAIL_AFTER), like ENV in a Dockerfile.
  */
 import type { ImageDefinition } from '#containerd/oci';
 import { tryParseDuration } from '#stdlib';

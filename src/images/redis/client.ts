@@ -5,7 +5,7 @@ import { encodeCommand, respReader, type Reply } from './resp.ts';
 
 /** A connection to a server. Its calls reject with NetworkError (or DnsError while it connects). */
 export interface RedisClient {
-  /** Sends a command and gives its reply. */
+  /** Sends a command and returns its reply. */
   call(args: readonly string[]): Promise<Reply>;
   /** Reads the next pushed message, for subscriptions. Returns undefined when the server closes the connection. */
   next(): Promise<Reply | undefined>;

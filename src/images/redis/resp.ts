@@ -38,7 +38,7 @@ export class ProtocolError extends Error {}
 const CR = 13;
 const LF = 10;
 
-/** Words of an inline command (`SET name "two words"`), as typed into nc. */
+/** Splits an inline command, such as `SET name "two words"` typed into nc, into its arguments. */
 export function parseInlineCommand(line: string): string[] {
   return [...line.matchAll(/"((?:[^"\\]|\\.)*)"|'([^']*)'|(\S+)/g)].map(
     ([, double, single, bare]) =>

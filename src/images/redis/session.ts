@@ -36,7 +36,7 @@ function findMistake([name = '', ...args]: readonly string[]): Reply | undefined
   return fits ? undefined : { error: `ERR wrong number of arguments for '${lower}' command` };
 }
 
-/** Runs one command of the table. */
+/** Runs a command from the `commands` table, and passes it to `onWrite` if it's a write. */
 export function execute(context: CommandContext, words: readonly string[], onWrite: SessionParts['onWrite']): Reply {
   const mistake = findMistake(words);
   if (mistake) return mistake;
@@ -47,7 +47,7 @@ export function execute(context: CommandContext, words: readonly string[], onWri
     const reply = command.run(context, args);
     context.server.commandsProcessed++;
     if (!command.isWrite) return reply;
-    // Switch back to database 0 after each write, so that the append-only file or a replica can start at any command.
+    // Wrap a write to another database in SELECT commands, so that a reader of the log can join at any write and assume database 0.
     const { index } = context.db;
     for (const logged of index === 0 ? [words] : [['SELECT', String(index)], words, ['SELECT', '0']]) onWrite(logged);
     return reply;

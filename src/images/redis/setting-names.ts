@@ -1,4 +1,4 @@
-/** The directives of Redis 7.0 and 8.8, apart from those that have a default in configuration.ts. They are valid, but the lab doesn't act on them. */
+/** The directives of Redis 7.0 and 8.8, except those with a default in configuration.ts. The lab accepts them, but they have no effect. */
 const NAMES = `acl-pubsub-default aclfile acllog-max-len active-defrag-cycle-max active-defrag-cycle-min active-defrag-ignore-bytes
 active-defrag-max-scan-fields active-defrag-threshold-lower active-defrag-threshold-upper active-expire-effort activedefrag
 activerehashing always-show-logo aof-disable-auto-gc aof-load-corrupt-tail-max-size aof-load-truncated aof-rewrite-cpulist
@@ -49,6 +49,6 @@ const VALKEY_NAMES = [
 /** Matches the settings that modules such as RediSearch add. */
 const MODULE_SETTING = /\.|^(search|ts|bf|cf|vset)-/;
 
-/** Returns whether a real Redis would accept this directive. */
+/** Whether a real Redis or Valkey accepts this directive, although the lab doesn't simulate it. */
 export const isOtherDirective = (name: string): boolean =>
   MODULE_SETTING.test(name) || VALKEY_NAMES.includes(name) || NAMES.split(/\s/).includes(name);

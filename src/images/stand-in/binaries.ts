@@ -7,7 +7,7 @@ import { baseName, resolvePath } from '#shell';
 import type { ImageFacts } from '../facts/index.ts';
 import type { PodHints } from './pod-hints.ts';
 
-/** Common programs of distributions and of build images that the lab's shell lacks. */
+/** Common programs that the lab's shell lacks, but that any real image is assumed to have. */
 const SYSTEM_COMMANDS = `addgroup adduser ar arch bzip2 c_rehash cc chpasswd chrt dnf dpkg-query dumb-init fallocate findmnt flock fmt g++ gcc
   getconf getopt git gosu gpg gpgv groupadd groupmod iconv ionice ld ldconfig ldd locale locale-gen localedef logger lscpu make microdnf mkfifo
   mknod nsenter numfmt openssl passwd patch perl pkg-config prlimit python renice rpm rsync run-parts runuser scp service setpriv ssh ssh-keygen
@@ -53,6 +53,6 @@ export function hasCommand(facts: ImageFacts, hints: PodHints | undefined, place
   return (place.env['PATH'] ?? '').split(':').some((directory) => mayExist(facts, hints, directory));
 }
 
-/** Returns whether a container's scripts could have got programs or files from somewhere that the lab doesn't see. */
+/** Whether a container's scripts may install programs or files, or use a directory whose real content the lab doesn't know. */
 export const mayAddFiles = (facts: ImageFacts, hints: PodHints | undefined, cwd: string, scripts: string): boolean =>
   INSTALLATION.test(scripts) || mayExist(facts, hints, cwd) || unknownDirectories(facts, hints).some((path) => scripts.includes(path));

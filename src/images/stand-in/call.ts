@@ -51,7 +51,8 @@ export interface Dependency {
   reaches: readonly string[];
   hasAnswered: boolean;
   /**
-   * Whether the next call uses HTTP. Something else may listen on a database's port, so calls alternate with its protocol until one works.
+   * Whether the next call uses HTTP. A web server may listen on a database's usual port, so calls alternate between the database's
+   * protocol and HTTP until one works.
    */
   triesHttp?: boolean;
   /** Whether the database responded to the last call, but refused the login. */

@@ -1,7 +1,7 @@
 /**
  * Handles commands that the real image would have but the lab lacks. If the container's main command runs such a command, it acts as the
  * server or as a setup step. In a probe or hook, it succeeds. If a user types it, it's not found. A well-known image has only the commands
- * that the table of facts allows.
+ * that its entry in ../facts allows.
  */
 import type { Process, Program } from '#host';
 import { baseName, resolvePath } from '#shell';
@@ -70,7 +70,7 @@ function launch(process: Process, original: Original, facts: ImageFacts, program
   return process.stderr.write(`${message}\n`).then(() => 127);
 }
 
-/** Returns what a shell runs for a command that isn't there: `application`, unless the real image is known not to have the command. */
+/** Creates a shell's fallback for a missing command. It runs `application`, unless the real image is known to lack the command too. */
 export const missingInShell =
   (facts: ImageFacts | undefined, application: Program): Program =>
   (process) => {

@@ -28,7 +28,7 @@ import { knownVersions } from '../catalog/official-versions.ts';
 /** Matches plain OS images. They have no application, so a missing command is a real error. */
 const BARE_SYSTEM = /^library\/(\w+linux|bash|centos|cirros|fedora|mageia|opensuse|photon)$/;
 
-/** The version of the software that a tag stands for. */
+/** Resolves a tag such as `latest` to the software's version. An unknown tag is returned unchanged. */
 const versionOf = (tag: string, versions: VersionLines | undefined): string => (versions && releaseOfTag(tag, versions)?.software) ?? tag;
 
 const SIZE_BYTES = 62_914_560;

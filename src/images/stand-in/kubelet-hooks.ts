@@ -30,8 +30,8 @@ export const standInHooks = Object.freeze({
 });
 
 /**
- * The hooks for a lab with a course. The course's commands were tried on the real images, so a generic server whose ports are unknown
- * accepts connections on any port that they use.
+ * The hooks for a lab with a course. A course's commands are known to work with the real images, so a generic server whose ports are
+ * unknown accepts connections on every port.
  */
 export const courseStandInHooks = Object.freeze({
   ...standInHooks,

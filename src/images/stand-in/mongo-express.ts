@@ -44,7 +44,8 @@ async function waitForPort(process: Process, host: string, port: string): Promis
 const unescaped = (text: string): string => new URLSearchParams(`v=${text.replace(/[+&]/g, encodeURIComponent)}`).get('v')!;
 
 /**
- * Waits for MongoDB as the entrypoint does. Returns the environment with the chosen database under the variable names that ../facts lists.
+ * Waits for MongoDB as the entrypoint does. Returns the environment, with the URL's host and login copied to the separate
+ * ME_CONFIG_MONGODB_* variables if the application would use the URL. Those are the variables that ../facts lists as required.
  */
 export async function prepareMongoExpress(process: Process): Promise<Process['env']> {
   const { ME_CONFIG_MONGODB_URL: url = '', ...env } = process.env;

@@ -19,11 +19,11 @@ export interface PodHints {
   readonly entrypoint?: string | undefined;
   /** The names of the variables that the pod sets, or undefined if it uses `envFrom`. */
   readonly variables?: readonly string[] | undefined;
-  /** The commands of the probes and hooks as one string. */
+  /** The commands of the exec probes and lifecycle hooks as one string. */
   readonly checks: string;
   /** The program that each exec probe starts, directly or as the first word after a shell's `-c`. */
   readonly checkedPrograms?: readonly string[];
-  /** The paths and commands of the probes whose failure kills the container. */
+  /** The HTTP paths and commands of the liveness and startup probes, whose failure kills the container. */
   readonly vitalChecks: string;
   /** The paths at which ConfigMaps are mounted. */
   readonly configPaths: readonly string[];

@@ -21,7 +21,7 @@ const FROZEN_TAG = /^(alpine\d|stretch|buster|bullseye|xenial|bionic|focal|jammy
 const usesEntrypoint = ({ entrypoint, command }: Hints): boolean =>
   !entrypoint && /^(-|$|(postgres|mysqld|mariadbd|mongod|eswrapper)( |$))/.test(command);
 
-/** Finds one of the flags in `names`, which `|` separates. MySQL takes underscores for hyphens. */
+/** Finds one of the flags in `names`, which `|` separates. Underscores count as hyphens, as they do in MySQL. */
 const flagOf = ({ argv }: Process, names: string): string | undefined =>
   argv.find((word) => names.split('|').some((name) => word.split('=')[0]!.replaceAll('_', '-') === `--${name}`));
 

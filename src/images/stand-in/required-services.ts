@@ -37,7 +37,7 @@ const hasFailed = ({ ok, calls = [] }: Outcome): boolean => !ok || calls.some(ha
 export const requiredFailure = (services: readonly NamedService[], calls: readonly Outcome[]): Outcome | undefined =>
   calls.find((call) => hasFailed(call) && services.some(({ host, isRequired }) => isRequired && call.service.split(':')[0] === host));
 
-/** Waits half a minute for the required services, as a database driver does. Returns the call that still fails. */
+/** Waits half a minute for the required services, as a database driver does. Returns the failed call if one is still down. */
 export async function waitForRequired(
   { clock }: Process,
   services: readonly NamedService[],

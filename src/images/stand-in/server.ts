@@ -25,7 +25,7 @@ import { createTraffic, type Traffic } from './traffic.ts';
 export interface Original {
   readonly repository: string;
   readonly tag: string;
-  /** The version of the software that the tag stands for. */
+  /** The software version that the tag resolves to. */
   readonly version: string;
   /** The ports on which such software usually listens. */
   readonly ports: readonly number[];
@@ -45,7 +45,7 @@ const USERS = { usual: 10, max: 100, thinkMs: 20_000 } as const;
 /** Matches interpreters, which may run any code rather than the image's own server. */
 const INTERPRETER = /^(php|python3?|flask|node|npm|npx|yarn|ruby|bundle|java)$/;
 
-/** Returns the image's facts if this process is the image's own server, or undefined for another program, to which they don't apply. */
+/** Returns the image's facts if this process is the image's own server. Their ports and requirements don't apply to other programs. */
 function serverFacts({ name }: Process, { facts }: Original): ImageFacts | undefined {
   if (!facts?.ports) return facts;
   const isDefault = [...(facts.entrypoint ?? []), ...(facts.cmd ?? [])].includes(name);
@@ -78,8 +78,8 @@ async function servicesOf(process: Process, repository: string, facts: ImageFact
 }
 
 /**
- * Logs a warning for each program that the container or its probes use, but that the real image lacks. A passing probe's own output is
- * never shown.
+ * Logs a warning for each program that the container or its probes use, but that the real image lacks. The server logs it,
+ * because nobody sees the output of a probe that passes.
  */
 async function warnOfForeignPrograms(
   { installation, name, stderr }: Process,
@@ -118,7 +118,7 @@ export async function serve(process: Process, original: Original, hints: Hints):
   const lost = facts?.services && !facts.services.pages ? await waitForRequired(process, services, dependencies) : undefined;
   if (lost) return process.stderr.write(`${facts?.services?.error}: ${lost.service}: ${lost.answer}\n`).then(() => 1);
   const terminated = untilTerminated(process);
-  // Start the timer first, because Redis's `start` doesn't return until Redis exits.
+  // Start the background calls before `software.start`, because for Redis it doesn't return until Redis exits.
   if (services.length) clock.every(TOUCH_MS, () => void dependencies.keepInTouch());
   const refusal = await software?.start(process);
   if (refusal !== undefined) return refusal;
@@ -137,7 +137,7 @@ export async function serve(process: Process, original: Original, hints: Hints):
   if (software) await listen(ports.filter((port) => isFree(port) && !software.ports.includes(port)));
   else if (isKnown || ports.length) await listen(ports);
   // With no known port, guess the common ones. If the pod has other containers, wait for them to start and take only the free ports.
-  // Accepting every port would hide that one of theirs is closed.
+  // Don't accept connections on all ports then, or a closed port of another container would look open.
   else if (hints.isAlone) await listen(DEFAULT_PORTS, hints.isInCourse);
   else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {

@@ -14,7 +14,7 @@ export interface DecodeResult<T extends KubeObject = KubeObject> {
   unknownFields: string[];
 }
 
-/** The 400 for a body of another kind, or with a value of the wrong type. */
+/** The 400 Bad Request error for a body that has the wrong `kind` or a value of the wrong type. */
 export class DecodeError extends StatusError {
   constructor(
     found: { readonly kind: string; readonly version: string },

@@ -1,4 +1,4 @@
-// Fills the parts of a kind's definition that follow from its name.
+// Fills in the defaults of a kind's definition, such as its list kind, verbs and etcd key prefix.
 import type { KubeObject } from '#apimachinery';
 import { allVerbs, type Kind } from './kind.ts';
 

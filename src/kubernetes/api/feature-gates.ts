@@ -10,8 +10,8 @@ import type * as types from './types.ts';
 const OFF = undefined;
 
 /**
- * Drops one field if its gate is off, and returns whether it did. If `since` is given, only releases with that change drop the field. Older
- * ones keep it, and validation rejects it.
+ * Drops `holder[field]` if its feature gate is off, and returns whether it did. If `since` is given, only releases with that change drop
+ * the field. Older releases keep it, and validation rejects it.
  */
 type Drop = <T extends object>(gate: Change | typeof OFF, holder: T | undefined, field: keyof T, since?: Change) => boolean;
 

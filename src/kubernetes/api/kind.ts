@@ -37,9 +37,9 @@ export interface DeletionRequest {
 }
 
 /**
- * How objects of a kind are created, changed and deleted. All hooks work in place on a decoded copy the request owns; none throws.
- * Generic metadata work (uid, creationTimestamp, generation, name generation, ObjectMeta validation) is done around the hooks by
- * `beforeCreate` and `beforeUpdate`, so a hook holds only what is special to the kind.
+ * The kind-specific hooks for creating, updating and deleting objects. They modify the request's own copy of the object in place, and
+ * never throw. `beforeCreate` and `beforeUpdate` call them, and also do the work that all kinds share: the uid, creationTimestamp,
+ * generation, name generation and ObjectMeta validation.
  */
 export interface Strategy<T extends KubeObject = KubeObject> {
   /** Fills defaults that depend on other fields, after the schema's own. Idempotent. */
@@ -58,9 +58,9 @@ export interface Strategy<T extends KubeObject = KubeObject> {
   usesRegexps?: boolean;
   /** Texts for Warning headers. */
   warnings?(object: T, old: T | undefined, release: Release): string[];
-  /** Checks metadata.name; returns messages without path. Default: DNS-1123 subdomain. `prefix` is true for a generateName. */
+  /** Returns the error messages for `metadata.name`, or for `generateName` if `prefix` is true. Default: a DNS-1123 subdomain check. */
   validateName?(name: string, prefix: boolean, release: Release): string[];
-  /** The fields that a write to the main resource never takes ownership of. Default: status, if it has a subresource. */
+  /** The fields that a write to the main resource never owns in `managedFields`. Default: status, if there is a status subresource. */
   resetFields?: readonly (readonly string[])[];
   /** PUT of a missing object creates it. Default false. */
   allowCreateOnUpdate?: boolean;
@@ -84,13 +84,13 @@ export interface Strategy<T extends KubeObject = KubeObject> {
 /** A strategy's validation hooks. A kind with many rules defines them in a separate file. */
 export type Validation<T extends KubeObject = KubeObject> = Pick<Strategy<T>, 'validate' | 'validateUpdate' | 'validateStatus'>;
 
-/** Update rule of a subresource that writes the parent object (status, ephemeralcontainers, resize …). */
+/** The update hooks of a subresource that writes its parent object, such as status, ephemeralcontainers or resize. */
 export interface SubresourceStrategy<T extends KubeObject = KubeObject> {
   /** Keeps only the changes that this subresource may write, and restores everything else from `old`. */
   prepareForUpdate(object: T, old: T, context: StrategyContext): void;
   validateUpdate?(object: T, old: T, context: ValidationContext): FieldError[];
   warnings?(object: T, old: T): string[];
-  /** The fields that a write to this subresource never takes ownership of. Default: spec for status, and otherwise status. */
+  /** The fields that a write to this subresource never owns in `managedFields`. Default: spec for the status subresource, else status. */
   resetFields?: readonly (readonly string[])[];
 }
 
@@ -102,7 +102,7 @@ export interface Subresource<T extends KubeObject = KubeObject> {
   group?: string;
   version?: string;
   verbs: readonly Verb[];
-  /** Present when PUT and PATCH on it store the parent object. */
+  /** Set if a PUT or PATCH to this subresource updates the parent object. */
   strategy?: SubresourceStrategy<T>;
   /** Reads and writes the parent's replica count. Set only on the `scale` subresource. */
   scale?: ScaleAccess<T>;
@@ -131,7 +131,7 @@ export interface Column<T extends KubeObject = KubeObject> extends Availability 
   value(object: T, nowMs: number): Cell;
 }
 
-/** A kind whose objects are stored in the form of another (events.k8s.io/v1 Event is stored as v1 Event). */
+/** The group, version and kind that objects are converted to for storage. An events.k8s.io/v1 Event, for example, is stored as v1. */
 export interface StoredForm<T extends KubeObject = KubeObject> {
   group: string;
   version: string;
@@ -193,7 +193,7 @@ export interface Kind<T extends KubeObject = KubeObject> {
   /** The fields that field selectors support in addition to metadata.name and metadata.namespace. */
   selectableFields: readonly SelectableField<T>[];
   storedForm?: StoredForm<T>;
-  /** The API server fills this kind's watch cache on first use instead of at startup. For kinds that the servers don't depend on. */
+  /** The API server fills this kind's watch cache on first use instead of at startup. For kinds that it doesn't depend on. */
   cachedOnDemand?: true;
   /** The Warning header for every request to a deprecated kind. */
   deprecation?: string;

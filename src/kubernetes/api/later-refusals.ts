@@ -1,5 +1,5 @@
-// Keeps manifests that 1.33 accepted working in a cluster without a `kubernetesVersion`. If only a later release rejects an object, it's
-// validated again with the responsible changes turned off, and accepted with a warning.
+// Backward compatibility for clusters that don't set a `kubernetesVersion`: a manifest that is valid in 1.33 must keep working. If only a
+// later release rejects an object, it's validated again with that release's stricter rules turned off, and accepted with a warning.
 import { deepCopy, formatFieldError, type FieldError, type KubeObject } from '#apimachinery';
 import { refusalWarning, type Change } from '#releases';
 import type { StrategyContext } from './kind.ts';

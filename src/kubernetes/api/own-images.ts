@@ -1,4 +1,4 @@
-/** The lab's addition: the image `lab.local/NAME:TAG` is defined by a ConfigMap with the label `tabernetes.dev/image: NAME`. */
+/** User-defined images, a lab-only feature. A ConfigMap with the label `tabernetes.dev/image: NAME` defines `lab.local/NAME:TAG`. */
 
 /** Where to look for the definition of an image. */
 export interface OwnImage {

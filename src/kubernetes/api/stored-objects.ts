@@ -27,7 +27,8 @@ export function normalizedTemplate(template: PodTemplateSpec, release = releaseN
 type Workload = KubeObject & { spec?: { template?: PodTemplateSpec } };
 
 /**
- * Restores the stored template if both normalize to the same value, because a revision is identified by the hash of the template's text.
+ * Replaces an update's pod template with the stored one if both normalize to the same value. A revision is identified by the hash of the
+ * template's text, so any difference in the text would start a rollout.
  */
 export function keepStoredTemplate({ spec }: Workload, old: Workload): void {
   const stored = old.spec?.template;

@@ -33,7 +33,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   delete metadata.deletionGracePeriodSeconds;
   delete metadata.generation;
   if (kind.strategy.tracksGeneration) metadata.generation = 1;
-  // Keep a copy for retries. Preparing a new object isn't idempotent: a pod's selectors would grow each time.
+  // Keep an unprepared copy for the fallback's retries. Preparing isn't idempotent: each run adds a pod's matchLabelKeys to its selectors.
   const original = context.release.keepsRemoved ? deepCopy(object) : object;
   return withoutLaterRefusals(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
 }
@@ -106,8 +106,8 @@ function checkUpdate<T extends KubeObject>(
   const isStatus = subresource?.name === 'status';
   const validate = validatorOf((isStatus && validateStatus) || (strategy ? strategy.validateUpdate : validateUpdate));
   if (validate(object, old).length === 0) return [];
-  // Use the main resource's validation to find the stored object's own errors, except for status updates. Other subresources may reject
-  // even an unchanged object, as resize does for a static pod, and that error must still be reported.
+  // Ignore the errors that the stored object already has. Except for status updates, find those with the main resource's validation: a
+  // subresource may reject even an unchanged object, as resize does for a static pod, and that error must still be reported.
   const errors = errorsOfChange(kind, [object, old], context.release, validate, isStatus ? validate : validatorOf(validateUpdate));
   return rewordFor(context.release, errors);
 }
@@ -136,7 +136,7 @@ export const metadataOrder: readonly (keyof ObjectMeta)[] = [
   'managedFields',
 ];
 
-/** The fields in the order a real server writes them. */
+/** Returns a copy of the metadata with its fields in `metadataOrder`, and without the unset ones. */
 function inMetaOrder(metadata: ObjectMeta): ObjectMeta {
   const ordered: Partial<Record<keyof ObjectMeta, unknown>> = {};
   for (const key of metadataOrder) if (metadata[key] !== undefined && metadata[key] !== null) ordered[key] = metadata[key];

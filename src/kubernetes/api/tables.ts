@@ -11,7 +11,7 @@ import {
 import { availableIn, releaseNamed } from '#releases';
 import type { Cell, Column, Kind } from './kind.ts';
 
-/** The Table of objects; `includeObject` as in the request (Metadata by default). */
+/** Builds a Table with one row per object. `includeObject` is the request's parameter for how much of the object each row embeds. */
 export function tableOf<T extends KubeObject>(
   kind: Kind<T>,
   objects: readonly T[],

@@ -1,9 +1,9 @@
-// Field errors: what validation returns (k8s.io/apimachinery field.Error), one per field, with Kubernetes' texts.
+// The errors that validation returns (k8s.io/apimachinery field.Error), with Kubernetes' messages.
 // Values are formatted as the API server prints them: text quoted, numbers plain, maps and lists in Go's notation.
 import { quoteGo } from '#stdlib';
 import { formatJson } from './json.ts';
 
-/** The reason a cause of a Status carries (StatusDetails.causes[].reason). */
+/** The type of a field error, which a Status reports in `details.causes[].reason`. */
 export type FieldErrorReason =
   | 'FieldValueNotFound'
   | 'FieldValueRequired'

@@ -15,7 +15,7 @@ export interface FieldSchema {
   readonly mapKeys: readonly string[];
   /** Whether the field is a pointer in Go. A list item may omit such a field even if it's one of the list's keys. */
   readonly isPointer?: boolean;
-  /** Structs and maps that are owned as a whole. */
+  /** Structs and maps: whether a field manager owns the whole value instead of its individual fields. */
   readonly isAtomic: boolean;
   /** Lists: the field that identifies an element in a strategic merge patch; '' for lists of scalars. */
   readonly mergeKey: string;
@@ -25,11 +25,11 @@ export interface FieldSchema {
   readonly defaultValue: unknown;
   /** Structs: the optional fields that are written even when they are unset, with their values. */
   readonly unsetValues?: Readonly<Record<string, unknown>> | undefined;
-  /** The field is always written, even empty. */
+  /** Whether the API server writes the field even when it's empty. */
   readonly isRequired: boolean;
   /** Declared fields of a struct; empty for anything else. */
   readonly fields: ReadonlyMap<string, FieldSchema>;
-  /** Scalars: what is expected ('string', 'integer', 'number', 'boolean', 'quantity', 'int-or-string'). */
+  /** Scalars: the expected type, such as 'string', 'int64', 'boolean', 'quantity' or 'int-or-string'. */
   readonly scalar: string;
 }
 

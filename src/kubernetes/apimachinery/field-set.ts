@@ -152,7 +152,7 @@ function editedNode(node: Encoded | undefined, lost: FieldSet, gained: FieldSet 
   return nodeOf(isMember, elements, (element) => (changed?.has(element) ? changed.get(element) : node[element]));
 }
 
-/** Reads a FieldsV1 form; a path with nothing below it is a member. */
+/** Parses FieldsV1 into a set. A path is in the set if it has no children or has the key ".". */
 export function decodeFieldsV1(encoded: object | undefined | null): FieldSet {
   const set = decodeNode((encoded ?? {}) as Encoded);
   if (!Object.keys(encoded ?? {}).length) set.isMember = false;

@@ -22,7 +22,7 @@ export interface FieldSelector {
 const ITEMS = /(?:\\.?|[^\\,])+/gs;
 const REQUIREMENT = /^(.*?)(!=|==?)(.*)$/s;
 
-/** Takes an escape sequence or a bare `=` from a value, and returns the character that it stands for. */
+/** Returns the character for an escape sequence in a selector's value. Throws for an invalid sequence or an unescaped `=`. */
 function literalOf(token: string): string {
   if (/^\\[\\,=]/.test(token)) return token.slice(1);
   const fault = token === '=' ? `unescaped character in value: ${token.charCodeAt(0)}` : `invalid escape sequence: ${token}`;
@@ -31,7 +31,7 @@ function literalOf(token: string): string {
 
 const escape = (value: string): string => value.replace(/[\\,=]/g, '\\$&');
 
-/** Reads the text form. Throws an Error with Kubernetes' text ("invalid selector: 'x'; can't understand 'x'"). */
+/** Parses a field selector. Throws an Error with Kubernetes' message ("invalid selector: 'x'; can't understand 'x'"). */
 export function parseFieldSelector(text: string): FieldSelector {
   // Sort the terms and drop those with neither a field nor a value, as Kubernetes does. The order decides which error is reported.
   const items = (text.match(ITEMS) ?? []).filter((item) => !/^[!=]?=$/.test(item)).sort();

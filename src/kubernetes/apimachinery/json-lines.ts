@@ -24,9 +24,9 @@ export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>, par
 }
 
 /**
- * Parses an object with a spec, or its watch event, but cuts out `managedFields` first, because they make up half of a pod. That's safe
- * because an update that omits them leaves them unchanged. The search strings can't occur inside a JSON string, where their quotes would be
- * escaped.
+ * Parses an object or a watch event, but first cuts `managedFields` out of the text if `spec` directly follows the metadata. They make up
+ * half of a pod's JSON, and an update that omits them leaves them unchanged on the server. The two search strings can't match inside a
+ * JSON string, where their quotes would be escaped.
  */
 export function parseTrimmed(text: string): unknown {
   const start = text.indexOf(',"managedFields":[{');

@@ -3,7 +3,7 @@
 import { NESTING_MAX } from '#stdlib';
 import { parseJsonStrict } from './strict.ts';
 
-/** The number of digits from which a JavaScript number may no longer hold an integer exactly. */
+/** An integer with this many digits or more may lose precision as a JavaScript number. */
 const LONG = 16;
 
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;
@@ -32,7 +32,7 @@ export function parseJson(text: string): unknown {
   }
 }
 
-/** Throws a SyntaxError in the words of Go's decoder if a value is nested too deeply for the recursive code that handles objects. */
+/** Throws a SyntaxError with Go's message if a value is nested too deeply for the recursive code that handles objects. */
 export function checkNesting(value: unknown, depth = 0): void {
   if (typeof value !== 'object' || value === null) return;
   if (depth >= NESTING_MAX) throw new SyntaxError(`invalid character '${Array.isArray(value) ? '[' : '{'}' exceeded max depth`);

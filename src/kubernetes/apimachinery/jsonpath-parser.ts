@@ -112,7 +112,7 @@ function bracketOf(inner: string): Node {
   throw new Error(`invalid array index ${text}`);
 }
 
-/** Reads a field name from `at`; a backslash takes the next character as it is. */
+/** Reads the field name that starts at index `at`. A backslash escapes the next character. */
 function fieldAt(text: string, at: number): { name: string; end: number } {
   let name = '';
   let index = at;

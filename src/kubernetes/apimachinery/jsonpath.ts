@@ -4,7 +4,7 @@ import { parseTemplate, type Node, type TemplateNode } from './jsonpath-parser.t
 import { formatSortedJson } from './json.ts';
 
 export interface JsonPath {
-  /** The printed text. Throws an Error with kubectl's text ("x is not found") unless missing keys are allowed. */
+  /** Renders the template with `data`. A missing key throws kubectl's "x is not found", unless `allowMissingKeys` is set. */
   execute(data: unknown, options?: JsonPathOptions): string;
   /** Returns the values that each top-level {…} matches, in order. Literal text between them counts as a value. */
   find(data: unknown, options?: JsonPathOptions): unknown[][];
@@ -65,7 +65,7 @@ class Evaluator {
       case 'recursive':
         return values.flatMap((value) => this.counted(descendants(value)));
       case 'slice': {
-        // kubectl drops everything after the first list whose slice is empty.
+        // As in kubectl, stop at the first list for which the slice selects nothing, and ignore the lists after it.
         const empty = values.findIndex((value) => this.slice(node, value).length === 0 && Array.isArray(value));
         return values.slice(0, empty < 0 ? undefined : empty).flatMap((value) => this.slice(node, value));
       }

@@ -74,7 +74,7 @@ function selectorOf(list: readonly Requirement[]): Selector {
   };
 }
 
-/** Reads the text form. Throws an Error with Kubernetes' text ("unable to parse requirement: …"). */
+/** Parses a label selector such as `app=web`. Throws an Error with Kubernetes' message ("unable to parse requirement: …"). */
 export function parseSelector(text: string): Selector {
   return selectorOf(parseSelectorText(text));
 }

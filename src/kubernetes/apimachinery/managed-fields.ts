@@ -58,7 +58,7 @@ function setOf(paths: readonly (readonly string[])[]): FieldSet {
   return set;
 }
 
-/** An entry with its decoded field set. It's re-encoded only if `changed` is true. */
+/** A managedFields entry with its decoded field set. It's re-encoded only if `changed` is true. */
 interface Owner {
   entry: ManagedFieldsEntry;
   set: FieldSet;

@@ -124,7 +124,7 @@ export function subtractQuantity(a: Quantity, b: Quantity): Quantity {
 
 const asQuantity = (value: Quantity | string | number): Quantity => (typeof value === 'object' ? value : parseQuantity(value));
 
-/** Thousandths, rounded up (CPU "250m" → 250). */
+/** Returns a quantity in milliunits, rounded up. For example, "250m" of CPU is 250. */
 export function milliValue(quantity: Quantity | string | number): number {
   return Number(divideRoundingAway(asQuantity(quantity).nanos, 1_000_000n));
 }

@@ -9,7 +9,7 @@ interface Container {
   }[];
 }
 
-/** The pod fields that restart decisions need. It's a subset because the kubelet, the page and the lessons each have their own pod type. */
+/** The pod fields that restart decisions need. The kubelet, the UI and the lessons each have their own pod type that fits this. */
 export interface RestartingPod {
   readonly metadata: { readonly deletionTimestamp?: string };
   readonly spec?: {

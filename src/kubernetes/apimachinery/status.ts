@@ -186,7 +186,7 @@ export function serviceUnavailable(message: string): StatusError {
   return failure(503, 'ServiceUnavailable', message);
 }
 
-/** The Status of anything thrown: that of a StatusError, else an InternalError with the error's text. */
+/** Returns a StatusError's Status. Any other error becomes an InternalError Status with its message. */
 export function statusOf(error: unknown): Status {
   if (error instanceof StatusError) return error.status;
   return internalError(errorMessage(error)).status;

@@ -65,7 +65,7 @@ function collect(value: unknown, schema: FieldSchema, path: Path, set: FieldSet)
     if (isEmptyContainer(child.value) && !Array.isArray(child.value)) insertPath(set, at);
     else {
       collect(child.value, child.schema, at, set);
-      // A manager owns the list items and map entries that it names. For a struct's field, it owns only the contents.
+      // A list item or map entry is itself owned, in addition to its contents. A struct's field isn't: only the paths inside it are.
       if (Array.isArray(value) || schema.type !== 'struct') insertPath(set, at);
     }
   }
@@ -127,7 +127,7 @@ function compareFields(before: JsonObject, after: JsonObject, schema: FieldSchem
 export function mergeTyped(live: unknown, config: unknown, schema: FieldSchema): unknown {
   if (config === undefined) return deepCopy(live);
   if (live === undefined || live === null || isLeaf(schema)) return deepCopy(config);
-  // A null adds nothing to a map or list that is merged item by item. It replaces any other value.
+  // A null in the configuration leaves a non-empty map or list unchanged if that is merged item by item. It replaces any other value.
   if (config === null && hasChildren(live, schema) && !isEmptyContainer(live)) return deepCopy(live);
   if (Array.isArray(live) && Array.isArray(config)) {
     return schema.type === 'list' && schema.listType !== 'atomic' ? mergeLists(live, config, schema) : deepCopy(config);

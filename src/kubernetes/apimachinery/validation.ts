@@ -24,7 +24,10 @@ const atMost =
     text.length > length && `must be no more than ${length} characters`;
 const whole = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
 
-/** Builds a rule whose message ends by quoting its pattern. The two spaces before each "or" in the examples are the real API server's. */
+/**
+ * Builds a rule that the whole text must match `pattern`. Its message is `explanation` followed by the pattern. The explanations below have
+ * two spaces before each "or", as the real API server's do.
+ */
 const spelled = (pattern: string, explanation: string, quoted = pattern): Rule =>
   needs(whole(pattern), `${explanation}, regex used for validation is '${quoted}')`);
 

@@ -13,7 +13,7 @@ export interface BackOffOptions {
 export interface BackOff {
   /** The delay before the next try, in milliseconds. */
   next(): number;
-  /** After a success: start over. */
+  /** Returns to the initial delay. Call it after a success. */
   reset(): void;
 }
 

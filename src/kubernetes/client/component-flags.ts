@@ -1,4 +1,4 @@
-/** The flags that Kubernetes' components share, with the types of their real `--help`, and how a component reads its command line. */
+/** Declares the flags that Kubernetes' components share, with the types that their real `--help` shows, and parses a command line. */
 import { availableIn, isRemovedIn, removalWarning, type Availability, type Release } from '#releases';
 import { declareFlags, FlagError, parseFlags, quoteGo, type FlagNames, type Flags, type FlagSpec } from '#stdlib';
 

@@ -4,7 +4,7 @@ import { gatesOf, switchGates, type Release } from '#releases';
 import { errorMessage, parseGoBool, type Flags } from '#stdlib';
 import { removedFlagWarnings } from './component-flags.ts';
 
-/** Parses one `name=value` pair. A malformed one only gets a warning, because a stored cluster that has one must still start. */
+/** Parses one `name=value` pair. If it's malformed, this only warns, so that a saved cluster with such a flag still starts. */
 function parseGate(pair: string, warn: (message: string) => void): [string, boolean][] {
   const [name = '', value] = pair.split(/=(.*)/).map((part) => part.trim());
   try {

@@ -140,7 +140,7 @@ export async function delegatedRefusal(
   return refuse(403, 'Forbidden', `${resource}.${group} is forbidden: ${denied}`);
 }
 
-/** Serves a component's port until the process ends. Rejects with NetworkError where the port is taken. */
+/** Serves a component's port until the process ends. Rejects with NetworkError if the port is already in use. */
 export function serveComponent(options: ComponentServerOptions): Promise<Listener> {
   const { network, telemetry, checks = { ping: () => undefined }, handlers = {}, reviewer, release, flagz } = options;
   const handle = async (request: IncomingRequest): Promise<HttpAnswer> => {

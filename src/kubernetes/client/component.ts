@@ -24,7 +24,7 @@ export interface LeadingContext {
   readonly signal: AbortSignal;
   /** Creates another client with the same credentials and a different user agent suffix. */
   readonly clientFor: (suffix: string, timeoutMs?: number) => RestClient;
-  /** Applies --kube-api-qps to a client that the component has made itself. */
+  /** Applies the --kube-api-qps rate limit to a client that wasn't created by `clientFor`. */
   readonly throttled: Throttled;
 }
 
@@ -34,7 +34,7 @@ export interface LeaderComponent {
   readonly port: number;
   /** Supplies the missing value if only one of --kube-api-qps and --kube-api-burst is given. */
   readonly defaultRate: RateLimit;
-  /** Starts the work; returns when everything is started. A rejection ends the process with code 1. */
+  /** Called on becoming the leader. Starts the component's work and then resolves. A rejection makes the process exit with code 1. */
   readonly lead: (context: LeadingContext) => Promise<void>;
   /** Whether to release the Lease after SIGTERM. The scheduler does, and the controller managers don't. */
   readonly releasesLease?: boolean;
@@ -62,7 +62,7 @@ function kubeconfigsOf(process: Process): ConfigAt {
 const masterConfig = (process: Process, path: string | undefined, server: string): RestConfig =>
   path ? readKubeconfig(process, path, { server }) : restConfigOf({}, process.files, '', process.crypto, { server });
 
-/** Returns the self-signed certificate from the checkpoint after a resume, or creates one if it's missing or has expired. */
+/** Returns the serving certificate and key that a snapshot saved, or calls `create` if there are none or the certificate has expired. */
 function checkpointedIdentity({ checkpoint, crypto, clock }: Process, create: () => Identity): Identity {
   const saved = checkpoint.keep(
     'serving',
@@ -127,7 +127,7 @@ function elect(process: Process, flags: Flags, component: LeaderComponent, conte
   const { telemetry, signal } = context;
   return new Promise((resolve, reject) => {
     const lead = (): void => {
-      // `lead` reads all its flags before its first await, so the unused ones are known right after the call.
+      // `component.lead` reads all its flags before its first await, so any flag that is still unread after this call is unused.
       component.lead(context).catch(reject);
       const warning = unusedFlagsWarning(flags);
       if (warning) telemetry.log('warning', warning);

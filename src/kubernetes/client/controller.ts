@@ -58,7 +58,7 @@ export interface Controller<Settings = unknown> extends Availability {
   readonly account?: string;
   /** The source in its Events. Defaults to the account. */
   readonly eventSource?: string;
-  /** How many keys are worked on at a time. */
+  /** The number of keys that are reconciled concurrently. */
   readonly workers: number;
   /** Whether `--controllers=*` leaves it off (bootstrap-signer, token-cleaner). */
   readonly disabledByDefault?: boolean;

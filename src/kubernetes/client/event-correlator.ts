@@ -19,7 +19,7 @@ export interface EventCorrelator {
   written(event: Event): void;
 }
 
-/** How long repeated events are dropped after resuming from a snapshot. The process would otherwise report the same state again. */
+/** For this long after resuming from a snapshot, events that were already reported are dropped, because the process emits them again. */
 export const RESUME_QUIET_MS = 1_000;
 
 const BURST = 25;

@@ -27,7 +27,7 @@ export interface EventRecorderOptions {
   readonly component: string;
   /** The node's name, for a node component. */
   readonly host?: string;
-  /** Keeps the counts across a snapshot, so that a resume repeats no event. */
+  /** Saves the event counts in snapshots, so that a resumed process doesn't report the same events again. */
   readonly checkpoint?: Checkpoint | undefined;
 }
 
@@ -120,7 +120,7 @@ interface Series {
 const SERIES_FINISH_MS = 360_000;
 const MAX_SERIES = 4096;
 
-/** Writes an event to events.k8s.io/v1, or in its core/v1 form where that group is not served (client-go's EventBroadcasterAdapter). */
+/** Writes an event to events.k8s.io/v1, or to core/v1 if the server doesn't serve that group (client-go's EventBroadcasterAdapter). */
 async function createSeriesEvent(client: RestClient, event: EventsV1Event): Promise<void> {
   try {
     await client.create(resources.eventsV1, event);

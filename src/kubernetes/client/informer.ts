@@ -19,12 +19,12 @@ export interface InformerHandler<T extends KubeObject> {
   deleted?(object: T): void;
 }
 
-/** A cache of a collection that keeps itself current. */
+/** A cache of a collection, which a list and a watch keep up to date. */
 export interface Informer<T extends KubeObject> {
   readonly resource: Resource<T>;
   readonly lister: Lister<T>;
   readonly hasSynced: boolean;
-  /** Resolves when `hasSynced` is true. Stays pending if the informer is stopped before. */
+  /** Resolves when `hasSynced` is true. It never resolves if the informer is stopped first. */
   synced(): Promise<void>;
   /** The handler first gets an `added` call for each object that is already cached. */
   addHandler(handler: InformerHandler<T>): void;
@@ -124,11 +124,11 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
 export interface InformerFactory {
   /** Returns the collection's informer, creating it on first use. After `start`, a new informer runs immediately. */
   informer<T extends KubeObject>(resource: Resource<T>, scope?: InformerScope): Informer<T>;
-  /** Starts all informers, also those asked for later, until the signal aborts. */
+  /** Runs all informers, including those that are created later, until the signal aborts. */
   start(signal: AbortSignal): void;
   /** Stops the informer for a resource that is no longer served. */
   forget(resource: Resource<KubeObject>): void;
-  /** Resolves when all informers asked for so far have synced. */
+  /** Resolves when all informers created so far have synced. */
   synced(): Promise<void>;
 }
 

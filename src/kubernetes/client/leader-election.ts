@@ -25,7 +25,7 @@ export interface LeaderElectionOptions {
   readonly telemetry: Telemetry;
   /** A leader that resumes from a snapshot keeps leading, and its renew deadline keeps running. */
   readonly checkpoint?: Checkpoint;
-  /** The component that the election's lifecycle is named after. */
+  /** The component's name, such as `kube-scheduler`. The election's state machine is listed under it. */
   readonly component: string;
   readonly name: string;
   /** Default `kube-system`. */
@@ -41,7 +41,7 @@ export interface LeaderElectionOptions {
   readonly events?: EventRecorder;
   /** Called once, when this process holds the Lease. */
   onStartedLeading(): void;
-  /** Called when another holder was seen. */
+  /** Called whenever this process sees that the Lease has a new holder, which may be itself. */
   onNewLeader?(identity: string): void;
 }
 

@@ -43,7 +43,7 @@ export function planLease(
 export class LeaseLock {
   /** The Lease as it was last read or written. */
   lease: Lease | undefined;
-  /** When this process last saw the spec change, on its own clock. The lease duration counts from then. */
+  /** When this process last saw the Lease's spec change, on its monotonic clock. The lease duration counts from then. */
   #changedMs = 0;
   #reportedLeader = '';
   /** False until this process has seen the Lease itself. A copy from a checkpoint may be stale. */
@@ -68,7 +68,7 @@ export class LeaseLock {
     return this.#plan() !== undefined;
   }
 
-  /** Writes this candidate into the Lease that it last saw. Returns false if another candidate holds it. */
+  /** Creates or updates the Lease with this candidate as its holder, without reading it first. Returns false if another one holds it. */
   async write(): Promise<boolean> {
     const { client, name, namespace, requestLimits } = this.options;
     const spec = this.#plan();

@@ -28,7 +28,7 @@ export function rateLimitOf(qps: unknown, burst: unknown, defaults: RateLimit): 
   return { qps: given.qps || defaults.qps, burst: given.burst || defaults.burst };
 }
 
-/** Returns a client on the same connection, with its own token bucket. */
+/** Wraps a client in a rate limit. The new client shares the connection, but has its own token bucket. */
 export type Throttled = (client: RestClient) => RestClient;
 
 export function throttling(limit: RateLimit | undefined, clock: Clock, telemetry: Pick<Telemetry, 'log'>): Throttled {

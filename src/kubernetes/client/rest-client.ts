@@ -47,7 +47,7 @@ export interface RawRequest extends RetryOptions {
   readonly body?: unknown;
   /** The time allowed until the response headers arrive. Defaults to the configured timeout. */
   readonly timeoutMs?: number;
-  /** `traceparent` of the work this belongs to. */
+  /** The W3C `traceparent` header, which links the request to the caller's trace. */
   readonly traceparent?: string;
   /** Set to false to return a Retry-After response instead of retrying, as a proxy needs to. */
   readonly repeats?: boolean;
@@ -138,7 +138,10 @@ const DEFAULT_TIMEOUT_MS = 60_000;
 /** Matches the paths of requests that change nothing, although they aren't GET requests. */
 const WITHOUT_EFFECT = /reviews(?:\?|$)|\/(?:token|exec|attach|portforward)(?:\?|$)|[?&]dryRun=/;
 
-/** Records that a user's request changed the cluster. A request without a response counts too, because it may have been applied. */
+/**
+ * Calls the network's `noteChange` hook, which counts the changes that users make, if the request may have changed the cluster. A request
+ * without a response counts too, because it may have been applied.
+ */
 function noteChange({ noteChange }: Network, { method, path, body }: RawRequest, status = 0): void {
   if (!noteChange || method === 'GET' || method === 'HEAD' || (status >= 400 && status < 500) || WITHOUT_EFFECT.test(path)) return;
   // Check the body for a dry run too, because deletions and evictions send their options there.

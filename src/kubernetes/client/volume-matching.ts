@@ -18,7 +18,7 @@ export const PROVISIONED_BY = 'pv.kubernetes.io/provisioned-by';
 
 const betaClass = 'volume.beta.kubernetes.io/storage-class';
 
-/** The class a claim or a volume names; '' for none. */
+/** Returns a claim's or volume's storage class name, or '' if it has none. */
 export const classOf = ({ metadata, spec }: PersistentVolumeClaim | PersistentVolume): string =>
   metadata.annotations?.[betaClass] ?? spec?.storageClassName ?? '';
 
@@ -58,7 +58,7 @@ function fits(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   return !selector || selectorFromLabelSelector(selector).matches(volume.metadata.labels);
 }
 
-/** The volume for a claim: the one reserved for it, else the smallest that is free and fits. */
+/** Chooses the volume to bind: one whose `claimRef` names the claim, or else the smallest unbound volume that matches the claim. */
 export function volumeFor(claim: PersistentVolumeClaim, volumes: readonly PersistentVolume[]): PersistentVolume | undefined {
   const reserved = volumes.find((volume) => isFor(volume, claim) && !volume.metadata.deletionTimestamp);
   if (reserved) return reserved;

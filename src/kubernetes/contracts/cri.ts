@@ -1,8 +1,10 @@
 /**
- * The container runtime interface between kubelet and runtime, over unix:///run/containerd/containerd.sock (a port in the
- * lab), after CRI v1. Types only. Unary methods: `Runtime/Version`, `Runtime/Status`, `Runtime/RunPodSandbox`, `StopPodSandbox`,
- * `RemovePodSandbox`, `PodSandboxStatus`, `ListPodSandbox`, `CreateContainer`, `StartContainer`, `StopContainer`, `RemoveContainer`,
- * `ListContainers`, `ContainerStatus`, `ExecSync`, `ContainerStats`, `ListContainerStats`; `Image/ListImages`, `ImageStatus`, `PullImage`, `RemoveImage`.
+ * The types of the Container Runtime Interface (CRI v1), which the kubelet calls on containerd. The lab uses a loopback port instead of
+ * unix:///run/containerd/containerd.sock.
+ *
+ * Unary methods: `Runtime/Version`, `Status`, `RunPodSandbox`, `StopPodSandbox`, `RemovePodSandbox`, `PodSandboxStatus`, `ListPodSandbox`,
+ * `CreateContainer`, `StartContainer`, `StopContainer`, `RemoveContainer`, `ListContainers`, `ContainerStatus`, `ExecSync`,
+ * `ContainerStats`, `ListContainerStats`; `Image/ListImages`, `ImageStatus`, `PullImage`, `RemoveImage`.
  * Streaming: `Runtime/GetContainerEvents`, `Runtime/Exec`, `Runtime/Attach`, `Runtime/PortForward`.
  */
 
@@ -81,7 +83,7 @@ export interface ContainerMetadata {
   readonly attempt: number;
 }
 
-/** A file or directory of the machine inside a container. */
+/** Mounts a file or directory from the node into a container. */
 export interface CriMount {
   readonly containerPath: string;
   readonly hostPath: string;
@@ -173,7 +175,7 @@ export interface Container {
   readonly podSandboxId: string;
   readonly metadata: ContainerMetadata;
   readonly image: string;
-  /** Digest reference. */
+  /** The image's reference by digest. */
   readonly imageRef: string;
   readonly state: ContainerState;
   readonly createdAt: number;
@@ -206,7 +208,7 @@ export interface ContainerEvent {
   readonly createdAt: number;
 }
 
-/** The response to `Runtime/ListPodStatuses`, which replaces two list calls and a status call per entry. */
+/** The response to `Runtime/ListPodStatuses`, which saves listing the sandboxes and containers and then requesting each one's status. */
 export interface PodStatuses {
   readonly sandboxes: readonly PodSandboxStatus[];
   readonly containers: readonly ContainerStatus[];
@@ -357,7 +359,10 @@ export interface ImageRequest {
   readonly definition?: Readonly<Record<string, string>>;
 }
 
-/** First message of the `Runtime/PortForward` stream; after it the raw bytes of one connection into the sandbox's network namespace, as `{ data: Uint8Array }`. */
+/**
+ * The first message of the `Runtime/PortForward` stream. Later messages are `{ data: Uint8Array }`, and carry the bytes of one connection
+ * into the sandbox's network namespace.
+ */
 export interface PortForwardRequest {
   readonly podSandboxId: string;
   readonly port: number;

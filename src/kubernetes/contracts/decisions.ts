@@ -38,7 +38,7 @@ export interface Access {
   authorization?: Authorization;
   /** The result of an access review, as from `kubectl auth can-i`. */
   review?: Authorization;
-  /** The stages that the request has entered. */
+  /** The stages of the API server's request handling that the request has reached. */
   readonly stages: string[];
   refusedAt?: string | undefined;
   /** The admission plugin that ran last. */

@@ -14,7 +14,7 @@ export interface CommandLine {
   readonly text: string;
 }
 
-/** A request for a file that the lab doesn't have built in or supplied, or for which it has only a copy from an earlier download. */
+/** A request for a file that is neither built into the lab nor supplied to it. A copy from an earlier download may exist. */
 export interface MissingFile {
   /** The URL that a browser would fetch, without credentials, query or fragment. */
   readonly url: string;
@@ -27,7 +27,7 @@ export interface MissingFile {
   readonly isNamed: boolean;
   /** The `CommandLine.id`, which all requests from one command line share. */
   readonly lineId: string | undefined;
-  /** The command is trying several names, so this one may well not exist. */
+  /** The command is trying several possible URLs, so a 404 for this URL is expected. */
   readonly isGuess: boolean;
   /**
    * Set if there is a saved copy to fall back to. With `acceptable`, that copy is good enough. With `unwanted`, the command is meant to
@@ -66,6 +66,6 @@ export type Request = { readonly kind: 'supplied'; readonly url: string } | ({ r
 export type Uplink = (request: Request, signal?: AbortSignal) => Promise<Result | undefined>;
 
 /**
- * An Uplink for use across threads and ssh, where an AbortSignal can't be passed. A call without a request cancels the one with that ID.
+ * An Uplink for use across threads and ssh, where an AbortSignal can't be passed. To cancel a request, call it again with only the `id`.
  */
 export type NumberedUplink = (id: number, request?: Request) => Promise<Result | undefined>;

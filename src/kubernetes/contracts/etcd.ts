@@ -1,11 +1,11 @@
 /**
- * The wire of etcd's client port (2379): KV, Watch, Lease, Cluster, Maintenance, Auth, after etcd 3.5's rpc.proto. Types only.
+ * The types of etcd's client API (port 2379), modeled on etcd 3.5's rpc.proto: KV, Watch, Lease, Cluster, Maintenance and Auth.
  * Unary methods are called `KV/Range`, `KV/Put`, `KV/DeleteRange`, `KV/Txn`, `KV/Compact`, `Lease/LeaseGrant`, `Lease/LeaseRevoke`,
  * `Lease/LeaseTimeToLive`, `Lease/LeaseLeases`, `Cluster/MemberAdd|MemberRemove|MemberUpdate|MemberList|MemberPromote`,
  * `Maintenance/Status|Alarm|Defragment|Hash|HashKV|MoveLeader`, `Auth/AuthEnable|AuthDisable|AuthStatus|Authenticate|UserAdd|UserGet|UserList|
  * UserDelete|UserChangePassword|UserGrantRole|UserRevokeRole|RoleAdd|RoleGet|RoleList|RoleDelete|RoleGrantPermission|RoleRevokePermission`;
- * a logged-in caller sends its `token` as metadata. Streaming ones `Watch/Watch`, `Lease/LeaseKeepAlive`, `Maintenance/Snapshot`.
- * Keys and values are text; sizes count their UTF-8 bytes. A range end of '\0' means "from the key on", as in etcd.
+ * the streaming methods are `Watch/Watch`, `Lease/LeaseKeepAlive` and `Maintenance/Snapshot`. An authenticated caller sends its `token`
+ * as metadata. Keys and values are text, and sizes count their UTF-8 bytes. As in etcd, a range end of '\0' means no upper bound.
  */
 
 /** The header of every response. IDs are lowercase hexadecimal. */
@@ -160,7 +160,7 @@ export interface WatchEvent {
   readonly prevKv?: KeyValue;
 }
 
-/** Server to client. All events of one revision come in one response (unless fragment was asked for). */
+/** Server to client on `Watch/Watch`. All events of one revision come in one response, unless the watch was created with `fragment`. */
 export interface WatchResponse {
   readonly header: ResponseHeader;
   readonly watchId: number;

@@ -52,10 +52,10 @@ export interface BootMessage {
   readonly assets: Readonly<Record<string, string>>;
 }
 
-/** Why a machine of a stored cluster can't resume. */
+/** Why a stored cluster's machine had to boot instead of resuming from its saved memory. */
 export type BootReason = 'missing' | 'damaged' | 'too-large' | 'not-saved';
 
-/** How a machine has started, and the faults that it had when its memory was saved. */
+/** Whether a machine resumed or booted, and the faults (freeze and clock skew) that were active when its memory was saved. */
 export interface MachineOrigin {
   readonly isResumed: boolean;
   readonly bootReason: BootReason | undefined;
@@ -87,7 +87,7 @@ export interface TelemetryBatch {
   readonly components: readonly ComponentStatus[];
   readonly spans: readonly SpanRecord[];
   readonly logs: readonly LogRecord[];
-  /** Frames over each link since the last batch; links without any are left out. */
+  /** The number of network frames exchanged with each other machine since the last batch. Idle links are omitted. */
   readonly traffic: readonly LinkTraffic[];
   /** The number of records that were dropped because a buffer was full. */
   readonly dropped: number;
@@ -224,7 +224,7 @@ export interface MachineManagement {
   clockSkew(skewMs: number): Promise<void>;
   /** Rewrites the certificates, and restarts the components that have to load them. Resolves when the files are durable. */
   changeCertificates(order: CertificateOrder): Promise<void>;
-  /** Resolves when all certificates that the fault expired are valid again, on disk and in running components. Has no timeout. */
+  /** After the certificate expiry fault, resolves when all certificates are valid again, on disk and in running components. No timeout. */
   awaitCertificateCure(): Promise<void>;
   /** Rewrites host names and load balancer backends after machines were added or removed. Takes a boot message's `provisioning`. */
   planChanged(provisioning: Readonly<Record<string, unknown>>): Promise<void>;
@@ -235,7 +235,7 @@ export interface MachineManagement {
   lifecycles(): Promise<readonly Lifecycle[]>;
   /** Returns the machine's current files, including unsynced changes, and the log batches that haven't been written to disk yet. */
   pageCache(): Promise<DiskImage>;
-  /** Captures the machine's state for a snapshot, and pauses it until `release`. With `isWhole`, everything counts as changed. */
+  /** Pauses the machine until `release`, and captures what changed since its last snapshot. With `isWhole`, it captures everything. */
   hold(isWhole: boolean): Promise<HeldMachine>;
   release(): Promise<void>;
   origin(): Promise<MachineOrigin>;

@@ -33,7 +33,7 @@ export interface LabMachine {
   readonly components: Readonly<Record<string, string>>;
 }
 
-/** An author's course, as `course` in the workstation's provisioning. */
+/** Describes an author's course. The workstation receives it as the `course` field of its boot message's `provisioning`. */
 export interface Course {
   readonly id: string;
   /** A value that changes whenever the course's files do. */
@@ -138,7 +138,7 @@ export interface WorkstationManagement {
    * renewed and containers started since `sinceWallMs` count. A rejection names the cluster's state.
    */
   awaitReady(expected: ExpectedCluster): Promise<void>;
-  /** Resolves to whether the API server responds within `withinMs` of lab time, but no sooner than after `atLeastMs`. */
+  /** Returns whether the API server responds within `withinMs` of lab time. The promise never resolves before `atLeastMs` have passed. */
   awaitAnswer(withinMs: number, atLeastMs: number): Promise<boolean>;
   /** Creates the add-ons that were never installed, and waits for their pods. Needs a ready cluster. Failures are reported, not thrown. */
   startAddons(names: readonly string[], expected: ExpectedCluster): Promise<AddonReport>;

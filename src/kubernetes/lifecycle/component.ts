@@ -91,7 +91,7 @@ export const componentMachine = setup({
         THAW: [thaw('starting'), thaw('running'), thaw('unready'), thaw('stopping')],
         // The process handles SIGTERM only once it is thawed.
         STOP: { actions: [{ type: 'resumeIn', params: 'stopping' }, 'terminate'] },
-        // Another replica can start beside one that is frozen or stopping.
+        // In a pod, another replica of the component can start while the old process is still frozen or stopping.
         START: { target: 'starting', guard: 'isInPod' },
         EXITED: [{ target: 'stopped', guard: 'isStoppingUnit' }, ...exit],
       },

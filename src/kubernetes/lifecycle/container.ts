@@ -18,8 +18,8 @@ export type ContainerEvent = { readonly detail?: management.TransitionDetail } &
   | { readonly type: 'STOP' }
   | { readonly type: 'STOP_FAILED' }
   | { readonly type: 'EXITED'; readonly containerId: string; readonly ranMs: number }
-  // `sinceKnownExitMs` is for a container killed after a failed probe: its back-off counts from the exit before that kill. It's Infinity if
-  // there was no earlier exit, and then no back-off begins.
+  // `sinceKnownExitMs` decides whether the restart must back off. It equals `sinceExitMs`, unless the kubelet has just killed the container
+  // for a failed probe: then it's the time since the previous attempt exited, or Infinity (no back-off) if there was no previous attempt.
   | { readonly type: 'RESTART'; readonly sinceExitMs: number; readonly sinceKnownExitMs?: number }
   | { readonly type: 'REMOVED' } // The runtime no longer has the latest attempt, as after `crictl rm`.
   | { readonly type: 'POD_ENDED' } // The pod has finished or is terminating, so nothing restarts.

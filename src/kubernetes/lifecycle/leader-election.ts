@@ -15,7 +15,7 @@ export interface LeaseCandidate {
   startLeading(): void;
   stopLeading(): void;
   monotonicMs(): number;
-  /** Returns the factor that stretches a standby's retry period, so that candidates don't poll in step. */
+  /** Returns the factor that stretches a standby's retry period, so that candidates don't all poll at the same time. */
   jitter(): number;
   readonly retryPeriodMs: number;
   readonly renewDeadlineMs: number;

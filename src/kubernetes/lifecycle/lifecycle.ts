@@ -1,4 +1,4 @@
-/** Runs a state machine as the lifecycle of one thing in the cluster, and remembers how it reached its current state. */
+/** Runs an XState machine on the lab's clock as the lifecycle of a pod, container, component or the like, and records its transitions. */
 import {
   createActor,
   type AnyMachineSnapshot,
@@ -28,9 +28,9 @@ export interface LifecycleOptions<Machine extends AnyStateMachine> {
   readonly clock: LifecycleClock;
   /** The actor's input. Pass effects and settings here, because `machine.provide` would rebuild the whole state machine for each actor. */
   readonly input?: InputFrom<Machine>;
-  /** Receives each state in which the actor comes to rest, including the first, as dotted text such as `running.ready`. */
+  /** Called with the initial state, and after each event that changes the state. States are dotted text, such as `running.ready`. */
   readonly onState?: (state: string) => void;
-  /** Returns a transition as the history should list it. */
+  /** Rewrites a transition before it's added to the history. */
   readonly describeTransition?: (transition: management.LifecycleTransition) => management.LifecycleTransition;
   /** A process's telemetry. It lists the lifecycle in `lab.machines.lifecycles` until the lifecycle stops or the process exits. */
   readonly telemetry?: { trackLifecycle(describe: () => management.Lifecycle): () => void };
@@ -85,7 +85,7 @@ interface RecordedEvent {
   readonly detail?: management.TransitionDetail;
 }
 
-/** Returns a snapshot in the saved state. */
+/** Builds the XState snapshot from which an actor resumes a saved state and context. */
 function snapshotIn(machine: AnyStateMachine, { state, context }: SavedLifecycle, input: unknown): AnyMachineSnapshot {
   const initial = machine.config.context as object | undefined;
   const fresh = typeof initial === 'function' ? (initial({ input }) as object) : initial;

@@ -4,7 +4,7 @@
 import { assertEvent, setup } from 'xstate';
 
 export interface BootRequest {
-  /** This boot's number, which is higher than that of every earlier boot. It fences off leftovers from those boots. */
+  /** This boot's number, which is higher than that of every earlier boot. It's used to reject anything left over from those boots. */
   readonly incarnation: number;
   /** The worker must not start before this resolves, because the incarnation has to be stored first. */
   readonly mayStart: Promise<unknown>;

@@ -29,7 +29,10 @@ export interface Release extends ReleaseRow {
   /** The program's own version, such as `v1.34.3`. */
   readonly version: string;
   readonly minor: Minor;
-  /** Whether features that this release removed still work, with a warning. True if the cluster has no `kubernetesVersion`. */
+  /**
+   * Whether features that this release removed still work, and objects that it newly rejects are still accepted, both with a warning. True
+   * if the cluster has no `kubernetesVersion`.
+   */
   readonly keepsRemoved: boolean;
   /**
    * Whether a wrong manifest that the lab used to accept still works, with a `mistakeWarning`. True if the cluster has no

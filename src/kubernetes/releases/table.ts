@@ -71,7 +71,7 @@ export const MINORS = Object.keys(RELEASES) as Minor[];
 
 /** The release for anything that was written or stored without a version. It must never change. */
 export const UNVERSIONED: Minor = '1.33';
-/** The release for new clusters on the plain page, and for the built-in lessons and tasks. Like UNVERSIONED, it never changes. */
+/** The release for a page opened without cluster parameters, and for built-in lessons and tasks. Like UNVERSIONED, it never changes. */
 export const CURRENT: Minor = '1.35';
 
 /** Maps each change to the first release that has it. */

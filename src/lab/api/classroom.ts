@@ -108,7 +108,7 @@ export async function withLessons(own: Lab, { load, first }: LessonOptions): Pro
   /** The most recently requested lesson cluster. If undefined, the learner's own cluster is shown as soon as it has resumed. */
   let lessonLab: Lab | undefined;
   let suspended: Promise<void> | undefined;
-  /** Reopens the learner's own cluster. It's set only while `giveUpOwn` has that cluster closed. */
+  /** Reopens the learner's own cluster. It's set from when `giveUpOwn` closes that cluster until it has been reopened. */
   let reopenOwn: (() => Promise<void>) | undefined;
   /** Stops `show` from waiting for the learner's own cluster to pause, which would never happen once that cluster is closed. */
   let onGivenUp: (() => void) | undefined;

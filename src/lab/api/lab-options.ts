@@ -56,8 +56,8 @@ export interface LabOptions extends DownloadOptions {
   /** The format for `lab.save` and `lab.load`. It's injected from `#lab/file` because it needs the platform's Blob. */
   readonly file: FileFormat;
   /**
-   * An author's course, whose files, URLs and `localhost` Services the workstation gets. Its `cluster` field isn't applied: pass that as
-   * `spec`.
+   * An author's course. It sets up the workstation: its home directory, the course's repository URL, and Services on `localhost`. Its
+   * `cluster` field isn't applied: pass that as `spec`.
    */
   readonly course?: LabCourse | undefined;
   /** Enables lessons. Without this option, the methods of `lab.lessons` reject. */

@@ -11,7 +11,7 @@ import type { TopologyFacts } from '../facts/topology.ts';
 import type { DiskFault, SnapshotInfo } from '../storage/lab-store.ts';
 import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
 
-/** A component of a machine as the lab shows it. */
+/** The status of one component on a machine, such as the kubelet or etcd. */
 export interface ComponentInfo {
   readonly name: string;
   /** The state of the component's XState machine, or `frozen` while SIGSTOP has suspended it. */
@@ -32,14 +32,14 @@ export interface ComponentInfo {
   readonly facts?: Readonly<Record<string, unknown>>;
 }
 
-/** A machine as the lab shows it. */
+/** A machine's status, as `lab.machines.list` returns it. */
 export interface MachineInfo {
   readonly name: string;
   readonly roles: readonly MachineRole[];
   readonly power: 'on' | 'off';
   /**
-   * The machine's state. `down` means that its worker crashed, `frozen` that a fault has suspended it, and `stuck` that its worker isn't
-   * responding.
+   * The machine's state. `down` means that its Web Worker crashed, `frozen` that a fault has suspended it, and `stuck` that its Web Worker
+   * isn't responding.
    */
   readonly state: 'running' | 'booting' | 'off' | 'down' | 'frozen' | 'stuck';
   readonly address: string;
@@ -98,7 +98,7 @@ export interface ConnectOptions {
   onMessage(message: string | Uint8Array): Promise<void>;
 }
 
-/** An open stream. */
+/** An upgraded connection for exec, attach or port-forward, as `lab.connect` returns it. */
 export interface LabConnection {
   /** Sends a message, and resolves when the server has accepted it. */
   send(message: Uint8Array): Promise<void>;
@@ -110,7 +110,7 @@ export interface LabConnection {
 
 export type { DiskFault, SnapshotInfo };
 
-/** An active fault in one direction of a link, or in a machine's disk, clock or certificates. A powered-off machine doesn't count. */
+/** An active fault in one direction of a link, or in a machine's disk, clock or certificates. A power-off isn't listed as a fault. */
 export type LabFault =
   | { readonly kind: 'link'; readonly from: string; readonly to: string; readonly fault: management.LinkFault }
   | { readonly kind: 'disk'; readonly machine: string; readonly fault: DiskFault; readonly latencyMs?: number }
@@ -228,7 +228,7 @@ export interface Lab {
     logs(name: string, component: string, tailLines?: number): Promise<readonly string[]>;
     /**
      * Returns a running component's internal state, or undefined if it exposes none. The call takes no lab time. See `etcdInside` and
-     * `nodeInside`. `kernel` returns kube-proxy's rules as `{ serviceRules }`.
+     * `nodeInside`. The component `kernel` returns kube-proxy's rules as `{ serviceRules }`.
      */
     inspect(name: string, component: string, question?: unknown): Promise<unknown>;
     /**
@@ -257,7 +257,7 @@ export interface Lab {
     begin<Name extends string>(name: Known<Name, FaultName>, place?: FaultPlace): Promise<void>;
     /** Ends a fault that `begin` injected. */
     end<Name extends string>(name: Known<Name, FaultName>, place?: FaultPlace): Promise<void>;
-    /** Deploys or removes the application of `noisy-client`. This needs a working kubectl, and lab time has to pass. */
+    /** Deploys or removes the workload behind the `noisy-client` fault. It needs a working kubectl, and lab time has to pass. */
     setNoisyClient(isDeployed: boolean): Promise<void>;
   };
   readonly time: {

@@ -11,7 +11,7 @@ const LOOPBACK_NAMES: readonly string[] = ['127.0.0.1', 'localhost', '[::1]'];
 const READING: readonly string[] = ['GET', 'HEAD', 'OPTIONS'];
 
 export const isForBridge = (url: string): boolean => API_PATH.test(url) || LAB_PATH.test(url);
-/** True for the lab's own methods rather than the cluster's API. */
+/** Whether the URL is under /lab/, which serves the lab's own methods instead of the Kubernetes API. */
 export const isForLab = (url: string): boolean => LAB_PATH.test(url);
 
 export function whyHostRefused({ headers }: IncomingMessage, server: string): string | undefined {

@@ -34,7 +34,7 @@ function linkTo(lab: Lab): TabLink {
   });
 }
 
-/** Serves `lab` on 127.0.0.1. Port 0 takes any free one. */
+/** Serves `lab` on 127.0.0.1. If `port` is 0, it picks a free port. */
 export async function openListener(lab: Lab, port: number): Promise<BridgeListener> {
   const bridge = new Bridge(linkTo(lab));
   const listener = await bridge.openTlsListener(port);

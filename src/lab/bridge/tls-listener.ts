@@ -1,6 +1,6 @@
 /**
- * The bridge's second listener, with TLS: kubectl sends a kubeconfig's token only to an https server. The certificate is made at each start and
- * named in the kubeconfigs that the bridge gives out.
+ * The bridge's TLS listener, which is needed because kubectl sends a kubeconfig's token only to an HTTPS server. Its certificate is created
+ * at each start, and embedded in the kubeconfigs that the bridge issues.
  */
 import { randomBytes } from 'node:crypto';
 import { createServer, type Server } from 'node:https';
@@ -16,7 +16,7 @@ export interface TlsIdentity {
 
 const DAY_MS = 24 * 60 * 60 * 1000;
 
-/** Makes a self-signed certificate for a client, or else for a server on 127.0.0.1 and localhost. */
+/** Creates a self-signed client certificate or, without `client`, a server certificate for 127.0.0.1 and localhost. */
 export function createTlsIdentity(client?: { readonly commonName: string; readonly organizations: readonly string[] }): TlsIdentity {
   const crypto = createCrypto({ bytes: (length: number) => new Uint8Array(randomBytes(length)) } as Random);
   const key = crypto.generateKey();
@@ -42,7 +42,7 @@ interface TlsListener {
   close(): Promise<void>;
 }
 
-/** Listens with TLS on loopback. Port 0 takes any free one. */
+/** Listens with TLS on loopback. If `port` is 0, it picks a free port. */
 export function listenTls({ certificate, key }: TlsIdentity, port: number): Promise<TlsListener> {
   // Accept any client certificate here, because the API server decides whether to trust it.
   const server = createServer({ cert: certificate, key, requestCert: true, rejectUnauthorized: false });

@@ -35,7 +35,7 @@ export interface BridgeUsers {
   tokenFor(user: BridgeUser): string;
   /** Returns the same client certificate each time for a user. */
   certificateFor(user: BridgeUser): TlsIdentity;
-  /** Returns whether the credentials belong to the administrator or another user, or undefined if this bridge didn't issue them. */
+  /** Returns the role of the user that the credentials belong to, or undefined if this bridge didn't issue them. */
   roleOf(authorization: string | undefined, chain: Client['chain']): 'administrator' | 'user' | undefined;
   /** Returns the headers to forward. A token or certificate that this bridge issued is replaced by a header with the user's identity. */
   headersFor(headers: readonly HeaderPair[], client: Client): readonly HeaderPair[];

@@ -15,7 +15,7 @@ function mount({ middlewares, httpServer }: Host): void {
     if (!bridge.handle(request, response)) next();
   });
   const server = httpServer as Server | null;
-  // The bridge ignores upgrades that aren't its own, which Vite handles for hot reloading.
+  // The bridge ignores upgrades on other paths, such as the WebSocket that Vite uses for hot reloading.
   server?.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => void bridge.upgrade(request, socket, head));
   server?.on('close', () => bridge.close());
 }

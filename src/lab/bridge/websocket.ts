@@ -20,11 +20,11 @@ export interface WebSocketConnection {
   onClose(listener: () => void): void;
 }
 
-/** The constant that RFC 6455 adds to the client's key. */
+/** The GUID that RFC 6455 appends to the client's key to compute Sec-WebSocket-Accept. */
 const HANDSHAKE_ID = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 /** The largest accepted message, far above anything that Kubernetes sends. A longer one closes the connection. */
 const MAX_MESSAGE_BYTES = 16 * 1024 * 1024;
-/** How long the other side may take to answer our close. */
+/** How long to wait for the client's Close frame before destroying the socket. */
 const CLOSE_WITHIN_MS = 2_000;
 
 const OPCODE = { continuation: 0, text: 1, binary: 2, close: 8, ping: 9, pong: 10 } as const;
@@ -169,7 +169,7 @@ class ServerWebSocket implements WebSocketConnection {
   }
 }
 
-/** Answers the handshake of a client whose key is `key`, with the subprotocol that was agreed on, and opens the connection. */
+/** Completes the opening handshake. `key` is the client's Sec-WebSocket-Key, and `protocol` is the selected subprotocol. */
 export function acceptWebSocket(socket: Duplex, head: Buffer, key: string, protocol?: string): WebSocketConnection {
   const accept = createHash('sha1')
     .update(key + HANDSHAKE_ID)

@@ -1,7 +1,7 @@
 /** Limits the total number of machines across a page's clusters: the learner's own, a lesson's, and those in a comparison. */
 import type { StartWorker } from './start-worker.ts';
 
-/** Wraps `start` so that it throws if `most` machines are already running. */
+/** Wraps `start` so that it throws if `maxMachines` machines are already running. */
 export function countedWorkers(start: StartWorker, most: number): StartWorker {
   const machines = new Set<Worker>();
   return (entry, name) => {

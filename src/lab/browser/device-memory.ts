@@ -1,10 +1,10 @@
-/** Decides whether the page may spend memory to save time. */
+/** Classifies the device's memory, which decides whether the page keeps spare workers and preloads the next lesson. */
 
 const LITTLE_GIB = 4;
 
 /**
- * Returns the device's memory. If the browser doesn't report it (Firefox, Safari), it's NaN, which counts as neither little nor spare. On
- * plain HTTP, no browser reports it, so little memory is assumed.
+ * Returns the device's memory. If the browser doesn't report it (Firefox, Safari), it's NaN, so both functions below return false. On plain
+ * HTTP, no browser reports it, so little memory is assumed.
  */
 const memoryGiB = (): number =>
   (navigator as { readonly deviceMemory?: number }).deviceMemory ?? (globalThis.isSecureContext === false ? LITTLE_GIB : NaN);

@@ -43,7 +43,7 @@ export const labParts = () =>
     import('./prepared-clusters.ts'),
   ]);
 
-/** Returns the addresses of the clusters that the build has prepared. */
+/** Returns the URLs of the snapshots of booted clusters that the build has prepared. */
 export const preparedAddresses = (): Promise<PreparedAddresses> => import('./prepared-addresses.ts').then(({ addresses }) => addresses);
 
 /** Downloads the prerendered picture of a new cluster's map. Returns undefined if the build has no prepared snapshot for this spec. */

@@ -28,8 +28,8 @@ export async function openStore(cluster: string, onLost: (reason: string) => voi
   // Don't report full storage here. The lab reports that itself when its save is rejected.
   const onFailure = (reason: string): void => void (reason !== STORAGE_FULL && onLost(reason));
   const records = (await openIndexedDbDisk(cluster, DATA_CENTRE, onFailure, STORED_FORMAT)).records('lab');
-  // Migrate the disk names of format 1. The stored format changes only with the next save, so an interrupted migration runs again. The
-  // database version already keeps older builds out.
+  // Migrate the disk names of format 1. The stored format changes only with the next save, so an interrupted migration runs again. Older
+  // builds can't open the cluster in the meantime, because the database's version has already been raised.
   if (found?.format === 1) for (const machine of Object.keys(found.machines)) await renameOldDisk(cluster, machine);
   // Remember whether the database is new. `load` then skips the read, which would have to wait while the page renders the map.
   let isEmpty = version === 0;

@@ -29,7 +29,7 @@ function workerSource(idle: Promise<void>): StartWorker {
 export interface PageWorkers {
   /** Returns the page's worker pool. Rejects if the pool's code can't be downloaded. */
   readonly pool: () => Promise<WorkerPool>;
-  /** Starts one worker of each kind in advance, before the cluster's spec is known. */
+  /** Starts one Web Worker of each kind in advance, before the cluster's spec is known. */
   readonly startEarly: (hasLoadBalancer: boolean) => Promise<void>;
   /** Terminates the early workers that no cluster has used. */
   readonly endUnused: () => void;

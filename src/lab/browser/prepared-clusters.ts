@@ -6,8 +6,8 @@ import { completeSpec, type ClusterSpec } from '#spec';
 import { download } from '#loader';
 
 /**
- * The URLs of each prepared (already booted) cluster, by the `shapeKey` of its spec. Each of its `files` is a delta on the previous one,
- * and the last yields the snapshot.
+ * The URLs of each prepared (already booted) cluster, by the `shapeKey` of its spec. Each of its `files` is a delta against the previous
+ * file, so all of them have to be decoded in order to get the snapshot.
  */
 export type PreparedAddresses = Readonly<Record<string, { readonly files: readonly string[]; readonly picture: string }>>;
 

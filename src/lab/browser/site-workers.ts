@@ -15,8 +15,8 @@ const START_LIMITS_MS = [10_000, 20_000, 40_000] as const;
 type LoaderMessage = MessageEvent<{ earlyFiles?: string[]; lazyFiles?: string[] }>;
 
 /**
- * A Worker wrapper that retries a failed start. It queues messages until the worker has loaded, because a port can be transferred only
- * once.
+ * A Worker wrapper that retries a failed start. It queues messages until the worker has loaded, because a MessagePort can be
+ * transferred only once, so a message couldn't be sent again after a retry.
  */
 class SiteWorker extends EventTarget {
   onerror: Worker['onerror'] = null;

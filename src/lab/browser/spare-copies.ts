@@ -7,7 +7,10 @@ const FETCHES_AT_ONCE = 4;
 /** Matches the files to prefetch first, because a learner's first commands need them. */
 const FIRST = /\/(all-commands|basic|utilities)-[^/]+$/;
 
-/** Creates the cache. `answer` handles a worker's messages about its files, which are downloaded after `idle`, or at once on request. */
+/**
+ * Creates the cache. `answer` handles two messages from a worker: `lazyFiles` lists files to prefetch once `idle` resolves, and `copy`
+ * requests one file right away.
+ */
 export function spareCopies(idle: Promise<void>): { copyOf(url: string): Promise<Blob>; answer(event: MessageEvent): void } {
   const copies = new Map<string, Promise<Blob>>();
   const waiting: string[] = [];

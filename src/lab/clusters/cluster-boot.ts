@@ -10,7 +10,7 @@ import { countVoters, runsApiServer, type VoterCount } from './boot-quorum.ts';
 import { continuationOf, continuationFromDisks, mayResume, type Continuation } from './continuation.ts';
 import { quorumOf } from '../facts/topology.ts';
 
-/** How much lab time a resumed cluster gets to respond. If it takes longer, it was already broken when its snapshot was taken. */
+/** How much lab time a resumed cluster's API server gets to respond. If it takes longer, it was already broken at the snapshot. */
 const ANSWER_WITHIN_MS = 3_000;
 /** The longer timeout for a cluster resumed from storage, because the page may have closed in the middle of a restart. */
 const RECOVER_WITHIN_MS = 45_000;
@@ -27,7 +27,7 @@ export interface SnapshotSource {
 /** Runs a lab's boots. Starting a new boot cancels the previous one at its next step. */
 export class ClusterBoot {
   ready: Promise<void> = Promise.reject(new Error('the lab has not booted'));
-  /** Resolves when the machines are running, or have failed to. */
+  /** Resolves when the machines have started or have failed to start. The cluster may not be ready yet. */
   started: Promise<unknown> = Promise.resolve();
   readonly #status: BootStatus;
 
@@ -70,7 +70,7 @@ export class ClusterBoot {
     this.#status.generation++;
   }
 
-  /** Starts a boot of every machine that the stored state has as powered on. With `'stored'`, each resumes from its own disk if it can. */
+  /** Boots every machine that the stored state marks as powered on. If `origin` is `'stored'`, each resumes from its own disk if it can. */
   begin(origin?: SnapshotSource | 'stored'): void {
     const generation = ++this.#status.generation;
     const isCurrent = (): boolean => generation === this.#status.generation;
@@ -115,7 +115,7 @@ export class ClusterBoot {
       if (power.lastRestart === lastRestart || !isCurrent()) throw error;
       // The call failed only because the user restarted a machine, so wait for that restart and then continue.
       await power.lastRestart;
-      // Resumed machines never report a new start, so only wait for the API server to respond.
+      // After a resume, wait only for the API server to respond. A boot's readiness check would wait for pods to start again.
       if (hasCluster) await (hasResumed ? this.#awaitStored(on, [], assertCurrent) : this.#bootAll(isCurrent));
     } finally {
       // Clean up only if no newer boot has begun, because that boot now uses these fields.

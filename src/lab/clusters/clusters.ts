@@ -175,8 +175,8 @@ export class Clusters {
   }
 
   /**
-   * Snapshots the cluster and stops its machines, so that another lab can use their workers. Does nothing if work is running that a
-   * snapshot can't capture.
+   * Snapshots the cluster and stops its machines, so that another lab can use their workers. Does nothing during a boot, or while
+   * a command is running, because a snapshot can't capture that.
    */
   async suspend(): Promise<void> {
     await this.#enqueue(async () => {

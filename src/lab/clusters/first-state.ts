@@ -1,4 +1,4 @@
-/** Finds the state that a lab opens with: that of its stored cluster, or that of a new one. */
+/** Provides a lab's initial state, by loading the stored cluster or creating the state for a new cluster. */
 import { assertValidSpec, completeSpec, planMachines, withSupportedValues, type ClusterSpec } from '#spec';
 import { freshWallMs, type LabOptions } from '../api/lab-options.ts';
 import { freshCertificates } from '../machines/certificate-checks.ts';
@@ -8,7 +8,7 @@ import { awaitingPrepared } from '../snapshots/prepared.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 import { inCurrentFormat, STORED_FORMAT } from '../storage/stored-format.ts';
 
-/** Loads the stored state, and recovers from an interrupted tab: it finishes a pending load, or wipes a partly written prepared cluster. */
+/** Loads the stored state. If the tab closed midway, it finishes a pending `lab.load`, or wipes a partly written prepared cluster. */
 async function loadAndRecover(options: LabOptions): Promise<StoredLab | undefined> {
   const loaded = await options.store.load();
   const stored = loaded && inCurrentFormat(loaded);

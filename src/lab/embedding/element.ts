@@ -123,7 +123,7 @@ export abstract class LabElement extends HTMLElement {
     return new Promise((resolve, reject) => {
       if (!this.#frame) throw new Error('the lab is not in the page');
       const id = ++this.#ids;
-      // Clone the message now, so that an argument that can't be cloned fails only this call, and not the sending of the queue.
+      // Clone the message now, so that an uncloneable argument rejects this call, instead of throwing later when queued calls are posted.
       const message = structuredClone({ tabernetes: PROTOCOL, id, method, params });
       this.#calls.set(id, { message, resolve, reject });
       this.#post(message);
@@ -132,8 +132,8 @@ export abstract class LabElement extends HTMLElement {
 
   #address(): string | undefined {
     const source = this.getAttribute('src') || this.defaultSource;
-    // Parse the URL with a link element, so that a browser without `URL.canParse` still loads the frame and sees its "too old" message. An
-    // invalid URL gives the link no protocol.
+    // Parse the URL with a link element, because an old browser lacks `URL.canParse`. It should still load the frame, which then tells the
+    // user that the browser is too old. An invalid URL gives the link no protocol.
     const link = Object.assign(document.createElement('a'), { href: source });
     // Allow only these protocols, because a `javascript:` URL would run in the host page.
     if (!/^(https?|file):$/.test(link.protocol)) return undefined;

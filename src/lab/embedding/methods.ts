@@ -51,7 +51,7 @@ const run = changes(labMethods['run']!.takes, async ({ page, runOrder }, line: s
   return runOrder.inTurn(options?.session ?? 'default', line, () => callLab(lab, 'run', [line, options]));
 });
 
-/** Reads a method's only option, which is a string. */
+/** Returns the string option `name`. Throws if `options` has any other key. */
 function textOption(name: string, options: Readonly<Record<string, unknown>> = {}): string | undefined {
   const value = options[name] ?? undefined;
   if (Object.keys(options).some((key) => key !== name)) throw new TypeError(`the only option is "${name}"`);

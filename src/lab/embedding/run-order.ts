@@ -1,6 +1,6 @@
 /**
  * Keeps a host page's `run` calls in order within each shell session. Each call waits for the previous one, but only for a limited time,
- * because that one may never end (`kubectl port-forward`) or may depend on the next call (`kubectl wait`).
+ * because a command may never end (`kubectl port-forward`) or may depend on the next call (`kubectl wait`).
  */
 /* eslint-disable no-restricted-globals -- the host page's clock, which runs even while the lab is paused */
 import { runsUntilStopped } from '#code-blocks';

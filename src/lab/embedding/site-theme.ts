@@ -7,7 +7,7 @@ function readColor(color: string): { lightness: number; alpha: number } {
   return { lightness: (/^(ok)?l/.test(color) ? first : 0.3 * first + 0.59 * green + 0.11 * blue) / scale, alpha };
 }
 
-/** Returns the color behind an element, or undefined if the site paints none. A faint tint doesn't count. */
+/** Returns the background color of the element or its nearest ancestor that has one. Colors that are mostly transparent are skipped. */
 export function siteBackground(element: Element): string | undefined {
   for (let at: Element | undefined = element; at; at = at.parentElement ?? (at.getRootNode() as Partial<ShadowRoot>).host) {
     const { backgroundColor } = getComputedStyle(at);

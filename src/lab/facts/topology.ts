@@ -5,7 +5,7 @@ export interface TopologyFacts {
   readonly topology: ClusterSpec['topology'];
   /** The total number of machines: load balancer, control plane nodes, etcd hosts, workers and workstation. */
   readonly machines: number;
-  /** How many more machines it needs than a cluster with one control plane node and the same worker nodes. */
+  /** How many more machines this topology needs than a cluster with one control plane node and the same worker nodes. */
   readonly machinesForAvailability: number;
   readonly etcdMembers: number;
   /** The number of etcd members that must agree to commit a write. */
@@ -29,7 +29,7 @@ export const quorumOf = (members: number): number => Math.floor(members / 2) + 1
 /** The size of the fullest zone when `count` machines are spread round-robin. */
 const mostInOneZone = (count: number, zones: number): number => Math.ceil(count / zones);
 
-/** Computes the facts for the cluster that the lab builds from `spec`. Blank hosts don't count. */
+/** Computes the size and fault tolerance of the cluster that the lab builds from `spec`. Blank hosts, which have no role, don't count. */
 export function survives(spec: Pick<ClusterSpec, 'topology' | 'controlPlanes' | 'etcdMembers' | 'workers' | 'zones'>): TopologyFacts {
   const { topology, controlPlanes, workers, zones } = spec;
   if (controlPlanes === 0) {

@@ -36,7 +36,8 @@ export class Listeners {
   }
 
   /**
-   * Waits for the cluster, then sets its clock forward. With the `realDate` option, a boot or restore leaves it behind the clients' clocks.
+   * Waits until the cluster is ready, then sets its clock forward. With the `realDate` option, that clock lags behind the clients' clocks
+   * after a boot or restore.
    */
   async #untilReady(): Promise<void> {
     await this.lab.ready;

@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 
 export interface ListenOptions {
-  /** The port on 127.0.0.1. By default, it's any free one. */
+  /** The port on 127.0.0.1. By default, a free port is picked. */
   readonly port?: number;
 }
 

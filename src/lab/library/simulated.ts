@@ -22,7 +22,7 @@ const HEAD_START_MS = 60_000;
 export interface SimulationOptions {
   /** The most lab time that one call may take before it rejects. The default is ten minutes. */
   readonly limitMs?: number;
-  /** A cache from `createPreparedClusters()`, with which labs of the same spec boot only once. A spec with a `seed` always boots. */
+  /** A cache from `createPreparedClusters()`. Only the first lab of each spec boots, and later ones resume. A `seed` forces a boot. */
   readonly prepared?: PreparedClusterCache;
   /** Supplies the files at external URLs. Lab time is paused while this function runs, so it must not wait for the lab. */
   readonly downloads?: Downloads;

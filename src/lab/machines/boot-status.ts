@@ -3,8 +3,8 @@ import type { management } from '#contracts';
 import type { LabOptions } from '../api/lab-options.ts';
 
 /**
- * The components that kubectl needs, which start `aheadMs` before the rest so that they don't compete for CPU. Lab time advances in slices,
- * each once every machine is idle. This head start covers the two slices in which etcd elects its leader.
+ * The components that kubectl needs. They start `aheadMs` before the other components, so that they don't have to compete for CPU. Lab time
+ * advances one slice at a time, whenever all machines are idle, and `aheadMs` covers the two slices that etcd needs to elect a leader.
  */
 export const START_FIRST = { components: ['etcd', 'kube-apiserver', 'load-balancer'], aheadMs: 120 } as const;
 
@@ -28,7 +28,7 @@ export class BootStatus {
     return this.generation === 1 && !from && !mayStart ? START_FIRST : undefined;
   }
 
-  /** Returns the boot message fields that tell a machine which saved memory to resume from. That memory is handed out only once. */
+  /** Returns the boot message fields that tell a machine which saved memory to resume from. It removes that memory from `memories`. */
   takeMemory(name: string): Pick<management.BootMessage, 'resume' | 'memory' | 'startFirst'> {
     const { resume } = this.options;
     const { startFirst } = this;

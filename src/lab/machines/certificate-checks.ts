@@ -10,13 +10,13 @@ import type { LabTime } from '../state/lab-time.ts';
 import { diskName, type StoredCertificates } from '../storage/lab-store.ts';
 import { FILES } from '../storage/saved-cluster.ts';
 
-/** How often certificates are checked: three times within the 90 days before expiry in which they're renewed. */
+/** How often certificates are checked. They're renewed in their last 90 days, so three checks fall into that window. */
 const CHECK_EVERY_MS = 30 * 24 * 60 * 60 * 1_000;
 /** How long new certificates need no renewal: about one year, minus the 90-day renewal window. */
 export const UNCHANGED_FOR_MS = 270 * 24 * 60 * 60 * 1_000;
 const AUTHORITIES: readonly string[] = ['ca', 'front-proxy-ca', 'etcd/ca'];
 
-/** The state of a cluster whose certificates are all new. */
+/** Returns the stored certificate state for a new cluster, whose certificates were all issued at `wallMs`. */
 export const freshCertificates = (wallMs: number): StoredCertificates => ({ issuedWallMs: wallMs, checkedWallMs: {}, faults: {} });
 
 function authoritiesOn({ records }: management.DiskImage): management.AuthorityFiles[] {

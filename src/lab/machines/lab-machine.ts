@@ -1,4 +1,4 @@
-/** One machine of the lab. An actor of `machineMachine` decides its state, and this class carries out the effects on its worker. */
+/** One machine of the lab. The XState machine `machineMachine` decides its state, and this class starts and stops its Web Worker. */
 import type { management } from '#contracts';
 import { machineMachine, startLifecycle, type LifecycleActor, type MachineEffects, type MachineEvent } from '#lifecycle';
 import type { PlannedMachine } from '#spec';
@@ -104,7 +104,8 @@ export class LabMachine {
   }
 
   /**
-   * Sends an event without notifying the lab's listeners, so that the caller can finish its own changes before a listener calls back in.
+   * Sends an event to the state machine without notifying the lab's listeners, so that the caller can finish its own changes before a
+   * listener runs. The caller then calls `publish`.
    */
   send(event: MachineEvent): void {
     this.#actor.send(event);

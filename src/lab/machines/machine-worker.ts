@@ -1,4 +1,4 @@
-/** The worker of one machine, from the request to boot until it is terminated. The machine's lifecycle creates it and terminates it. */
+/** Manages a machine's Web Worker for one boot. The machine's state machine (see lab-machine.ts) creates and terminates it. */
 import type { management, workstation } from '#contracts';
 import type { BootRequest } from '#lifecycle';
 import { errorMessage } from '#stdlib';
@@ -29,7 +29,7 @@ export interface WorkerEnvironment {
   readonly onMachineBooted: Listeners<[name: string, machine: RunningMachine, done: management.CertificateAction | undefined]>;
 }
 
-/** The result of a boot, as an event for the lifecycle. */
+/** The result of a boot, as an event for the machine's state machine. */
 type BootResult = { type: 'BOOTED' } | { type: 'BOOT_FAILED'; detail: { reason: string } };
 
 /**

@@ -31,7 +31,7 @@ export class Power {
     return new Map([...machines].flatMap(([name, { management }]) => (management ? [[name, management] as const] : [])));
   }
 
-  /** Settles when the machine of the latest `restart` call has booted. It's undefined before the first call. */
+  /** The promise of the latest `restart` call, which settles when that machine has booted. It's undefined before the first call. */
   get lastRestart(): Promise<void> | undefined {
     return this.#lastRestart;
   }
@@ -83,7 +83,7 @@ export class Power {
     this.#announcePower();
   }
 
-  /** Cuts the power and boots the machine again. It is never stored as off, so a reload in between also boots it. */
+  /** Cuts the power and boots the machine again. It's never stored as off, so it also boots if the page reloads midway. */
   async restart(name: string): Promise<void> {
     await (this.#lastRestart = this.restartAll([this.machine(name)]));
   }

@@ -5,8 +5,8 @@ import { LabError } from '../facts/facts.ts';
 export interface StuckCalls {
   /**
    * Wraps a machine's management API so that calls don't hang while the machine is stuck. Queries and signals reject. Calls that set a
-   * fault or plan resolve early, and take effect when the machine recovers or reboots. Shell commands keep waiting, because the machine may
-   * recover.
+   * fault or update the machine list resolve early, and take effect when the machine recovers or reboots. Shell commands keep waiting,
+   * because the machine may recover.
    */
   guard<Machine extends management.MachineManagement>(name: string, machine: Machine): Machine;
   /** Resolves with `work`, or as soon as any machine is stuck. */
@@ -53,7 +53,7 @@ export function createStuckCalls(machines: ReadonlyMap<string, { readonly state:
         origin: () => query(() => machine.origin()),
         inspect: (component, question) => query(() => machine.inspect(component, question)),
         logs: (component, tailLines) => query(() => machine.logs(component, tailLines)),
-        // These calls are never abandoned once sent. They still take effect if the machine recovers, so the caller needs the real outcome.
+        // Once sent, the next three calls wait even if the machine gets stuck. They take effect if it recovers, so rejecting would mislead.
         signal: (component, signal) => (isStuck() ? refuse() : machine.signal(component, signal)),
         clockSkew: (skewMs) => (isStuck() ? refuse() : machine.clockSkew(skewMs)),
         changeCertificates: (order) => (isStuck() ? refuse() : machine.changeCertificates(order)),

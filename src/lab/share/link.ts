@@ -9,8 +9,8 @@ import { outputOf } from './command-output.ts';
 export const LINK_LENGTH_MAX = 8_000;
 
 /**
- * Where a shared link unpacks the learner's files. They're copied to the home directory more than once, because replayed commands may
- * overwrite later edits.
+ * The directory where a shared link recreates the learner's files. They're copied to the home directory both before and after the replayed
+ * commands, because a command may overwrite a file that the learner edited afterward.
  */
 const STAGING_DIRECTORY = '/tmp/shared';
 const COPY_FILES_HOME = `cp -rp ${STAGING_DIRECTORY}/. ~`;
@@ -51,7 +51,7 @@ function fileLine(path: string, mode: string, base64: string): string {
 }
 
 async function readFiles(lab: Lab): Promise<Work['files']> {
-  // Skip keys, kubeconfig and caches, because the link's cluster has its own.
+  // Skip keys, kubeconfig and caches, because the cluster that the link creates has its own.
   const own = `-type f ! -path './.kube/*' ! -path './.ssh/*' ! -name .bash_history`;
   // Find only files newer than ~/.samples, which is the last file that the workstation's first boot writes.
   const since = '$(ls .samples || echo /etc/hostname)';

@@ -5,7 +5,7 @@ interface Named {
   readonly name: string;
 }
 
-/** An object of any kind, with the fields that matter here. */
+/** An API object of any kind, as `kubectl get -o json` lists it. Only the fields that the export reads are typed. */
 export interface Listed {
   readonly kind: string;
   readonly metadata: Named & {

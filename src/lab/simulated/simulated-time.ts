@@ -127,7 +127,8 @@ export class SimulatedTime implements TimeKeeper {
   }
 
   /**
-   * Does nothing. Simulated disk operations need lab time to pass, and on one thread all machines are copied at the same instant anyway.
+   * Does nothing, so time isn't paused for a snapshot. Simulated disk operations need lab time to pass, and on one thread all machines are
+   * copied at the same instant anyway.
    */
   setHeld(): Promise<void> {
     return Promise.resolve();

@@ -6,11 +6,11 @@
  */
 import { concatBytes } from '#stdlib';
 
-/** The shortest repetition to remove. gzip handles shorter ones well enough. */
+/** The length in bytes of the shortest repetition to remove. gzip handles shorter ones well enough. */
 const REPEAT_MIN = 32;
 /**
- * The lower minimum for a match at the same distance as the previous one, which is cheaper to store. Such matches are common, because
- * objects often differ only in a UID or timestamp.
+ * The minimum length of a match at the same distance as the previous match. It's below `REPEAT_MIN` because that match is cheaper to store.
+ * These matches are common, because objects often differ only in a UID or timestamp.
  */
 const CONTINUED_MIN = 16;
 const HASHED = 32;

@@ -4,8 +4,8 @@
  * their later requests. The API server makes etcd skip to the floor, and responds to older versions with 410. Without external clients,
  * revisions are unchanged.
  *
- * The bridge outlives a page, so it carries the floor over. It sends its own floor with each request, and `x-next-revision-floor` in the
- * response gives the one to send after another page attaches.
+ * The bridge's server keeps running across page reloads, so it remembers the floor for the next page. It sends its floor with each request,
+ * and `x-next-revision-floor` in the response tells it which floor to send after another page attaches.
  */
 import type { workstation } from '#contracts';
 import { ignoreFailure } from '#stdlib';
@@ -36,8 +36,8 @@ export class RevisionFloor {
   readonly #waiting = new Set<string>();
 
   /**
-   * Raises the floor and cancels external watches after the cluster is replaced. `previous` is the floor of the lab that clients used
-   * before.
+   * Raises the floor and cancels external watches after the cluster is replaced. `previous` belongs to the lab that the clients were
+   * using until now, which is a different lab when a lesson opens or closes.
    */
   raise(previous: RevisionFloor = this): void {
     for (const cancel of previous.#cancelWatches) cancel();
@@ -89,8 +89,8 @@ export class RevisionFloor {
   async #send(machine: Workstation, ...[id, request, onHead, onChunk]: Parameters<Fetch>): Promise<void> {
     const carried = request.headers.find(([name]) => name === FLOOR_HEADER);
     if (carried && /^\d{1,15}$/.test(carried[1])) this.#floor = Math.max(this.#floor, Number(carried[1]));
-    // If this request has its own token, first send a separate one as the administrator, who alone can make etcd jump to the floor
-    // revision.
+    // Only the administrator can make etcd jump to the floor revision. So if this request has its own token, first send a separate request
+    // as the administrator.
     if (this.#reached < this.#floor && request.headers.some(([name]) => name === 'authorization')) {
       this.#waiting.add(id);
       await this.#skip(machine, id);

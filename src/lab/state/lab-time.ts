@@ -10,8 +10,8 @@ import type { ClockMark, LabState } from './lab-state.ts';
 import type { StoredLab } from '../storage/lab-store.ts';
 
 /**
- * How far the stored upper bound on the clock is ahead of the clock itself, at rates up to 1. At those rates, the time is reported every
- * few seconds.
+ * How far the stored upper bound on the clock is ahead of the clock itself, at rates up to 1. The bound is raised on time reports, which
+ * arrive every few seconds at those rates.
  */
 const LEAD_MS = 15_000;
 /**
@@ -45,11 +45,11 @@ export interface LabTime {
   /** The public `lab.time` object. */
   readonly api: Lab['time'];
   readonly nowMs: number;
-  /** The lab's wall clock time when the time keeper's counter was 0. */
+  /** The lab's wall clock time at lab time 0, which is when the data center's clock started counting. */
   readonly baseMs: number;
   /** Runs time as fast as possible, for a boot. It switches itself off after `FAST_FORWARD_MAX_MS`. */
   fastForward(isOn: boolean): Promise<void>;
-  /** Sends the lab's rate to the time keeper. Call it once the machines have started. */
+  /** Sends the lab's rate to the data center's clock. Call it once the machines have started. */
   begin(): Promise<void>;
   /** Sets the wall clock. Going backward is safe only when the whole cluster is replaced. */
   setWallClock(wallMs: number): void;
@@ -68,7 +68,7 @@ export interface LabTimeOptions {
   readonly untilAnyStuck: (step: Promise<unknown>) => Promise<unknown>;
 }
 
-/** Creates the lab's time controls. `options.wallMs` is the lab's wall clock time when the time keeper's counter is 0. */
+/** Creates the lab's time controls. `options.wallMs` is the lab's wall clock time at lab time 0. */
 export function createLabTime(options: LabTimeOptions): LabTime {
   const { keeper, events, state, wallMs, realWallMs, rate: firstRate, untilAnyStuck } = options;
   let baseMs = wallMs;

@@ -20,7 +20,7 @@ interface StoredNode {
 const HOME = '/home/student/';
 /** The first and the last file that the workstation's first boot writes. Files with a time between theirs came with the workstation. */
 const FIRST_BOOT = ['/etc/hostname', `${HOME}.samples`];
-/** The longest that the first boot can take. If its last file is newer than that, the learner has modified the file since. */
+/** The longest that the first boot can take. If `.samples` is more than this newer than `/etc/hostname`, the learner has modified it. */
 const FIRST_BOOT_WITHIN_MS = 10_000;
 /** Configuration and caches that programs write, which are useless on another cluster. */
 const INCIDENTAL = /^\.(?:kube\/(?:config$|cache\/)|ssh\/known_hosts$|cache\/|minikube\/|bash_history$)/;

@@ -9,7 +9,7 @@ export type DiskFault = 'full' | 'slow' | 'read-only' | 'corrupt-tail';
 export interface StoredMachine {
   readonly power: 'on' | 'off';
   readonly incarnation: number;
-  /** The components that a host was running when it was switched off. */
+  /** The components that were running at the last power-off. Set only for a blank `host`, or a machine that has left its original role. */
   readonly ranBefore?: readonly string[];
 }
 
@@ -17,9 +17,9 @@ export interface StoredMachine {
 export interface StoredCertificates {
   /** When the cluster was created. It's used as the time of the last check for a machine or object that was never checked. */
   readonly issuedWallMs?: number;
-  /** The last check of each machine's files, by machine name. */
+  /** When each machine's certificate files were last checked, by machine name. */
   readonly checkedWallMs: Readonly<Record<string, number>>;
-  /** The last check of the certificates in API objects. */
+  /** When the certificates in API objects were last checked. */
   readonly objectsCheckedWallMs?: number;
   /** The progress of the fault on each machine. `expiring` and `healing` mean that the machine has yet to rewrite its certificates. */
   readonly faults: Readonly<Record<string, 'expiring' | 'expired' | 'healing'>>;

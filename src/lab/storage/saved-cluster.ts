@@ -14,10 +14,10 @@ export interface FileFormat {
   read(file: Blob): Promise<unknown[]>;
 }
 
-/** The values of a file: the state, then a disk for each machine of its plan. */
+/** The JSON values in a saved cluster file: the lab's state, then one disk for each machine in the state's `plan`. */
 export type SavedCluster = readonly [SavedState, ...management.DiskImage[]];
 
-/** The record set in which a machine keeps its files. */
+/** The name of the record set (key-value store) on a machine's disk that holds its file system. */
 export const FILES = 'files';
 
 /** The latest accepted clock time, so that certificates issued then still expire in a four-digit year. */

@@ -21,7 +21,7 @@ export function requireKnownFormat(found: number, known = STORED_FORMAT): void {
 export function migrateState<State extends SavedState>(state: State): State {
   const { plan, removed = [], disks = {}, certificates = UNCHECKED_CERTIFICATES }: Partial<SavedState> = state;
   const spec = withStoredVersion(state.spec);
-  // A state without a `plan` (its list of machines) gets one with no cloud machines, even if its spec names a cloud provider.
+  // Derive a missing `plan` (the list of machines) from the spec. Ignore the spec's cloud provider, which such an old cluster never used.
   return { ...state, spec, plan: plan ?? planMachines({ ...spec, cloudProvider: 'none' }), removed, disks, certificates };
 }
 

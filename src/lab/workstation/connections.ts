@@ -1,4 +1,4 @@
-/** Requests that become streams of messages both ways (exec, attach, port-forward), sent from the workstation. */
+/** Sends upgrade requests for exec, attach and port-forward from the workstation. Each becomes a bidirectional stream of messages. */
 import type { workstation } from '#contracts';
 import type { Lab } from '../api/lab.ts';
 

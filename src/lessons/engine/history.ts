@@ -62,8 +62,9 @@ export class History {
   }
 
   /**
-   * Returns a function that copies the history for a snapshot taken at `wallMs`. The copy also includes requests that ended before the
-   * snapshot but were reported later. Those from the snapshot's own millisecond are left out, because they may have come after it.
+   * Marks the current end of the history, and returns a function that copies it for a snapshot taken at `wallMs`. The copy also includes
+   * entries that were reported after the mark but ended before the snapshot. Late entries from the snapshot's own millisecond are left out,
+   * because they may have come after it.
    */
   mark(): (wallMs: number) => History {
     const newest = new Set(

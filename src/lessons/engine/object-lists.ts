@@ -140,7 +140,7 @@ export class ObjectLists {
     return new Promise((resolve) => this.#waiting.push({ fromMs, resolve }));
   }
 
-  /** Retries the failed lists whose delay has passed, or all of them with `isUrgent`. It's called on cluster events. */
+  /** Retries the failed lists whose delay has passed, or all of them with `isUrgent`. Cluster events call it in place of a timer. */
   nudge(isUrgent = false): void {
     const due = this.#waiting.filter(({ fromMs }) => isUrgent || this.#lab.time.now >= fromMs);
     if (due.length === 0) return;

@@ -30,7 +30,7 @@ interface EtcdFact {
   readonly members: readonly MemberFact[];
   /** The number of serving members. */
   readonly running: number;
-  /** Leaders elected since the step began, in their order. */
+  /** The leaders elected since the step began, oldest first. */
   readonly led: readonly { readonly machine: string; readonly term: number; readonly seconds: number }[];
   /** The number of serving members over time, in seconds since the step began. The last interval is open-ended. */
   readonly served: readonly { readonly running: number; readonly from: number; readonly until: number }[];

@@ -1,4 +1,4 @@
-/** The kinds of objects that checks can look at, by their plural, and where the API server lists them. */
+/** The built-in API resources that a check's expression can name. */
 
 /** The API path that lists each resource across all namespaces, by plural. */
 export const RESOURCES: ReadonlyMap<string, string> = new Map(

@@ -1,4 +1,4 @@
-/** Records the session's state (a "mark") for every snapshot of its cluster, so that restoring a snapshot also restores the session. */
+/** Saves the session's state (a "mark") with every snapshot of its cluster, so that restoring a snapshot also restores the session. */
 import type { Lab, SnapshotInfo } from '#lab';
 import type { CoachMark } from './coach/coach.ts';
 import type { ObserverMark } from './observer.ts';
@@ -30,7 +30,7 @@ export interface StoredMark extends Omit<Mark, 'observed'> {
   readonly history: History;
 }
 
-/** A snapshot that the session took itself: when a step began, or before its button did its work. Steps count from 0. */
+/** A snapshot that the session took itself: when a step began, or before its button's actions ran. Steps count from 0. */
 export interface LessonSnapshot {
   readonly info: SnapshotInfo;
   readonly step: number;

@@ -1,6 +1,6 @@
 /**
  * Runs one lesson on its cluster. It plays the setup, opens each step, and evaluates the checks on cluster events. When a snapshot is
- * restored, it goes back too. It renders nothing: the UI reads `state` after each `onChange`.
+ * restored, it restores its own state too. It renders nothing: the UI reads `state` after each `onChange`.
  */
 import type { ClusterSpec } from '#spec';
 import { errorMessage, ignoreFailure } from '#stdlib';
@@ -84,8 +84,8 @@ export class LessonSession {
     this.life = new SessionLife(options.lesson.id, options.lab.time);
     this.#unsubscribe = options.lab.on('change', ({ machine }) => {
       if (this.#run.isAttempted || (machine && hasBackgroundJob(this.lesson, this.#passed.length))) return;
-      // Mark the step as attempted. Skip that while a snapshot is being taken, because taking one emits delayed `change` events from before
-      // the step.
+      // A change to the cluster counts as an attempt at the step. The exception is while a snapshot is being taken, because that emits
+      // delayed `change` events from before the step.
       if (this.life.isStepOpen && !this.life.isRestoring && !this.#snapshots.isTaking) this.#run.isAttempted = true;
     });
   }
@@ -242,7 +242,10 @@ export class LessonSession {
     this.#passed = this.#passedByLearner;
   }
 
-  /** The passed steps with the learner's own answers. During a replay, `#passed` has the solutions' answers, which later solutions need. */
+  /**
+   * The passed steps with the learner's own answers. It differs from `#passed` while earlier steps are replayed. `#passed` then has the
+   * answers that the solutions gave, because later steps may depend on them.
+   */
   get #passedByLearner(): readonly PassedStep[] {
     if (!this.life.isBeginning) return this.#passed;
     return this.#passed.map((played, at) => this.#from.passed[at] ?? skipped(played));
@@ -455,13 +458,13 @@ export class LessonSession {
       throw new Error(`the solution of "${step.title}" leaves checks open: ${this.#run.openChecks}`);
   }
 
-  /** Solves the open step for the learner, and remembers that it was not their work. */
+  /** Runs the open step's solution for the learner, and records the step as skipped. */
   skip(): Promise<void> {
     this.#skippedAt = this.#passed.length;
     return this.solve();
   }
 
-  /** Plays actions as a learner would do them, in the shell `session`. */
+  /** Runs lesson actions in order. Their commands run in the shell session named `session`. */
   play(plays: readonly Play[], session = 'solution'): Promise<void> {
     return this.#player.play(plays, session);
   }

@@ -18,7 +18,7 @@ export interface RunMark {
 /** The state of one step. After the lesson's last step, there is an instance whose `step` is undefined. */
 export class StepRun {
   answer: Answer | undefined;
-  /** How many answers the checks have judged, counting the present one. */
+  /** How many different answers the learner has tried, including the current one. */
   tries: number;
   checks: readonly CheckRun[];
   /** Whether the learner has tried anything in this step beyond read-only commands. */
@@ -75,14 +75,18 @@ export class StepRun {
     return first && !first.state.passed ? undefined : (name) => (name === 'since' ? (first?.openAt ?? 0) : values(name));
   }
 
-  /** Returns why a check hasn't passed. Before the prediction, it reports only mistakes, so that it can't reveal the answer. */
+  /**
+   * Returns why a check hasn't passed. Until the learner has answered the step's question, it reports only their own mistakes, so that it
+   * can't reveal the answer.
+   */
   findingOf(id: string, values: Values): (Finding & { readonly values: Values }) | undefined {
     const run = this.checks.find(({ state }) => state.id === id && !state.passed);
     const known = run && this.#valuesFor(run, run.withPrinted(values));
     if (!this.step || !known || !this.isAttempted) return undefined;
     const finding = run.state.isSpoiled ? violationOf(run.check, known) : findingOf(run.check, known, this.step.checks);
     const mayBeShown = finding?.isMistake || !this.step.guess || this.answer !== undefined;
-    // Ignore a request or probe result from before the last command, unless the author's `found` text picks its own request.
+    // Ignore a finding about a request or probe result from before the learner's last command. For a request, that doesn't apply if the
+    // check has its own `found` text, which decides for itself which request to show.
     const { seconds = Infinity } = (finding?.miss.item ?? {}) as { seconds?: number };
     const isOutdated =
       finding?.miss.source === 'printed' && !finding.stuck

@@ -11,8 +11,8 @@ export const LISTED_WITHIN_MS = 10 * 1_000;
 export const RESUMED_WITHIN_MS = 3_000;
 
 /**
- * The longest that a passed step waits, in real seconds, for the values that its answers and text display. The limit keeps a missing value
- * from blocking the step.
+ * After a step's checks have passed, how many real seconds to wait for the `{{ … }}` values in its answers and text. The limit keeps a
+ * missing value from blocking the step.
  */
 export const VALUES_WITHIN_S = 5;
 

@@ -3,7 +3,7 @@ import type { Address, ComponentFacts } from '#host';
 
 interface Health {
   isHealthy: boolean;
-  /** The number of checks in a row that have failed, or passed. */
+  /** The number of consecutive failed checks. `successes` counts consecutive passed checks. */
   failures: number;
   successes?: number;
 }

@@ -1,6 +1,6 @@
 /**
- * HAProxy is a TCP and HTTP load balancer. This file has its command line, start and reload. Here, the master and its worker are one
- * process, which stays in the foreground.
+ * HAProxy is a TCP and HTTP load balancer. This file handles its command line, startup and reloads. In the lab, HAProxy's master and
+ * worker are one process, which stays in the foreground.
  * Read parse.ts next, and then worker.ts.
  */
 import { FileError, type Process, type Program } from '#host';

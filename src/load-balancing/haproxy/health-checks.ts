@@ -8,7 +8,7 @@ import { dialingWith, isInMaintenance, usableServers, type RunningProxy, type Ru
 async function probe(process: Process, { settings: proxy }: RunningProxy, { settings, state, tls }: RunningServer): Promise<CheckResult> {
   const { check, timeoutsMs } = proxy;
   const target = { address: state.address, port: check.port ?? settings.checkPort ?? state.port };
-  // Without `timeout check`, the interval limits the whole check.
+  // As in HAProxy, without `timeout check` the check interval is also the timeout for connecting and reading together.
   const readMs = timeoutsMs['check'] ?? 0;
   const connectMs = Math.min(settings.intervalMs, (readMs && timeoutsMs['connect']) || Infinity);
   const options = { ...((check.kind === 'hello' || checksWithTls(proxy, settings)) && tls), timeoutMs: connectMs };

@@ -13,7 +13,7 @@ export const printMessage = ({ stderr, pid }: Process, level: Diagnostic['level'
 
 export function logFor(process: Process, { logs }: Proxy, level: 'info' | 'warning', text: string): void {
   const targets = new Set(logs.filter(({ includesInfo }) => includesInfo || level !== 'info').map(({ to }) => to));
-  // Simulate syslog with standard error, because on a host both end up in the journal. A container has no syslog socket.
+  // On a host, write syslog messages to standard error, because both end up in the journal. A container (which has `peers`) has no syslog.
   if (targets.has('/dev/log') && !process.peers) targets.add('stderr');
   for (const stream of ['stdout', 'stderr'] as const)
     if (targets.has(stream)) void ignoreFailure(process[stream].write(`${text}\n`), UNREAD);

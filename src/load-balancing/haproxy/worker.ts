@@ -43,7 +43,7 @@ export interface SavedWorker {
   readonly proxies: readonly (RunningProxy['state'] & { readonly servers: readonly ServerState[] })[];
 }
 
-/** Restores the saved session counters. `current` starts at 0, because no connection survives a resume. */
+/** Restores the saved session counters. `current` starts at 0, because a resumed cluster has no open connections. */
 const sessionsFrom = (saved?: Sessions): Sessions => ({ most: 0, total: 0, ...saved, current: 0 });
 
 function tlsOptions({ files, crypto, cwd }: Process, { verifiesServers }: Configuration, server: Server): DialOptions | undefined {
@@ -106,8 +106,8 @@ export function usableServers({ servers }: RunningProxy): Record<'active' | 'bac
 }
 
 /**
- * Picks a server for a client. `failed` is the one that the client just failed to reach. Another is then tried only with `option
- * redispatch`.
+ * Picks a server for a client. If connecting to the server `failed` has just failed, this picks a different one, but only with
+ * `option redispatch`.
  */
 export function chooseServer({ random }: Process, proxy: RunningProxy, client: Address, failed?: RunningServer): RunningServer | undefined {
   const { options, balance, retries } = proxy.settings;

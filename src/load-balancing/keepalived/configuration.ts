@@ -1,4 +1,4 @@
-/** Reads keepalived.conf, with the messages of keepalived 2.2. As there, most mistakes are logged and skipped. */
+/** Reads keepalived.conf, with the messages of keepalived 2.2. Like keepalived, it logs and skips most mistakes. */
 import type { Address, ExtraAddress } from '#host';
 import { isIpv4 } from '#stdlib';
 import { isListed } from '../tokens.ts';
@@ -29,7 +29,7 @@ export interface Instance {
   readonly name: string;
   device: string;
   routerId: number;
-  /** The configured priority. It's 0 only while the instance is being parsed. */
+  /** The configured priority. During parsing, 0 means that no `priority` line has been read yet. */
   priority: number;
   startsAsMaster: boolean;
   intervalMs: number;

@@ -1,6 +1,6 @@
 /**
- * keepalived moves a virtual IP between machines with VRRP. This file has its command line, start and reload, and virtual-router.ts has the
- * protocol. It runs as one process. IPVS, sync groups and mail aren't simulated.
+ * keepalived moves a virtual IP between machines with VRRP. This file handles its command line, startup and reloads, and virtual-router.ts
+ * has the protocol. It runs as one process. IPVS, sync groups and mail aren't simulated.
  */
 import { NetworkError, VRRP_PORT, withFlags, type Process, type Program } from '#host';
 import { resolvePath, type Programs } from '#shell';
@@ -138,8 +138,8 @@ async function serve(context: Context, path: string): Promise<number> {
 }
 
 /**
- * Builds the keepalived program. `asDaemon` wraps only the long-running part. Scripts can run `programs`, or by default the machine's
- * programs.
+ * Builds the keepalived program. `asDaemon` wraps only the long-running part, and not `keepalived -t`. `programs` are the commands
+ * available to track and notify scripts, by default those installed on the machine.
  */
 export const keepalived = (asDaemon: (program: Program) => Program, programs?: Programs): Program =>
   withFlags(FLAGS, { keepsUnknown: true }, async (process, flags) => {

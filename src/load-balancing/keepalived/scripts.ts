@@ -1,4 +1,4 @@
-/** Runs keepalived's track scripts and notification commands. A command is a list of words, and no shell reads it. */
+/** Runs keepalived's track scripts and notification commands. A command is split into words and run directly, without a shell. */
 import { discardWriter, type Child, type Process } from '#host';
 import { recordCheck } from '#load-balancing/backends';
 import { prepareLaunch, spawnChild, type Programs } from '#shell';

@@ -63,7 +63,7 @@ export class VirtualRouter {
     this.#applyAddresses();
   }
 
-  /** Applies the results of the track scripts. A script without a weight decides whether the instance takes part at all. */
+  /** Applies the results of the track scripts. Weighted scripts adjust the priority. If one without a weight fails, the state is FAULT. */
   track(results: readonly { readonly weight: number; readonly isHealthy: boolean }[]): void {
     const { state, instance } = this;
     const sum = results.reduce((total, { weight, isHealthy }) => total + (isHealthy ? Math.max(weight, 0) : Math.min(weight, 0)), 0);

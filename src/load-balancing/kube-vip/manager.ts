@@ -18,7 +18,7 @@ interface Manager {
   readonly settings: Settings;
   readonly client: RestClient;
   readonly ending: AbortController;
-  /** The addresses that this machine has, by the name of their Lease. */
+  /** The virtual IPs that this machine currently holds, by the name of their Lease. */
   readonly held: Map<string, readonly Address[]>;
 }
 
@@ -54,7 +54,7 @@ function hold({ process, kernel, settings, held }: Manager, lease: string, addre
   process.telemetry.facts({ virtualIps });
 }
 
-/** Frees the Lease, so that the next leader doesn't have to wait for it to expire. */
+/** Releases the Lease, so that the next leader doesn't have to wait for it to expire. */
 async function release({ process, client, settings }: Manager, name: string, identity: string): Promise<void> {
   const limits = { timeoutMs: RELEASE_TIMEOUT_MS };
   try {

@@ -68,8 +68,8 @@ export const bridgeNetwork = Object.freeze({
     if (!configuration) throw pluginFailure('bridge', 'no IP ranges specified');
     const subnet = podSubnetOf(files, configuration, binaryDirectories);
     setUpBridge(kernel, configuration.plugins[0]!, subnet);
-    // Turn on IP forwarding if a plugin has `isGateway`. The lab's own network is exempt, because otherwise starting any pod would solve
-    // the exercise about ip_forward.
+    // Turn on IP forwarding if a plugin has `isGateway`, as the real bridge plugin does. The lab's default network doesn't, because
+    // otherwise starting any pod would solve the exercise in which the learner has to turn ip_forward back on.
     const isGateway = configuration.name !== LAB_NETWORK && configuration.plugins.some((each) => each.isGateway || each.isDefaultGateway);
     if (isGateway && !kernel.podLinks.forwarding().isOn) kernel.root.write(KERNEL_PARAMETERS.ipForward, '1\n');
     const directory = `${DATA_DIRECTORY}/${configuration.name}`;

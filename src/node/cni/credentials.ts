@@ -1,9 +1,9 @@
 /**
- * Keeps the node network's API credentials working through a CA rotation.
+ * Keeps the API credentials of the lab's network plugin (node-network.ts) working while a learner rotates the cluster's CA.
  *
- * A real network plugin runs in a pod, and gets the new CA through its ServiceAccount. The lab's uses a kubeconfig that no rotation guide
- * mentions, so it also trusts the kubelet's CAs. Once the kubelet's certificate is from a new CA, it authenticates with that certificate
- * and impersonates its own user.
+ * A real network plugin runs in a pod, and gets the new CA through its ServiceAccount. The lab's plugin has its own kubeconfig, which the
+ * learner won't update because no rotation guide mentions it. So the plugin also trusts the kubelet's CAs. Once a new CA has signed the
+ * kubelet's certificate, the plugin authenticates with that certificate and impersonates the user of its own kubeconfig.
  */
 import { readKubeconfig, restClient, type RestClient, type RestConfig } from '#client';
 import type { Process } from '#host';

@@ -7,10 +7,10 @@ import { ipv4Range, ipv4ToNumber, numberToIpv4 } from '#stdlib';
 
 const LAST_RESERVED = 'last_reserved_ip.0';
 
-/** The bridge's address in a range, with the prefix length. */
+/** Returns the bridge's address in a subnet, with the prefix length: `10.244.1.1/24` for `10.244.1.0/24`. */
 export const gatewayOf = (subnet: string): string => subnet.replace(/^[^/]+/, numberToIpv4(ipv4Range(subnet).base + 1));
 
-/** Takes the next free address for a container. Throws an Error with the plug-in's text when none is left. */
+/** Reserves the next free address for a container. Throws the real plugin's error if none is left. */
 export function allocate(files: Files, directory: string, subnet: string, containerId: string): Address {
   files.makeDirectory(directory, { recursive: true });
   const { base, size } = ipv4Range(subnet);

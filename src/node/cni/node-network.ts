@@ -39,7 +39,7 @@ const ROUTES_PATH = '/var/lib/cni/routes.json';
 export function followNodes(process: Process, client: RestClient, nodeName: () => string, onOwnNode: (node: Node) => void): void {
   const { files, telemetry } = process;
   const kernel = process.kernel!;
-  // In a container, saving routes only helps if the directory is mounted from the node.
+  // In a container (where `process.peers` is set), saving routes only helps if the directory is mounted from the node.
   const keepsRoutes = !process.peers || files.stat('/var/lib/cni') !== undefined;
   if (files.stat(ROUTES_PATH)) kernel.setRoutes(JSON.parse(files.readText(ROUTES_PATH)) as Route[]);
   const nodes = createInformer(resources.nodes, { client, clock: process.clock, random: process.random.fork('nodes'), telemetry });

@@ -7,7 +7,7 @@ import type { NetworkConfiguration, PluginConfiguration } from './configuration.
 export const FLANNEL_SUBNET_FILE = '/run/flannel/subnet.env';
 const VERSIONS: readonly string[] = ['0.1.0', '0.2.0', '0.3.0', '0.3.1', '0.4.0', '1.0.0', '1.1.0'];
 
-/** The error of a plugin's ADD command. */
+/** Builds the error that containerd reports when a plugin's ADD command fails. */
 export const pluginFailure = (type: string, reason: string): Error => new Error(`plugin type="${type}" failed (add): ${reason}`);
 
 function flannelSubnet(files: Files): string | undefined {

@@ -1,4 +1,7 @@
-/** Container logs in the CRI's format: `<RFC 3339 time> <stream> <F|P> <line>`; lines over 16 KiB are cut into partial ones (P). */
+/**
+ * Writes container logs in the CRI's format: `<RFC 3339 time> <stream> <F|P> <line>`. F marks a full line. A line over 16 KiB is split, and
+ * all its parts but the last are marked P, for partial.
+ */
 import { createRateLimit, FILE_SPACE_BYTES, type ByteReader, type Clock, type Process } from '#host';
 import { isoNanoseconds } from '#stdlib';
 
@@ -33,7 +36,7 @@ export function throttledOutput(reader: ByteReader, clock: Clock, isRunning: () 
   };
 }
 
-/** Takes the bytes of one stream and writes its lines. */
+/** Splits a container's stdout or stderr into lines, and appends them to the log. */
 export interface LogStream {
   write(chunk: Uint8Array): void;
   /** Flushes the last, unterminated line. */

@@ -107,7 +107,7 @@ function taskOf(
 const withLocalImage = (images: ImageService, mount: CriMount): CriMount =>
   mount.image ? { ...mount, image: { ...mount.image, reference: nameOf(images.require(mount.image.reference).record) } } : mount;
 
-/** The size of an empty writable layer, which is taken up by the directories and files that the runtime adds. */
+/** The disk space that a container's writable layer uses before the container writes anything, for the files that the runtime adds. */
 const EMPTY_LAYER_BYTES = 24_576;
 
 function statsOf({ kernel, clock }: Process, { id, config }: ContainerRecord): ContainerStats {

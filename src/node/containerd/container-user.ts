@@ -47,7 +47,7 @@ export interface ContainerUser {
   readonly capabilities: readonly string[];
 }
 
-/** The user of a container whose root file system is `root`. */
+/** Resolves the user, groups and capabilities of a container whose root file system is `root`. */
 export function userOf(root: Files, imageUid: number, security: ContainerSecurity, isPrivileged: boolean): ContainerUser {
   const uid = security.runAsUser ?? imageUid;
   const entry = linesOf(root, '/etc/passwd').find(([, , id]) => Number(id) === uid);

@@ -27,8 +27,8 @@ const CRI_PORT: cri.Port = 10010;
 const SOCKET = '/run/containerd/containerd.sock';
 
 /**
- * The delay before a disk sync. Changes within it share one sync, like bolt's batches. A sync costs more on a full node, so the delay grows
- * with the number of sandboxes.
+ * The delay before changed records are synced to disk. Changes within it share one sync, like the batches of containerd's bolt database.
+ * A sync costs more on a node with many pods, so the delay grows with the number of sandboxes.
  */
 const SYNC_AFTER_MS = { least: 50, perSandbox: 25, most: 700 } as const;
 

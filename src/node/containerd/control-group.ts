@@ -61,8 +61,8 @@ export const groupSettings = (kernel: Kernel, request: CreateTaskRequest, onOutO
 });
 
 /**
- * Computes a cgroup's CPU throttling statistics. Short bursts take no simulated time, so `periods` is raised to at least the number that
- * the used CPU time needs under the limit.
+ * Computes a cgroup's CPU throttling statistics. Short bursts take no simulated time, so `activeMs` alone would give too few periods.
+ * `periods` is therefore at least the number of periods that it takes to use `cpuMs` at the limit.
  */
 export const throttlingOf = ({ cpuMs, activeMs, limitedMs, throttledMs }: GroupUsage, limitMillis: number): cri.CpuThrottling => ({
   periods: limitMillis && Math.ceil(Math.max(activeMs, (cpuMs * 1000) / Math.max(CPU_LIMIT_MIN_MILLIS, limitMillis)) / CPU_PERIOD_MS),

@@ -1,4 +1,4 @@
-/** The CRI's types by short names, for the files of this folder. */
+/** Aliases for the CRI's types, so that the files in this folder can omit the `cri.` prefix. */
 import type { cri } from '#contracts';
 
 export type Container = cri.Container;

@@ -22,8 +22,8 @@ export function readRecord<T>(files: Files, path: string): T | undefined {
 }
 
 /**
- * Loads a directory's records. A file torn by a power cut is deleted and reported to `onTorn`. `written` is called after each `put`, so the
- * caller can sync. `groupOf` indexes records, and a record must never change its group.
+ * Loads a directory's records. A file that a power cut left half written is deleted and reported to `onTorn`. `written` is called after
+ * each `put`, so the caller can sync. `groupOf` indexes records, and a record must never change its group.
  */
 export function openRecordStore<T extends { readonly id: string }>(
   files: Files,

@@ -55,7 +55,7 @@ export function idFrom(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Whether labels hold every pair of a filter. */
+/** Whether `labels` has every key and value in `wanted`. */
 export function matchesLabels(labels: Readonly<Record<string, string>>, wanted: Readonly<Record<string, string>> | undefined): boolean {
   return !wanted || Object.entries(wanted).every(([key, value]) => labels[key] === value);
 }

@@ -295,7 +295,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       for (const [, { writer }] of main.outputs) writer.close();
       await Promise.all(pumps);
       state = { ...state, state: 'stopped', exitCode: state.isOutOfMemory ? KILLED_EXIT_CODE : status.code, exitedAt: clock.wallMs() };
-      // In a stored cluster, force a save before the exit is reported, so that a finished command doesn't run again after a resume.
+      // If this cluster is autosaved, force a save before the exit is reported, so that a finished command isn't rerun after a resume.
       if (!wasKilled) process.checkpoint.noteWrite();
       onChange(state);
       for (const end of ends.splice(0)) end();
@@ -374,7 +374,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       else if (request.stdinOnce && !wanted.tty) main.input?.close();
       else detach();
     });
-    // After a half-close, wait for the container to exit. After a disconnect, return right away.
+    // If the client only closes its sending side, wait for the container to exit. If it disconnects, return right away.
     const left = gone.then(
       () => ended,
       (error: unknown) => process.telemetry.log('info', `attach ended: ${String(error)}`),

@@ -9,7 +9,7 @@ export interface Shims {
   start(sandboxId: string, namespace: string): Promise<ShimAddress>;
   /** Returns the client for a sandbox's shim, or undefined if the shim was killed or belongs to an earlier boot. */
   client(sandbox: SandboxRecord): RpcClient | undefined;
-  /** Follows the tasks of a sandbox; `onLost` is called once when the shim has ended. */
+  /** Calls `onTask` for each state change of a sandbox's tasks, and `onLost` once when its shim exits. */
   follow(sandbox: SandboxRecord, onTask: (state: TaskState) => void, onLost: () => void): void;
   end(sandbox: SandboxRecord): Promise<void>;
 }

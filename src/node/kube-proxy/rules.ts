@@ -75,7 +75,7 @@ function hinted(endpoints: readonly PortEndpoint[], hint: 'forZones' | 'forNodes
 
 const bare = (endpoints: readonly PortEndpoint[]): Backend[] => endpoints.map(({ address, port }) => ({ address, port }));
 
-/** The rules of one port of a Service on one node. */
+/** Returns a node's rules for one Service port: for the cluster IP, each external and load balancer IP, and the node port. */
 function rulesOfPort(
   service: Service,
   port: ServicePort,

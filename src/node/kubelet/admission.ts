@@ -72,7 +72,7 @@ export async function affinityProblem({ client, settings }: KubeletContext, pod:
 
 export interface AdmissionOptions {
   readonly settings: KubeletSettings;
-  /** Pods of the node that have not ended. */
+  /** Returns the node's pods that haven't finished. */
   readonly activePods: () => readonly Pod[];
   /** Whether a pod ran here before this kubelet was started. */
   readonly isKnown: (uid: string) => boolean;

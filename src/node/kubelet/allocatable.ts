@@ -61,7 +61,7 @@ export function thresholdsOf(file: ConfigurationFile, capacity: Capacity, warn: 
   return [...read({ ...(hasDefaults && DEFAULT_HARD), ...mapOf(file['evictionHard']) }, false), ...read(mapOf(file['evictionSoft']), true)];
 }
 
-/** The capacity without the reserved resources and the hard thresholds. Throws an Error with the kubelet's text. */
+/** Subtracts kubeReserved, systemReserved and the hard eviction thresholds from the capacity. Throws the real kubelet's errors. */
 export function allocatableOf(
   file: ConfigurationFile,
   capacity: Capacity,

@@ -143,7 +143,7 @@ export async function bootstrapCertificate(process: Process, settings: KubeletSe
   client.close();
 }
 
-/** Calls `take` when the current certificate file changes, like client-go's reload from disk. */
+/** Calls `onIdentity` with the new certificate and key when the current certificate file changes, like client-go's reload from disk. */
 export function followCertificate({ files, crypto, telemetry }: Process, take: (identity: Identity) => void): void {
   files.watch(DIRECTORY, (path) => {
     if (files.stat(CURRENT, { follow: false })?.kind !== 'symlink' || path !== files.readLink(CURRENT) || !files.stat(path)) return;
@@ -167,8 +167,8 @@ export async function untilRenewal(
 }
 
 /**
- * Renews the node's client certificate for as long as the kubelet runs, and passes each new one to `take`. If the current certificate is
- * embedded in the kubeconfig and kubelet-client-current.pem doesn't exist, it requests a new one right away.
+ * Renews the node's client certificate for as long as the kubelet runs, and passes each new one to `onIdentity`. If the current certificate
+ * is embedded in the kubeconfig and kubelet-client-current.pem doesn't exist, it requests a new one right away.
  */
 export async function rotateCertificate(
   process: Process,

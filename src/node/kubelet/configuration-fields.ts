@@ -88,7 +88,7 @@ const NESTED_TYPES: Readonly<Record<string, FieldType>> = {
 };
 const TYPES: ReadonlyMap<string, FieldType> = new Map(Object.entries({ ...FIELDS, ...NESTED_TYPES }));
 
-/** The fields of a file by their paths, including the nested ones. */
+/** Lists a file's fields as pairs of dotted path and value. It only descends into `authentication` and `authorization`. */
 const entriesOf = (fields: object, prefix = ''): (readonly [string, unknown])[] =>
   Object.entries(fields).flatMap(([name, value]: [string, unknown]) => {
     const path = prefix + name;
@@ -100,7 +100,7 @@ const entriesOf = (fields: object, prefix = ''): (readonly [string, unknown])[] 
 export const unknownFields = (file: Readonly<Record<string, unknown>>): string[] =>
   entriesOf(file).flatMap(([path]) => (TYPES.has(path) ? [] : [path]));
 
-/** The fields that have an effect and no flag in FLAG_FIELDS. */
+/** The fields that the lab supports besides those that a flag can set, which FLAG_FIELDS lists. */
 const FILE_ONLY_FIELDS =
   'apiVersion kind featureGates mergeDefaultEvictionSettings nodeLeaseDurationSeconds nodeStatusReportFrequency'.split(' ');
 const STRING_MAPS = 'evictionHard evictionSoft evictionSoftGracePeriod kubeReserved systemReserved'.split(' ');

@@ -261,7 +261,7 @@ interface KubeletMachine extends Pick<MachineFacts, 'hostname' | 'address' | 'cp
   readonly extraAddresses?: readonly string[];
 }
 
-/** Settings from `argv` (without the program's name), the configuration file and the machine's facts. Throws Errors with the kubelet's texts. */
+/** Builds the settings from `argv` (without the program's name), the configuration file and the machine. Throws the kubelet's errors. */
 export function readSettings(
   argv: readonly string[],
   files: Files,

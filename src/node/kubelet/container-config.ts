@@ -1,4 +1,4 @@
-/** The CRI's configuration of a sandbox and of a container, from the pod's spec: DNS, environment, command, mounts, resources. */
+/** Builds the CRI configuration of a pod's sandbox and containers from its spec: DNS, environment, command, mounts and resources. */
 import { podQosClass, type Container, type Pod, type VolumeMount } from '#api';
 import { milliValue } from '#apimachinery';
 import type { cri } from '#contracts';
@@ -132,8 +132,8 @@ function hostsFileOf(pod: Pod, podIp: string, settings: KubeletSettings, files: 
 }
 
 /**
- * Returns the host path for a subPath, creating a directory if it's missing. A projected file is copied to `copyTo`, because the real
- * kubelet bind-mounts its inode, which later updates don't change.
+ * Returns the host path for a subPath, creating a directory if it's missing. A file of a ConfigMap, Secret or similar volume is copied to
+ * `copyTo`, because a real subPath mount doesn't see later updates to that file either.
  */
 function subPathOf(files: Files, volumePath: string, subPath: string, copyTo: string | undefined): string {
   const path = `${volumePath}/${subPath}`;

@@ -120,8 +120,8 @@ export class ContainerLifecycle {
 
   /**
    * Asks the state machine to restart the container, which it either allows or delays with a back-off. The back-off is measured from
-   * `knownExitMs`, the last exit that was known when the sync began. After a failed probe, the time that the container ran therefore counts
-   * toward the back-off.
+   * `knownExitMs`, the last exit that was known when the sync began. If this sync has killed the container for a failed probe, that's the
+   * previous attempt's exit, so the time that the container ran counts toward the back-off.
    */
   requestRestart(latest: cri.ContainerStatus, knownExitMs: number): void {
     if (this.state !== 'exited' && this.state !== 'created') return;

@@ -7,7 +7,7 @@ const LINKS = '/var/log/containers';
 /** Directory of a pod's logs. */
 export const podLogDirectory = ({ metadata }: Pod): string => `/var/log/pods/${metadata.namespace}_${metadata.name}_${metadata.uid}`;
 
-/** Removes the log of one instance of a container, and its link. */
+/** Removes the log of one attempt of a container, and its link in /var/log/containers. */
 export function removeContainerLog(files: Files, pod: Pod, container: string, containerId: string, logPath: string): void {
   const link = `${LINKS}/${pod.metadata.name}_${pod.metadata.namespace}_${container}-${containerId}.log`;
   for (const path of [logPath, `${logPath}.1`]) if (logPath && files.stat(path)) files.remove(path);

@@ -32,7 +32,7 @@ export interface ImageHooks {
   readonly labLimitOf?: LabLimitOf;
   /** Returns the user to run as when the pod sets `runAsNonRoot` and the image would otherwise run as root. */
   nonRootUid?(image: cri.Image): number | undefined;
-  /** Returns the value of the container's opaque `imageData` field. */
+  /** Returns data for the image's `setUpContainer`. It travels in the container's CRI configuration, and containerd doesn't read it. */
   imageData?(image: cri.Image, pod: Pod, container: Container): unknown;
 }
 

@@ -1,4 +1,4 @@
-/** The environment of a container: services, envFrom, env with its references, and $(VAR) expansion, in the kubelet's order. */
+/** Builds a container's environment from Service variables, `envFrom` and `env`, in that order, and expands $(VAR) references. */
 import type { Container, Pod, Service } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { decodeBase64Text } from '#stdlib';
@@ -15,7 +15,7 @@ const EXPANDED_MAX = 16 * 1024 ** 2;
 /** Expands $(NAME) references. $$ is a dollar sign, and an unknown reference stays as it is. */
 export type Expand = (text: string, values: Readonly<Record<string, string>>, onMissing?: (name: string) => void) => string;
 
-/** Returns an `Expand` whose calls share one limit. It throws ContainerConfigError beyond that limit. */
+/** Returns an `Expand` that throws ContainerConfigError once all its calls together have produced more than EXPANDED_MAX characters. */
 export function createExpander(): Expand {
   let expanded = 0;
   return (text, values, onMissing) =>

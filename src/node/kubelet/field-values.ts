@@ -1,4 +1,4 @@
-/** Values of fieldRef and resourceFieldRef: the downward API as environment variables and files use it. */
+/** The downward API: resolves fieldRef and resourceFieldRef, for environment variables and for volumes. */
 import type { Container, Pod } from '#api';
 import { milliValue, quantityValue } from '#apimachinery';
 

@@ -1,4 +1,4 @@
-/** Actions a probe or a lifecycle hook takes on a container: exec, httpGet, tcpSocket, grpc, sleep. */
+/** Runs the actions of probes and lifecycle hooks: exec, httpGet, tcpSocket, grpc and sleep. */
 import type { Container, LifecycleHandler, Pod, Probe } from '#api';
 import { asDouble } from '#apimachinery';
 import { createHttpClient, createRpcClient, header, NetworkError, RpcError, type HttpClient } from '#host';
@@ -17,7 +17,7 @@ export interface ActionResult {
   readonly warning?: string;
 }
 
-/** A port by number or by its name in the container. */
+/** Resolves a port number or a named port. Returns undefined for a name that the container doesn't declare. */
 function portOf(port: string | number | undefined, container: Container): number | undefined {
   const number = Number(port);
   if (Number.isInteger(number) && number > 0) return number;

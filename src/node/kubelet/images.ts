@@ -1,4 +1,4 @@
-/** Images for containers: the pull policy, and pulls with their events. This is the kubelet's image manager, with parallel pulls and no credentials. */
+/** The kubelet's image manager. It applies the pull policy, pulls images in parallel and records Events. It has no registry credentials. */
 import { ownImageOf, type Container, type Pod } from '#api';
 import type { EventSubject, EventType } from '#client';
 import { RpcError } from '#host';
@@ -53,8 +53,8 @@ const volumeImagesOf = ({ pod, container }: ImageRequest): ImageUse[] =>
   );
 
 /**
- * Returns the pull policy. It defaults to `Always` if the tag is `latest` or missing, as in the API server, which static pods don't pass
- * through.
+ * Returns the pull policy. The default is `Always` if the tag is `latest` or missing, and otherwise `IfNotPresent`. The API server normally
+ * fills in that default, but static pods don't pass through it.
  */
 function pullPolicyOf({ image = '', imagePullPolicy }: ImageUse): string {
   if (imagePullPolicy) return imagePullPolicy;

@@ -1,4 +1,7 @@
-/** Records an event when a limit of the lab affects a pod's field or may have caused its failure, so that learners don't blame their manifest. */
+/**
+ * Records an Event when the lab doesn't support one of a pod's fields, or when a lab limitation may have caused the pod to fail, so that
+ * learners don't blame their manifest.
+ */
 import type { Container, Pod } from '#api';
 import type { EventRecorder } from '#client';
 import type { Process } from '#host';

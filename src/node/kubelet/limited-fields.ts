@@ -1,6 +1,6 @@
 /**
- * Lists the pod spec fields that don't have their real effect in the lab. A test checks this list, and a list of all other fields, against
- * every release's schema.
+ * Lists the pod spec fields that don't have their real effect in the lab. A test checks that every field in every release's schema is
+ * either in this list, or known to work or to be refused.
  */
 import type { Container, Pod } from '#api';
 
@@ -86,7 +86,7 @@ function valuesAt(value: unknown, path: readonly string[]): unknown[] {
   return typeof value === 'object' && !Object.values(value).some(Boolean) ? [] : [value];
 }
 
-/** Returns a sentence for each limited field that a pod or this container of it sets. */
+/** Returns a warning for each field in LIMITED_FIELDS that the pod or the given container sets. */
 export function fieldLimitations({ spec }: Pod, container: Container): string[] {
   const fields = { ...spec, container };
   return LIMITED_FIELDS.flatMap(({ paths, text, works }) =>

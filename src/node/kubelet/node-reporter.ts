@@ -63,8 +63,8 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
   const saved = process.checkpoint.keep('node', save) || undefined;
   if (saved) {
     ({ uid, reportedWallMs } = saved);
-    // Only keep the saved report schedule if the last heartbeat is recent. In a prebuilt cluster it's as old as the build, so a new one is
-    // due at once.
+    // Only keep the saved time of the last status report if that report is recent. In a prebuilt cluster, it dates from when the snapshot
+    // was built, so a new report is due at once.
     if (clock.wallMs() - reportedWallMs < settings.nodeStatusReportFrequencyMs) lastReportMs = saved.lastReportMs;
     for (const [type, status] of saved.recorded) recorded.set(type, status);
   }

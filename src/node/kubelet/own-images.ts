@@ -1,5 +1,6 @@
 /**
- * Finds the ConfigMap that defines a user's own image. Each pull from lab.local searches all namespaces, because images aren't namespaced.
+ * Users can define their own image in a ConfigMap, and pull it from the registry lab.local. This file finds that ConfigMap. Each pull
+ * searches all namespaces, because images aren't namespaced.
  */
 import type { ConfigMap, OwnImage } from '#api';
 import { resources, type RestClient } from '#client';

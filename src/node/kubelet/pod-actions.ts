@@ -35,7 +35,7 @@ export interface PodPlan {
   readonly steps: readonly ContainerStep[];
 }
 
-/** Results of probes by container id; undefined: not known yet. */
+/** Looks up whether a container's probe passes. Undefined means that there's no result yet. */
 export interface ProbeResults {
   liveness(containerId: string): boolean | undefined;
   startup(containerId: string): boolean | undefined;
@@ -71,7 +71,7 @@ export const isFinished = (pod: Pod, container: Container, status: cri.Container
 /** Returns the attempt number for a pod's next sandbox. The first is 0. */
 export const nextSandboxAttempt = (runtime: RuntimePod | undefined): number => (runtime?.sandboxes[0]?.metadata.attempt ?? -1) + 1;
 
-/** A container, with its newest instance in the sandbox that the pod will use. */
+/** A container's spec and role, with the runtime status of its newest instance in the pod's usable sandbox, if there is one. */
 interface Slot extends Pick<ContainerStep, 'container' | 'role'> {
   readonly status: cri.ContainerStatus | undefined;
 }
@@ -90,7 +90,7 @@ const FAULTS = {
   startup: { reason: 'StartupProbe', applies: ({ status }, { probes }) => probes.startup(status!.id) === false },
 } satisfies Record<string, { reason: string; applies(slot: Slot, signals: Signals): boolean }>;
 
-/** The FAULTS to check for each type of container, each with its text for the Killing event. The first that applies is used. */
+/** The KILL_CAUSES to check for each type of container, each with its text for the Killing event. The first that applies is used. */
 const WATCHED = {
   app: [
     [FAULTS.resize, 'resize requires restart'],

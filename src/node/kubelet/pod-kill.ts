@@ -57,8 +57,8 @@ async function stopGracefully(
 }
 
 /**
- * Stops one running container. `message` is the text of the Killing event. The preStop hook runs at once, but SIGTERM is only sent once
- * `turn` resolves.
+ * Stops one running container. `message` is the text of the Killing event. The preStop hook runs at once, but SIGTERM waits for `turn`,
+ * which for a sidecar resolves when the containers that must stop before it have stopped.
  */
 export async function killContainer(
   context: KubeletContext,

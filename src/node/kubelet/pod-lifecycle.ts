@@ -78,7 +78,7 @@ export class PodLifecycle {
     return this.state === 'pending.sandbox' || this.mayStartInitContainers;
   }
 
-  /** Whether the sandbox is there, so that init containers and ephemeral containers may start. */
+  /** Whether the sandbox has been created, so that init containers and ephemeral containers may start. */
   get mayStartInitContainers(): boolean {
     return this.state === 'pending.initializing' || this.mayStartAppContainers;
   }

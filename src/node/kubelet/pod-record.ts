@@ -10,7 +10,7 @@ export interface PodRecord {
   readonly lifecycle: PodLifecycle;
   /** The failed starts that the pod's status shows, by container name. */
   readonly waiting: Map<string, WaitingReason>;
-  /** Why the pod doesn't get the resources that its spec requests. */
+  /** Why an in-place resize of the pod is deferred or infeasible. */
   resize?: ResizeProblem | undefined;
   /** The volume manager's back-off. It also applies to a running pod whose volumes can't be refreshed. */
   mountBackOff?: { readonly delayMs: number; readonly untilMs: number } | undefined;

@@ -32,7 +32,7 @@ export interface PodSyncOptions {
   readonly probes: Probes;
   /** The admission check for a new pod. Returns undefined to admit it. */
   readonly refusal: (pod: Pod) => Rejection | undefined;
-  /** Pods of the node that have not ended. */
+  /** Returns the node's pods that haven't finished. */
   readonly activePods: () => readonly Pod[];
   /** Returns the runtime's message if the network isn't ready. */
   readonly networkProblem: () => string | undefined;
@@ -64,7 +64,7 @@ const HOSTNAME_LENGTH_MAX = 64;
 
 const DEADLINE_MESSAGE = 'Pod was active on the node longer than the specified deadline';
 
-/** How long a pod with activeDeadlineSeconds may still run; Infinity without. */
+/** Returns the time until a pod's activeDeadlineSeconds have passed, or Infinity if it has no deadline. */
 function deadlineLeftMs({ spec, status }: Pod, nowMs: number): number {
   if (spec?.activeDeadlineSeconds === undefined) return Infinity;
   return (maybeParseTime(status?.startTime) ?? nowMs) + spec.activeDeadlineSeconds * 1000 - nowMs;
@@ -73,7 +73,7 @@ function deadlineLeftMs({ spec, status }: Pod, nowMs: number): number {
 const earlier = (a: number | undefined, b: number | undefined): number | undefined =>
   a === undefined ? b : b === undefined ? a : Math.min(a, b);
 
-/** Removes old instances of containers and old sandboxes that nothing refers to. */
+/** Removes a container's exited instances beyond DEAD_CONTAINERS_KEPT, and old sandboxes that have no containers left. */
 async function removeDead(context: KubeletContext, { pod, waiting }: PodRecord, { steps }: PodPlan, runtime: RuntimePod): Promise<void> {
   const seen = new Map<string, number>();
   const kept = new Set<string>();

@@ -100,7 +100,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     options.onEnded(uid);
   };
 
-  /** Stops what is left of a pod that has succeeded or failed. Its containers are kept for their logs until it is deleted. */
+  /** Stops the sandbox and any running containers of a finished pod. The containers are kept for their logs until the pod is deleted. */
   const settle = async (worker: Worker, uid: string): Promise<void> => {
     const runtime = await context.cri.pod(uid);
     worker.record.lifecycle.observe(worker.record.pod, runtime);

@@ -23,7 +23,7 @@ const TITLES = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness
  */
 const STEADY_SUCCESSES = 3;
 
-/** The longest time for which probe failures are ignored after a resume from a snapshot (see `excuseMs`). */
+/** The longest time for which probe failures are ignored after a resume from a snapshot (see `resumeGraceMs`). */
 const EXCUSE_MAX_MS = 600_000;
 
 /** A probe worker's state, which is saved in snapshots. */
@@ -56,7 +56,7 @@ export interface Probes extends ProbeResults {
   readiness(containerId: string): boolean | undefined;
   /** Starts probe workers for a pod's running containers, and stops its other workers. */
   update(pod: Pod, runtime: RuntimePod | undefined, podIp: string): void;
-  /** Takes over the results that the previous kubelet reported for a pod's running containers. */
+  /** After a kubelet restart, restores the startup and readiness results of a pod's running containers from the pod's status. */
   inherit(pod: Pod, runtime: RuntimePod): void;
   /** Ends the liveness and startup probes of a terminating pod, and keeps their results. */
   hold(uid: string): void;

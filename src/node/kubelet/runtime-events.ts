@@ -18,8 +18,8 @@ const RETRY_MS = 1_000;
 const restartsAfterSession = ({ spec }: Pod): boolean => spec?.restartPolicy === 'Always' && spec.containers.some(({ stdin }) => stdin);
 
 /**
- * Wakes pods whose containers changed, until the process ends. `changed` gets each such pod's UID, or undefined if any pod may have
- * changed because the stream is new or broke.
+ * Triggers a sync of each pod whose containers change, until the process ends. It also calls `changed` with that pod's UID, or with
+ * undefined when the stream opens or breaks, because then any pod may have changed.
  */
 export function followRuntime(
   context: KubeletContext,

@@ -3,7 +3,8 @@
  *
  * A real kubelet writes the status at the beginning of a sync, so a failure only appears with the next sync. That comes within a second if
  * the runtime or a probe reports a change, and otherwise with the pod's retry. This is why a crashed container shows `Error` for a while
- * before `CrashLoopBackOff`. The lab syncs at other moments, so it records when the real sync would come.
+ * before `CrashLoopBackOff`. The lab's kubelet syncs at different times, so to look the same, it holds a failure back until the real
+ * kubelet's next sync would have come.
  */
 import type { Container } from '#api';
 import type { cri } from '#contracts';

@@ -22,7 +22,7 @@ const ANNOTATION_MIRROR = 'kubernetes.io/config.mirror';
 export const sourceOf = (pod: Pod): string => pod.metadata.annotations?.[ANNOTATION_CONFIG_SOURCE] ?? 'api';
 /** Whether a pod comes from this node's files or its manifest URL. */
 export const isStaticPod = (pod: Pod): boolean => ['file', 'http'].includes(sourceOf(pod)) && !isMirrorPod(pod);
-/** Whether a pod of the API is the mirror of a static one. */
+/** Whether a pod is a mirror pod, which represents a static pod in the API. */
 export const isMirrorPod = (pod: Pod): boolean => pod.metadata.annotations?.[ANNOTATION_MIRROR] !== undefined;
 /** Returns a pod's `namespace/name`. */
 export const fullName = (pod: Pod): string => `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`;
@@ -186,8 +186,8 @@ function mirrorOf(pod: Pod, nodeUid: string): Pod {
 /** Keeps the mirrors of static pods in the API. */
 export interface Mirrors {
   /**
-   * Returns a static pod's mirror. `seen` is the informer's version. If that's stale, the mirror that this kubelet has since created is
-   * returned instead.
+   * Returns a static pod's mirror. `seen` is the pod of that name in the informer's cache. If it still mirrors an older manifest, the
+   * mirror that this kubelet has since created is returned instead.
    */
   of(pod: Pod, seen: Pod | undefined): Pod | undefined;
   /** Creates or replaces a static pod's mirror if needed. Rejects on API errors. */
@@ -198,7 +198,7 @@ export interface Mirrors {
 
 /** Creates the manager of mirror pods. `nodeUid` returns the UID of the Node that owns them. */
 export function createMirrors(context: KubeletContext, nodeUid: () => string | undefined): Mirrors {
-  /** The mirrors that this kubelet created, by name. The watch can lag by a minute after an API server outage. */
+  /** The mirrors that this kubelet created, by name. They're remembered because the informer can lag by a minute after an API outage. */
   const made = new Map<string, Pod>();
   const isOf = (pod: Pod, mirror: Pod | undefined): mirror is Pod =>
     mirror?.metadata.annotations?.[ANNOTATION_MIRROR] !== undefined &&

@@ -16,8 +16,8 @@ export { MisuseError, readOptions, UsageError, type GivenOptions };
 export interface Tool extends Process {
   readonly isBusybox?: boolean;
   /**
-   * Whether this BusyBox is a substitute for an image that the lab doesn't know. The real image may have GNU's tools, so their options are
-   * accepted too.
+   * Whether this applet runs in the generic image that replaces an image that the lab doesn't know. The real image may have GNU's tools, so
+   * their options are accepted too.
    */
   readonly mayBeGnu?: boolean;
 }
@@ -40,7 +40,10 @@ function tryOptions(argv: readonly string[], spec: OptionSpec): GivenOptions | u
   }
 }
 
-/** Warns and returns true if the cluster tolerates mistakes. `problem` says what the real program does, such as `refuses blanks`. */
+/**
+ * Whether to accept input that the real program rejects. If the cluster's `toleratesMistakes` setting is on, it prints a warning and
+ * returns true. `problem` says what the real program does, such as `refuses blanks`.
+ */
 export async function tolerate({ name, isBusybox, installation, stderr }: Tool, problem: string): Promise<boolean> {
   if (!installation.toleratesMistakes) return false;
   await stderr.write(`Warning: ${mistakeWarning(`${isBusybox ? "BusyBox's" : "GNU's"} ${name} ${problem}`)}\n`);

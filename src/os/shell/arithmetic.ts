@@ -1,6 +1,6 @@
 /**
- * Shell arithmetic on 64-bit integers. Like the real shells, it evaluates the expanded text while it reads it. That's why an error can
- * quote the rest of the text, and why the assignments before an error have happened.
+ * Shell arithmetic on 64-bit integers. Like the real shells, it evaluates while it parses, without building a tree. An error message can
+ * therefore quote the unparsed rest of the text, and assignments before the error have already taken effect.
  */
 import { ArithmeticError } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';

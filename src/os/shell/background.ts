@@ -7,7 +7,7 @@ import { createJob, JobSignalled, nextJobId, signalExitCode } from './jobs.ts';
 import { BACKGROUND_JOBS_MAX, demandFork } from './limits.ts';
 import type { RunningShell, Surroundings } from './running-shell.ts';
 
-/** Starts a job and resolves once it has a process id. `run` runs its command in a subshell. Throws if there is no room for it. */
+/** Starts a job and resolves once it has a PID. `run` runs its command in a subshell. Throws if too many jobs or subshells are running. */
 export async function startBackground(
   shell: RunningShell,
   text: string,

@@ -3,7 +3,7 @@ import type { GivenOptions, Tool } from './applet.ts';
 import { readKeyword } from './options.ts';
 
 /**
- * Whether to color the output. `bare` is the value of a plain `--color`. Among BusyBox's applets, only ls has colors. Throws MisuseError.
+ * Whether to color the output. `bare` is what `--color` means without a value. In BusyBox, only ls has colors. Throws MisuseError.
  */
 export function wantsColors({ name, stdout, isBusybox }: Tool, options: GivenOptions, bare = 'auto'): boolean {
   if (!options.has('color') || (isBusybox && name !== 'ls')) return false;

@@ -1,6 +1,6 @@
 /**
- * Shell integration: invisible OSC 133 sequences that tell a terminal where prompts and commands begin and end. `A`, `C` and `D` mean
- * what they do in other terminals. The command line after `C`, the property `typed`, and `c` and `d` are the lab's own additions.
+ * Shell integration: invisible OSC 133 sequences that tell a terminal where a prompt starts (`A`), and where a command starts (`C`) and
+ * ends (`D`). The lab adds the command line after `C`, its own properties after `P`, and `c` and `d` for the commands of a nested shell.
  */
 import { encodeBase64 } from '#stdlib';
 
@@ -34,7 +34,7 @@ export const LOGIN_MARKS: CommandMarks = {
   end: (exitCode) => osc(`d;${exitCode}`),
 };
 
-/** An editor reports whether it holds unsaved text, and whether it needs Ctrl+V as a key. */
+/** The states that an editor reports to the terminal: it has unsaved text, or it needs to receive Ctrl+V as a key. */
 export type EditorProperty = 'unsaved' | 'ctrl-v';
 
 export const editorMark = (property: EditorProperty, value: boolean): string => osc(`P;${property}=${Number(value)}`);

@@ -10,14 +10,14 @@ export class LoopControl extends Error {
   }
 }
 
-/** `return` of a function or a sourced file. */
+/** Thrown by `return`, and caught at the end of the function or the sourced file. */
 export class FunctionReturn extends Error {
   constructor(readonly status: number) {
     super('return');
   }
 }
 
-/** `exit`, and `set -e` when a command fails. */
+/** Thrown by `exit`, and by a failed command under `set -e`. */
 export class ShellExit extends Error {
   constructor(readonly status: number) {
     super('exit');
@@ -32,7 +32,7 @@ export class ShellExit extends Error {
  */
 type Extent = 'line' | 'outer-line' | 'input';
 
-/** How bash treats an error. dash and ash always end their input with status 2. */
+/** How bash treats an error. dash and ash ignore `ends` and `status`: they always abort the script or the typed command with status 2. */
 export interface ErrorOptions {
   /**
    * How much of the script the error aborts. The default is `line`. `shell` ends a script, but only the current line in an interactive
@@ -55,7 +55,7 @@ export class ShellError extends Error {
   }
 }
 
-/** A malformed expression, or one without a value, such as `1/0`. */
+/** An arithmetic expression that is malformed or can't be computed, such as `1/0`. */
 export class ArithmeticError extends ShellError {}
 
 /** An assignment to a read-only variable, or with a bad subscript. In a builtin, it fails only that builtin. */

@@ -12,7 +12,7 @@ const EMPTY_FILE_BYTES = 20;
 /** Compresses bytes. The header holds no time, so the same input always gives the same file. */
 export const gzip = (content: Uint8Array, level = 6): Uint8Array => gzipSync(content, { level: level as GzipOptions['level'], mtime: 0 });
 
-/** Returns the content of all members of a gzip file. Throws GzipError and MemoryExhausted. */
+/** Decompresses a gzip file, which may consist of several concatenated streams. Throws GzipError and MemoryExhausted. */
 export function gunzip(bytes: Uint8Array): Uint8Array {
   if (!isGzip(bytes)) throw new GzipError('header');
   const chunks: Uint8Array[] = [];
@@ -28,7 +28,7 @@ export function gunzip(bytes: Uint8Array): Uint8Array {
   } catch (error) {
     if (error instanceof MemoryExhausted) throw error;
     const { code } = error as FlateError;
-    // Like gzip, this ignores what follows a whole member if it isn't another one. Archives are often padded with zeros.
+    // As gzip does, ignore trailing bytes after a complete gzip stream, because archives are often padded with zeros.
     const isTrailingData = code === FlateErrorCode.InvalidHeader && chunks.length > 0;
     if (code === FlateErrorCode.UnexpectedEOF) throw new GzipError('truncated');
     if (!isTrailingData) throw new GzipError('corrupt', { cause: error });

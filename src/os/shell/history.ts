@@ -28,7 +28,7 @@ export function addToHistory(process: Process, { history, hostCommands }: ShellS
     const oldest = history.shift()!;
     if (!history.includes(oldest)) hostCommands.delete(oldest);
   }
-  // Don't save text that the host page inserted, because a later shell would treat it as typed by the learner.
+  // Keep text that the embedding page inserted out of the file, because a later shell would treat it as typed by the learner.
   if (hasHostText) return void hostCommands.add(line);
   const stored = line.replaceAll('\\n', '\\\\n').replaceAll('\n', '\\n');
   const path = fileOf(process);

@@ -3,7 +3,7 @@ import { FILE_SPACE_BYTES, INPUT_LENGTH_MAX, MemoryExhausted, readAll, TEXT_LENG
 import { concatBytes, createStreamDecoder } from '#stdlib';
 import { unpaced } from './pace.ts';
 
-/** The most bytes that a program buffers from one input. Any file fits. */
+/** The most bytes that a program buffers from one input. It equals the total space for files, so any file can be read whole. */
 export const INPUT_MAX_BYTES = FILE_SPACE_BYTES;
 /** The most words, lines or array elements that a program holds at once. */
 export const ITEMS_MAX = 1_000_000;

@@ -58,7 +58,7 @@ class InteractiveShell {
     });
   }
 
-  /** Prints without waiting for the screen. A key typed during such a wait would reach neither the next prompt nor the next job. */
+  /** Prints without awaiting the write, because a key typed in the meantime would reach neither the next prompt nor the next job. */
   #print(text: string | undefined): void {
     if (text) this.terminal.print(text);
   }
@@ -156,7 +156,7 @@ class InteractiveShell {
     return report;
   }
 
-  /** Reads lines until they form a whole command. It returns an empty text if there is nothing to run, and undefined at the end. */
+  /** Reads lines until they form a whole command. Returns '' if there is nothing to run, and undefined at the end of the input (Ctrl+D). */
   async #readCommand(): Promise<string | undefined> {
     const { state, process } = this.session;
     const { marks } = this.options;

@@ -141,7 +141,7 @@ export function openForWriting(files: Files, path: string, append: boolean): Byt
   };
 }
 
-/** As `stat`, but a path that can't be reached counts as missing, as it does for `test`, patterns and the search in PATH. */
+/** Like `files.stat`, but returns undefined instead of throwing FileError. `test`, globs and PATH lookup treat such a path as missing. */
 export function tryStat(files: Files, ...args: Parameters<Files['stat']>): ReturnType<Files['stat']> {
   try {
     return files.stat(...args);

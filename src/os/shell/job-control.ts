@@ -30,7 +30,7 @@ export function plainJobLine(job: Job, jobs: readonly Job[], dialect: 'dash' | '
   return `${`[${job.id}]${dialect === 'dash' ? ` ${mark}` : `${mark} `} ${stateText(job)}`.padEnd(33)}\n`;
 }
 
-/** Returns the terminal for a new job. As in bash, a builtin can't be stopped. */
+/** Returns a new job's terminal handle. As in bash, Ctrl+Z has no effect on a job that runs only builtins. */
 export const terminalForJob = (terminal: Terminal, job: () => Job): Terminal =>
   terminal.forJob((signal) => {
     if (signal !== 'STOP' && signal !== 'TTIN') job().send(signal);

@@ -9,7 +9,7 @@ export const SIGNAL_NUMBERS: Readonly<Record<string, number>> = { ...KERNEL_SIGN
 /** A signal, or 0, which only checks that a process exists. */
 export type SignalOrProbe = Signal | 0;
 
-/** The signal that `9`, `KILL` or `sigkill` names; undefined if the lab has none of that name. */
+/** Parses a signal given as `9`, `KILL` or `sigkill`. Returns undefined if the lab doesn't support that signal. */
 export function parseSignal(text: string): SignalOrProbe | undefined {
   if (text === '0') return 0;
   const wanted = text.toUpperCase().replace(/^SIG/, '');
@@ -21,7 +21,7 @@ export function parseSignal(text: string): SignalOrProbe | undefined {
 /** One job. The interpreter looks at `signal` between commands; builtins that wait use `untilSignalled`. */
 export interface Job {
   id: number;
-  /** Process id as `$!` and `jobs -l` show it: that of its first process. */
+  /** The PID of the job's first process, which `$!` and `jobs -l` show. */
   pid: number | undefined;
   readonly text: string;
   readonly children: Set<Child>;

@@ -1,6 +1,7 @@
 /**
- * Carries a shell's jobs across a resume. Restartable programs run again in their old jobs, without the rest of their command lines.
- * They don't wait for the shell's terminal, because the next page may not show one. All other jobs are reported as ended.
+ * Saves a shell's jobs, and restores them when the lab resumes from a checkpoint. Programs that called `restartOnResume` start again in
+ * their old jobs, without the other commands on their line. They start before the shell has a terminal, because the page may never open
+ * one. All other jobs are reported as ended.
  */
 import { parse } from 'unbash';
 import type { ByteWriter, Child, Kernel, Terminal } from '#host';
@@ -63,7 +64,7 @@ export function withoutRepeatedNotes(output: string): string {
 }
 
 export class KeptJobs {
-  /** The job of the latest command line. After a resume, it's the restarted job that had the terminal. */
+  /** The job of the latest command line. After a resume, it's the restarted job that was in the foreground. */
   foreground: Job | undefined;
   #terminal: Terminal | undefined;
   /** Jobs that haven't been reported on the terminal yet. */
@@ -80,8 +81,8 @@ export class KeptJobs {
   }
 
   /**
-   * Gives the restarted jobs their terminal, and prints which jobs ended or restarted. With `logsInAgain`, the foreground job was an ssh
-   * login.
+   * Gives the restarted jobs their terminal, and prints which jobs ended or restarted. With `logsInAgain`, the foreground job is an ssh
+   * login that is about to reconnect, so it isn't reported as ended.
    */
   attach(terminal: Terminal, logsInAgain: boolean): void {
     this.#terminal = terminal;
@@ -124,8 +125,8 @@ export class KeptJobs {
     }
     for (const command of commands.filter((each) => !jobOf(each))) {
       const job = this.#restart(nextJobId(jobs), lineOf(command), [command]);
-      // In a script, list this process as a job, so that `kill %1` can reach it now that its caller is gone. In an interactive shell, a
-      // process without a job was disowned, so it stays unlisted.
+      // This process belonged to no saved job. In an interactive shell, that means it was disowned, so it stays unlisted. Otherwise, the
+      // command that started it is gone, so list it to let `kill %1` reach it.
       if (!isInteractive) jobs.push(job);
     }
   }
@@ -137,8 +138,8 @@ export class KeptJobs {
   }
 
   /**
-   * Restarts a saved command, or adopts it if init already has. It gets no controlling terminal, so it never counts as typed by the
-   * learner.
+   * Restarts a saved command, or adopts its process if init has already restarted it. The command gets no controlling terminal, so it
+   * never counts as typed by the learner.
    */
   async #run(command: Restartable, job: Job): Promise<number> {
     const { program, executable, pid, name, argv, env, cwd, credentials, stdoutPath, stderrPath, state } = command;

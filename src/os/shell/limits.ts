@@ -18,8 +18,8 @@ const forkFailure = (): ShellError =>
   );
 
 /**
- * How long subshells may not fork after a fork was refused. All branches of a fork bomb then fail together, instead of refilling the freed
- * slots.
+ * How long every fork in a subshell keeps failing after a limit was hit. This makes all branches of a fork bomb fail together, instead of
+ * starting new subshells as old ones exit.
  */
 const REFUSAL_MS = 1_000;
 

@@ -1,6 +1,7 @@
 /**
- * In a cluster that names no Kubernetes version, a login on a control plane node sets KUBECONFIG to admin.conf, because older scripts rely
- * on that. A real login doesn't, so the value is only a default: both an assignment and the learner's own ~/.kube/config override it.
+ * In a cluster created without a `kubernetesVersion`, a login on a control plane node sets KUBECONFIG to admin.conf, because scripts for
+ * earlier versions of the lab rely on that. A real login doesn't, so the value is only a default: both an assignment and the learner's own
+ * ~/.kube/config override it.
  */
 import type { Files } from '#host';
 

@@ -49,9 +49,9 @@ export interface OptionSpec {
   readonly longValues?: readonly string[];
   /** Long names whose value, if any, follows an equals sign (`--backup=numbered`). */
   readonly longOptionalValues?: readonly string[];
-  /** A long name may be shortened while it stays unique. Only for specs that list nearly all of the real program's options. */
+  /** Accepts a unique prefix of a long name. Set it only if nearly all real options are listed, or a prefix may match the wrong one. */
   readonly abbreviations?: boolean;
-  /** Unknown options are read as long options with an optional value. Only for programs that change nothing. */
+  /** Accepts unknown options instead of failing. Set it only for programs that change nothing, where a misread option is harmless. */
   readonly allowUnknown?: boolean;
   /** The hint that GNU's program prints after a usage error, instead of `Try 'NAME --help' …`. */
   readonly usageHint?: string;
@@ -59,9 +59,9 @@ export interface OptionSpec {
   readonly busyboxExitCode?: number;
   /** Options end at the first operand (env, xargs, watch). */
   readonly stopAtOperand?: boolean;
-  /** `-5` is an operand (seq). */
+  /** Whether a negative number such as `-5` is an operand, as in seq. */
   readonly isNegativeOperand?: boolean;
-  /** `-5` means `-n 5` (head, tail). */
+  /** The option that a bare number sets. It's `n` in head and tail, where `-5` means `-n 5`. */
   readonly numberLetter?: string;
   /** Whether the first word is a group of option letters without a dash, followed by their values, as in `tar cf FILE`. */
   readonly bundle?: boolean;
@@ -69,7 +69,7 @@ export interface OptionSpec {
   readonly check?: (option: Argument) => void;
   /** Whether the program has no long options, so that `--name` is parsed as the letters `-`, `n`, `a` and so on. */
   readonly hasOnlyLetters?: boolean;
-  /** Letters of the real program that the lab refuses, because the result would be wrong without them. */
+  /** Option letters that the lab doesn't implement. They're refused, because ignoring them would give a wrong result. */
   readonly unsupported?: string;
   /** Declared letters, or a list of long names, that have no effect in the lab. `applet` warns about them. */
   readonly ignored?: string | readonly string[];
@@ -201,7 +201,7 @@ export function readOptions(given: readonly string[], spec: OptionSpec): GivenOp
   };
 }
 
-/** The meaning of an option's keyword, which may be shortened while it stays unique (`--backup=num`). Throws MisuseError. */
+/** Looks up an option's value in `keywords`, and accepts a unique prefix, as in `--backup=num`. Throws MisuseError. */
 export function readKeyword<Meaning>(option: string, typed: string, keywords: Readonly<Record<string, Meaning>>): Meaning {
   if (Object.hasOwn(keywords, typed)) return keywords[typed]!;
   const meanings = new Set(Object.keys(keywords).flatMap((keyword) => (keyword.startsWith(typed) ? [keywords[keyword]!] : [])));

@@ -13,9 +13,9 @@ export interface Pace {
 const UNITS_PER_TURN = 256;
 /** The number of yields in a row, without waiting for anything else, after which a program counts as busy. */
 const BUSY_AFTER_TURNS = 64;
-/** The longest that a busy program sleeps between turns. */
+/** The longest that a busy program sleeps each time it yields. */
 const WAIT_MAX_MS = 20;
-/** The gap between two turns beyond which a program must have waited for something else, and so no longer counts as busy. */
+/** If more time than this passes between two yields, the program was waiting for something, so it no longer counts as busy. */
 const REST_MS = 30;
 
 /** Creates a Pace, which makes a busy program yield. All concurrent work in a process should share one. */

@@ -27,7 +27,7 @@ const PARAMETER = /^([A-Za-z_]\w*|\d+|[-@*#?$!])$/;
 const badSubstitution = (text: string, ends?: 'shell'): ShellError =>
   new ShellError({ bash: `${text}: bad substitution`, dash: 'Bad substitution', ash: 'syntax error: bad substitution' }, { ends });
 
-/** Throws if a `${…}` is malformed, or if this shell doesn't have its form. bash's message quotes all parts of the word. */
+/** Throws if a `${…}` is malformed or unsupported in this dialect. `word` is the enclosing word, which bash's message quotes. */
 export function checkSubstitution(part: ParameterExpansionPart, word: readonly WordPart[], state: ShellState): void {
   const type = part.operation?.type;
   const needsBash = part.index !== undefined || part.prefix === '!' || type === 'CaseModification' || type === 'Transform';

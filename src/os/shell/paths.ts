@@ -1,4 +1,4 @@
-/** Paths as a shell and its programs read them: relative to a working directory, with `.` and `..`, in the Files interface's absolute form. */
+/** Converts typed paths, which may be relative and contain `.` or `..`, to the absolute paths that the Files interface needs. */
 import type { Files } from '#host';
 
 /** What an empty name resolves to. No directory can have a NUL in its name, so nothing exists or can be created there. */
@@ -35,7 +35,7 @@ export function directoryName(path: string): string {
   return trimmed.slice(0, slash).replace(/\/+$/, '') || '/';
 }
 
-/** A path below a directory, without a doubled slash. */
+/** Joins a directory and a name, without doubling the slash. */
 export function joinPath(directory: string, name: string): string {
   return directory.endsWith('/') ? `${directory}${name}` : `${directory}/${name}`;
 }

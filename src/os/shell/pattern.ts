@@ -5,7 +5,7 @@ import { ShellError } from './control-flow.ts';
 import { tryStat } from './io.ts';
 import { joinPath, resolvePath } from './paths.ts';
 
-/** Applies a pattern in which a backslash quotes the next character. One that is too complex ends the command with a ShellError. */
+/** Compiles a glob, in which a backslash quotes the next character, and passes it to `use`. Throws ShellError if it's too complex. */
 export function withPattern<T>(pattern: string, use: (glob: Glob) => T): T {
   try {
     return use(compileGlob(pattern, 'shell'));

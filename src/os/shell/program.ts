@@ -10,7 +10,7 @@ export interface Programs extends ReadonlyMap<string, Program> {
   readonly ofFile?: (text: string) => Program | undefined;
   /** Runs in place of a missing command, like bash's command_not_found_handle. */
   readonly unknownCommand?: Program;
-  /** A line that a terminal adds when a command isn't found. */
+  /** Returns a hint to print after "command not found", if the user is at a terminal. */
   readonly hintFor?: (name: string) => string | undefined;
 }
 
@@ -51,7 +51,7 @@ const EXECUTABLE_HEAD = '\u007fELF ';
 const BIN_DIRECTORY = /^\/(?:usr\/local\/|usr\/)?s?bin\/([^/]+)$/;
 export const DEFAULT_PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** The text of an executable file that stands for the program `key`. A copy of the file is the same program. */
+/** The content of a simulated binary: an ELF header and the program's `key`. A copy of the file therefore runs the same program. */
 export const executableText = (key: string): string => `${EXECUTABLE_HEAD}${key}\n`;
 
 /** Returns the program key in an executable file's text, or undefined for any other file. */

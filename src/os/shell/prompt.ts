@@ -1,4 +1,4 @@
-/** The prompt: PS1 with the escapes of bash that people use. */
+/** Builds the prompt from PS1. Only bash's common backslash escapes are supported. */
 import { FileError, type Process } from '#host';
 import { timeOfDay } from '#stdlib';
 import type { Dialect } from './dialect.ts';
@@ -30,8 +30,8 @@ function accountName({ files, credentials: { uid } }: Process): string | undefin
 export const promptNeedsExpansion = (state: ShellState): boolean => /(?<!\\)(\$[\w({?$]|`)/.test(variableText(state, 'PS1') ?? '');
 
 /**
- * Returns PS1 with its escapes replaced. `isQuoted` quotes their values against the expansion that follows, since a directory could be
- * named `$(…)`.
+ * Returns PS1 with its backslash escapes replaced. Set `isQuoted` if the result will be expanded. It escapes the inserted values, so that a
+ * directory named `$(…)` doesn't run as a command.
  */
 export function promptText(state: ShellState, process: Process, isQuoted = false): string {
   const source = variableText(state, 'PS1') ?? (process.peers || state.dialect !== 'bash' ? PLAIN_PS1[state.dialect] : DEFAULT_PS1);

@@ -5,7 +5,8 @@
 import { parentOf, type Files } from '#host';
 
 /**
- * Backdates a file to the machine's creation. Only newer files count as the learner's work, and go into shared links and Recovered files.
+ * Backdates a file to the machine's creation. Only newer files count as the learner's work, which is included in shared links and in the
+ * page's "Recovered files".
  */
 export const markAsProvided = (files: Files, path: string): void => files.changeTime(path, files.stat('/etc/hostname')?.modifiedMs ?? 0);
 

@@ -59,7 +59,7 @@ export class RecordReader {
     return text === '' ? undefined : { text, isEnded: false };
   }
 
-  /** Reads up to the separator that `find` locates. A match at the very end waits, because more input could extend it. */
+  /** Reads up to the separator that `find` locates. If the match ends at the buffer's end, it reads on, because the match could grow. */
   async readUntil(find: (text: string) => { start: number; end: number } | undefined): Promise<InputRecord | undefined> {
     let found = find(this.pending);
     while ((!found || found.end === this.pending.length) && (await this.fill())) found = find(this.pending);

@@ -10,7 +10,7 @@ import { openForReading, openForWriting, readerOf, shareReader, tryStat, writerO
 import { failureText } from './messages.ts';
 import { resolvePath } from './paths.ts';
 
-/** A redirection that cannot be done: `file: No such file or directory`. */
+/** A failed redirection, with a message such as `file: No such file or directory`. */
 export class RedirectionError extends Error {
   /** The descriptors as the earlier redirections left them. The error message goes to their standard error. */
   io?: Descriptors;
@@ -104,7 +104,7 @@ function open(expander: Expander, path: string, how: 'read' | 'write' | 'overwri
   }
 }
 
-/** The descriptors after redirections, from left to right. Throws RedirectionError and ShellError. */
+/** Applies redirections from left to right, and returns the new descriptor table. Throws RedirectionError and ShellError. */
 export async function applyRedirections(
   redirections: readonly Redirection[],
   table: Descriptors,

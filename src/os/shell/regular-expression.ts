@@ -3,7 +3,7 @@ import { errorMessage, loadRegexps, PatternError, type Pattern, type PatternOpti
 import { UsageError, type Tool } from './applet.ts';
 import { isUtf8Locale } from './locale.ts';
 
-/** Loads the engine. Busybox's programs get the escapes of Alpine's C library. Throws UsageError if the code can't be fetched. */
+/** Loads the engine. BusyBox's applets get the backslash escapes of musl, Alpine's C library. Throws UsageError if loading fails. */
 export async function regexpsFor(process: Tool): Promise<Regexps> {
   const regexps = await process.load(loadRegexps).catch((error: unknown) => {
     throw new UsageError(`Input/output error (${errorMessage(error)})`, 126);

@@ -39,8 +39,8 @@ const REPOSITORY_ROOT = /^https:\/\/(?:raw\.githubusercontent\.com\/[^/]+|[^/]+)
 const wordsOf = (text: string): string[] => text.match(/[^\s'"`\\=,;&|<>()?#]+/g) ?? [];
 
 /**
- * Whether the command line mentions this URL, outside its comments. Helm and kustomize take a folder, so a parent folder in the same
- * repository counts too. That exception doesn't apply if the program has an argument that isn't in the line, which means that it came from
+ * Whether the command line mentions this URL, outside its comments. Helm and kustomize are given a folder and fetch the files in it, so a
+ * parent folder in the same repository counts too, but only if all of the program's arguments appear in the line. Otherwise, some came from
  * an alias, a function, a script or a variable.
  */
 function namesUrl(line: string, args: readonly string[], url: string): boolean {
@@ -78,7 +78,7 @@ function pageOf(result: Awaited<ReturnType<NonNullable<Process['uplink']>>>): Pa
   return result && { status: 200, contentType: 'application/octet-stream', bytes: result.bytes };
 }
 
-/** Downloads the current version of a saved file. If that fails, it prints why and returns undefined. */
+/** Tries to refresh a file that was downloaded earlier. If that fails, it prints why and returns undefined, so the saved copy is used. */
 async function downloadAgain(process: Process, url: string, savedCopy: 'acceptable' | 'unwanted'): Promise<Page | undefined> {
   const result = await process.uplink?.({ kind: 'missing', url, ...provenanceOf(process, url), isGuess: false, savedCopy });
   if (!result || 'bytes' in result) return pageOf(result);
@@ -89,8 +89,8 @@ async function downloadAgain(process: Process, url: string, savedCopy: 'acceptab
 /**
  * Fetches a URL from outside the lab. Returns undefined if the request should go over the lab's own network instead. Throws DownloadError.
  *
- * `ifMissing` says whether to ask the page for a download: `ask` does, and `skip` doesn't. `guess` asks for a file that may well not exist.
- * `update` asks for permission even if there is a saved copy.
+ * `ifMissing` applies if the lab has no copy of the file: `ask` requests a download from the page, and `skip` doesn't. `guess` is like
+ * `ask`, for a file that may not exist. `update` is like `ask`, and may also prompt the learner to refresh an earlier download.
  */
 export async function resolveOutside(
   process: Process,

@@ -1,4 +1,7 @@
-/** Lets a program that only serves a port ask its shell to restart it after a resume, which ends all other commands (see kept-jobs.ts). */
+/**
+ * Lets a program that only serves a port ask its shell to restart it when the lab resumes from a checkpoint. All other commands end at
+ * that point (see kept-jobs.ts).
+ */
 import type { Process } from '#host';
 
 /**

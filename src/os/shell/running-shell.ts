@@ -48,13 +48,13 @@ export interface Expander {
   /** Prints an error with this dialect's prefix. `command` is the builtin that failed. */
   complain(message: DialectMessage, command?: string): Promise<void>;
   /**
-   * Whether to allow a feature that the real shell lacks. It's allowed in a substitute for an unknown image, or with a warning if the
-   * cluster tolerates mistakes.
+   * Whether to allow a feature that the real shell lacks. It's allowed if `state.isLenient` is set, or with a warning if the cluster's
+   * `toleratesMistakes` setting is on.
    */
   tolerate(feature: string): Promise<boolean>;
 }
 
-/** Where a text comes from: the shell's own input, or something that error messages call `name`. */
+/** The source of a script's text: the shell's own input, `eval`, a sourced file or a trap. `name` appears in error messages. */
 export type Origin = { readonly kind: 'input' } | { readonly kind: 'eval' | 'source' | 'trap'; readonly name: string };
 
 /** The state that a session shares with all its subshells and jobs. */
@@ -66,7 +66,7 @@ export interface ShellHost {
   readonly builtins: ReadonlyMap<string, Builtin>;
   readonly startedMs: number;
   readonly pace: Pace;
-  /** The running subshells and background jobs, the total of process substitutions, and when a fork was last refused. */
+  /** Counts of the running subshells and background jobs and of all process substitutions so far, and when a fork last hit a limit. */
   readonly counts: { subshells: number; jobs: number; substitutions: number; refusedAtMs: number };
   /** The signals that have arrived and whose traps haven't run yet. */
   readonly pendingTraps: Set<string>;
@@ -88,7 +88,7 @@ export interface RunningShell extends Expander, Surroundings {
   readonly host: ShellHost;
   /** The depth of function calls. */
   readonly depth: number;
-  /** Where commands are looked for. */
+  /** The file system, working directory and PATH for looking up commands. */
   readonly place: Place;
   /** Returns a copy with part of its context replaced. */
   with(change: Partial<Surroundings>, depth?: number): RunningShell;

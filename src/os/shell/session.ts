@@ -1,4 +1,4 @@
-/** A shell session: lines run one after the other on one state (directory, variables, functions, aliases), as in one terminal tab. */
+/** A shell session runs command lines that share one state (directory, variables, functions, aliases), as in one terminal tab. */
 import { discardWriter, emptyReader, keptOpen, type ByteReader, type ByteWriter, type Process } from '#host';
 import { ShellExit } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';

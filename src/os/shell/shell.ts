@@ -21,7 +21,7 @@ export interface ShellOptions {
   readonly completer?: Completer;
   /** The dialect of `sh`. The default is Debian's dash. */
   readonly sh?: 'dash' | 'ash';
-  /** Whether the shell runs in a substitute for an unknown image, and so accepts more (see `ShellState.isLenient`). */
+  /** Whether the shell runs in the generic image that replaces an unknown one, and so accepts bash syntax (see `ShellState.isLenient`). */
   readonly isLenient?: boolean;
 }
 

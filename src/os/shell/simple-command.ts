@@ -1,4 +1,4 @@
-/** A simple command: assignments, expansion, then a function, a builtin, a program or a script, in bash's order. */
+/** Runs a simple command: expands its words, applies its assignments and redirections, and calls a function, builtin, program or script. */
 import { FileError, keptOpen, type Program } from '#host';
 import type { Assignment, Command, CommandArgument } from 'unbash';
 import { expandAssigned, expandToFields } from './expand.ts';
@@ -21,7 +21,7 @@ import { tracedWord } from './quoting.ts';
 import { trace } from './trace.ts';
 import { untilReturn } from './traps.ts';
 
-/** Arguments of a command: words expand to fields, assignments (`export A=b`) to one text. */
+/** Expands a command's arguments. A word may become several fields, but an assignment, as in `export A=$b`, isn't split. */
 async function expandArguments(command: string, args: readonly CommandArgument[], shell: RunningShell): Promise<string[]> {
   const fields: string[] = [];
   for (const arg of args) {
@@ -116,7 +116,7 @@ async function callFunction(fn: ShellFunction, args: readonly string[], shell: R
 async function spawnProgram(launch: Launch & { program: Program }, shell: RunningShell): Promise<number> {
   const { process } = shell.host;
   const { terminal } = shell;
-  // Charge for the process start, to slow down loops that may never end. A `for` loop over a list is finite, so it's exempt.
+  // Count the process start as work in `pace`, to slow down loops that may never end. A `for` loop over a list is finite, so it's exempt.
   if (!shell.state.loopsEnd) await shell.host.pace.spend(UNITS_PER_PROCESS);
   const child = process.spawn(endingOnBrokenPipe(launch.program), {
     name: launch.name,
@@ -176,7 +176,7 @@ async function withRedirections(
   return work(shell.with({ io }));
 }
 
-/** Runs a command by its name and arguments: function and builtin (if allowed), program, or script. */
+/** Looks up a name as a function (if `options.functions` is set), then as a builtin, then as a program or script, and runs it. */
 export async function runNamed(
   name: string,
   args: readonly string[],

@@ -45,7 +45,7 @@ export interface Script {
 
 /** How the arguments of a command are completed (`complete`). */
 export interface CompletionSpec {
-  /** `-o`: default, nospace … */
+  /** The values of `-o`, such as `default` and `nospace`. */
   readonly options: readonly string[];
   /** `-F`: a function that fills COMPREPLY. */
   readonly function?: string;
@@ -71,26 +71,26 @@ export interface ShellOptions {
 export interface ShellState {
   dialect: Dialect;
   /**
-   * Whether this shell runs in a substitute for an unknown image. The real `sh` there may be bash, and may have files that the lab lacks,
-   * so the shell accepts bash syntax and continues after more errors.
+   * Whether this shell runs in the generic image that replaces an unknown one. The real image's `sh` may be bash, and it may have files
+   * that the lab lacks, so the shell accepts bash syntax and continues after more errors.
    */
   isLenient?: boolean | undefined;
   /** The options that `local -` has saved, to restore when the current function returns. */
   optionsAtReturn?: ShellOptions | undefined;
   /** The parent shell's jobs, which `jobs` lists in a subshell, as in `kill $(jobs -p)`. */
   parentJobs?: readonly Job[];
-  /** The parent shell's traps, which `trap` lists in a subshell until that sets its own. dash lists only the ignored signals. */
+  /** The parent shell's traps, which `trap` lists in a subshell until the subshell sets its own. dash lists only the ignored signals. */
   parentTraps?: ReadonlyMap<string, string> | undefined;
   /** The argument and the letter in it that `getopts` has reached. An assignment to OPTIND resets this. */
   getopts?: { readonly index: number; readonly offset: number } | undefined;
   /** The shell's umask. If it's unset, the process's umask applies. */
   umask?: number;
-  /** When `$SECONDS` was 0, if it has been assigned. */
+  /** The time from which `$SECONDS` counts. It's set only once a script assigns to SECONDS. */
   secondsFromMs?: number;
   /** `$BASH_COMMAND`, which stays the same while a trap runs. */
   command?: string;
   isInTrap?: boolean;
-  /** Where the shell's commands come from: a prompt (or a line on its own), `-c`, a file, or standard input. */
+  /** The source of the shell's commands: a prompt (or a call to `session.run`), `-c`, a file, or standard input. */
   mode: 'prompt' | 'argument' | 'script' | 'stdin';
   /** How many lines the shell has read from its prompt or its standard input. */
   linesRead: number;
@@ -152,7 +152,7 @@ export interface ShellState {
   /** The history entries that the embedding page sent. They never count as typed by the learner. */
   readonly hostCommands: Set<string>;
   isInteractive: boolean;
-  /** True in a subshell: `exit` ends only it. */
+  /** Whether this is a subshell, where `exit` doesn't end the parent shell. */
   isSubshell: boolean;
 }
 
@@ -269,7 +269,7 @@ export function nextIndexOf(value: ArrayValue): number {
 const VARIABLES_LENGTH_MAX = 8 * TEXT_LENGTH_MAX;
 const ELEMENT_LENGTH = 48;
 
-/** Counts a text that is about to be assigned. Throws MemoryExhausted if it is too long, or if the variables hold too much already. */
+/** Checks the size limits before an assignment. Throws MemoryExhausted if the text, or all variables together, are too large. */
 export function chargeAssignment(state: ShellState, text: string): void {
   demandLength(text.length);
   state.assignedLength += text.length + ELEMENT_LENGTH;
@@ -345,7 +345,7 @@ export function setVariable(
   } else state.variables.set(name, { value, exported: exported ?? false, readonly: false });
 }
 
-/** Makes a variable local to the running function. False outside of one. */
+/** Makes a variable local to the running function. Returns false if no function is running. */
 export function makeLocal(state: ShellState, name: string): boolean {
   const scope = state.scopes.at(-1);
   if (!scope) return false;

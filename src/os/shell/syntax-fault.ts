@@ -101,13 +101,13 @@ function faultOf(text: string, [first, next]: readonly ParseError[], dialect: Di
   if (start >= text.length && closing === 'do' && /\bin\b/.test(text.split(/[;\n]/).at(-1)!)) return endFault(text, undefined);
   if (start >= text.length) return endFault(text, closing ?? (message.includes('brace group') ? '}' : undefined));
   const token = /^(;;&?|;&|&&|\|\||\|&|<<-?|>>|[;&|()<>]|[^\s;&|()<>]+)/.exec(text.slice(start))![0];
-  // The parser reports a wrong closing word twice: as unexpected, and then with the word that it expected.
+  // For a wrong closing keyword, such as `fi` instead of `done`, the parser reports two errors. The second names the expected keyword.
   const missing = next?.pos === start + token.length ? /^expected '([^']+)'/.exec(next.message)?.[1] : undefined;
   const isListEmpty = /(\b(if|while|until|then|else|do)|[{]|(?<!\$)\()$/.test(text.slice(0, start).trimEnd());
   return tokenFault(start, token, isListEmpty ? undefined : (closing ?? missing ?? expecting));
 }
 
-/** Returns the first syntax error. It may be inside `$(…)`, or be bash's syntax in another shell. */
+/** Returns the first syntax error. That includes errors inside `$(…)` and, in dash and ash, syntax that only bash has. */
 export function findSyntaxFault(script: ParsedScript, text: string, dialect: Dialect): SyntaxFault | undefined {
   if (script.errors?.[0]) return faultOf(text, script.errors, dialect);
   if (dialect === 'bash' && !text.includes('$(')) return undefined;

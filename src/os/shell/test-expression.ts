@@ -168,8 +168,8 @@ function evaluateByGrammar(words: readonly string[], scope: TestScope, closing: 
 }
 
 /**
- * Evaluates a `test` expression. `closing` is the `]`, if any. As in POSIX, up to four words are interpreted by their number. Throws
- * TestSyntaxError.
+ * Evaluates a `test` expression. `closing` is the `]`, if any. As POSIX specifies, the number of words decides how an expression of up to
+ * four words is parsed. Throws TestSyntaxError.
  */
 export function evaluateTest(words: readonly string[], scope: TestScope, closing?: string): boolean {
   const [first = '', second = '', third = ''] = words;

@@ -16,7 +16,7 @@ export function updateSignalHandlers({ state, host, job }: RunningShell, name: s
       host.pendingTraps.add(signal);
       for (const listener of host.trapListeners) listener();
     };
-    // For INT and USR, stop the script without signaling its children. Ctrl+C has already reached them.
+    // For INT, USR1 and USR2, stop the script without signaling its children. An INT from Ctrl+C has already reached them.
     const endScript = (): void => (signal === 'INT' || signal.startsWith('USR') ? job.abort(signal) : job.send(signal));
     if (state.traps.has(signal)) host.process.onSignal(signal, onTrapped);
     else if (!state.isSubshell && !state.isInteractive)
@@ -66,7 +66,7 @@ export async function betweenCommands(shell: RunningShell): Promise<void> {
   if (job.signal) throw new JobSignalled(job.signal);
   if (host.pendingTraps.size > 0) await runPendingTraps(shell);
   const turn = host.pace.spend();
-  // Mark a busy job as started, or its shell would keep waiting for the job's first process.
+  // A background job that runs only builtins never starts a process. Mark it as started when it yields, or `&` would wait for it to end.
   if (turn) job.markStarted();
   await turn;
 }

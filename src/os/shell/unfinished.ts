@@ -8,10 +8,10 @@ function hasOpenHereDocument(node: unknown): boolean {
   return type === 'HereDoc' ? delimiter !== undefined && !closing : Object.values(node).some(hasOpenHereDocument);
 }
 
-/** Whether the text ends inside a comment. It appends a quote, which would open a string anywhere else. */
+/** Whether the text ends inside a comment. It tests this by appending a quote, which opens a string anywhere but in a comment. */
 const endsInComment = (text: string): boolean => unfinishedPart(`${text} "`) !== 'quote';
 
-/** Returns what the next line would continue, or undefined if the command is whole. */
+/** Returns the kind of construct that is still open at the end of the text, or undefined if the command is complete. */
 export function unfinishedPart(text: string): 'here-document' | 'quote' | 'backslash' | 'command' | undefined {
   try {
     const { commands, errors = [] } = parse(text);

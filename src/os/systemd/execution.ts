@@ -1,4 +1,4 @@
-/** Starts one command of a service with its environment, user, directories and output, after systemd.exec(5). */
+/** Starts one command of a service with its environment, user, directories and output, as systemd.exec(5) describes. */
 import {
   discardWriter,
   FileError,

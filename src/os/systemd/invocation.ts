@@ -50,7 +50,7 @@ export interface ServiceProcess {
 
 export interface InvocationState {
   phase: Phase;
-  /** The position of the running command in its setting. */
+  /** The index of the running command, because a setting such as `ExecStartPre=` can list several. */
   index: number;
   result: ServiceResult;
   deadlineMs?: number | undefined;
@@ -84,7 +84,8 @@ export class Invocation {
   }
 
   /**
-   * Respawns the processes from a snapshot. `component` labels the main process before it runs, so that a frozen one can be thawed by name.
+   * Respawns the processes from a snapshot. The main process gets its `component` name right away, because if it was saved frozen, it
+   * can't register that name itself, and thawing finds it by that name.
    */
   resume(component: string | undefined): void {
     const { state } = this;

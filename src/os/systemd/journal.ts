@@ -55,7 +55,7 @@ export function printedBy(log: Log, wallMs: number, pid: number): string {
   return log.component === 'containerd' ? logrusLine(log, wallMs) : withAttributes(log);
 }
 
-/** Writes one unit's part of the journal. Each unit has its own bound, so a busy one doesn't push out the lines of the others. */
+/** Writes one unit's part of the journal. Each unit has its own line limit, so a busy unit can't push out other units' lines. */
 export class UnitLog {
   readonly #limit = createRateLimit(LINES.burst, LINES.perSecond);
 

@@ -39,7 +39,7 @@ export interface ServiceManager {
   unit(name: string): UnitStatus | undefined;
   /** Returns the job, or the reason why systemd refuses it. */
   enqueue(type: JobType, name: string): Promise<JobResult> | string;
-  /** Stops a unit, and returns whether the job succeeded. It's for kubeadm, like `restart`, which reloads the unit files first. */
+  /** `stop` and `restart` are shortcuts for kubeadm, and return whether the job succeeded. `restart` reloads the unit files first. */
   stop(name: string): Promise<boolean>;
   restart(name: string): Promise<boolean>;
   resetFailed(name: string): void;

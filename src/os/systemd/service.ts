@@ -20,7 +20,8 @@ export class Service implements InvocationOwner {
   readonly log: UnitLog;
   definition: UnitDefinition;
   /**
-   * The component that the unit ran last. A unit named after one of the lab's components counts as that component, even if it can't start.
+   * The cluster component, such as `kubelet`, that this unit ran last. A unit named in `LAB_COMPONENTS` has that component from the
+   * beginning, even if it fails to start.
    */
   component: string | undefined;
   /** Whether `component` ran as the main process instead of as a command in a script. */

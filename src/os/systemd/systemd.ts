@@ -18,7 +18,7 @@ export class Systemd implements ServiceManager {
   readonly #links: UnitLinks;
   #onState: ((service: Service) => void) | undefined;
 
-  /** Creates systemd. `init` is process 1. */
+  /** `init` is process 1. */
   constructor(
     private readonly init: Process,
     private readonly recorder: Recorder,

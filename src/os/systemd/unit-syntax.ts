@@ -1,4 +1,4 @@
-/** The syntax of unit files and environment files, after systemd.syntax(7) and systemd.service(5). */
+/** The syntax of unit files and environment files, as described in systemd.syntax(7) and systemd.service(5). */
 
 /** One command of a setting such as `ExecStart=`. Its variables are expanded when it starts. */
 export interface CommandLine {
@@ -7,7 +7,7 @@ export interface CommandLine {
   readonly argv: readonly string[];
 }
 
-/** Joins continued lines and drops comments, even in the middle of such a line. */
+/** Joins lines that end in a backslash, and drops comment lines, even between the parts of a continued line. */
 export function* logicalLines(text: string): Generator<readonly [number: number, line: string]> {
   let joined = '';
   for (const [index, line] of [...text.split(/\r?\n/), ''].entries()) {

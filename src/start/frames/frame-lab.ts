@@ -41,7 +41,7 @@ function terminalOf(lab: Lab, { left, shells, keepRunning, onTyped, closeLater }
     let endCommand: (() => void) | undefined;
     const show = (data: string): Promise<void> => {
       if (data.includes(PROMPT_START)) endCommand?.();
-      // Once the frame has left the cluster, return a promise of the lab's instead, because a removed frame's promises never settle.
+      // A removed frame's promises never settle. So once this frame has left, return `lab.ready`, a promise from the host frame.
       return left.aborted ? lab.ready : onOutput(data);
     };
     const exit = (exitCode: number): void => {

@@ -84,7 +84,7 @@ function followHost(page: MountedPage, parameters: PageParameters, host: Cluster
     unfollow();
     leave?.();
     Reflect.deleteProperty(window, 'lab');
-    // Keep the page if this frame never got a lab, so that the calls that are waiting for one aren't lost.
+    // Keep the page if this frame never got a lab, so that calls that are still waiting for the lab aren't lost.
     const isUsed = leave !== undefined || hasFailed;
     if (isUsed) page.close();
     else page.runsElsewhere(undefined);

@@ -56,7 +56,7 @@ export function viewCluster(
   addEventListener('pagehide', () => leaving.abort(), { signal: left });
 
   const noteWork = (): void => void (running.isNew = false);
-  // Count these events as the user's work too, because the editor, forms and uploads don't go through a terminal.
+  // These events also mean that the cluster is no longer new, because the editor, forms and uploads don't go through a terminal.
   for (const type of ['input', 'paste', 'drop']) addEventListener(type, noteWork, { capture: true, signal: left });
 
   const lab = frameLab(running.lab, {

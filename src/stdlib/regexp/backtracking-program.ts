@@ -27,7 +27,7 @@ export interface Program {
   readonly registerCount: number;
 }
 
-/** The cache size for a class's results on non-ASCII characters. */
+/** The most results that one character class caches. Results for ASCII characters are always cached. */
 const REMEMBERED_MAX = 4_096;
 
 /** Returns a test for a character class. It uses RE2, so that both engines agree on case folding and Unicode. */

@@ -43,8 +43,8 @@ interface Compiled extends Program {
   readonly groupCount: number;
   readonly isLongest: boolean;
   /**
-   * Whether failures can be memoized. That's so without back-references, because an instruction that fails at a position then always fails
-   * there.
+   * Whether failures can be memoized. It's true if the pattern has no back-references, because an instruction that fails at a position then
+   * always fails there.
    */
   readonly canRemember: boolean;
 }

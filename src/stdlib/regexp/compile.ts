@@ -28,7 +28,7 @@ function sizeOf(node: Node, depth = 0): number {
   return 1 + (node.type === 'repeat' ? inner * Math.max(1, node.max === Infinity ? node.min + 1 : node.max) : inner);
 }
 
-/** The text of a tree that is only ordinary characters. */
+/** Returns the literal text that a tree matches, or undefined if it contains anything but plain characters. */
 function literalOf(node: Node): string | undefined {
   const items = node.type === 'sequence' ? node.items : [node];
   let text = '';

@@ -11,7 +11,7 @@ export { compilePattern };
 const CACHED_MAX = 128;
 const CACHED_LENGTH_MAX = 4_096;
 
-/** Creates an engine that keeps the patterns it used last. */
+/** Creates an engine with an LRU cache of compiled patterns. */
 export function createRegexps(): Regexps {
   const cache = new Map<string, Pattern>();
   return {

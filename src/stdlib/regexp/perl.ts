@@ -1,4 +1,4 @@
-/** Reads Perl's syntax as PCRE2 and Oniguruma have it, without recursion, conditions and backtracking verbs. */
+/** Parses the Perl-style syntax of PCRE2 and Oniguruma. Recursion, conditions and backtracking verbs aren't supported. */
 import { PatternError } from '../pattern-error.ts';
 import type { PatternOptions } from '../patterns.ts';
 import { NESTING_MAX, REPEAT_MAX } from './limits.ts';
@@ -30,7 +30,7 @@ interface NamedClass {
 
 class PerlReader extends Cursor {
   private readonly isPcre: boolean;
-  /** The letters of the flags that are on here. */
+  /** The letters of the flags that are on at the current position, such as `im`. */
   private flags: string;
   private readonly groupOffset: number;
   private highestReference = 0;
@@ -79,7 +79,7 @@ class PerlReader extends Cursor {
     return choice(branches);
   }
 
-  /** Skips comments, free spacing, and the marks around quoted text. */
+  /** Skips comments, the `\Q` and `\E` around quoted text, and white space if the `x` flag is on. */
   private skip(): void {
     for (let before = -1; before !== this.at;) {
       before = this.at;

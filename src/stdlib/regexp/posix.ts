@@ -13,7 +13,7 @@ const ASSERTIONS: Readonly<Record<string, Assertion>> = {
   '`': 'start',
   "'": 'end',
 };
-/** The classes that a backslash and a letter stand for. The capital letter is the complement. */
+/** The character classes for escapes such as `\w`. The capital letter, as in `\W`, negates the class. */
 const GNU_CLASSES: Readonly<Record<string, string>> = { w: '\\w', s: '[:space:]' };
 const MUSL_CLASSES: Readonly<Record<string, string>> = { ...GNU_CLASSES, d: '0-9' };
 

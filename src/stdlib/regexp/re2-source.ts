@@ -53,7 +53,7 @@ export function fitsRe2(node: Node): boolean {
 
 const countOf = ({ min, max }: Repeat): number => Math.max(1, max === Infinity ? min : max);
 
-/** The largest product of nested counts. */
+/** Returns the largest product of nested repeat counts in a tree, such as 6 for `(a{2}){3}`. */
 const productOf = (node: Node): number =>
   (node.type === 'repeat' ? countOf(node) : 1) * childrenOf(node).reduce((most, child) => Math.max(most, productOf(child)), 1);
 

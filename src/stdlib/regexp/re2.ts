@@ -9,9 +9,9 @@ export type Search = (from: number, wantsOffsets: boolean) => readonly number[] 
 /** Returns a search function for one text. All of its searches share one work budget. */
 export type Matcher = (text: string) => Search;
 
-/** The most passes that a small pattern may make over a long text. */
+/** How many times the searches with a small pattern may read through a long text before they exceed the work budget. */
 const PASSES_MAX = 16;
-/** The number of groups whose offsets take as long to copy as one instruction takes to run. */
+/** For the cost estimate: copying the offsets of this many capture groups takes about as long as running one instruction. */
 const GROUPS_PER_INSTRUCTION = 16;
 const UNANCHORED = 0;
 /** The cost of building a large Unicode class, in compiled instructions. Folding its case takes much longer. */

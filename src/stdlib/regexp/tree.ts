@@ -30,7 +30,7 @@ export type Node =
   | { readonly type: 'sequence' | 'choice'; readonly items: readonly Node[] }
   | { readonly type: 'group'; readonly index: number; readonly body: Node }
   | Repeat
-  // RE2 has none of the following.
+  // RE2 can't express the following nodes, so they need the backtracking matcher.
   | { readonly type: 'look'; readonly isBehind: boolean; readonly isNegated: boolean; readonly body: Node }
   | { readonly type: 'atomic'; readonly body: Node }
   | { readonly type: 'reference'; readonly index: number; readonly ignoreCase: boolean }
@@ -49,7 +49,7 @@ export const NEWLINE = 10;
 
 /** The names that `[[:name:]]` takes. */
 export const CLASS_NAMES: readonly string[] = 'alnum alpha blank cntrl digit graph lower print punct space upper xdigit'.split(' ');
-/** The characters that `\n`, `\t` and their like stand for. */
+/** The character codes for escapes such as `\n` and `\t`. */
 export const CONTROL_ESCAPES: Readonly<Record<string, number>> = { a: 7, f: 12, n: 10, r: 13, t: 9, v: 11 };
 
 export const isWordCode = (code: number): boolean =>

@@ -90,7 +90,7 @@ class Execution {
   private place: Place = { at: 0, type: 'dot' };
   private variables: Variable[];
   private depth = 0;
-  /** The current item of each enclosing `range`. Go's errors give the type of these as `interface {}`. */
+  /** The current item of each enclosing `range`. They're tracked because Go's errors name their type `interface {}`. */
   private readonly items: unknown[] = [];
   constructor(
     private definition: Definition,
@@ -119,7 +119,7 @@ class Execution {
     if (this.output.length > OUTPUT_LENGTH_MAX) throw new TemplateLimitError(this.located('memory exhausted'), '');
   }
 
-  /** Runs the template. An error without a position, such as that of an argument check, gets the current one. */
+  /** Runs the template. An error without a position, such as that of an argument check, gets the current node's position. */
   run(data: unknown): void {
     try {
       this.walk(this.definition.nodes, data);
@@ -332,7 +332,7 @@ class Execution {
   }
 }
 
-/** Returns the text that a template gives for a value. Throws TemplateError. */
+/** Executes a template with `data` as its dot, and returns the output. Throws TemplateError. */
 export function executeTemplate(template: Template | Definition, data: unknown, options: TemplateOptions): string {
   const {
     find = (name: string) => ('defined' in template ? template.defined.get(name) : undefined),

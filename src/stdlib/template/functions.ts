@@ -3,7 +3,7 @@ import { goStringText, goText, sprint, sprintf } from './format.ts';
 import { byteCount, bytesOf, sliceBytes } from './strings.ts';
 import { fail, GoFloat, goFunction, isMap, isNil, isTrue, isWhole, itemsOf, typeName, typeOf, type GoFunctions } from './values.ts';
 
-/** Takes one step of `index`. A missing key gives undefined, unless the map's type has another zero value. */
+/** Looks up one key or position for `index`. A missing key gives undefined, unless the map's type has another zero value. */
 export function indexOne(item: unknown, key: unknown): unknown {
   if (isNil(item)) return fail('index of nil pointer');
   const list = itemsOf(typeof item === 'string' ? bytesOf(item) : item);

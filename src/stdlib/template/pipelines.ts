@@ -83,7 +83,7 @@ function addValue({ pipe, stage }: Draft, value: Operand): void {
 
 /**
  * Reads a pipeline up to its action's `}}`, which stays the current token.
- * `context` names the action in errors, and `depth` counts the bodies around it.
+ * `context` names the action in errors, and `depth` is the number of enclosing blocks, such as `if` and `range`.
  */
 export function readPipeline(tokens: TokenReader, scope: Scope, context: string, depth: number): Pipe {
   // Each open parenthesis adds a draft. The lexer has already checked that they're balanced.

@@ -92,7 +92,7 @@ export function newMap(entries: Iterable<readonly [string, unknown]> = []): GoMa
   return map;
 }
 
-/** Whether `if` takes a value as true: anything but nil, zero and what is empty. */
+/** Whether `if` treats a value as true. Only false, nil, zero and an empty string, list or map are false. */
 export function isTrue(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return Boolean(value);
   if (value instanceof GoFloat) return value.value !== 0;

@@ -14,7 +14,7 @@ const ERRORS_READ = 20;
 /** YAML allows no control characters except tabs and line breaks. */
 const CONTROL = /(?![\t\n\r\u0085])\p{Cc}/u;
 
-/** A parsed document, with the means to find the line of a node. */
+/** A parsed document. `lines` converts a node's offset to its line and column. */
 export interface ParsedYaml {
   readonly document: Document.Parsed;
   readonly lines: LineCounter;

@@ -9,7 +9,7 @@ import { documentValue, type YamlValue } from './values.ts';
 /** The line endings that YAML 1.1 accepts besides `\n`: those of Windows, old Macs and Unicode. */
 const OTHER_LINE_ENDS = /\r\n|[\r\u0085\u2028\u2029]/g;
 
-/** Returns the value of the first document, or null, together with a message for each key that appears twice. The last value counts. */
+/** Returns the value of the first document, or null, together with a message for each key that appears twice. The last value wins. */
 export function readYamlWithDuplicates(given: string): YamlValue {
   const text = withoutByteOrderMark(given);
   const simple = readSimpleYaml(text);

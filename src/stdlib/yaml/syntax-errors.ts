@@ -32,7 +32,7 @@ const parser = (text: string): GoYamlMessage => ({ text, byScanner: false });
 const LINE_READ = 1_000;
 
 const indentOf = (line: string): number => /^ */.exec(line)![0].length;
-/** The column where a line's content begins, behind the dashes of sequences. */
+/** The column where a line's content begins, after its indentation and any list dashes. */
 const contentColumn = (line: string): number => /^ *(?:- +)*/.exec(line)![0].length;
 const isBlank = (line: string): boolean => /^\s*(?:#.*)?$/.test(line);
 
@@ -77,7 +77,7 @@ function messageForKey(lines: readonly string[], at: number, column: number, end
     : scanner("could not find expected ':'", Math.max(endLine, at + 1));
 }
 
-/** Translates one error into Go's message. `running` is the last line of a multi-line key, which is where Go's scanner stops. */
+/** Translates one error into Go's message. `multilineKeyEnd` is the last line of a multi-line key, where Go's scanner stops. */
 function messageFor({ code, message, start, end }: SyntaxProblem, lines: readonly string[], running: number | undefined): GoYamlMessage {
   const [at, column] = [start.line, start.col - 1];
   const line = lines[at - 1] ?? '';

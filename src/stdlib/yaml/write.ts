@@ -10,7 +10,7 @@ const TIMESTAMP =
 
 /** The characters that libyaml escapes, including everything beyond U+FFFF, such as emoji. */
 export const UNPRINTABLE: RegExp = /[^\n -~\xa0-\u2027\u202a-\ud7ff\ue000-\ufefe\uff00-\ufffd]/;
-/** The longest ordinary key. A longer one is written after `? `, on a line of its own. */
+/** The longest key that is written as `key: value`. A longer key is written after `? `, on a line of its own. */
 const SIMPLE_KEY_LENGTH_MAX = 128;
 
 /** Whether Go would read the text as a number. A float that overflows, such as the commit hash `1234e567`, stays a string. */

@@ -1,4 +1,4 @@
-/** crictl logs, exec, pull and version. */
+/** The crictl commands `logs`, `exec`, `pull` and `version`. */
 import type { cri } from '#contracts';
 import { forwardInput, RpcError, type Process } from '#host';
 import { tryParseDuration, type Flags } from '#stdlib';

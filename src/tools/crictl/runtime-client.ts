@@ -7,7 +7,7 @@ const TIMEOUT_MS = 10_000;
 const PULL_TIMEOUT_MS = 600_000;
 const SOCKET = 'unix:///run/containerd/containerd.sock';
 
-/** crictl logs the message as fatal and exits with 1. */
+/** An expected failure. crictl logs its message as fatal and exits with 1. */
 export class CrictlError extends Error {}
 
 /** A CRI client that turns failed calls into CrictlError. */

@@ -1,4 +1,4 @@
-/** crictl runp, create, start and run: sandboxes and containers from JSON files, without a kubelet. */
+/** The crictl commands `runp`, `create`, `start` and `run`, which start sandboxes and containers from JSON files, without a kubelet. */
 import type { cri } from '#contracts';
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
@@ -89,7 +89,7 @@ async function containerConfig(process: Process, path: string): Promise<cri.Cont
   };
 }
 
-/** The operands of a command, one for each of `names`. */
+/** Returns the command's arguments. Throws CrictlError unless there's exactly one for each of `names`. */
 function operandsOf({ args }: Flags, ...names: readonly string[]): readonly string[] {
   if (args.length !== names.length) throw new CrictlError(`expected arguments: ${names.join(' ')}`);
   return args;
@@ -109,7 +109,7 @@ const runp: CrictlAction = async (process, runtime, flags) => {
 const create: CrictlAction = async (process, runtime, flags) => {
   const [prefix, containerPath, sandboxPath] = operandsOf(flags, 'POD', 'container-config.json', 'pod-config.json');
   const config = await containerConfig(process, containerPath!);
-  // The file is only validated, because the runtime already has the sandbox's configuration.
+  // The pod's config file is only validated, because the runtime already has the sandbox's configuration.
   await sandboxConfig(process, sandboxPath!);
   const { id } = await runtime.sandbox(prefix!);
   await process.stdout.write(`${await createContainer(runtime, id, config)}\n`);

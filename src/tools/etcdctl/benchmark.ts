@@ -28,7 +28,7 @@ const SHARED_FLAGS: readonly FlagSpec[] = Object.freeze([
 
 /** Decimal places in the report, without and with --precise. */
 const DIGITS = { normal: 4, precise: 9 } as const;
-/** The client's request timeout. The server's own timeout is shorter. */
+/** The client's request timeout. It's longer than the server's, so that a slow request fails with the server's error. */
 const REQUEST_MS = 60_000;
 const DIAL_MS = 20_000;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789';

@@ -39,7 +39,7 @@ export interface Context {
   readonly flags: Flags;
   readonly args: readonly string[];
   readonly printer: Printer;
-  /** The endpoints as they were given. */
+  /** The values of --endpoints, before a default scheme or port is added. */
   readonly endpoints: readonly string[];
   /** Returns a client for one endpoint, or for all by default. It's created on first use and closed when the command ends. */
   client(endpoint?: string): EtcdClient;
@@ -47,7 +47,7 @@ export interface Context {
   readonly timeoutMs: number;
   /** Writes a line to standard output. */
   print(line: string): Promise<void>;
-  /** Aborts at Ctrl-C or when the terminal is gone. */
+  /** Aborts on SIGINT (Ctrl+C), SIGTERM or SIGHUP. */
   readonly interrupted: AbortSignal;
   readonly run: RunCommand;
 }

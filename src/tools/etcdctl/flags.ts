@@ -1,4 +1,4 @@
-/** etcdctl's command line as cobra reads it: global flags and those of a command, in any order, and ETCDCTL_ variables for the global ones. */
+/** Declares and parses etcdctl's flags. Global and command flags can come in any order, and ETCDCTL_ variables can set global flags. */
 import type { Availability } from '#releases';
 import { parseFlags, type Flags, type FlagSpec as BasicFlagSpec } from '#stdlib';
 

@@ -1,4 +1,4 @@
-/** etcdctl's usage texts, in the layout of its own template. */
+/** etcdctl's help texts, laid out like those of the real etcdctl. */
 import { availableIn, etcdVersionOf, isRemovedIn, type Availability, type Release } from '#releases';
 import type { Command } from './command.ts';
 import { GLOBAL_FLAGS, type FlagSpec } from './flags.ts';

@@ -18,7 +18,7 @@ const PERCENTILES: readonly number[] = Object.freeze([10, 25, 50, 75, 90, 95, 99
 const BUCKETS = 10;
 const BAR_LENGTH = 40;
 
-/** The latency that `percent` of the requests did not exceed, in seconds; 0 without any. */
+/** The latency that `percent` of the requests did not exceed, in seconds. Returns 0 if `latencies` is empty. */
 export function percentile(latencies: readonly number[], percent: number): number {
   const at = Math.ceil((percent * (latencies.length + 1)) / 100) - 1;
   return latencies[Math.min(Math.max(at, 0), latencies.length - 1)] ?? 0;

@@ -16,7 +16,7 @@ export const CERTIFICATES: readonly (readonly [name: string, path: string, autho
   ['apiserver-etcd-client', 'apiserver-etcd-client', 'etcd/ca'],
 ];
 
-/** The lines for a new certificate. A serving certificate also lists its names. */
+/** The lines that kubeadm prints for a new certificate. For a serving certificate, they include its DNS names and IP addresses. */
 export function generatedText(cluster: ClusterConfiguration, node: NodeConfiguration, path: string): string {
   const generating = `[certs] Generating "${path}" certificate and key\n`;
   const planned = [...apiServerRequests(cluster, node), ...etcdRequests(cluster, node)];

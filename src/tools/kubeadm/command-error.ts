@@ -1,4 +1,4 @@
-/** kubeadm prints this error's message and exits with 1. */
+/** An expected failure. kubeadm prints its message and exits with 1. */
 export class CommandError extends Error {}
 
 /** The systemd operations that kubeadm needs. The code that sets up the machine's shell provides them. */

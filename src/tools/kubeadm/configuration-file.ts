@@ -1,4 +1,4 @@
-/** Configuration files of kubeadm: their documents, and the cluster that a ClusterConfiguration describes. */
+/** Reads the YAML documents of a kubeadm configuration file, and converts a ClusterConfiguration document to the lab's flattened form. */
 import type { Process } from '#host';
 import { resolvePath } from '#shell';
 import { tryParseDuration } from '#stdlib';

@@ -11,7 +11,7 @@ export const ETCD_DATA = '/var/lib/etcd';
 /** Flags that override kubeadm's defaults for a component. Undefined removes a flag, and a list repeats it. */
 export type ExtraArgs = Readonly<Record<string, string | readonly string[] | undefined>>;
 
-/** Returns the arguments as v1beta4 lists them. */
+/** Converts extra arguments to v1beta4's format, a list of names and values. */
 export const argumentList = (args: ExtraArgs = {}): { name: string; value: string }[] =>
   Object.entries(args).flatMap(([name, values = []]) => [values].flat().map((value) => ({ name, value })));
 
@@ -148,7 +148,7 @@ export interface GeneratedFile {
   /** Precomputes the slow part of `content`, such as an RSA key, without blocking the simulated machine. */
   readonly prepare?: ((process: Process) => Promise<void>) | undefined;
   readonly mode: number;
-  /** A symbolic link to this path instead of a file with content. */
+  /** If set, the file is a symbolic link to this path, and `content` is ignored. */
   readonly linkTo?: string;
 }
 

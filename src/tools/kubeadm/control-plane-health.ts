@@ -1,4 +1,4 @@
-/** Waiting for the control plane components of this machine, as init and join do. */
+/** Waits until this machine's control plane components are healthy, for `kubeadm init` and `kubeadm join`. */
 import { createHttpClient, NetworkError, type Process } from '#host';
 import { formatDuration } from '#stdlib';
 import { CommandError } from './command-error.ts';

@@ -1,4 +1,4 @@
-/** Every flag of kubeadm with its type and its help. A command names the ones that it takes. */
+/** Every flag of kubeadm, with its type and help text. Each command lists the flags that it accepts by name. */
 import { availableIn, type Availability, type Release } from '#releases';
 import type { FlagSpec, FlagType, Flags } from '#stdlib';
 import { CommandError } from './command-error.ts';
@@ -100,7 +100,7 @@ export function flagsNamed(release: Release, names: string): KubeadmFlag[] {
 
 const SOCKETS = ['/run', '/var/run'].flatMap((run) => [`unix://${run}/containerd/containerd.sock`, `${run}/containerd/containerd.sock`]);
 
-/** The flags whose setting is fixed in the lab, each with the values that are accepted because they match that setting. */
+/** Flags for settings that can't be changed in the lab. Each accepts only the listed values, which mean what the lab does anyway. */
 const FIXED = {
   'cert-dir': ['/etc/kubernetes/pki', '/etc/kubernetes/pki/'],
   'cri-socket': SOCKETS,

@@ -3,7 +3,7 @@ import { availableIn, type Release } from '#releases';
 import type { KubeadmCommand } from './commands/command.ts';
 import { flagsNamed, GLOBAL_FLAGS, limitOf, type KubeadmFlag } from './flags.ts';
 
-/** Rows of two columns, the second one aligned. */
+/** Formats rows as two aligned columns. */
 export function twoColumns(rows: readonly (readonly [string, string])[]): string {
   const width = Math.max(...rows.map(([left]) => left.length)) + 2;
   return rows.map(([left, right]) => `${left.padEnd(width)}${right}\n`).join('');
@@ -21,7 +21,7 @@ export function subcommandsOf(commands: readonly KubeadmCommand[], { name }: Kub
   return commands.filter((other) => other.name.startsWith(prefix) && !other.name.slice(prefix.length).includes(' '));
 }
 
-/** The names of the flags that a command gets from the groups above it. */
+/** The names of the flags that a command inherits from its parent commands, separated by spaces. */
 export const inheritedFlags = (commands: readonly KubeadmCommand[], { name }: KubeadmCommand): string =>
   commands.flatMap((group) => (group.sharedFlags && name.startsWith(`${group.name} `) ? [group.sharedFlags] : [])).join(' ');
 

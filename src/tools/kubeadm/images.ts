@@ -1,4 +1,4 @@
-/** `kubeadm config images list` and `pull`: the images of a control plane of one version. */
+/** Lists and pulls the control plane's images, for `kubeadm config images` and the preflight checks. */
 import type { cri } from '#contracts';
 import { createRpcClient, RpcError, type Process } from '#host';
 import { releaseOf, type Release } from '#releases';

@@ -71,7 +71,7 @@ function writeAll(
 const KUBELET_PKI = '/var/lib/kubelet/pki';
 const KUBELET_CLIENT = `${KUBELET_PKI}/kubelet-client-current.pem`;
 
-/** The kubeconfig of a kubelet and the files it names. */
+/** Returns kubelet.conf, the kubelet's client certificate file, and the symlink through which kubelet.conf refers to it. */
 export function kubeletCredentials(
   crypto: Crypto,
   nowMs: number,

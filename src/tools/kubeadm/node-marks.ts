@@ -1,4 +1,4 @@
-/** kubeadm puts these labels, taints and annotations on a Node after it has registered. */
+/** Adds kubeadm's labels, taints and annotations to a Node after it has registered. */
 import { resources, type RestClient } from '#client';
 import type { Release } from '#releases';
 import type { NodeConfiguration } from './configuration.ts';
@@ -23,7 +23,7 @@ const markControlPlanePatch = (kubeadm: Release, taints = controlPlaneTaints()) 
   spec: { taints },
 });
 
-/** Labels and taints the Node of a control plane. Rejects with NotFound while it has not registered. */
+/** Labels a control plane node and replaces its taints with the default one. Rejects with NotFound until the node has registered. */
 export async function markControlPlane(client: RestClient, nodeName: string, kubeadm: Release): Promise<void> {
   await client.patch(resources.nodes, nodeName, undefined, 'strategic', markControlPlanePatch(kubeadm));
 }

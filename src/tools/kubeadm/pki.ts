@@ -1,4 +1,4 @@
-/** The public key infrastructure of a cluster (kubeadm's phase certs): three authorities, the service account key, and the certificates of each machine. */
+/** A cluster's PKI, as kubeadm's certs phase creates it: three CAs, the service account key, and each machine's certificates. */
 import type { Certificate, CertificateTemplate, Crypto, Files, Identity, PrivateKey, Process } from '#host';
 import { isDottedQuad, memoize } from '#stdlib';
 import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type NodeConfiguration } from './configuration.ts';
@@ -24,7 +24,7 @@ export interface ClusterPki {
   readonly frontProxyCa: Authority;
   readonly etcdCa: Authority;
   readonly serviceAccountKey: PrivateKey;
-  /** Generates a missing key, such as `etcd/ca` or `sa`, before its first use. */
+  /** Generates a missing RSA key, such as `etcd/ca` or `sa`, in advance, so that its first use doesn't block the simulated machine. */
   readonly prepare?: (process: Process, name: string) => Promise<void>;
 }
 
@@ -249,7 +249,7 @@ export const etcdCertificates = signing(etcdRequests);
 export const isExternalCa = (files: Files, name: string): boolean =>
   files.stat(`${PKI_DIRECTORY}/${name}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${name}.key`);
 
-/** Turns the controller manager's signer off if this node doesn't have the CA's key. */
+/** Turns off CSR signing in the controller manager if this node doesn't have the CA's key. */
 export function withSignerOf(files: Files, cluster: ClusterConfiguration): ClusterConfiguration {
   if (!isExternalCa(files, 'ca')) return cluster;
   const controllerManager = { 'cluster-signing-cert-file': '', 'cluster-signing-key-file': '', ...cluster.extraArgs?.controllerManager };

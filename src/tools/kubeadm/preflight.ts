@@ -125,7 +125,7 @@ export async function checkExternalEtcd(process: Process, cluster: ClusterConfig
   return (await Promise.all(checks)).flat();
 }
 
-/** Pulls the control plane's images, which is the last check. */
+/** The last preflight check: pulls the control plane's images, and reports each failure as a failed `ImagePull` check. */
 export const checkImages = (
   { process, changes, ignoredChecks }: { readonly process: Process; readonly changes: Changes; readonly ignoredChecks: readonly string[] },
   cluster: ClusterConfiguration,

@@ -8,7 +8,7 @@ import type { NodeConfiguration } from './configuration.ts';
 import { requireFixed } from './flags.ts';
 import { requireValid, validateNode } from './validation.ts';
 
-/** The fields that the documents of all workflows share. */
+/** Configuration file fields that the commands with phases (init, join, reset and upgrade) have in common. */
 export interface CommonSettings {
   readonly dryRun?: boolean;
   readonly skipPhases?: readonly string[];
@@ -47,7 +47,7 @@ const ALLOWED_WITH_CONFIG: readonly string[] = [
   'yes',
 ];
 
-/** The documents of --config; undefined without the flag. Throws CommandError if other flags compete with the file. */
+/** Reads the documents in the --config file, if there is one. Throws CommandError for flags that can't be combined with --config. */
 export function configDocuments(process: Process, flags: Flags): ConfigDocument[] | undefined {
   const path = flags.text('config');
   if (path === '') return undefined;
@@ -70,7 +70,7 @@ export function configDocument<Settings>(process: Process, flags: Flags, kind: s
   return document as Settings;
 }
 
-/** This machine as the flags or the file describe it. Throws CommandError. */
+/** Returns this node's configuration, from the flags or else the configuration file. Throws CommandError if it's invalid. */
 export function nodeOf(
   { hostname, network }: Process,
   flags: Flags,

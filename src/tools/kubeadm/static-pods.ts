@@ -1,4 +1,7 @@
-/** Static pod manifests (kubeadm's phases control-plane and etcd), flag for flag as kubeadm writes them; the API server also gets --storage-media-type=application/json. */
+/**
+ * Builds the static pod manifests of kubeadm's control-plane and etcd phases. They have the same flags as with the real kubeadm, except
+ * that the API server also gets --storage-media-type=application/json.
+ */
 import type { Container, Pod, Probe } from '#api';
 import type { Files } from '#host';
 import { writeYaml } from '#stdlib/yaml';

@@ -88,7 +88,7 @@ function validateEtcd(cluster: ClusterConfiguration): string[] {
   ];
 }
 
-/** Checks everything except the version. */
+/** Validates a cluster configuration, except for its Kubernetes version, which version-skew.ts checks. */
 export const validateCluster = (cluster: ClusterConfiguration): string[] => [
   ...isDns1123Subdomain(cluster.dnsDomain).map((detail) => invalid('networking.dnsDomain', cluster.dnsDomain, detail)),
   ...validateSubnets('networking.serviceSubnet', cluster.serviceSubnet, SERVICE_ADDRESSES_MIN, checkServiceSubnetSize),
@@ -125,7 +125,7 @@ export const validateNode = ({ name, bindPort = 0, imagePullPolicy }: Partial<No
   ...(bindPort >= 0 && bindPort <= 65_535 ? [] : [`localAPIEndpoint.bindPort: Invalid value: ${bindPort}: port number is not valid`]),
 ];
 
-/** Checks the key of the kubeadm-certs Secret, if there is one. */
+/** Validates the key that encrypts the kubeadm-certs Secret (--certificate-key), if one is given. */
 export function validateCertificateKey(path: string, key: string | undefined): string[] {
   if (!key) return [];
   const [wrong] = /[^0-9a-f]/i.exec(key) ?? [];

@@ -47,7 +47,7 @@ export interface Discovery {
 interface DiscoverySession {
   readonly process: Process;
   readonly config: { readonly server: string };
-  /** --cache-dir; empty for the one in the home directory. */
+  /** The value of --cache-dir. If it's empty, the cache is in ~/.kube/cache. */
   readonly cacheDirectory: string;
   json<T>(request: {
     readonly method: string;

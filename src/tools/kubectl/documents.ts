@@ -4,7 +4,7 @@ import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
 import { jsonComplaint } from './json-syntax.ts';
 
-/** A YAML syntax error in kubectl's words. `complaint` is the parser's own message. */
+/** A YAML syntax error with kubectl's message. `complaint` is the parser's own message, without kubectl's prefix. */
 export class InvalidYamlError extends CommandError {
   constructor(
     source: string,

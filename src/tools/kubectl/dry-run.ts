@@ -1,4 +1,4 @@
-/** --dry-run and --validate, as every writing command reads them. */
+/** Parses --dry-run and --validate for the commands that change objects. */
 import { klogLine } from '#client';
 import { parseGoBool, StrconvError } from '#stdlib';
 import type { Command } from './command.ts';

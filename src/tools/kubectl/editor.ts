@@ -16,7 +16,7 @@ export function temporaryFile(session: Session, prefix: string, suffix: string):
   return `/tmp/${prefix}${1_000_000_000 + session.process.random.below(3_000_000_000)}${suffix}`;
 }
 
-/** Runs a command from an environment variable on kubectl's own streams, and returns its exit code. */
+/** Runs a shell command, such as $KUBE_EDITOR or $KUBECTL_EXTERNAL_DIFF, with kubectl's standard streams. Returns its exit code. */
 export async function runExternal(session: Session, line: string): Promise<number> {
   const { process } = session;
   const programs = genericPrograms().set('edit', waitingEdit);
@@ -78,8 +78,8 @@ const withoutComments = (text: string): string =>
     .join('\n');
 
 /**
- * Reopens the editor until `attempt` succeeds or the text is unchanged or empty. Throws CommandError if the user leaves a failed edit as it
- * is.
+ * Opens the editor, and passes the edited text to `attempt` to save it. If that fails, the editor reopens with the errors at the top.
+ * Unchanged or empty text cancels the edit. Throws CommandError if the user closes the reopened file without changing it.
  */
 export async function editUntilSaved(
   session: Session,

@@ -39,7 +39,7 @@ export class SilentExit extends Error {
   }
 }
 
-/** Changes an error's exit code, but not its message. */
+/** Wraps an error so that kubectl prints it as usual, but exits with `exitCode` instead of 1. */
 export class CodedError extends Error {
   constructor(
     override readonly cause: unknown,
@@ -79,7 +79,7 @@ export class ErrorList extends Error {
 
 const innermost = (error: unknown): unknown => (error instanceof WrappedError ? innermost(error.cause) : error);
 
-/** Formats an API error with the reason Invalid. Each cause gets a trailing newline, even if its message already has one. */
+/** Formats an API error with the reason Invalid. As in kubectl, each cause gets a newline, even if its message ends with one. */
 function invalidText({ status }: StatusError): string | undefined {
   if (status.reason !== 'Invalid') return undefined;
   const { details } = status;

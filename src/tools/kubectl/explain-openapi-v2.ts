@@ -59,7 +59,7 @@ export class OlderExplainer extends Explainer {
       .join('');
   }
 
-  /** The text below VERSION. `name` is empty for the resource itself. */
+  /** Returns the output that follows the KIND and VERSION lines. `name` is the field's name, or empty for the resource itself. */
   override explain(schema: ApiSchema, name: string, recursive: boolean): string {
     const inner = this.inner(schema);
     const isComposite = inner?.properties !== undefined;

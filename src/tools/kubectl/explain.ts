@@ -1,6 +1,6 @@
-/** kubectl explain's text: the schema of a resource or field from the server's OpenAPI document (explain/v2, plaintext). */
+/** Formats the output of `kubectl explain`, which documents a resource or field from the server's OpenAPI schema (pkg/explain/v2). */
 
-/** An OpenAPI schema as far as explain reads it. */
+/** The fields of an OpenAPI schema that `kubectl explain` reads. */
 export interface ApiSchema {
   readonly type?: string;
   readonly format?: string;
@@ -52,7 +52,7 @@ export class Explainer {
     return reference?.slice(reference.lastIndexOf('/') + 1);
   }
 
-  /** The schema behind a reference. */
+  /** Follows a schema's `$ref`. A schema without a reference is returned unchanged. */
   resolve(schema: ApiSchema | undefined): ApiSchema | undefined {
     const name = Explainer.referenceOf(schema);
     return name === undefined ? schema : this.schemas[name];
@@ -118,7 +118,7 @@ export class Explainer {
       .join('');
   }
 
-  /** The text below KIND and VERSION. `name` is empty for the resource itself. */
+  /** Returns the output that follows the KIND and VERSION lines. `name` is the field's name, or empty for the resource itself. */
   explain(schema: ApiSchema, name: string, recursive: boolean): string {
     const head = name
       ? `FIELD: ${name} <${this.typeOf(schema)}>\n${

@@ -31,7 +31,7 @@ function entriesIn<T extends Versioned<T>>(release: Release, entries: readonly T
   );
 }
 
-/** Returns the commands as a release has them, with their flags and subcommands. */
+/** Returns the commands, subcommands and flags that exist in a Kubernetes release, with their `changes` for that release applied. */
 export const commandsIn = (release: Release, commands: readonly Command[]): Command[] =>
   entriesIn(release, commands).map((command) => ({
     ...command,
@@ -45,7 +45,7 @@ export const globalFlagsOf = (process: Running): FlagSpec[] =>
 export const ownFlagsOf = ({ env }: Process, command: Command | undefined): FlagSpec[] =>
   (command?.flags ?? []).filter(({ enabledBy }) => !enabledBy || env[enabledBy]?.toLowerCase() === 'true');
 
-/** Returns a command's own flags, and the global flags that they don't hide. */
+/** Returns a command's own flags, plus each global flag whose name and shorthand the command doesn't redefine. */
 export function flagsOf(process: Process, command: Command | undefined): FlagSpec[] {
   const own = ownFlagsOf(process, command);
   const isHidden = (flag: FlagSpec): boolean => own.some(({ name, short }) => name === flag.name || (short && short === flag.short));

@@ -5,7 +5,7 @@ import { CommandError } from './errors.ts';
 
 /** A flag or command that differs between releases. */
 export interface Versioned<T> extends Availability {
-  /** Field overrides, keyed by release change. Each override applies in the releases that include that change. */
+  /** Fields to override in newer Kubernetes releases. Each key names a `Change`, and applies if `release.has(key)` is true. */
   readonly changes?: { readonly [change in Change]?: Partial<T> };
 }
 

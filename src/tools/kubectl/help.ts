@@ -34,7 +34,7 @@ export function rootHelp(commands: readonly Command[]): string {
   return `kubectl reads and changes a cluster's objects through its API server.\n\n Reference: https://kubernetes.io/docs/reference/kubectl/\n\n${sections.join('')}Usage:\n  kubectl [flags] [options]\n\nUse "kubectl <command> --help" for more information about a given command.\nUse "kubectl options" for a list of global command-line options (applies to all commands).\n`;
 }
 
-/** One flag as help lists it. */
+/** Formats one flag for `--help` and `kubectl options`. */
 export function flagHelp(flag: FlagSpec): string {
   const initial = flag.type === 'string' ? `'${defaultOf(flag)}'` : flag.type === 'list' || flag.type === 'array' ? '[]' : defaultOf(flag);
   const reason = flag.unsupported ?? flag.ineffective;

@@ -7,7 +7,7 @@ import { releaseOf } from '#releases';
 import { CommandError } from './errors.ts';
 import type { Flags } from './flags.ts';
 
-/** The files in order of precedence. */
+/** Returns the kubeconfig paths in order of precedence. `explicit` is true if the path comes from --kubeconfig. */
 function kubeconfigPaths(process: Process, flags: Flags): { paths: string[]; explicit: boolean } {
   if (flags.text('kubeconfig') !== '') return { paths: [resolvePath(process.cwd, flags.text('kubeconfig'))], explicit: true };
   const list = kubeconfigVariable(process)
@@ -158,7 +158,7 @@ export interface EntryName {
   readonly name: string;
 }
 
-/** The file that a change goes to: the first one that has the entry, else the first one that exists. */
+/** Returns the kubeconfig file to write a change to: the first file that has the entry, or else the first file that exists. */
 export function fileToChange(process: Process, flags: Flags, entry?: EntryName): string {
   const { paths } = kubeconfigPaths(process, flags);
   const present = paths.filter((path) => process.files.stat(path));

@@ -102,7 +102,7 @@ async function runCommand(process: Process, { command, path, rest }: Found & { c
   }
 }
 
-/** Prints the problems of the kuberc file, and returns undefined if one of them stops kubectl. */
+/** Finds the command, applying the kuberc file's aliases and defaults. Prints any kuberc problem, and returns undefined if it's fatal. */
 async function applyPreferences(
   process: Process,
   commands: readonly Command[],
@@ -180,7 +180,7 @@ async function run(process: Process, programs?: Programs): Promise<number> {
 /** kubectl without plugins. `process.argv` excludes the program name, and KUBECONFIG and HOME come from the environment. */
 export const kubectl: Program = (process) => run(process);
 
-/** Returns a kubectl that also runs plugins, which need the shell and the other programs of their system. */
+/** Returns a kubectl that also runs plugins. `programs` has the machine's shell and other commands, which a plugin script needs. */
 export const kubectlWithPlugins =
   (programs: Programs): Program =>
   (process) =>

@@ -38,7 +38,7 @@ export async function sendPatch(
   });
 }
 
-/** Prints the object's name followed by `done`, or the object in the -o format. */
+/** Prints a result line such as `pod/web patched`, where `done` is the verb. With -o, it prints the object instead. */
 export async function report(
   invocation: Invocation,
   info: Pick<Info, 'resource' | 'name'>,
@@ -60,7 +60,7 @@ export const patchFlags = (manager: string): NonNullable<Command['flags']> => [
   allFlag,
 ];
 
-/** The fields that lead to the pod spec in a workload or pod. */
+/** An object with a pod spec: in `spec` for a pod, in `spec.template` for a workload, or in `spec.jobTemplate` for a CronJob. */
 export interface Templated {
   spec?: { template?: { spec?: PodParts }; jobTemplate?: { spec?: { template?: { spec?: PodParts } } } } & PodParts;
 }

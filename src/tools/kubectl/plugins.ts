@@ -7,7 +7,7 @@ import { CommandError } from './errors.ts';
 import { findCommand } from './find-command.ts';
 
 const PREFIX = 'kubectl-';
-/** Matches /bin, /sbin, /usr/bin and /usr/sbin. They're valid in PATH even if they don't exist, because built-in programs aren't files. */
+/** Matches /bin, /sbin, /usr/bin and /usr/sbin. There's no warning if they're missing, because the lab's own programs aren't files. */
 const SYSTEM_DIRECTORY = /^(\/usr)?\/s?bin$/;
 
 /**

@@ -36,7 +36,7 @@ export async function podsOf(session: Session, namespace: string, labelSelector:
 
 const POD_POLL_MS = 500;
 
-/** --pod-running-timeout. Throws CommandError unless it is positive. */
+/** Reads --pod-running-timeout. Throws CommandError unless it's positive. */
 export function podTimeoutMs(flags: Flags): number {
   const timeoutMs = flags.durationMs('pod-running-timeout');
   if (timeoutMs <= 0) throw new CommandError('--pod-running-timeout must be higher than zero');

@@ -16,7 +16,7 @@ export function recordedAnnotation({ path, args, flags }: Invocation): Record<st
   return { 'kubernetes.io/change-cause': [path, ...args, ...flags.entries.map(([name, value]) => `--${name}=${value}`)].join(' ') };
 }
 
-/** The object with the change cause, if --record asks for one. */
+/** With --record, returns the object with the change-cause annotation added. Otherwise returns it unchanged. */
 export function withChangeCause(invocation: Invocation, object: KubeObject): KubeObject {
   const recorded = recordedAnnotation(invocation);
   return recorded ? { ...object, metadata: { ...object.metadata, annotations: { ...object.metadata.annotations, ...recorded } } } : object;

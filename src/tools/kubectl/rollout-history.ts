@@ -1,4 +1,4 @@
-/** Revisions of a workload: a deployment's replica sets, a daemon set's or stateful set's controller revisions. */
+/** Reads a workload's rollout history, from a Deployment's ReplicaSets or from a DaemonSet's or StatefulSet's ControllerRevisions. */
 import { compareInt64, formatLabelSelector, maybeParseInt64, type Int64, type KubeObject, type LabelSelector } from '#apimachinery';
 import type { PodTemplateSpec } from '#api';
 import { groupResource } from './discovery.ts';

@@ -19,7 +19,7 @@ const VERSION_FIELDS = [
   'platform',
 ];
 
-/** A version as Go prints the struct. */
+/** Formats version information as Go prints its `version.Info` struct. */
 const inGo = (info: Readonly<Record<string, string>>): string =>
   `version.Info{${VERSION_FIELDS.map((field) => `${field.charAt(0).toUpperCase()}${field.slice(1)}:${JSON.stringify(info[field] ?? '')}`).join(', ')}}`;
 

@@ -11,7 +11,7 @@ import { inClusterConfig, loadConfig, overridesOf } from './kubeconfig-files.ts'
 import { loggingClient } from './verbosity.ts';
 import { userAgentOf } from './version.ts';
 
-/** A request as commands send it; `query` values that are undefined or empty are left out. */
+/** A request to the API server. `query` values that are undefined or empty are left out. */
 export interface ApiRequest {
   readonly method: string;
   readonly path: string;
@@ -43,9 +43,9 @@ export interface Session {
   readonly program?: Program | undefined;
   readonly config: RestConfig;
   readonly client: RestClient;
-  /** The namespace of the command: flag, context, or default. */
+  /** The namespace from -n, or else from the kubeconfig's context, or else `default`. */
   readonly namespace: string;
-  /** Whether the namespace was asked for on the command line. */
+  /** Whether the namespace comes from -n. */
   readonly namespaceGiven: boolean;
   readonly discovery: Discovery;
   /** The value of --cache-dir, or an empty string without that flag. */

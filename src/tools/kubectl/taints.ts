@@ -21,7 +21,7 @@ const matches = ({ key, effect }: TypedTaint, taint: Pick<TypedTaint, 'key' | 'e
   key === taint.key && (effect === '' || effect === taint.effect);
 const textOf = ({ key, effect }: TypedTaint): string => (effect ? `${key}:${effect}` : key);
 
-/** `key=value:Effect`, `key:Effect` or `key`. Throws CommandError. */
+/** Parses `key=value:Effect`, `key:Effect` or `key`. Throws CommandError. */
 function readTaint(text: string): TypedTaint {
   const refuse = (more = ''): never => {
     throw new CommandError(`invalid taint spec: ${text}${more}`);
@@ -37,7 +37,7 @@ function readTaint(text: string): TypedTaint {
   return { key, effect: effect ?? '', ...(value && { value }) };
 }
 
-/** Reads the changes; a `-` at the end takes a taint away. Throws CommandError. */
+/** Parses the taints to add and to remove. A trailing `-` removes a taint. Throws CommandError. */
 export function readTaintChanges(texts: readonly string[]): TaintChanges {
   const added: TypedTaint[] = [];
   const removed: TypedTaint[] = [];

@@ -10,7 +10,7 @@ import type { Flags } from './flags.ts';
 import { hasFiles, readManifests } from './manifests.ts';
 import type { ApiRequest, Session } from './session.ts';
 
-/** A collection (no name) or one object, named or given by a file. */
+/** What a command's argument or manifest refers to, before it's fetched: one object or, if `name` is undefined, all objects of a type. */
 export interface Target {
   readonly resource: ApiResource;
   /** Undefined for a cluster-scoped resource, or for all namespaces. */
@@ -21,7 +21,7 @@ export interface Target {
   readonly source?: string;
 }
 
-/** One object a command works on, as the server has it. */
+/** A fetched object that a command acts on, with its resource type, like kubectl's `resource.Info`. */
 export interface Info {
   readonly resource: ApiResource;
   readonly namespace: string | undefined;
@@ -64,8 +64,8 @@ export function namespaceOfObject(session: Session, resource: ApiResource, objec
 }
 
 /**
- * Returns the name of an object from a file, or '' if it has none. Requests reject '', while an undefined name would address the whole
- * collection.
+ * Returns the name of an object from a file, or '' if it has none. It must not be undefined, because a Target without a name means
+ * all objects of its type. A request for the name '' fails instead.
  */
 export const nameInFile = ({ metadata }: { readonly metadata: { readonly name?: string | number | null } }): string =>
   String(metadata.name ?? '');
@@ -159,7 +159,7 @@ const DEFAULT_CHUNK_SIZE = 500;
 /** One response to a list request. */
 type Page<T> = KubeObject & { items: T[]; metadata: { continue?: string } };
 
-/** Query of a list: selectors and page size. */
+/** Returns the query parameters for a list request: the selectors and the page size. */
 export function listQuery(invocation: Invocation, limit = DEFAULT_CHUNK_SIZE): Record<string, string | number | undefined> {
   const { flags } = invocation;
   return {
@@ -188,7 +188,7 @@ export function withType(object: KubeObject, resource: ApiResource): KubeObject 
   return object.kind ? object : { ...object, apiVersion: apiVersionOfResource(resource), kind: resource.kind };
 }
 
-/** Reads a whole list in pages of --chunk-size, and returns the last page with the items of all. */
+/** Fetches a whole list in pages of --chunk-size. Returns all the items, with the last page's metadata. */
 export async function listInChunks<T>({ session, flags }: Invocation, path: string, query: ApiRequest['query']): Promise<Page<T>> {
   const chunkSize = flags.given('chunk-size') ? flags.number('chunk-size') : DEFAULT_CHUNK_SIZE;
   const items: T[] = [];
@@ -204,7 +204,7 @@ export async function listInChunks<T>({ session, flags }: Invocation, path: stri
   }
 }
 
-/** All objects of a collection. */
+/** Lists the objects of a target's type that match -l and --field-selector. */
 export async function listObjects(
   invocation: Invocation,
   { resource, namespace }: Target,

@@ -17,7 +17,7 @@ const STATUS: Readonly<Record<string, JsonObject>> = {
   Namespace: {},
   PersistentVolumeClaim: {},
 };
-/** The field of an update strategy, by kind. */
+/** For each kind, the name of the spec field that holds its update strategy. */
 const STRATEGY: Readonly<Record<string, string>> = { Deployment: 'strategy', StatefulSet: 'updateStrategy', DaemonSet: 'updateStrategy' };
 
 function fillMetadata(holder: JsonObject): void {
@@ -51,7 +51,7 @@ export function withTypedZeros(object: KubeObject): KubeObject {
   return copy as unknown as KubeObject;
 }
 
-/** Removes each `creationTimestamp: null`, if the release doesn't write it. */
+/** Removes each `creationTimestamp: null` if kubectl's release is one that no longer prints it. */
 export function asWrittenBy(release: Release, object: KubeObject): KubeObject {
   const strip = (value: unknown): unknown => {
     if (Array.isArray(value)) return value.map(strip);

@@ -1,4 +1,4 @@
-/** The events of a watch as kubectl's commands read them. */
+/** Reads a watch response, which has one JSON event per line. */
 import { jsonLines } from '#apimachinery';
 import { NetworkError, type HttpResponse } from '#host';
 

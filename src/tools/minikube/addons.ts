@@ -2,7 +2,7 @@
 import { boxedTable, MinikubeError, wantsJson, type Command, type Invocation } from './command.ts';
 import { asAdmin, confirm, kubectl, tryKubectl } from './tools.ts';
 
-/** minikube's names for the lab's add-ons. */
+/** Maps the real minikube's add-on names to the lab's. */
 const ALIASES: ReadonlyMap<string, string> = new Map([
   ['efk', 'logging'],
   ['csi-hostpath-driver', 'storage'],
@@ -36,7 +36,7 @@ export async function enableAddon(invocation: Invocation, name: string): Promise
       '-o',
       'jsonpath={range .items[*]}{.kind} {.metadata.namespace} {.metadata.name}{"\\n"}{end}',
     );
-    // Wait for the ingress controller, as the real minikube does, because courses use it in their next command.
+    // Wait for the ingress controller, as the real minikube does, because tutorials often create an Ingress right afterward.
     if (addon === 'ingress')
       for (const [, namespace, deployment] of applied.matchAll(/^Deployment (\S+) (\S+)$/gm))
         await kubectl(invocation, admin, 'rollout', 'status', `deployment/${deployment}`, `--namespace=${namespace}`, '--timeout=2m');

@@ -6,7 +6,7 @@ import type { FlagNames, Flags } from '#stdlib';
 
 export const USAGE_EXIT_CODE = 14;
 
-/** minikube prints this error's message and exits with its code. */
+/** An expected failure. minikube prints its message and exits with `exitCode`. */
 export class MinikubeError extends Error {
   constructor(
     message: string,

@@ -13,7 +13,7 @@ export async function listNodes(invocation: Invocation): Promise<LabNode[]> {
   return ['control-plane', 'worker'].flatMap((wanted) => machines.filter(({ role }) => role === wanted));
 }
 
-/** Returns the node that represents minikube's single machine: the first running node, or else the first node. */
+/** Returns the default node for `minikube ip`, `ssh` and `service`: the first running node, or else the first node. */
 export function mainNodeOf(nodes: readonly LabNode[]): LabNode {
   const node = nodes.find(({ state }) => state === 'running') ?? nodes[0];
   if (!node) throw new MinikubeError('The cluster has no nodes.');
@@ -64,7 +64,8 @@ async function deleteNode(invocation: Invocation): Promise<void> {
 }
 
 /**
- * Runs `minikube ip`. It prints the address of the ingress controller's node if there is one, because courses reach an Ingress at that IP.
+ * Runs `minikube ip`. It prints the address of the ingress controller's node if there is one, because tutorials send Ingress
+ * requests to that address.
  */
 async function ip(invocation: Invocation): Promise<void> {
   const name = invocation.flags.get('node');

@@ -1,4 +1,4 @@
-/** minikube start's --memory, --cpus and --disk-size. As in minikube, an existing cluster keeps its size, and another size gets a warning. */
+/** The flags --memory, --cpus and --disk-size of `minikube start`. As in minikube, they don't resize an existing cluster, and only warn. */
 import { quantityValue } from '#apimachinery';
 import { MinikubeError, USAGE_EXIT_CODE, type Invocation } from './command.ts';
 import { asAdmin, kubectl } from './tools.ts';

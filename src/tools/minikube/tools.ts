@@ -55,7 +55,8 @@ export const asAdmin = async (invocation: Invocation): Promise<string> =>
   `--context=${adminContextOf(await readKubeconfig(invocation), invocation.profile).name}`;
 
 /**
- * Asks for confirmation, and throws unless the user answers yes at a terminal. A pasted command that happens to begin with y doesn't count.
+ * Asks for confirmation, and throws unless the user answers at a terminal. The whole line must be `y` or `yes`, so that the next line of a
+ * pasted script can't confirm by accident.
  */
 export async function confirm({ process }: Invocation, warning: string): Promise<void> {
   if (!process.terminal) throw new MinikubeError(`${warning}\nNothing was deleted, because minikube can ask only in a terminal.`);

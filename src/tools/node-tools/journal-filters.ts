@@ -1,4 +1,4 @@
-/** The options of journalctl that choose entries. Different options must all match, and repeated ones are alternatives. */
+/** journalctl's filter options. An entry must match all the different options, but only one value of a repeated option such as -u. */
 import type { Process } from '#host';
 import { UsageError, type GivenOptions } from '#shell';
 import { compileGlob, loadRegexps, parseTimeSpan, PatternError } from '#stdlib';
@@ -11,7 +11,7 @@ const DAY_MS = 86_400_000;
 const DAYS: readonly string[] = ['yesterday', 'today', 'tomorrow'];
 const PRIORITIES: readonly string[] = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'];
 
-/** A time as --since takes it: `2026-01-05 09:00:00`, `09:00`, `-5m`, `5 min ago`, `today`, `@1767603600`. */
+/** Parses a --since or --until time: `2026-01-05 09:00:00`, `09:00`, `-5m`, `5 min ago`, `today`, `@1767603600`. */
 function timeOf(text: string, nowMs: number): number {
   const midnightMs = nowMs - (nowMs % DAY_MS);
   if (text === 'now') return nowMs;

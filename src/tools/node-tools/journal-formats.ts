@@ -1,4 +1,4 @@
-/** Journal entries in the output formats of journalctl. Machines keep UTC. */
+/** Formats journal entries for journalctl's -o option. Times are in UTC, which is every machine's time zone. */
 import type { JournalEntry } from '#systemd';
 
 const MONTHS: readonly string[] = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];

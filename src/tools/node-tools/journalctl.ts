@@ -1,4 +1,7 @@
-/** journalctl reads the machine's journal, which is in memory, bounded, and holds only this boot. Options that need more are refused. */
+/**
+ * journalctl reads the machine's journal. The lab keeps only the current boot's newest entries, in memory, so options that need journal
+ * files or earlier boots are refused.
+ */
 import type { Process, Program } from '#host';
 import { readOptions, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { limitsHelp, parseTimeSpan, withDashes } from '#stdlib';

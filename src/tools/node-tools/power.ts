@@ -1,4 +1,4 @@
-/** reboot, poweroff, halt and shutdown, as systemd has them. A halted machine is switched off too. */
+/** systemd's commands `reboot`, `poweroff`, `halt` and `shutdown`. In the lab, `halt` also powers the machine off. */
 import type { Process, Program } from '#host';
 import { applet, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import type { Shutdown, ShutdownPlan } from '#systemd';

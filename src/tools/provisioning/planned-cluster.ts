@@ -35,7 +35,7 @@ export interface ProvisionedMachine extends NodeConfiguration {
 /** The `provisioning` field of a boot message. */
 export interface Provisioning {
   readonly spec: ProvisionedSpec;
-  /** Whether the spec named no Kubernetes version, so that its version is only the default. */
+  /** Whether the spec's author chose no Kubernetes version, so `spec.kubernetesVersion` is just the lab's default. */
   readonly isUnversioned?: boolean;
   /** Whether wrong manifests that the lab used to accept still work, with a warning. See `Release.toleratesMistakes`. */
   readonly toleratesMistakes?: boolean;
@@ -45,7 +45,7 @@ export interface Provisioning {
   readonly createdWallMs: number;
 }
 
-/** A planned cluster as kubeadm sees it, and its hosts. */
+/** The kubeadm configuration, CAs and hosts of the cluster that the lab builds. */
 export interface PlannedCluster {
   readonly configuration: ClusterConfiguration;
   /** The control plane endpoint's address. It's empty if the lab builds no cluster. */

@@ -79,7 +79,7 @@ export async function provision(machine: Machine, boot: management.BootMessage, 
       ...roleFiles(boot.role, own?.joins ?? false, cluster, { name: boot.machine, address: boot.address }, cryptoOf(`pki/${boot.machine}`)),
       { path: PLAIN_LOGINS_MARKER, content: 'done\n', mode: 0o644 },
       { path: '/etc/hostname', content: `${boot.machine}\n`, mode: 0o644 },
-      // Debian's installer writes this line, and guides edit it to set the domain.
+      // Debian's installer writes the 127.0.1.1 line, and setup guides edit it to set the machine's domain name.
       ...(boot.role === 'host' ? [{ path: '/etc/hosts', content: `127.0.0.1\tlocalhost\n127.0.1.1\t${boot.machine}\n`, mode: 0o644 }] : []),
     ]);
   }

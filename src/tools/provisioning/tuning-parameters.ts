@@ -1,4 +1,4 @@
-/** The kernel parameters that setup guides tune on machines without Kubernetes. They have no effect in the lab, and sysctl says so. */
+/** The kernel parameters that setup guides tune before installing Kubernetes. They have no effect in the lab, and sysctl says so. */
 type Group = readonly [directory: string, values: Readonly<Record<string, number | string>>];
 
 const INTERFACES = ['all', 'default', 'lo', 'eth0'];

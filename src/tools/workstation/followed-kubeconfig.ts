@@ -1,7 +1,7 @@
 /**
- * Decides which API server and credentials the page, the lessons and the bridge use. Normally they follow the workstation's kubeconfig. But
- * learners may switch to a restricted user or break that file, and the page must still see the cluster. So a working configuration is
- * replaced only by one with an administrator's permissions.
+ * Decides which API server and credentials the page, the lessons and external clients use. Normally they follow the workstation's
+ * kubeconfig. But learners may switch to a restricted user or break that file, and the page must still see the cluster. So a working
+ * configuration is replaced only by one with an administrator's permissions.
  */
 import { parseKubeconfig, readKubeconfig, RequestError, restClient, type RestConfig } from '#client';
 import { CertificateError, type Process } from '#host';
@@ -31,8 +31,8 @@ function fingerprintOf(config: RestConfig): string {
 }
 
 /**
- * Reads the kubeconfig, preferring the current cluster's `kubernetes-admin` context to the current context. If there's none and `of` is
- * `any`, it tries another cluster's `kubernetes-admin` context next.
+ * Reads the kubeconfig with the first of these contexts that exists: the `kubernetes-admin` context of the current cluster, that of any
+ * other cluster (only if `scope` is `any`), or the current context.
  */
 function readAdminConfig(process: Process, path: string, of: 'current' | 'any'): RestConfig {
   const { files } = process;

@@ -98,7 +98,7 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     const own = placeable.filter((pod) => belongsTo(pod, deployment));
     const ready = own.filter((pod) => isOnHere(pod) && startedSince(pod, expected.sinceWallMs)).length;
     const wanted = deployment.spec?.replicas ?? 1;
-    // With a cloud provider, CoreDNS is only temporarily unschedulable at first, so keep waiting for it.
+    // With a cloud provider, CoreDNS is unschedulable only until the cloud-controller-manager has initialized a node, so wait for it.
     const excused = own.filter(
       (pod) => isExcused(pod) && !(hasCloud && deployment.metadata.name === 'coredns' && !pod.spec?.nodeName),
     ).length;
@@ -143,7 +143,7 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
   const options = { client, clock, random, telemetry, trimsManagedFields: true };
   const { addonNamespaces } = expected;
   const ofWorkloads = addonNamespaces ? options : { ...options, namespace: 'kube-system' };
-  // These deadlines need no timer, because each Lease renewal triggers another check.
+  // These two deadlines need no timer: kubelets renew their Leases regularly, and each renewal makes an informer call `check` again.
   const othersUntilMs = addonNamespaces ? Infinity : clock.monotonicMs() + OTHER_WORKLOADS_MS;
   const leadersUntilMs = addonNamespaces ? 0 : clock.monotonicMs() + LEADERS_MS;
   const counts = ({ metadata }: Deployment | DaemonSet): boolean =>
@@ -213,7 +213,7 @@ export async function awaitAnswer({ clock }: Process, client: () => RestClient, 
   };
   const answers = async (): Promise<boolean> => {
     const status = await ask('/api/v1/namespaces/default');
-    // A 403 counts as a response too, unless the server hasn't loaded its RBAC roles yet.
+    // A 403 also shows that the server works, unless it's denying everything because it hasn't loaded the RBAC roles yet.
     return status === 403 ? (await ask('/readyz/informer-sync')) === 200 : status < 429;
   };
   while (clock.monotonicMs() < endMs) {

@@ -14,7 +14,7 @@ const SETTLING_WAITS_MAX = 3;
 
 /** The user agents that reopen a watch when it ends. The workstation can therefore safely end their watches when the kubeconfig changes. */
 const FOLLOWERS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
-/** The user agents whose requests the workstation retries after a Retry-After. Scripts and real clients get the response unchanged. */
+/** The user agents whose requests are retried if the response has a Retry-After header. Scripts and real clients get that response. */
 const OWN_CLIENTS: readonly string[] = [...FOLLOWERS, 'dashboard'];
 
 /** The headers to forward, in addition to Impersonate-*. */
@@ -75,7 +75,7 @@ interface OwnClient {
  */
 export function createRequestClients(init: Process, path: string): RequestClients {
   const { files, clock } = init;
-  // Count these requests as a user's changes, because the page and external clients send them on a user's behalf.
+  // With `noteChange`, write requests count as changes that a user made. The page and external clients send them on a user's behalf.
   const network = { ...init.network, ...(init.kernel && { noteChange: init.kernel.noteChange }) };
   const clients = new Map<string, OwnClient>();
   const watchEnds = new Set<() => void>();

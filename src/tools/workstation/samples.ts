@@ -14,7 +14,7 @@ const SAMPLES: Readonly<Record<string, string>> = Object.freeze({
   'samples/memory.yaml': memory,
 });
 
-/** Whether a file below `home` is one of these samples or one of `provideAddonFiles`, with its original text. */
+/** Whether a file under `home` is a sample, or a manifest written by `provideAddonFiles`, that still has its original text. */
 export function isUneditedSample(files: Files, home: string, path: string): boolean {
   const textOf = (file: string): string | undefined => (files.stat(file)?.kind === 'file' ? files.readText(file) : undefined);
   const original = /^(?:addons|applications|images)\//.test(path) ? textOf(`/usr/share/${path}`) : SAMPLES[path];

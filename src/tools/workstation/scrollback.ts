@@ -11,7 +11,7 @@ const ROWS_MAX = 500;
 const ROWS_PER_PIECE = 20;
 /** The maximum number of characters to save. After a flood of output, only this many of the latest characters are interpreted. */
 const LENGTH_MAX = 100_000;
-/** The most characters in one cell, and in its style. */
+/** The maximum length of a cell's text, of its style, and of an unfinished escape sequence. */
 const CELL_LENGTH_MAX = 64;
 const TOKEN = /\x1b\[([0-?]*)[ -/]*([@-~])|\x1b[\]P^_X][^\x07\x1b]*\x07?|\x1b[ -/]*[0-~]|[^]/gu;
 const UNFINISHED = /\x1b(?:\[[0-?]*[ -/]*|[\]P^_X][^\x07\x1b]*|[ -/]*)$/;

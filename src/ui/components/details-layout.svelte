@@ -13,7 +13,7 @@
     place?: Snippet;
     sentence: string;
     why?: string;
-    /** What is wrong, if anything. It's shown before the description, so that it stays visible when the dock is short. */
+    /** What is wrong, if anything. It's shown before the description, so that it stays visible when the panel is short. */
     problem?: Snippet;
     children: Snippet;
   }

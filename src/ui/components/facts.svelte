@@ -1,4 +1,4 @@
-<!-- Names and values. Values that are undefined or empty are left out. -->
+<!-- A list of name and value pairs. Pairs whose value is undefined or empty are left out. -->
 <script lang="ts">
   const { facts }: { facts: readonly (readonly [string, string | number | undefined])[] } = $props();
   /** Lets camelCase names wrap before a capital letter. */

@@ -1,4 +1,4 @@
-<!-- The text of a failure. If a file of the lab is missing, it names the file and offers Retry, and Reload where that is safe. -->
+<!-- An error message. For a failed download, it names the file and offers Retry, and also Reload if the page is still reachable. -->
 <script lang="ts">
   import { downloadOptional } from '#loader';
   import { ignoreFailure } from '#stdlib';
@@ -17,7 +17,7 @@
   async function onclick(): Promise<void> {
     if (isRetrying) return;
     isRetrying = true;
-    // Download only same-origin URLs. The error text can quote a link's parameters, so it could name another site.
+    // Download only same-origin URLs. The URL comes from the error text, which can quote untrusted URL parameters.
     const url = missing?.url?.startsWith(`${location.origin}/`) && missing.url;
     const isAvailable = !url || (await ignoreFailure(downloadOptional(url, { cache: 'reload' }), 'the message stays'))?.ok;
     isRetrying = false;

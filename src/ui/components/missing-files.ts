@@ -1,4 +1,4 @@
-/** Recognizes a file that couldn't be downloaded. Such errors cross workers as text, so this reads their messages. */
+/** Recognizes errors about a failed download. It matches their messages, because errors from a worker arrive as text. */
 
 /** Matches the lab loader's error, and the browsers' errors for a failed dynamic import that the loader couldn't recover from. */
 const MESSAGES = /the file (\S+) could not be loaded|dynamically imported module|Importing a module script failed/;

@@ -1,4 +1,7 @@
-<!-- Floats beside its button. Escape, a click outside or moving the focus away closes it. It's in the top layer, so nothing clips it. -->
+<!--
+  A popover beside its button. Escape, a click outside or moving the focus away closes it. It's in the browser's top layer, so nothing
+  clips it.
+-->
 <script lang="ts">
   import { untrack, type Snippet } from 'svelte';
   import type { HTMLButtonAttributes } from 'svelte/elements';

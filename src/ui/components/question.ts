@@ -1,5 +1,6 @@
 /**
- * Asks a question in a modal dialog. The dialog is mounted outside the views, because dropping a file anywhere on the page can trigger one.
+ * Asks a question in a modal dialog. The dialog is mounted on `document.body` instead of in a view, because dropping a file anywhere on the
+ * page can open it.
  */
 import { mount, unmount } from 'svelte';
 import QuestionDialog from './question-dialog.svelte';

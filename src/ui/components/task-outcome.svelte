@@ -1,4 +1,4 @@
-<!-- The message or the error of something that the user started. -->
+<!-- Shows a `Task`'s progress message, result or error. -->
 <script lang="ts">
   import type { Task } from './task.svelte.ts';
   import Notice from './notice.svelte';

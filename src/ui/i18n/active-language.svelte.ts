@@ -1,6 +1,6 @@
 /**
- * Holds the page's current language. English comes with the code that shows it, and another language is loaded when it's chosen. A
- * document has one language, whatever labs it holds, so all of the page shares this state.
+ * Holds the page's current language. English texts are bundled with the components that use them, and another language is loaded when it's
+ * chosen. This state is global, because a document has one language however many labs it holds.
  */
 import type { Overlay } from './overlay.ts';
 

@@ -9,7 +9,7 @@ interface Reading {
 const HA_TOPOLOGY = ['Options for Highly Available Topology', 'setup/production-environment/tools/kubeadm/ha-topology/'] as const;
 const ETCD_FAQ = ['etcd FAQ', 'https://etcd.io/docs/v3.6/faq/'] as const;
 
-/** By page and section. */
+/** The links, keyed by the handbook's `page/section`. */
 // prettier-ignore
 export const READING: Readonly<Record<string, Reading>> = {
   'cluster/parts': { lessons: ['who-is-who', 'control-plane-from-binaries'], docs: ['Cluster Architecture', 'concepts/architecture/'] },

@@ -3,7 +3,7 @@ import type { AuthorCourse } from '#course';
 import { setActiveLanguage, activeLanguage, withCourseTexts } from './active-language.svelte.ts';
 import type { FlatTexts, Overlay } from './overlay.ts';
 
-/** The built-in languages by their tags, with their own names. */
+/** Maps each built-in language's tag to its native name. */
 export const LANGUAGES = { en: 'English', de: 'Deutsch' } as const;
 export type Language = keyof typeof LANGUAGES;
 
@@ -13,7 +13,7 @@ const known = Object.keys(LANGUAGES) as readonly Language[];
 
 export const languagesOf = (course: CourseLanguage | undefined): string[] => [...new Set([course?.language ?? 'en', ...known])];
 
-/** Returns what a language calls itself. */
+/** Returns a language's native name, such as "Deutsch". */
 export function languageName(language: string): string {
   // eslint-disable-next-line no-restricted-globals -- the name is for the user, and no cluster depends on it
   const name = LANGUAGES[language as Language] ?? new Intl.DisplayNames(language, { type: 'language' }).of(language);
@@ -47,7 +47,7 @@ export function preferredLanguage(preferred: readonly string[]): Language {
 export const builtInLanguage = (): Language => known.find((each) => each === activeLanguage()) ?? 'en';
 
 /**
- * Picks the active language's version from an object that holds both. `region` is the catalog's file name in camel case, under which a
+ * Picks the active language's version from an `{ en, de }` object. `region` is the catalog's file name in camel case, under which a
  * course can override the texts.
  */
 export const inActiveLanguage = <Texts>(byLanguage: Readonly<Record<Language, Texts>>, region?: string): Texts =>

@@ -10,7 +10,7 @@ export interface ApiEndpoint {
   readonly holders: readonly MachineInfo[];
 }
 
-/** Returns the virtual IPs that a component holds. It checks the state too, because a process that has exited keeps its last facts. */
+/** Returns the virtual IPs that a component holds. It checks the state too, because `facts` keeps its values after an exit. */
 export const virtualIpsOf = ({ state, facts }: ComponentInfo): readonly string[] =>
   (['serving', 'frozen'].includes(stateStyle(state).tone) && (facts?.virtualIps as string[] | undefined)) || [];
 

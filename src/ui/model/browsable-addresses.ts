@@ -25,7 +25,10 @@ export interface Reachable extends KubeObject {
 
 export type Known = Readonly<Record<'services' | 'ingresses' | 'gateways' | 'httpRoutes' | 'nodes', readonly Reachable[]>>;
 
-/** How a URL is reached. `at` is an address, an API path for `proxy`, or the object's name for `unserved` and `unattached`. */
+/**
+ * How a URL is reached. `at` is an address, or an API path for `proxy`. For `unserved` (an Ingress without an address) and `unattached`
+ * (an HTTPRoute that no Gateway serves), it's that object's name.
+ */
 export interface Way {
   readonly by: 'direct' | 'ingress' | 'unserved' | 'gateway' | 'unattached' | 'loadBalancer' | 'nodePort' | 'proxy';
   readonly at: string;

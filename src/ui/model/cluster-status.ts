@@ -75,7 +75,7 @@ function apiOutage(machines: readonly MachineInfo[], isApiReachable: boolean): s
   const holders = apiEndpoint(machines)?.holders;
   if (holders?.length === 0) return statusTexts().noHolder;
   const [machine, component] = [holders?.[0], balancerOn(holders?.[0])];
-  // A stopped load balancer is no outage if the kubeconfig points straight at an API server on the same machine.
+  // A stopped load balancer isn't an outage if the kubeconfig points straight at an API server on the same machine.
   const isBypassed = isApiReachable && isRunning(machine, 'kube-apiserver');
   return machine && !isBypassed && component?.state === 'stopped' ? illText({ machine, component }) : undefined;
 }

@@ -1,4 +1,4 @@
-/** Decides where the file behind an outside URL may come from: a path on the lab's own site, or a repository on GitHub. */
+/** Decides where the page may download an external URL from: a copy on the lab's own site, or a repository on GitHub. */
 
 export const RAW_HOST = 'raw.githubusercontent.com';
 const PAGES_HOST = /^[a-z\d-]+\.github\.io$/;
@@ -6,13 +6,13 @@ const HOST_NAME = /^[\w-]+(?:\.[\w-]+)+$/;
 /** Matches path characters that a server may decode or drop before it resolves `..`, which could escape the folder or the repository. */
 const AMBIGUOUS = /%(?:2f|5c|25|3b|[01])|;|\/\//i;
 
-/** Returns the path below the lab's folder at which the site may supply the file. */
+/** Returns the relative path at which the lab's own site may host a copy of the URL, or undefined if the URL has no safe path. */
 export function sitePathOf(url: string): string | undefined {
   const { host, pathname } = new URL(url);
   return HOST_NAME.test(host) && !AMBIGUOUS.test(pathname) && !pathname.endsWith('/') ? `downloads/${host}${pathname}` : undefined;
 }
 
-/** Returns what a permission for this URL covers, as a host and a folder, or undefined if the URL can't be allowed. */
+/** Returns a URL's GitHub repository as `host/folder`, which is what the user permits downloads from. Undefined for any other URL. */
 export function repositoryOf(url: string): string | undefined {
   const { host, pathname, href } = new URL(url);
   if (href !== `https://${host}${pathname}` || AMBIGUOUS.test(pathname)) return undefined;

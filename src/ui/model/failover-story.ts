@@ -27,7 +27,8 @@ export interface StoryStep {
 }
 
 /**
- * `waiting`: there is no new leader with a quorum. `led`: there is one. `returning`: the lost member can rejoin. `over`: it has rejoined.
+ * The phase of a failover. `waiting`: there's no new leader with a quorum yet. `led`: a new leader has a quorum. `returning`: the lost
+ * member can rejoin. `over`: it has rejoined.
  */
 type StoryPhase = 'waiting' | 'led' | 'returning' | 'over';
 
@@ -168,7 +169,7 @@ function phaseAfter({ phase }: FailoverStory, fresh: readonly KeyedMessage[], ca
   return canLead ? 'led' : 'waiting';
 }
 
-/** Updates the story, and returns the same object if nothing has changed. `led` is the last known leader. */
+/** Updates the story, and returns the same object if nothing has changed. The parameter `led` is the last known leader. */
 export function followFailover(
   story: FailoverStory | undefined,
   led: Leadership | undefined,

@@ -28,7 +28,7 @@ export type Happening = Fact & {
   readonly isBoot: boolean;
 };
 
-/** Whether a fact gets a mark on the time bar. */
+/** Whether an event gets a mark on the time bar. */
 export const isMarked = ({ lane }: Fact): boolean => lane !== 'component';
 
 export function factText(fact: Fact): string {
@@ -59,7 +59,7 @@ export function happenings(before: MachineInfo | undefined, after: MachineInfo):
   const isFault = isOut(before.state) || isOut(after.state);
   if (before.state !== after.state)
     facts.push({ lane: isFault ? 'fault' : 'component', message: ['machine', after.name, after.state], isOver: !isOut(after.state) });
-  // Skip the workstation's components. It has only one, which waits for the cluster's boot, and that boot is already reported.
+  // Skip the workstation's only component. It just waits for the cluster to boot, which has its own event.
   if (after.power === 'off' || after.roles.includes('workstation')) return facts;
   for (const component of after.components) {
     const { name, raft } = component;

@@ -23,7 +23,7 @@ export interface LeaseView {
   readonly durationMs: number;
 }
 
-/** Namespaces of the two kinds of leases that are shown. */
+/** The namespaces of the control plane's leader election Leases, and of the node heartbeat Leases. */
 const ELECTIONS = 'kube-system';
 const NODES = 'kube-node-lease';
 
@@ -46,13 +46,13 @@ export interface ForeignLease {
   readonly key: string;
   readonly name: string;
   readonly holder: string;
-  /** The request that last renewed it, if that came over the bridge. */
+  /** The request that last renewed the Lease, if it came from the user's computer through the bridge. */
   readonly renewal: Span | undefined;
 }
 
 /**
- * Lists the unexpired Leases that programs in pods or on the bridge hold. A client on the bridge has its own clock, so its Lease's age is
- * measured from its last request.
+ * Lists the unexpired Leases held by programs in pods, or on the user's computer (through the bridge). The latter don't use the lab's
+ * clock, so the age of their Leases is measured from their last request and not from `renewTime`.
  */
 export function foreignLeases(
   leases: readonly LeaseObject[],

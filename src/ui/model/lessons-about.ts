@@ -1,4 +1,4 @@
-/** The lessons that panels link to. They're listed here so that a panel doesn't have to load the lessons. A test keeps the two in sync. */
+/** The lessons that panels link to. They're listed here so that a panel doesn't have to load the lessons. A test checks the IDs. */
 
 export const FIRST_LESSON = 'who-is-who';
 

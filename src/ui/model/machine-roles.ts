@@ -11,7 +11,7 @@ export const FRONTS: readonly string[] = [...BALANCERS, 'keepalived', 'kube-vip'
 
 export const isHost = ({ roles }: MachineInfo): boolean => roles.includes('host');
 
-/** The names of a machine's components, including those that ran before a power cut, so that its card doesn't move. */
+/** The names of a machine's components, including those that ran before it lost power, so that it keeps its role on the map. */
 export const componentNames = ({ components, ranBefore = [] }: MachineInfo): string[] => [
   ...ranBefore,
   ...components.map(({ name }) => name),
@@ -40,8 +40,8 @@ function asRepurposed(machine: MachineInfo): MachineInfo | undefined {
   const retired = machine.components.find(({ facts }) => facts?.retired)?.facts?.retired as readonly string[] | undefined;
   if (!retired && !machine.ranBefore) return undefined;
   const components = machine.components.filter(({ name, state }) => {
-    // Keep a stopped or failed etcd or control plane component visible. The lab ran these as pods, so it must be a systemd unit that the
-    // learner set up.
+    // Keep etcd and control plane components visible while they're stopped or failed. The lab ran them as pods, so a component in one of
+    // these states is taken to be a systemd unit of the same name that the learner has set up.
     const wasPod = name === 'etcd' || CONTROL_PLANE.includes(name);
     const hasEnded = ['absent', 'exited', 'removed', ...(wasPod ? [] : ['stopped', 'failed', 'back-off'])].includes(state);
     return !hasEnded || !retired?.includes(name);
@@ -68,7 +68,7 @@ export function kubeconfigServer(machines: readonly MachineInfo[]): string | und
   return workstation?.components.find(({ name }) => name === 'cluster')?.facts?.server as string | undefined;
 }
 
-/** Whether the lab has left it to the learner to build a cluster. */
+/** Whether the lab provisioned no cluster, but only a workstation and blank hosts on which the learner builds one. */
 export const isHandBuilt = (machines: readonly MachineInfo[]): boolean =>
   machines.length > 0 && machines.every((machine) => isHost(machine) || machine.roles.includes('workstation'));
 

@@ -80,7 +80,7 @@ export function encodePicture({ machines, pods, nodes, leases, ...rest }: MapPic
   return `${headerOf(json)}\n${json}`;
 }
 
-/** Decodes a saved drawing of the map. Returns undefined if it's missing or damaged, or has another format. */
+/** Decodes the result of `encodePicture`. Returns undefined if it's missing or damaged, or has another format. */
 export function decodePicture(text: unknown): MapPicture | undefined {
   const [header, json] = typeof text === 'string' ? text.split('\n') : [];
   return json && header === headerOf(json) ? (JSON.parse(json) as MapPicture) : undefined;

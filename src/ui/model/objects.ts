@@ -183,7 +183,7 @@ export function podSimulation(pod: PodObject | undefined): Simulation | undefine
   return condition && (condition.reason === 'KnownImage' ? 'checked' : 'unchecked');
 }
 
-/** Taints that need no label, because a node's role or status already implies them. */
+/** Taints that `nodeStatusLabels` leaves out, because a node's role or status already implies them. */
 const EXPLAINED_TAINTS =
   /^node(-role)?\.kubernetes\.io\/(control-plane|unschedulable|not-ready|unreachable|\w+-pressure|network-unavailable)$/;
 
@@ -222,7 +222,7 @@ export function isMirrorPod({ metadata }: PodObject): boolean {
   return metadata.annotations !== undefined && 'kubernetes.io/config.mirror' in metadata.annotations;
 }
 
-/** Returns a short name for a pod's tile: its workload's name, if it has one. */
+/** Returns the name of a pod's workload, without a ReplicaSet's hash suffix. For a mirror pod or a pod without an owner, its own name. */
 export function tileName({ metadata }: PodObject): string {
   const owner = metadata.ownerReferences?.[0];
   if (!owner || owner.kind === 'Node') return metadata.name;

@@ -1,4 +1,4 @@
-/** Holds what the rest of the page needs to know while two clusters are compared. */
+/** The state that the Compare view shares with the rest of the page, such as the status line, while two clusters run side by side. */
 import type { Snippet } from 'svelte';
 import type { SnapshotInfo } from '#lab';
 import type { ClusterStatus } from '../model/cluster-status.ts';

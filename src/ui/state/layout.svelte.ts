@@ -1,4 +1,4 @@
-/** Knows how much room the page has, and which of its regions cover the view. */
+/** The page's layout state: its size, and whether the terminal, the lesson, the editor or the search covers the main view. */
 
 const SIDE_PANEL_PX = 1100;
 const SHORT_PX = 600;

@@ -1,7 +1,7 @@
 /** Holds the course, and the lesson or task that is open. */
 import type { Course, OpenLesson, OpenTask } from '#lessons';
 
-/** What the rest of the page needs to know about the lesson step on screen. */
+/** The facts about the lesson step on screen that other parts of the page depend on. */
 interface ShownStep {
   readonly isPassed: boolean;
   readonly hasTimeBar: boolean;

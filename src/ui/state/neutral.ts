@@ -1,11 +1,11 @@
-/** Decides when the page must not say what's going on, because the learner is supposed to predict it or find it out. */
+/** Decides when the page must hide the cluster's status and explanations, because they would give away a lesson's or task's answer. */
 import type { Lesson, SessionState } from '#lessons';
 import type { Learning } from './learning.svelte.ts';
 
 /** The ID of the lesson in which the learner has to find out what's wrong. */
 const DIAGNOSIS_LESSON = 'find-the-fault';
 
-/** Whether saying what's true now could give away the answer to the open step's prediction, or the fault to find. */
+/** Whether describing the cluster's current state could give away the answer to the open step's prediction, or the fault to find. */
 export function mustStayNeutral(lesson: Pick<Lesson, 'id' | 'steps'>, { phase, step }: Pick<SessionState, 'phase' | 'step'>): boolean {
   return lesson.id === DIAGNOSIS_LESSON || phase === 'preparing' || lesson.steps[step]?.guess !== undefined;
 }

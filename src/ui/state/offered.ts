@@ -1,4 +1,4 @@
-/** Says what the page offers, which an author's course can change. */
+/** Decides which lessons, tasks and author's tools the page offers. That depends on whether it was built with an author's course. */
 import { pageCourse } from './page-course.ts';
 
 export const hasBuiltInContent = (): boolean => pageCourse()?.builtInContent ?? true;

@@ -40,8 +40,8 @@ export function defaultCluster(): string {
 }
 
 /**
- * Returns the storage name for a named cluster, with the course's suffix. If a cluster is stored only under the plain name, as from before
- * the course, it returns that name.
+ * Returns the storage name for a named cluster, with the course's suffix. If a cluster is stored only under the plain name, because it was
+ * created before the page had a course, it returns the plain name.
  */
 export async function courseCluster(name: string, findStored: (name: string) => Promise<unknown>): Promise<string> {
   const id = pageCourse()?.id;

@@ -237,7 +237,7 @@ export function readParameters(search: string): PageParameters {
   const read = createReader(new URLSearchParams(search));
   const [lessons, tasks] = [[...new Set(read.list('lessons'))], [...new Set(read.list('tasks'))]];
   const assignment = lessons.length + tasks.length > 0 ? { lessons, tasks } : undefined;
-  // Ignore `dock` and `embed` with an assignment, because their layouts have no Learn home to show it on.
+  // Ignore `dock` and `embed` with an assignment, because their layouts have no Learn page to show it on.
   const dock = read.flag('dock') && !assignment;
   const embed = (read.flag('embed') && !assignment) || dock;
   const named = [...readPanels(read)];

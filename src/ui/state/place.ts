@@ -16,8 +16,9 @@ export const isTemporary = ({ learning, storage }: Views): boolean =>
   learning.attempt ? learning.watch(learning.attempt).status !== 'kept' : storage.isInMemory;
 
 /**
- * Returns a name for a frame's attempt, because a course may embed one lesson at several steps, or one task with several seeds. It also
- * adds the name to the URL for a reload and "Open the full lab", because the page rewrites `step` and `seed`.
+ * Returns a name that tells a frame's attempt from others, because a course may embed one lesson at several steps, or one task with several
+ * seeds. The name is derived from `step` or `seed`, which the page later rewrites, so it's also saved in the URL as `attempt`. A reload and
+ * "Open the full lab" then find the same attempt.
  */
 export function nameAttempt({ addressBar, parameters: { lesson, step, task } }: Views): string | undefined {
   const value = task ? task.seed : step;

@@ -1,4 +1,4 @@
-/** Holds what the page waits for before its lab can run: a click on the placeholder, another tab, or consent to a link's commands. */
+/** The page's startup state. It may wait for a click on the placeholder, for a takeover from another tab, or for consent to `run`. */
 
 /** Another tab runs the cluster. It had the cluster first (`open`), or took it from this one (`moved`). */
 export interface Elsewhere {

@@ -7,8 +7,8 @@ type TextFunction = (...args: unknown[]) => unknown;
 type Entry = readonly [key: string, message: string | undefined];
 
 /**
- * The base for a dummy argument's numeric value, in seconds. Each argument adds or subtracts its position, and the result is converted to
- * milliseconds. No real text has such a number, so it can be found in the function's output.
+ * A marker for finding arguments that a text function takes in milliseconds and prints in seconds. Used as a number, a dummy argument is
+ * this many seconds, plus or minus its position. No real text has a number near this, so the printed number identifies the argument.
  */
 const SECONDS = 7_350;
 
@@ -43,7 +43,7 @@ function tokensOf(message: string): string[] {
   return tokens;
 }
 
-/** Writes a `plural` or `select`, with the cases' common prefix and suffix outside it. */
+/** Builds an ICU `plural` or `select` message, with the cases' common prefix and suffix moved outside the braces. */
 export function choice(head: string, cases: Readonly<Record<string, string>>): string {
   const lists = Object.values(cases).map(tokensOf);
   const isShared = (at: number): boolean => lists.every((list) => list.length > 0 && list.at(at) === lists[0]!.at(at));
@@ -67,7 +67,7 @@ function messageOf(print: (args: readonly unknown[]) => string | undefined, args
   if (other.includes(`{${index}, seconds}`)) return other;
   const [zero, one, none] = [wordingFor(0), wordingFor(1), wordingFor('') ?? wordingFor(undefined)];
   if (one === undefined && none !== undefined) return choice(`${index}, select`, { none, other });
-  // Use the case `one` only for a wording that shows the number, because in some languages it also covers 0 or 21.
+  // Use the plural category `one` only if the wording shows the number, and otherwise `=1`. In some languages, `one` also covers 0 or 21.
   return choice(`${index}, plural`, {
     ...(zero !== undefined && { '=0': zero }),
     ...(one !== undefined && { [one.includes(name) ? 'one' : '=1']: one }),
@@ -75,7 +75,7 @@ function messageOf(print: (args: readonly unknown[]) => string | undefined, args
   });
 }
 
-/** Turns each 1 of a singular wording back into the placeholder that the plural wording has in its place. */
+/** Restores the placeholders in a text that was printed with the argument 1. Given the plural "{0} pods", "1 pod" becomes "{0} pod". */
 function withPlaceholders(singular: string | undefined, plural = ''): string | undefined {
   const pattern = /\{[^}]*\}|\b1\b/g;
   const names = [...(plural.match(pattern) ?? [])];

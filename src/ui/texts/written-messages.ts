@@ -1,4 +1,4 @@
-/** The messages that can't be derived from their functions, because those compute with an argument or look it up. */
+/** Explicit ICU messages for the text functions that derive-messages.ts can't convert, because they compute with or look up an argument. */
 import { english as editor } from '../i18n/en/editor.ts';
 import { english as happenings } from '../i18n/en/happenings.ts';
 import { english as replay } from '../i18n/en/replay.ts';

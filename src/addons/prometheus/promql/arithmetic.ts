@@ -46,7 +46,7 @@ export const AGGREGATIONS: Table<(values: Numbers, parameter: number) => number>
   },
 };
 
-/** The samples from index `first` to `last`, which are in the range ending at `endMs`. There's at least one. */
+/** The part of a series that's in the time range ending at `endMs`: the samples from index `first` to `last`. There's at least one. */
 export interface Window {
   readonly times: Numbers;
   readonly values: Numbers;
@@ -76,7 +76,7 @@ function lifetimeSeconds(window: Window, leadMax: number): number {
   const { times, first, last, endMs, rangeMs } = window;
   const span = spanSeconds(window);
   const interval = span / (last - first);
-  // A gap with room for another sample means that the series began or ended in it.
+  // If the gap to the range's edge could hold another sample, the series began or ended within it, so count only half an interval.
   const covered = (gapMs: number): number => (gapMs / 1_000 < interval * 1.1 ? gapMs / 1_000 : interval / 2);
   return Math.min(covered(times[first]! - endMs + rangeMs), leadMax) + span + covered(endMs - times[last]!);
 }

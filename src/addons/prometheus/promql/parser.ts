@@ -250,5 +250,5 @@ class Parser {
   }
 }
 
-/** Throws `LINE:COLUMN: parse error: …`, or Unsupported. */
+/** Parses a query. Throws `LINE:COLUMN: parse error: …`, or Unsupported for a feature that the lab lacks. */
 export const parseQuery = (query: string): Expression => new Parser(query).whole();

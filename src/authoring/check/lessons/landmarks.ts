@@ -1,4 +1,4 @@
-/** Describes where the parts of a lesson or task are in its file. */
+/** Builds the landmarks (line prefixes to search for) that locate a step, code block or check in a lesson or task file. */
 import { allSteps, PlayError, type Lesson, type Play } from '#lessons';
 import { errorMessage } from '#stdlib';
 import { Failure, type Landmarks } from '../finding.ts';

@@ -11,7 +11,7 @@ const STEP_LIMIT_MS = 30 * 60_000;
 export interface Learner {
   readonly session: LessonSession;
   readonly cluster: SimulatedLab;
-  /** Runs the cluster until this promise has settled. */
+  /** Runs the cluster until the promise has settled. `what` names the operation in the timeout error. */
   settle(promise: Promise<unknown>, what: string): Promise<void>;
 }
 

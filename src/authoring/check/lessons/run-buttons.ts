@@ -12,11 +12,11 @@ import { playStep, reportDisturbed } from './lesson-trials.ts';
 const LIMIT_MS = 10 * 60_000;
 /** How long a watch command stays open. */
 const WATCH_MS = 3_000;
-/** How long the checks have to pass after the last command. */
+/** How long to wait for the checks to pass after the last command. */
 const PASS_MS = 60_000;
 /** A learner needs at least this long to reach the next button. */
 const CLICK_MS = 200;
-/** How long to wait after a command's output for the lesson values that its marks (patterns that highlight the output) refer to. */
+/** How long to wait after a command for the `{{ }}` values in its marks, which are the patterns that highlight parts of its output. */
 const MARK_VALUES_MS = 1_500;
 
 export interface Ran {
@@ -78,7 +78,7 @@ async function start(
   };
 }
 
-/** Completes a step from its solution, for actions that have no Run button, such as injecting a fault on the map. */
+/** Completes a step that's still open after its Run buttons, by playing its solution. For example, injecting a fault has no Run button. */
 async function finish(learner: Learner, step: Step, at: number, onFinding: OnFinding): Promise<void> {
   const { session, cluster, settle } = learner;
   const [solution = []] = step.solutions;

@@ -22,7 +22,7 @@ export interface Manifest {
   readonly line: number;
   /** The file name under which live.js opens the manifest. */
   readonly name: string;
-  /** Whether the page gives the file name. Otherwise it's derived from the manifest's object. */
+  /** Whether the page gives the file name. Otherwise it's derived from the object's name and kind. */
   readonly isNamed: boolean;
 }
 

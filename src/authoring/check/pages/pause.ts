@@ -1,4 +1,4 @@
-/** A reader's pause between two commands, in which pods start and terminate. */
+/** Simulates the pause that a human reader makes between two commands, which gives pods time to start and terminate. */
 import type { SimulatedLab } from '#lab/simulated';
 import { listObjects } from '../cluster.ts';
 

@@ -1,4 +1,4 @@
-/** Runs the commands of a page as its reader would. */
+/** Runs the commands of a page in a terminal, as a person who follows the page would. */
 import { kindOfCommand, runsUntilStopped, type CommandKind } from '#code-blocks';
 import type { SimulatedLab } from '#lab/simulated';
 import { errorMessage } from '#stdlib';
@@ -44,7 +44,7 @@ export class Reader {
   readonly #passedLines = new Set<number>();
   /** The terminals that run a port-forward or a proxy, each with its output so far, which shows the port. */
   readonly #servers = new Map<Terminal, string>();
-  /** The line range from a command that failed to open a shell to its matching `exit`. */
+  /** The lines from a command that failed to open a shell to its matching `exit`. The commands on these lines are skipped. */
   #missingShell = { from: 0, to: 0 };
 
   constructor(

@@ -31,7 +31,7 @@ const NESTING_MAX = 5;
 const STOP_KEYS = [CTRL_C, CTRL_D, 'q', '\x1b:q!\r', '\x18n'];
 
 export interface Outcome {
-  /** In the states `waiting` (for input) and `running`, the command still has the terminal. */
+  /** In the states `waiting` (for input) and `running`, the command is still in the foreground. */
   readonly state: 'ended' | 'waiting' | 'running';
   readonly exitCode?: number;
   readonly output: string;
@@ -128,7 +128,7 @@ export class Terminal {
     return /<<<(.*)>>>$/m.exec(output)?.[1] ?? '';
   }
 
-  /** Ends the running command. If no key does that, the next command gets a new shell. */
+  /** Stops the running command with `STOP_KEYS`. If none of them works, it closes the session, so the next command gets a new shell. */
   async stop(): Promise<void> {
     for (const keys of STOP_KEYS) {
       if (this.#isFree) return;

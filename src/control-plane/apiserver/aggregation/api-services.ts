@@ -36,7 +36,7 @@ const groupPriorities: Readonly<Record<string, number>> = {
   'resource.k8s.io': 16_200,
   'flowcontrol.apiserver.k8s.io': 16_100,
 };
-/** Priorities of versions that differ from the usual 15. */
+/** The `versionPriority` of each built-in group version that doesn't have the default of 15. */
 const versionPriorities: Readonly<Record<string, number>> = {
   '/v1': 1,
   'autoscaling/v2': 30,

@@ -40,7 +40,7 @@ async function checkAvailability(core: Core, service: APIService): Promise<void>
   await writeCondition(core, apiServices, service, { type: 'Available', status, reason, message });
 }
 
-/** Keeps the condition up to date until it is stopped. */
+/** Starts a loop that checks every extension API server and updates the Available condition of its APIService. */
 export function watchAvailability(core: Core): { stop(): void } {
   return startStatusLoop(core, 'availability of APIServices', [apiServices], () => {
     const services = remoteServices(core);

@@ -44,7 +44,7 @@ function* candidatesIn(cidr: string, random: Random): Generator<string> {
   for (let offset = 1; offset <= Math.min(last, WALK_MAX); offset++) yield numberToIpv4(base + ((band + offset - 1) % last) + 1);
 }
 
-/** Creates the allocator. It fills the current `ranges` one after the other. */
+/** Creates the allocator. `ranges` returns the current Service CIDRs, and a later range is only used once the earlier ones are full. */
 export function createClusterIps(etcd: Etcd, clock: Clock, random: Random, ranges: () => readonly string[]): ClusterIps {
   const take = async (address: string, namespace: string, name: string): Promise<'new' | 'own' | undefined> => {
     const object = {

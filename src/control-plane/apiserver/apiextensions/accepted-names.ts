@@ -1,6 +1,6 @@
 /**
- * Decides which of a CRD's names are accepted, like apiextensions-apiserver's naming controller. A name must be unique in its group, and
- * stays accepted afterward.
+ * Decides which of a CRD's names are accepted, like apiextensions-apiserver's naming controller. A name is accepted if no other CRD in
+ * the API group has it, and an accepted name isn't checked again.
  */
 import type { CustomResourceDefinition } from '#api';
 import { findCondition, isConditionTrue, setCondition, type Condition } from '#apimachinery';

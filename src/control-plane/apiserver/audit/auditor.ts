@@ -1,4 +1,4 @@
-/** Builds audit events (apiserver pkg/audit). Even the RequestReceived event is only written once the response is ready. */
+/** Builds audit events (apiserver pkg/audit). Unlike a real server, it writes RequestReceived only once the response is ready. */
 import { formatJson, formatMicroTime, parseJson, type KubeObject, type Status } from '#apimachinery';
 import { header, LazyBody, type BodyChunk, type HttpAnswer, type IncomingRequest } from '#host';
 import type { User } from '../authentication/user.ts';

@@ -1,4 +1,4 @@
-/** A user as the API server knows it: a name and groups, from whatever credential (authentication/user Info). There are no User objects. */
+/** An authenticated user (user.Info in Go). The name and groups come from a credential, because Kubernetes doesn't store users. */
 
 export interface User {
   readonly name: string;

@@ -77,8 +77,8 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
   if (missing.length === 0) return;
   const groups = user.groups.map((group) => `"${group}"`).join(' ');
   const detail = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${describePermissions(missing)}`;
-  // As in Kubernetes, the message names a missing role with the resource that's being written (`kind.plural`), and not with the role's own
-  // kind.
+  // If a role that the user is bound to doesn't exist, the "not found" text starts with the resource being written (`kind.plural`) instead
+  // of the role's own kind, as it does in Kubernetes.
   const unresolved = missingRolesMessage(core.rules.danglingBindings(user, namespace), kind.plural);
   throw forbidden(
     { group: rbacGroup, resource: kind.plural },

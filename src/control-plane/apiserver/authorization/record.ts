@@ -33,8 +33,9 @@ function considered({ rule, binding, role }: BoundRule, attributes: Attributes):
 }
 
 /**
- * Scores how far a rule is from matching, so that the likeliest rule to fix comes first. Ties favor a rule for the right resource in a
- * user-defined role. A built-in role nearly matches most requests, so it comes last if it's bound in another namespace or by default.
+ * Scores how far a rule is from matching, so that the likeliest rule to fix comes first. The score is the number of mismatched parts,
+ * and ties favor a user-defined role, then the right resource. Broad built-in roles nearly match most requests without being relevant, so
+ * a rule comes last if it's from a default binding, or from a built-in role that's bound in another namespace.
  */
 function distanceOf({ misses, isDefault, isBuiltIn }: decisions.ConsideredRule): number {
   const isUnrelated = isDefault || (isBuiltIn && misses.includes('namespace'));

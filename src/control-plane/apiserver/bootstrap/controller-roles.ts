@@ -8,7 +8,8 @@ const manage = 'create delete get list patch update watch';
 const events: PolicyRule = rule('create patch update', 'core events.k8s.io', 'events');
 
 /**
- * The rules that let a controller update a workload's status and finalizers. It needs the latter to make the workload an owner of objects.
+ * The rules that let a controller update a workload's `status` and `finalizers` subresources. In Kubernetes, `finalizers` is the permission
+ * to set `blockOwnerDeletion` in an owner reference to the workload.
  */
 const ownerRules = (groups: string, resource: string): PolicyRule[] =>
   ['status', 'finalizers'].map((subresource) => rule('update', groups, `${resource}/${subresource}`));

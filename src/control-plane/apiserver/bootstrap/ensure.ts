@@ -31,7 +31,7 @@ export async function ensureObject(core: Core, object: KubeObject): Promise<void
   }
 }
 
-/** Creates a missing object together with its status, which saves the controller's separate write. Throws StatusError. */
+/** Creates a missing object together with its status, so that no second write is needed for the status. Throws StatusError. */
 export async function ensureWithStatus(core: Core, object: KubeObject, manager: string, statusManager?: string): Promise<void> {
   const kind = kindOf(object.apiVersion, object.kind);
   if (!kind) throw new Error(`${object.apiVersion} ${object.kind} is not registered`);
@@ -63,7 +63,7 @@ export async function ensureObjects(core: Core, objects: readonly KubeObject[]):
   await Promise.all(objects.map((object) => ensureObject(core, object)));
 }
 
-/** The number of batches in `ensureInShares`: one for each API server of a typical highly available cluster. */
+/** The number of batches in `ensureInBatches`: one for each API server of a typical highly available cluster. */
 const SHARES = 3;
 
 /** Like `ensureObjects`, but in batches. Each server begins with a different batch, so servers that start together split the work. */

@@ -27,8 +27,8 @@ import { checkFlowSchemas, flowControlKinds } from '../flowcontrol/dangling.ts';
 
 const RETRY_MS = 1_000;
 /**
- * The deadline for creating the default roles and priority classes. Like a real server, this one exits if it misses it, usually because
- * etcd has no quorum.
+ * The deadline for creating the default roles and priority classes. As in Kubernetes, the API server exits if it misses the deadline,
+ * which usually means that etcd has no quorum.
  */
 const FATAL_AFTER_MS = 30_000;
 
@@ -44,7 +44,7 @@ function createHookRunner(core: Core): { run(name: string, work: () => Promise<v
   const stops: Stop[] = [];
   let isStopped = false;
   return {
-    /** If `fatally` is set, the hook has a deadline and fails with that message. */
+    /** If `timeoutMessage` is set, the hook fails with that message after `FATAL_AFTER_MS`. */
     run: (name, work, fatally) =>
       new Promise((resolve, reject) => {
         const onTimeout = (): void => reject(new Error(`PostStartHook "${name}" failed: ${fatally}: timed out waiting for the condition`));
@@ -80,8 +80,8 @@ function ensureServiceRange(core: Core): Promise<void> {
 const ensureTokenTracking = (core: Core): Promise<void> => ensureObject(core, legacyTokenTracking(core.clock.wallMs()));
 
 /**
- * Starts reconciling default objects and ServiceCIDRs periodically. The status checks share a loop, so an idle server wakes up only once
- * for both.
+ * Starts the periodic work: restoring default objects, and updating the conditions of FlowSchemas and ServiceCIDRs. Both kinds are checked
+ * in the same loop, so that an idle server wakes up less often.
  */
 function startUpkeep(core: Core): Stop {
   const check = (): Promise<unknown> => Promise.all([checkFlowSchemas(core), checkServiceCidrs(core)]);

@@ -1,4 +1,4 @@
-/** The loop of the API server's own controllers, which keep a condition of some objects up to date. */
+/** The control loop that the API server's own controllers use to update the conditions of APIServices, FlowSchemas and ServiceCIDRs. */
 import type { Kind } from '#api';
 import { deepCopy, deepEqual, formatTime, isConflict, isNotFound, setCondition, type Condition, type KubeObject } from '#apimachinery';
 import type { Stop } from '#host';

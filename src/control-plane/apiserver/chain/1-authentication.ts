@@ -41,7 +41,7 @@ function withGroup(user: User, group: string): User {
   return user.groups.includes(group) ? user : { ...user, groups: [...user.groups, group] };
 }
 
-/** Returns the user of the request's own credentials, without regard to the bridge's header. Throws 401. */
+/** Returns the user of the request's own credentials, ignoring the X-Bridge-Identity header. Throws 401. */
 export function directUser(core: Core, headers: HeaderPairs, peer: Peer | undefined, nowMs: number): User {
   const certified = userOfCertificate(peer?.certificate, core.config, headers, core.crypto);
   if (certified) return withGroup(certified, 'system:authenticated');

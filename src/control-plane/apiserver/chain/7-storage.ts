@@ -1,6 +1,6 @@
 /**
  * Stage 7, storage. It writes the object to etcd with compare-and-swap, except in a dry run. After a conflict with another writer, an
- * update or deletion repeats stages 4 to 6.
+ * update repeats stages 4 to 6. A deletion is retried too, but passes admission only once.
  */
 import { storageKey, type Kind } from '#api';
 import type { KubeObject } from '#apimachinery';

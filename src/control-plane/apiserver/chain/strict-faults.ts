@@ -1,6 +1,6 @@
 /**
- * Orders strict decoding errors as Go's decoders do. Typed objects report them in document order, and skip the contents of unknown fields.
- * Untyped objects and YAML report duplicates first.
+ * Lists a body's unknown and duplicate fields in the order in which a real server reports them. For a built-in kind in JSON, that's
+ * document order, without the duplicates inside unknown fields. For custom resources and YAML, the duplicates come first.
  */
 import { duplicateFieldText, strictDecodingError, unknownFieldText } from '#apimachinery';
 

@@ -12,7 +12,7 @@ export interface Step {
 }
 
 export class RequestWork {
-  /** Whether the client has left, or the request's time is up. */
+  /** Whether the client has disconnected, or the request has timed out. */
   aborted = false;
   paidMs = 0;
   private owedMs: number;

@@ -44,7 +44,7 @@ function versionRank(version: string): readonly number[] {
   return [stage === undefined ? 3 : stage === 'beta' ? 2 : 1, Number(major), Number(minor ?? 0)];
 }
 
-/** Compares versions, the newest first (kube-aware, as the aggregator sorts them). */
+/** Sorts API versions as kube-aggregator does: stable before beta before alpha, and higher numbers first. */
 export function byVersion(a: string, b: string): number {
   const [left, right] = [versionRank(a), versionRank(b)];
   const at = left.findIndex((part, index) => part !== right[index]);

@@ -56,7 +56,7 @@ function aggregatedAnswer(core: Core, exchange: Exchange, remote?: readonly Remo
   return { status: 200, headers, body };
 }
 
-/** Every path the server knows, for /. */
+/** Returns the paths that `GET /` lists. */
 function rootPaths(served: readonly Kind[], healthPaths: readonly string[]): string[] {
   const groups = servedGroups(served).flatMap(({ name, versions }) => [
     `/apis/${name}`,

@@ -6,10 +6,10 @@ import type { AdmissionAttributes } from '../admission/chain.ts';
 import type { Core } from '../core.ts';
 import { namespaceOf, requestOf } from './matching.ts';
 
-/** A rule that a write breaks. */
+/** A policy validation that a write has failed. */
 export interface Violation {
   readonly message: string;
-  /** A status reason; '' for the usual Invalid. */
+  /** The `reason` of the error response. '' means the default, Invalid. */
   readonly reason: string;
 }
 

@@ -20,7 +20,7 @@ export interface SeatBounds {
   readonly upper: number;
 }
 
-/** How many seats a level's executing and waiting requests wanted in the last period. */
+/** How many seats a priority level's executing and queued requests needed since the limits were last calculated. */
 export interface Demand {
   readonly peak: number;
   readonly average: number;
@@ -54,7 +54,7 @@ export function seatBounds(serverSeats: number, levels: readonly Shares[]): Seat
 const owedSeats = ({ isExempt, bounds, demand }: Claim): number =>
   Math.max(bounds.lower, isExempt ? demand.peak : Math.min(bounds.nominal, demand.peak));
 
-/** Finds by bisection where a growing function reaches the goal, or returns `high` if it never does. */
+/** Finds by bisection the input between 0 and `high` at which an increasing function reaches `goal`. Returns `high` if it never does. */
 function solve(grow: (value: number) => number, goal: number, high: number): number {
   let low = 0;
   for (let step = 0; step < BISECTIONS; step++) {

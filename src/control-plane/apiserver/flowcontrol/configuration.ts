@@ -140,7 +140,7 @@ export const defaultPriorityLevels: readonly PriorityLevelConfiguration[] = Obje
   limited('global-default', 20, 50, 128, 6),
 ]);
 
-/** Adds the condition Dangling=False, as the controller would. */
+/** Returns a default FlowSchema with the condition Dangling=False, so that dangling.ts doesn't need a second write to set it. */
 export function reported(flowSchema: FlowSchema, now: string): FlowSchema {
   const level = flowSchema.spec?.priorityLevelConfiguration.name ?? '';
   return { ...flowSchema, status: { conditions: [{ ...danglingCondition(level, true), lastTransitionTime: now }] } };

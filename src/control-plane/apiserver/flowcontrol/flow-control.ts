@@ -1,6 +1,6 @@
 /**
- * API Priority and Fairness, between authentication and authorization. A request holds seats of its priority level until its response is
- * ready, which for a watch is when its initial events are.
+ * API Priority and Fairness, which runs between authentication and authorization. A request holds seats (units of concurrency) of its
+ * priority level until its response is ready. A watch holds them until its initial events are ready.
  */
 import type { load } from '#contracts';
 import type { HttpAnswer, Stop } from '#host';
@@ -18,7 +18,7 @@ import { estimateSeats } from './seat-estimate.ts';
 /** The fraction of its timeout that a request may spend in a queue. */
 const WAIT_PART = 0.25;
 const WAIT_MS_MAX = 60_000;
-/** While requests wait, the limits are checked this often even if no other request arrives. */
+/** How often the router is refreshed while requests are queued. Otherwise, only a new request would update the levels' seat limits. */
 const REFRESH_MS = 1_000;
 
 export interface Admission extends Ticket {
@@ -82,7 +82,7 @@ export class FlowControl {
     return admission;
   }
 
-  /** Frees the seats. It returns a promise if the response has to wait for the rest of its service time. */
+  /** Frees the seats. If the request has to hold them longer (see level.ts), it returns a promise that the response must wait for. */
   release(admission: Admission, cpuMs: number): Promise<void> | undefined {
     const { clock } = this.core;
     const remainingMs = admission.route.level.remainingServiceMs(admission, cpuMs);

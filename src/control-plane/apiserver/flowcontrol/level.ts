@@ -1,8 +1,9 @@
 /**
  * A priority level, which gives a request its seats, queues it or rejects it.
  *
- * With spare CPU, a request takes almost no lab time, so even a burst would never fill a level. The level therefore counts the seats that a
- * real server would still be using. Once that would fill half of it, requests hold their seats for a realistic time.
+ * With spare CPU, a request takes almost no simulated time, so even a burst would never fill a level. The level therefore also counts the
+ * seats of finished requests that would still be running on a real server. Once the total reaches half of the level's limit, requests hold
+ * their seats for a realistic time.
  */
 import type { Clock } from '#host';
 import type { User } from '../authentication/user.ts';
@@ -17,7 +18,7 @@ const SERVICE_MS_MIN = 5;
 /** What a level decides about a request. As on a real server, a client that disconnects while queued counts as a time-out. */
 export type Verdict = 'dispatched' | 'concurrency-limit' | 'queue-full' | 'time-out';
 
-/** One request at a level. The level fills in the optional fields. */
+/** A request that's queued or executing in a priority level. `Level` sets the optional fields. */
 export interface Ticket {
   readonly info: RequestInfo;
   readonly user: User;

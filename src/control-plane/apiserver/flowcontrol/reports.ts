@@ -7,7 +7,7 @@ import { ADVANCE_MS } from './fair-queues.ts';
 import type { Level, Ticket } from './level.ts';
 import { METRIC_PREFIX } from './metrics.ts';
 
-/** The dump lists a level's first queues up to this number, and beyond it only those in use. A level may have ten million queues. */
+/** `dump_queues` lists idle queues only below this index, because a priority level may have ten million queues. */
 const IDLE_QUEUES_MAX = 1_024;
 
 type Row = readonly (string | number | boolean)[];

@@ -10,8 +10,8 @@ export class RetryAfter {
   private count = 0;
 
   /**
-   * Counts a rejection and returns its Retry-After delay in seconds. The delay changes only after it has elapsed once, which is when the
-   * first rejected clients retry.
+   * Counts a rejection and returns its Retry-After delay in seconds. A new delay is kept for at least its own length, so that the
+   * rejected clients have retried before it's adjusted again.
    */
   next(nowMs: number): number {
     const elapsedSeconds = (nowMs - this.sinceMs) / 1000;

@@ -27,7 +27,7 @@ export interface Route {
 }
 
 export interface Router {
-  /** Returns nothing for a request that isn't limited, such as an exec. */
+  /** Returns undefined for a request that flow control doesn't limit, such as an exec. */
   route(info: RequestInfo, user: User): Route | undefined;
   /** Applies changed FlowSchemas and priority levels, and redistributes the seats among the levels if that's due. */
   refresh(): void;

@@ -1,6 +1,7 @@
 /**
- * Keeps the default FlowSchemas and PriorityLevelConfigurations as this release defines them. An administrator takes over a suggested one
- * by setting its autoupdate annotation to false. Any other object whose annotation is true counts as a former default, and is deleted.
+ * Keeps the default FlowSchemas and PriorityLevelConfigurations as this release defines them. To keep changes to a default that isn't
+ * mandatory, an administrator sets its autoupdate annotation to false. An object that has the annotation set to true but isn't a default
+ * counts as left over from an earlier release, and is deleted.
  */
 import type { Kind } from '#api';
 import { deepCopy, deepEqual, formatTime, isConflict, isNotFound, type KubeObject } from '#apimachinery';

@@ -107,7 +107,6 @@ export class Components {
       Object.assign(schema, make());
     }
     const reference = { $ref: `${this.root}${name}` };
-    // A $ref can't have siblings in v3, so `field` wraps it in allOf to add a default or description.
     return reference;
   }
 
@@ -124,6 +123,7 @@ export class Components {
   private field(node: SchemaNode, descriptionFields: Fields): Fields {
     const schema = this.type(node);
     const hasMore = node.defaultValue !== undefined || 'description' in descriptionFields;
+    // A $ref can't have siblings in OpenAPI v3, so it's wrapped in allOf if the field has a default or a description.
     const isWrapped = '$ref' in schema && this.root.includes('components') && hasMore;
     const shown: Fields = { ...descriptionFields, ...(isWrapped ? { allOf: [schema] } : schema) };
     if (node.defaultValue !== undefined && (isWrapped || !('$ref' in schema))) shown['default'] = node.defaultValue;
@@ -191,7 +191,7 @@ export class Components {
     return { ...schema, type: 'object', properties: { apiVersion, kind, metadata, ...(properties as Fields | undefined) } };
   }
 
-  /** A reference to a type by its full name. */
+  /** Adds a type by its full name, and returns a $ref to it. */
   addNamed(name: string): Fields {
     return this.reference(name, () => this.struct(schemaNamed(name, this.release)));
   }

@@ -2,7 +2,7 @@
 import type { Container, PodSpec } from '#api';
 import { allContainers, containersWhere, named, plural, quoted, sorted, type Finding, type PodCheck } from './containers.ts';
 
-/** Capabilities any container may have. */
+/** The capabilities that a container may add under the baseline standard. */
 const defaultCapabilities: ReadonlySet<string> = new Set(
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT'.split(' '),
 );

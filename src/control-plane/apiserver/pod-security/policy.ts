@@ -6,7 +6,7 @@ import { baselineChecks } from './baseline.ts';
 import type { Finding, PodCheck } from './containers.ts';
 import { restrictedChecks } from './restricted.ts';
 
-/** From least to most restrictive. */
+/** The Pod Security Standards, from least to most restrictive. */
 export const levels = ['privileged', 'baseline', 'restricted'] as const;
 type Level = (typeof levels)[number];
 

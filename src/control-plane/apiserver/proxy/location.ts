@@ -31,7 +31,7 @@ function parseProxyTarget(id: string, what: string): ProxyTarget {
   return { scheme: scheme === 'https' ? 'https' : 'http', name, port: port ?? '' };
 }
 
-/** Whether an address is another machine's or pod's: not unset, loopback, link-local, multicast or broadcast. */
+/** Whether an IPv4 address is an ordinary one, like Go's IsGlobalUnicast: not unset, loopback, link-local, multicast or broadcast. */
 export function isGlobalUnicast(address: string): boolean {
   const [first = 0, second = 0, ...others] = address.split('.').map(Number);
   if (others.length !== 2 || address === '0.0.0.0' || address === '255.255.255.255') return false;

@@ -1,4 +1,4 @@
-/** DELETE and deletecollection: preconditions, grace periods, finalizers and propagation, then a guarded removal. */
+/** Deletes an object from etcd, or only marks it as terminating if it has finalizers or a grace period. */
 import { storageKey, type Kind, type Namespace } from '#api';
 import { conflict, formatTime, notFound, successStatus, type KubeObject, type Status } from '#apimachinery';
 import type { AdmissionAttributes } from '../admission/plugin.ts';

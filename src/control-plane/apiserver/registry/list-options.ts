@@ -9,7 +9,7 @@ export interface ListOptions {
   /** The resource version as the client sent it, or '' if there is none. */
   readonly resourceVersion: string;
   readonly resourceVersionMatch: string;
-  /** 0: no limit. */
+  /** The most items in one page, or 0 for no limit. */
   readonly limit: number;
   readonly continueToken: string;
   readonly timeoutSeconds: number | undefined;

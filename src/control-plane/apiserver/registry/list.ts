@@ -86,7 +86,7 @@ async function listFromEtcd(
   return { kind, metadata, items };
 }
 
-/** A 410 with a token for continuing at the latest revision. */
+/** Builds the 410 for an expired continue token. It includes a new token, which continues the list at the latest revision. */
 function expiredContinue(start: string): Error {
   const error = failure(410, 'Expired', continueExpired);
   error.status.metadata = { continue: formatContinueToken({ revision: -1, start }) };
@@ -134,7 +134,7 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   if (isExact && Number(resourceVersion) < revisionFloor) throw listExpired();
   if (isExact) return exactly(core, kind, selection, options);
   if (resourceVersion !== '') return listFromCache(core, kind, selection, Number(resourceVersion));
-  // Start a lazy cache before listing, so that a watch can resume from the list's resource version.
+  // `of` starts the kind's watch cache if it isn't running. Do that before listing, so that a watch can resume from the list's revision.
   core.caches.of(kind);
   if (limit > 0) return listFromEtcd(core, kind, selection, options, 0, '');
   // ConsistentListFromCache: get the current revision from etcd, then wait for the cache to reach it.
@@ -147,7 +147,7 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   }
 }
 
-/** Builds the list from the items' cached JSON. As in typed lists, the items omit kind and apiVersion. */
+/** Builds the list from the items' cached JSON. As in a real server's PodList, the items omit kind and apiVersion. */
 export function listJson({ kind, metadata, items }: ListResult): string {
   const head = `{"kind":"${kind.kind}","apiVersion":"${apiVersionOf(kind)}",`;
   const parts = items.map((version) => {

@@ -118,7 +118,7 @@ function strategic(kind: Kind, document: JsonObject, patch: JsonObject): JsonObj
   }
 }
 
-/** Orders keys as Go's patch library does: sorted in the objects that the patch visited, and unchanged elsewhere. */
+/** Orders the keys of a document that an error quotes, as Go's patch library does: only the objects that the patch visited are sorted. */
 function orderedByPatch(patched: unknown, patch: unknown): unknown {
   if (typeof patched !== 'object' || patched === null || typeof patch !== 'object' || patch === null) return patched;
   const [fields, visited] = [patched as JsonObject, patch as JsonObject];
@@ -147,7 +147,10 @@ function patchError(patch: ParsedPatch, patched: JsonObject, detail: string): Er
   return invalidObject({ group: '', kind: '' }, '', [invalid('patch', shown, detail)]);
 }
 
-/** Returns a decoding error's message, or the conversion error's if the document was converted. Rethrows other errors. */
+/**
+ * Returns the message for a DecodeError, and rethrows other errors. `isConverted` is set for strategic merge patches and server-side apply,
+ * where a real server converts a map to the Go type instead of decoding JSON, and so words the error differently.
+ */
 function decodingProblem(error: unknown, kind: Kind, document: unknown, isConverted: boolean): string {
   if (!(error instanceof DecodeError)) throw error;
   const conversion = isConverted && !kind.ownSchema ? conversionError(document, schemaNamed(kind.schema)) : undefined;

@@ -26,7 +26,7 @@ export interface UpdateRequest {
   readonly isWhole?: boolean;
   /** Whether to create the object if it's missing. */
   readonly mayCreate?: boolean;
-  /** `make` has recorded field ownership itself (server-side apply). */
+  /** Set if `make` updates `managedFields` itself, as server-side apply does. */
   readonly ownsFields?: boolean;
 }
 

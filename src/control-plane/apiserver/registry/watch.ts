@@ -18,7 +18,7 @@ const BOOKMARK_PERIOD_MS = 60_000;
 /** The last bookmark comes this long before the server ends the watch. */
 const LAST_BOOKMARK_MS = 2_000;
 
-/** Writes one event in another form than plain JSON (Table, metadata only). */
+/** Renders one watch event as a Table or as metadata only. */
 export type EventRenderer = (type: WatchEventType, object: Readonly<KubeObject>, isFirst: boolean) => string;
 
 /** Derives the event type from whether the object matched before and after, so that a watch agrees with its list. */
@@ -48,7 +48,10 @@ class WatchStream implements Watcher {
     private readonly kind: Kind,
     private readonly selection: Selection,
     private readonly render: EventRenderer | undefined,
-    /** Changes up to this revision are skipped. `seen` can't be used for that, because keys that expire with one lease share a revision. */
+    /**
+     * The revision that the watch started from. Changes up to it are skipped. Skipping up to `lastRevision` would lose events, because
+     * several changes can share a revision, as when keys expire with the same lease.
+     */
     private readonly from: number,
   ) {
     this.scope = selection.scope;
@@ -69,7 +72,7 @@ class WatchStream implements Watcher {
     return line;
   }
 
-  /** Sends an existing object as ADDED. It leaves `seen` alone, because initial objects come in key order and not in revision order. */
+  /** Sends an existing object as ADDED. It doesn't update `lastRevision`, because initial objects aren't in revision order. */
   onInitial(change: Change): void {
     if (change.after && this.selection.matches(change.after.object)) this.push(this.lineOf('ADDED', change));
   }
@@ -106,7 +109,7 @@ class WatchStream implements Watcher {
   }
 
   bookmark(annotations?: Record<string, string>): void {
-    // Use the cache's revision if it's newer: `seen` doesn't advance for changes outside this watcher's scope.
+    // Use the cache's revision if it's newer: `lastRevision` doesn't advance for changes outside this watcher's scope.
     const revision = Math.max(this.seen, this.cache.revision);
     const object = {
       kind: this.kind.kind,

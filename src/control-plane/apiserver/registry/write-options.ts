@@ -7,7 +7,7 @@ import { dryRunErrors, refuseOptions } from './options.ts';
 export interface WriteOptions {
   readonly dryRun: boolean;
   readonly fieldValidation: 'Strict' | 'Warn' | 'Ignore';
-  /** fieldManager, or the client's name before the first slash of its User-Agent. */
+  /** The `fieldManager` parameter. It defaults to the User-Agent up to its first slash, such as `kubectl`. */
   readonly manager: string;
 }
 

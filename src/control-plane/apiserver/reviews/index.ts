@@ -65,8 +65,8 @@ function accessReview(core: Core, exchange: Exchange, kind: Kind, review: Review
 }
 
 /**
- * Returns the user of a token that the bridge issued. Only the bridge can verify such a token, so it sends the result in its header. That
- * header needs no permission check, because the review goes back to the same caller.
+ * Returns the user of a token that the bridge issued. Only the bridge can verify such a token, so it names the user in X-Bridge-Identity.
+ * Here that header needs no permission check, because a caller that forged it would only get its own claim back in the TokenReview.
  */
 function userOfBridgeToken(core: Core, exchange: Exchange, token: string, wanted: readonly string[]): ReturnType<typeof userOfToken> {
   const reviewed = bridgeIdentityOf(exchange.headers)?.reviewed;

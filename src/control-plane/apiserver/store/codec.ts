@@ -22,7 +22,7 @@ function orderedMetadata(metadata: ObjectMeta, resourceVersion: string): ObjectM
   return ordered as unknown as ObjectMeta;
 }
 
-/** The object with another resource version; everything else is shared with the given one. */
+/** Returns a shallow copy of the object with the given resource version. */
 export function withResourceVersion<T extends KubeObject>(object: T, resourceVersion: string): T {
   const first: Partial<KubeObject> = { kind: object.kind, apiVersion: object.apiVersion, metadata: object.metadata };
   const ordered: T = Object.assign(first, object);

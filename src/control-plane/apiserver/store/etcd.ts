@@ -10,7 +10,7 @@ export interface EtcdWatch {
 /** Receives the responses of an etcd watch. No callback runs after `onEnd`. */
 export interface EtcdWatchListener {
   onResponse(response: etcd.WatchResponse): void;
-  /** Called when the watch breaks or etcd cancels it. If etcd cancels it, the last response has `compactRevision` set. */
+  /** Called when the watch breaks or etcd cancels it. After a compaction, the last response has `compactRevision` set. */
   onEnd(error: Error): void;
 }
 

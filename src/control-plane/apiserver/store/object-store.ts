@@ -31,7 +31,7 @@ export interface Stored<T extends KubeObject = KubeObject> {
   readonly key: string;
   readonly object: T;
   readonly modRevision: number;
-  /** The value should be rewritten even if it's unchanged. */
+  /** Whether an update should rewrite the value even if it's unchanged, for example because it was encrypted with an old key. */
   readonly isOutdated?: boolean;
 }
 /**

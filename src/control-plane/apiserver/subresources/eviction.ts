@@ -93,8 +93,8 @@ function isFreeToGo({ spec, status }: PodDisruptionBudget, pod: Pod): boolean {
 }
 
 /**
- * Deducts the eviction from the pod's budget, if necessary. The result's `isGuarded` is true if the pod must only be deleted while it's
- * unchanged.
+ * Deducts the eviction from the pod's disruption budget, if it has one. An unready pod may be evicted without a deduction. Then `isGuarded`
+ * is true, and the caller must only delete the pod if it hasn't changed since.
  */
 async function checkBudget(core: Core, exchange: Exchange, pod: Pod, dryRun: boolean): Promise<{ isGuarded: boolean; name: string }> {
   const kind = kindByGroupKind('policy', 'PodDisruptionBudget')!;

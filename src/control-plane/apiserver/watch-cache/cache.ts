@@ -18,7 +18,7 @@ import { createWatcherIndex, type Watcher, type WatcherIndex, type WatchScope } 
 /** How long a read waits for the cache to reach a revision, as in the real cacher. */
 const FRESHNESS_TIMEOUT_MS = 3_000;
 const RETRY_MS = 1_000;
-/** How long a resumed cache waits for etcd before it serves its checkpointed contents. */
+/** How long a cache that resumes from a lab snapshot waits for etcd before it serves the objects saved in its checkpoint. */
 const RESUME_WAIT_MS = 500;
 
 export interface WatchCache {
@@ -31,7 +31,7 @@ export interface WatchCache {
   /** Increments with every change, so derived indexes can detect that they're stale. */
   readonly generation: number;
   readonly size: number;
-  /** The stored size of all its objects. */
+  /** The total size of the cached objects, as stored in etcd. */
   readonly bytes: number;
   get(key: string): StoredVersion | undefined;
   list(scope?: WatchScope): Version[];
@@ -136,7 +136,7 @@ class Cache implements WatchCache {
     this.reach(revision);
   }
 
-  /** Follows etcd from the revision after the last one seen. */
+  /** Watches etcd, starting after the cache's revision. It reconnects when the watch ends, and relists if that revision was compacted. */
   private follow(synced: () => void): void {
     const prefix = storagePrefixOf(this.kind);
     let isCompacted = false;

@@ -8,7 +8,7 @@ import type { etcd } from '#contracts';
 import type { Release } from '#releases';
 import { decodeStored, namespaceOfStored, servedText, withResourceVersion } from '../store/codec.ts';
 
-/** A version of an object; read-only for everyone. */
+/** An object at one revision. It's shared between requests, so it must not be changed. */
 export interface Version {
   readonly key: string;
   readonly object: Readonly<KubeObject>;
@@ -48,7 +48,7 @@ export class StoredVersion implements Version {
   /** Whether clients can be sent the stored JSON: it has been parsed, and has no fields that exist only in other Kubernetes releases. */
   private isServable = false;
 
-  /** Wraps an etcd value. Throws if it isn't a valid object. With `isLate`, parsing is deferred if the namespace can be read without it. */
+  /** Wraps an etcd value. Throws if it isn't a valid object. With `isLazy`, parsing is deferred if the namespace can be read without it. */
   constructor(
     private readonly kind: Kind,
     kv: StoredValue,
@@ -89,7 +89,7 @@ export class StoredVersion implements Version {
   }
 }
 
-/** A change: `before` undefined for a creation, `after` undefined for a deletion. */
+/** A change to one object. `before` is undefined for a creation, and `after` is undefined for a deletion. */
 export interface Change {
   readonly revision: number;
   readonly before: Version | undefined;

@@ -7,7 +7,7 @@ export const WATCHER_BACKLOG_MAX = 4096;
 export interface WatchScope {
   readonly namespace?: string;
   readonly name?: string;
-  /** Pods of one node (spec.nodeName=…). */
+  /** Limits the scope to the pods on one node, for the field selector spec.nodeName=…. */
   readonly nodeName?: string;
 }
 

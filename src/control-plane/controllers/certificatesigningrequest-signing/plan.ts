@@ -35,7 +35,7 @@ export const kubeletClientError: Judge = (request, usages) =>
   (hasNames(request) ? 'DNS, email, IP and URI subjectAltNames are not allowed' : undefined) ??
   usagesError(usages, 'client auth', clientUsages);
 
-/** The signers of kube-controller-manager. */
+/** The validator for each signer that is built into kube-controller-manager. */
 const signers: Readonly<Record<string, Judge>> = {
   'kubernetes.io/kube-apiserver-client': (_, usages) => usagesError(usages, 'client auth', clientUsages),
   [KUBELET_CLIENT]: kubeletClientError,

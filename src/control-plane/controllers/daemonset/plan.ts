@@ -77,7 +77,7 @@ function targetNodeOf(pod: Pod): string {
   return '';
 }
 
-/** Pods of a DaemonSet by the node they belong to. */
+/** Groups a DaemonSet's pods by the name of the node that they run on or are meant for. */
 export function byNode(pods: readonly Pod[]): Map<string, Pod[]> {
   const grouped = new Map<string, Pod[]>();
   for (const pod of pods) grouped.set(targetNodeOf(pod), [...(grouped.get(targetNodeOf(pod)) ?? []), pod]);

@@ -80,7 +80,7 @@ export function planProportional(deployment: Deployment, active: readonly Replic
   const sets = (direction > 0 ? byAge(active).reverse() : byAge(active)).sort((a, b) => sizeOf(b) - sizeOf(a));
   const distances = sets.map((replicaset) => direction * (idealSize(replicaset) - sizeOf(replicaset)));
   const sizes = ration(Math.abs(to - from), distances).map((distance, at) => sizeOf(sets[at]!) + direction * distance);
-  // The largest ReplicaSet gets the remaining replicas, which absorbs rounding errors.
+  // The largest ReplicaSet gets the remaining replicas, so that the sizes add up to the total despite rounding.
   const remainder = sizes.slice(1).reduce((left, size) => left - size, to);
   return sets.map((replicaset, at) => ({ replicaset, replicas: at === 0 ? Math.max(0, remainder) : sizes[at]! }));
 }

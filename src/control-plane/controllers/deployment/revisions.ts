@@ -21,7 +21,7 @@ const NOT_COPIED: ReadonlySet<string> = new Set([
 /** Returns a ReplicaSet's revision number, or 0 if it has none. */
 export const revisionOf = (replicaset: ReplicaSet): Int64 => maybeParseInt64(replicaset.metadata.annotations?.[REVISION]) ?? 0;
 
-/** The ReplicaSet with the Deployment's present template, the oldest if several have it. */
+/** Returns the ReplicaSet with the Deployment's current template. If several match, the oldest wins. */
 export function findNewReplicaSet(deployment: Deployment, replicasets: readonly ReplicaSet[]): ReplicaSet | undefined {
   return byAge(replicasets).find((replicaset) =>
     equalIgnoringHash(
@@ -38,8 +38,8 @@ export function nextRevision(old: readonly ReplicaSet[]): Int64 {
 }
 
 /**
- * Returns the Deployment's annotations plus the revision and its history. The size annotations are left alone, because a mismatch in them
- * is how a change of spec.replicas is detected.
+ * Returns the new ReplicaSet's annotations: the Deployment's, plus the revision and its history. desired-replicas and max-replicas are left
+ * alone, because `stageOf` and `planProportional` need their old values to handle a change of spec.replicas.
  */
 export function newReplicaSetAnnotations(deployment: Deployment, current: ReplicaSet | undefined, revision: Int64): Record<string, string> {
   const annotations: Record<string, string> = { ...current?.metadata.annotations };
@@ -61,7 +61,7 @@ export function sizeAnnotations(deployment: Deployment): Record<string, string> 
   return { [DESIRED]: String(desired), [MAX]: String(rolloutRange(deployment).ceiling) };
 }
 
-/** A new ReplicaSet of a Deployment's present template. */
+/** Builds the ReplicaSet for a Deployment's current template. */
 export function newReplicaSet(deployment: Deployment, replicas: number, revision: Int64): ReplicaSet {
   const template = structuredClone(deployment.spec!.template) as PodTemplateSpec;
   const hash = podTemplateHash(template, deployment.status?.collisionCount);

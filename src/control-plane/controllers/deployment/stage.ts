@@ -7,7 +7,7 @@ import { DESIRED, revisionOf } from './revisions.ts';
  * - `deleting`: the ReplicaSets are left to the garbage collector.
  * - `held`: the Deployment is paused or was just scaled, so the rollout waits and only the number of replicas is enforced.
  * - `draining`: the Recreate strategy is waiting for the old pods to be gone.
- * - `advancing`: replicas move to the current template, or are all there already.
+ * - `advancing`: the rollout is replacing old pods with pods of the current template, or has finished.
  */
 export type Stage = 'deleting' | 'held' | 'draining' | 'advancing';
 

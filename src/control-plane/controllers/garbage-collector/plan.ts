@@ -1,4 +1,4 @@
-/** Decides whether the garbage collector keeps, unlinks or deletes an object. */
+/** Decides whether the garbage collector keeps an object, deletes it, or only removes some of its owner references. */
 import type { KubeObject, OwnerReference } from '#apimachinery';
 
 /** A `solid` owner exists, a `waiting` one is in foreground deletion, and an `absent` one is gone. */

@@ -20,7 +20,7 @@ export interface Memory {
   readonly changes: { readonly atMs: number; readonly by: number }[];
 }
 
-/** --horizontal-pod-autoscaler-downscale-stabilization. */
+/** The default of --horizontal-pod-autoscaler-downscale-stabilization. */
 const STABILIZATION_SECONDS = 300;
 /** How long recommendations and scaling events are remembered: the longest window that `spec.behavior` may set. */
 const REMEMBERED_MS = 3_600_000;
@@ -57,7 +57,7 @@ function stabilized(behavior: Behavior | undefined, replicas: number, wanted: nu
   return behavior ? Math.min(Math.max(replicas, up), down) : down;
 }
 
-/** Applies the limits to `wanted`, and records it in `memory`. */
+/** Limits `wanted`, the replica count that the metrics propose. It also records the unlimited value in `history` as a recommendation. */
 export function pace(
   spec: NonNullable<HorizontalPodAutoscaler['spec']>,
   replicas: number,

@@ -24,7 +24,7 @@ function scalePath(autoscaler: HorizontalPodAutoscaler): string | undefined {
   return `${root}/namespaces/${autoscaler.metadata.namespace ?? ''}/${target.plural}/${name}/scale`;
 }
 
-/** A pass's results, for the status. */
+/** The replica counts and metrics that one reconcile writes to the autoscaler's status. */
 interface Found {
   readonly current: number;
   readonly desired: number;
@@ -89,7 +89,7 @@ class Pass {
     const valid = judged.filter((each) => 'replicas' in each);
     const invalid = judged.filter((each) => 'message' in each);
     for (const { reason, message } of invalid) events.event(this.autoscaler, 'Warning', reason, message);
-    // A failed metric gets a placeholder, because tables match status and spec entries by position.
+    // A failed metric gets a placeholder, because `kubectl get hpa` matches status and spec metrics by position.
     const metrics = judged.map((each) => ('status' in each ? each.status : { type: '' }));
     const wanted = valid.reduce<(typeof valid)[number] | undefined>(
       (most, each) => (most && most.replicas >= each.replicas ? most : each),

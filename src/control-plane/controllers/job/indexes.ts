@@ -37,7 +37,7 @@ export function formatIndexes(indexes: ReadonlySet<number>): string {
 
 export const isIndexed = (job: Job): boolean => job.spec?.completionMode === 'Indexed';
 
-/** A pod's index; undefined where it has none. */
+/** Returns a pod's completion index, or undefined if it has none. */
 export function indexOf(pod: Pod): number | undefined {
   const text = pod.metadata.annotations?.[COMPLETION_INDEX];
   return text !== undefined && /^\d+$/.test(text) ? Number(text) : undefined;

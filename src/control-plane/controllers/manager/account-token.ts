@@ -19,7 +19,7 @@ export async function existingAccounts({ client, signal }: LeadingContext): Prom
 export class AccountToken {
   #token: string;
   #renewWallMs: number;
-  /** Whether the account is known to exist for the next request. */
+  /** Whether the next token request can skip creating the service account. Each request resets it, in case the account is deleted later. */
   #hasAccount: boolean;
   #first: Promise<void> | undefined;
 
@@ -51,7 +51,7 @@ export class AccountToken {
     return false;
   }
 
-  /** Resolves when there is a token that hasn't expired. From then on it's renewed in time. */
+  /** Resolves once a valid token is available. The first call also starts renewing the token before each expiry. */
   ready(): Promise<void> {
     return (this.#first ??= this.#begin());
   }

@@ -83,7 +83,7 @@ const OLD_NAMES: Readonly<Record<string, string>> = {
   'ttl-after-finished': 'ttl-after-finished-controller',
 };
 
-/** Which controllers `--controllers` asks for: names, `-name`, and `*` for all that are on by default. */
+/** Returns the controllers that `--controllers` selects. `name` enables one, `-name` disables one, and `*` enables all default ones. */
 export function enabledControllers(controllers: readonly ManagerController[], words: readonly string[]): readonly ManagerController[] {
   const asked = words.map((word) => (word.startsWith('-') ? `-${OLD_NAMES[word.slice(1)] ?? word.slice(1)}` : (OLD_NAMES[word] ?? word)));
   return controllers.filter(({ name, disabledByDefault }) => {

@@ -1,4 +1,4 @@
-/** The node reference in Events, which has a name and UID but no resource version. */
+/** Builds the `involvedObject` for an Event about a node. It has a name and UID, but no resource version. */
 import type { Node, ObjectReference } from '#api';
 
 export function nodeReference(node: Node): ObjectReference {

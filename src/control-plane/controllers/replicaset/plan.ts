@@ -4,7 +4,7 @@ import { formatTime, setCondition, type Condition } from '#apimachinery';
 import { BURST_REPLICAS, untilAvailableMs } from '../workloads/pod-control.ts';
 import { inDeletionOrder } from './deletion-order.ts';
 
-/** A ReplicaSet or a ReplicationController: they differ in their selectors only. */
+/** A ReplicaSet or a ReplicationController. They differ only in the format of their selectors. */
 export type Replicated = ReplicaSet | ReplicationController;
 type ReplicaStatus = NonNullable<ReplicaSet['status']>;
 

@@ -1,6 +1,7 @@
 /**
- * Computes EndpointSlice hints. `trafficDistribution` hints each endpoint for its own zone, and PreferSameNode also for its node.
- * `topology-mode: Auto` distributes endpoints by each zone's CPUs, and sets no hints if some would be overloaded.
+ * Computes EndpointSlice hints, which tell kube-proxy which zone or node an endpoint should serve. With `trafficDistribution`, each
+ * endpoint serves its own zone, and with PreferSameNode also its own node. `topology-mode: Auto` divides the endpoints among the zones in
+ * proportion to their CPUs, and sets no hints if that would overload an endpoint.
  */
 import type { Endpoint, Node, Service } from '#api';
 import { milliValue } from '#apimachinery';

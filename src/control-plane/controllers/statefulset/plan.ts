@@ -7,7 +7,7 @@ export interface StatefulSetPlan {
   /** The ordinals of the pods to create, lowest first. */
   readonly create: readonly number[];
   readonly remove: readonly Pod[];
-  /** Milliseconds until a pod counts as available and the next step may come. */
+  /** The time until the pod that blocks the next step has been ready for minReadySeconds. */
   readonly waitMs?: number;
 }
 

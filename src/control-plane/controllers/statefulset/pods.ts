@@ -16,7 +16,7 @@ export function ordinalOf(set: StatefulSet, { metadata: { name } }: Pod): number
   return /^\d+$/.test(text) ? Number(text) : undefined;
 }
 
-/** The lowest ordinal, and the one after the highest. */
+/** Returns the range of ordinals that should have a pod. `end` is exclusive. */
 export function ordinalRange({ spec }: StatefulSet): { start: number; end: number } {
   const start = spec?.ordinals?.start ?? 0;
   return { start, end: start + (spec?.replicas ?? 1) };

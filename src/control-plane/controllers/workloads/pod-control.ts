@@ -107,7 +107,7 @@ export async function deletePods(control: PodControl, owner: KubeObject, pods: r
   return failed?.status === 'rejected' ? failed.reason : undefined;
 }
 
-/** Makes the owner references agree with the selector, by adopting and releasing objects. Returns the matching ones that `owner` controls. */
+/** Adopts orphans that match the selector, and releases owned objects that no longer do. Returns the matching objects that `owner` owns. */
 export async function claim<T extends KubeObject>(
   client: RestClient,
   informer: Pick<Informer<T>, 'resource'>,

@@ -21,7 +21,7 @@ function fnv1a(bytes: Uint8Array): number {
   return hash;
 }
 
-/** The decimal digits of a hash in the alphabet of generated names (rand.SafeEncodeString). */
+/** Maps each decimal digit of a hash to a character of the alphabet that generated names use (rand.SafeEncodeString). */
 export function safeEncode(hash: number): string {
   return [...String(hash)].map((digit) => NAME_ALPHABET[digit.charCodeAt(0) % NAME_ALPHABET.length]).join('');
 }

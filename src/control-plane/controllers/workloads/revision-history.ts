@@ -16,7 +16,7 @@ export interface HistoryPlan {
 export interface Revised {
   readonly owner: KubeObject;
   readonly template: PodTemplateSpec;
-  /** revisionHistoryLimit. */
+  /** The workload's spec.revisionHistoryLimit. */
   readonly limit: number | undefined;
   readonly hash: string;
   /** The ControllerRevision label that holds the hash. */

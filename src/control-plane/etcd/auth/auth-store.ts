@@ -15,7 +15,7 @@ interface User {
   readonly roles: readonly string[];
 }
 
-/** The store's format in snapshots. */
+/** The auth store as it's saved in an etcd snapshot. */
 export interface AuthImage {
   readonly isEnabled: boolean;
   readonly revision: number;

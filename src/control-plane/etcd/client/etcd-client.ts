@@ -9,7 +9,7 @@ import { keepLeaseAlive, type LeaseKeeper } from './lease-keeper.ts';
 
 export interface EtcdClientOptions extends EndpointSettings {
   readonly random: Random;
-  /** How long a call may take, fail-over included; default 10,000 (etcd itself gives up after 7,000). */
+  /** The timeout of a call, including failover. The default of 10 s is longer than the 7 s after which etcd itself times out. */
   readonly timeoutMs?: number;
   /** The user name and password. The client logs in before its first call, and again if its token is rejected. */
   readonly user?: Credentials;
@@ -65,7 +65,7 @@ export interface EtcdClient {
   close(): void;
 }
 
-/** Pause before a call is tried again, as clientv3's back-off. */
+/** The pause before a call is retried, as in clientv3. */
 const RETRY_PAUSE_MS = 25;
 const RETRIES_MAX = 100;
 
@@ -74,7 +74,7 @@ const isUnavailable = (error: unknown): error is RpcError => error instanceof Rp
 const isEtcdTimeout = (error: RpcError): boolean =>
   isEtcdError(error, 'timeout', 'timeoutLeaderFail', 'timeoutConnectionLost', 'timeoutLeaderTransfer');
 
-/** Whether a learner refused the call, as it does with most. Like clientv3, the client then tries the next endpoint. */
+/** Whether the call failed because the member is a learner, which refuses most calls. Like clientv3, the client then tries another. */
 const isFromLearner = (error: unknown): boolean => isEtcdError(error, 'notSupportedForLearner');
 
 class Caller {
@@ -201,7 +201,7 @@ class Caller {
   }
 }
 
-/** A client of the etcd servers at `endpoints`. Connections are made when they are needed and kept. */
+/** Creates a client for the etcd servers at `endpoints`. It connects on first use, and keeps the connections open. */
 export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
   const endpoints = new Endpoints(options, options.random.below(options.endpoints.length));
   const login = createLogin(options.user, (request) => loginCaller.call('Auth/Authenticate', false, request));

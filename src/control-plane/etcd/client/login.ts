@@ -19,7 +19,7 @@ export interface Login {
 /** The login of a client without a user. It sends no token. */
 export const noLogin: Login = Object.freeze({ metadata: () => Promise.resolve(undefined), forget: () => undefined });
 
-/** Whether a call failed because of its token alone. */
+/** Whether a call failed because its auth token is invalid or outdated, so that logging in again may fix it. */
 export const isTokenRefused = (error: unknown): boolean => isEtcdError(error, 'invalidAuthToken', 'authOldRevision');
 
 /** Calls `authenticate` lazily, and caches the token. */

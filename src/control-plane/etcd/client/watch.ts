@@ -26,7 +26,7 @@ export interface EtcdWatch {
   receive(): Promise<etcd.WatchResponse | undefined>;
   requestProgress(): Promise<void>;
   cancel(): void;
-  /** Set when the watch ended because its start was compacted. */
+  /** The revision that etcd has compacted to. Set only if the watch ended because it needed an older revision. */
   readonly compactRevision: number | undefined;
 }
 

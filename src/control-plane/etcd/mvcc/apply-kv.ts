@@ -46,7 +46,7 @@ export function applyPut(space: KeySpace, request: etcd.PutRequest, headerAt: He
 /** Applies a DeleteRange. Call it between `beginWrite` and `endWrite`. */
 export const applyDeleteRange = deleteRange;
 
-/** The header of an answer inside a transaction, where etcd fills in the revision only. */
+/** Builds the response header for an operation inside a transaction. As in etcd, only the revision is filled in. */
 const innerHeaderAt: HeaderAt = (revision) => ({ clusterId: '0', memberId: '0', revision, raftTerm: 0 });
 
 /** Validates an operation without writing, and returns the function that performs it. */

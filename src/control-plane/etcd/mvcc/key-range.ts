@@ -1,6 +1,6 @@
 /** Key ranges in etcd requests: a single key, [key, rangeEnd), or all keys from `key` on if rangeEnd is '\0'. */
 
-/** A half-open range of keys; `end` undefined: no upper bound. */
+/** The keys from `from` up to but not including `end`. If `end` is undefined, there's no upper bound. */
 export interface KeyRange {
   readonly from: string;
   readonly end: string | undefined;
@@ -26,7 +26,7 @@ export function utf8Length(text: string): number {
   let bytes = text.length;
   for (let at = 0; at < text.length; at++) {
     const unit = text.charCodeAt(at);
-    // A lone surrogate stands for one byte that isn't UTF-8.
+    // Binary data is kept in strings, where U+DC80 to U+DCFF each encode one byte that isn't valid UTF-8.
     if (unit < 0x80 || (unit >= 0xdc80 && unit <= 0xdcff)) continue;
     bytes += unit < 0x800 ? 1 : 2;
     // A surrogate pair takes four bytes in total, so skip its second half.

@@ -23,7 +23,7 @@ export class RevisionLog {
     return low;
   }
 
-  /** Returns the events of the first revision that is at least this one, if there is any. */
+  /** Returns the events of the first revision at or after `revision`, or undefined if there is none. */
   from(revision: number): Events | undefined {
     return this.#entries[this.#countBelow(revision)];
   }

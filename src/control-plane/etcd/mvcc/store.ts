@@ -39,9 +39,9 @@ export class Store {
   #compactRevision = -1;
   /** Versions of each key in order; never empty. The last one is the newest. */
   readonly #versions = new Map<string, Version[]>();
-  /** All keys of #versions. */
+  /** The keys of `#versions` in sorted order, including deleted keys that haven't been compacted away. */
   readonly #keys = new SortedKeys();
-  /** Keys whose newest version is no tombstone. */
+  /** The keys that currently exist: their newest version isn't a tombstone. */
   readonly #liveKeys = new SortedKeys();
   readonly #log = new RevisionLog();
   /** The events of the write in progress, or undefined between writes. */

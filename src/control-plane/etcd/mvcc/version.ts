@@ -21,7 +21,7 @@ export interface Version {
 export interface StoreEvent {
   readonly type: 'PUT' | 'DELETE';
   readonly kv: KeyValue;
-  /** The version before, if the key existed and that version is not compacted. */
+  /** The key's previous version. Undefined if the key didn't exist, or that version has been compacted. */
   readonly prevKv: KeyValue | undefined;
 }
 
@@ -33,7 +33,7 @@ export function makeVersion(kv: KeyValue, sub: number, isTombstone: boolean): Ve
   return { kv, sub, isTombstone, sizeBytes };
 }
 
-/** 32-bit hash over a version; the store's hash is their sum. */
+/** Returns a 32-bit hash of one version. The store's hash is the sum of these hashes. */
 export function hashOfVersion({ kv, sub, isTombstone }: Version): number {
   const head = `${kv.modRevision}_${sub}_${isTombstone ? 't' : `${kv.createRevision}_${kv.version}_${kv.lease}`}\0`;
   return hashText(kv.value, hashText(kv.key, hashText(head)));

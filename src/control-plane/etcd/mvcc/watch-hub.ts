@@ -23,7 +23,7 @@ export interface WatchSpec {
   readonly noDelete: boolean;
 }
 
-/** Complete revisions in order, or a notice that the watcher's position was compacted. */
+/** The events of one or more complete revisions, in order, or a report that the watcher's next revision has been compacted. */
 export type WatchBatch =
   | { readonly kind: 'events'; readonly revision: number; readonly events: readonly StoreEvent[] }
   | { readonly kind: 'compacted'; readonly compactRevision: number };
@@ -95,7 +95,7 @@ export class WatchHub {
     return count;
   }
 
-  /** Adds a watcher; `notify` is called whenever there is something to take. */
+  /** Adds a watcher. `notify` is called when it has new events, which the caller fetches with `take`. */
   add(spec: WatchSpec, notify: () => void): Watcher {
     const watcher = new HubWatcher(spec, this.#store.revision, notify);
     this.#all.add(watcher);

@@ -42,7 +42,7 @@ export class Callers {
     return name === '' ? undefined : { username: name, revision };
   }
 
-  /** Like `now`, but first catches up with the leader if the token is unknown, because this member may not have applied the login yet. */
+  /** Like `identifyLocally`, but for an unknown token it first catches up with the leader, in case the login isn't applied here yet. */
   async of(call: RpcCall): Promise<AuthInfo | undefined> {
     const token = call.metadata[TOKEN_METADATA];
     if (token !== undefined && this.#member.tokens.userOf(token) === undefined) await this.#member.linearize();

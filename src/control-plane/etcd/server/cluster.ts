@@ -1,4 +1,4 @@
-/** The Cluster service: adding (as learner too), promoting, removing, updating and listing members; changes that would lose quorum are refused. */
+/** The Cluster service, which lists, adds, promotes, updates and removes members. It refuses changes that would lose the quorum. */
 import type { etcd } from '#contracts';
 import { etcdError, isEtcdError } from '#etcd/errors';
 import type { Crypto } from '#host';

@@ -1,4 +1,4 @@
-/** The KV service: Range, Put, DeleteRange, Txn, Compact. Reads are linearizable unless asked to be local; writes go through the log. */
+/** The KV service: Range, Put, DeleteRange, Txn and Compact. Writes go through the log, and reads are linearizable by default. */
 import type { etcd } from '#contracts';
 import { checkTxnPermitted } from '../auth/request-permissions.ts';
 import type { MemberCosts } from '../costs.ts';

@@ -13,7 +13,7 @@ import { proposeWithinQuota } from './quota.ts';
 /** Returns a client for the leader's peer port, or undefined if there is no leader or this member is the leader. */
 export type LeaderClient = () => RpcClient | undefined;
 
-/** A new lease's id: 63 random bits, as etcd's request ids are. */
+/** Returns a random lease ID in hexadecimal. It has 63 bits, because etcd's lease IDs are positive 64-bit integers. */
 function newLeaseId(random: Random): string {
   const bytes = random.bytes(8);
   bytes[0] = bytes[0]! & 0x7f;
@@ -26,7 +26,7 @@ function leaseTtlSecondsMin(electionMs: number): number {
   return Math.ceil((1.5 * electionMs) / 1000);
 }
 
-/** Runs `own` on the leader, and otherwise forwards the call. It retries until the request timeout, then throws `timeout`. */
+/** Runs `serveLocally` if this member is the leader, and otherwise forwards the call. It retries until the request times out. */
 async function forwardToLeader<Response>(
   member: EtcdMember,
   leader: LeaderClient,
@@ -125,7 +125,7 @@ export function leaseMethods(member: EtcdMember, leader: LeaderClient) {
   };
 }
 
-/** `Lease/LeaseKeepAlive`: one answer per request; TTL 0 says that the lease is gone. */
+/** Serves the `Lease/LeaseKeepAlive` stream, with one response per request. A TTL of 0 means that the lease is gone. */
 export async function serveKeepAlive(
   member: EtcdMember,
   leader: LeaderClient,

@@ -14,7 +14,7 @@ const SNAPSHOT_CHUNK_CHARACTERS = 32 * 1024;
 
 interface AlarmRequest {
   readonly action: 'GET' | 'ACTIVATE' | 'DEACTIVATE';
-  /** The member whose alarm is meant. If it's '0' or omitted, the request applies to all members. */
+  /** The member that the alarm belongs to. If it's '0' or omitted, DEACTIVATE applies to all members, and ACTIVATE to this one. */
   readonly memberId?: string;
   readonly alarm?: 'NONE' | 'NOSPACE' | 'CORRUPT';
 }

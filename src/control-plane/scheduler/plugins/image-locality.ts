@@ -20,7 +20,7 @@ function sizeOn(node: NodeInfo, names: readonly string[]): number {
   return node.node.status?.images?.find((held) => held.names?.some((name) => names.includes(name)))?.sizeBytes ?? 0;
 }
 
-/** The image of one container, and how many of all nodes hold it. */
+/** How widespread a container's image is: `holders` of the cluster's `nodes` have it under one of its `names`. */
 interface Spread {
   readonly names: readonly string[];
   readonly holders: number;

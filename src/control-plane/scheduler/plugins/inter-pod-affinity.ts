@@ -16,7 +16,7 @@ const NAME = 'InterPodAffinity';
 /** Weight of the required affinity of existing pods in scores (hardPodAffinityWeight). */
 const HARD_AFFINITY_WEIGHT = 1;
 
-/** Whether a term of `owner` selects `other`. */
+/** Whether an affinity term of the pod `owner` selects the pod `other`. */
 type Selects = (term: Term, owner: Pod, other: Pod) => boolean;
 
 /**

@@ -1,4 +1,4 @@
-/** NodeAffinity: nodeSelector and node affinity, required and preferred. */
+/** NodeAffinity: filters nodes by a pod's nodeSelector and required node affinity, and scores them by its preferred node affinity. */
 import type { Node } from '#api';
 import { deepEqual } from '#apimachinery';
 import { matchesNodeAffinity, matchesNodeSelectorTerm } from '#client';

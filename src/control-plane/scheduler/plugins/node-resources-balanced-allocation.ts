@@ -4,7 +4,7 @@ import { podRequests, type Resources } from '../node-info.ts';
 
 const NAME = 'NodeResourcesBalancedAllocation';
 
-/** Scores the used shares of CPU and memory: the maximum if they're equal, and half of it if one is full and the other unused. */
+/** Scores a node by the requested fractions of its CPU and memory: 100 if they're equal, down to 50 if one is 1 and the other is 0. */
 export function balancedScore([cpu, memory]: readonly number[]): number {
   if (cpu === undefined || memory === undefined) return MAX_NODE_SCORE;
   const distance = Math.abs(Math.min(cpu, 1) - Math.min(memory, 1));

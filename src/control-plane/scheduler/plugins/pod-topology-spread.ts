@@ -1,6 +1,6 @@
 /**
- * PodTopologySpread: spreads the pods a constraint selects over zones, nodes or other domains; hard constraints (DoNotSchedule)
- * filter, soft ones (ScheduleAnyway) score. Pods without constraints get the cluster's default: soft, by host name and zone.
+ * PodTopologySpread: spreads matching pods across zones, nodes or other domains. Hard constraints (DoNotSchedule) filter nodes, and soft
+ * ones (ScheduleAnyway) score them. A pod without constraints gets the cluster's default soft constraints, by hostname and by zone.
  */
 import type { Node, Pod } from '#api';
 import { selectorFromLabelSelector, selectorFromMap, controllerOf, type LabelSelector, type Selector } from '#apimachinery';

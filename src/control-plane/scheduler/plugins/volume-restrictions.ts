@@ -1,4 +1,4 @@
-/** VolumeRestrictions: only one pod in the cluster can use a ReadWriteOncePod claim. The lab has no inline disks that could conflict. */
+/** VolumeRestrictions: lets only one pod use a ReadWriteOncePod claim. The real plugin also checks cloud disks, which the lab lacks. */
 import type { Pod } from '#api';
 import { objectKey } from '#apimachinery';
 import { mistakeWarning } from '#releases';

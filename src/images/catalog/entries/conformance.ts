@@ -1,6 +1,7 @@
 /**
  * The conformance suite's other images in registry.k8s.io/e2e-test-images. Most are well-known software with the suite's own tags
- * (`1.14-4`). kitten and nautilus serve a picture's name, nonroot runs as user 1234, and resource-consumer uses CPU and memory on request.
+ * (`1.14-4`). `kitten` and `nautilus` serve a picture's name, `nonroot` runs as user 1234, and `resource-consumer` uses CPU and memory on
+ * request.
  */
 import type { Program } from '#host';
 import type { ImageFile } from '#containerd/oci';

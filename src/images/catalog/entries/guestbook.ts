@@ -1,4 +1,4 @@
-/** ghcr.io/tabernetes/guestbook: the lab's own web tier for the example application. It keeps its entries in a Redis it finds by name ($REDIS_ADDRESS). */
+/** ghcr.io/tabernetes/guestbook, the web tier of the lab's example application. It stores its entries in Redis, at $REDIS_ADDRESS. */
 import { NetworkError, DnsError, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
 import type { CatalogImage } from '../catalog-image.ts';
 import { escapeHtml, json, serveUntilTerminated, targetOf, text } from '../../base/http-server.ts';
@@ -35,7 +35,7 @@ function createStore(process: Process) {
   };
   // Run the commands one at a time, because they share one connection.
   return (...words: string[]): Promise<Reply> => {
-    // Continue after a failure, which the previous command's caller has already received.
+    // Run this command even if the previous one failed. That error has already gone to its own caller.
     last = last.then(
       () => once(words),
       () => once(words),

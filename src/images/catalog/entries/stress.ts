@@ -15,7 +15,7 @@ const option = (argv: readonly string[], ...names: readonly string[]): string | 
   return at < 0 ? undefined : argv[at + 1];
 };
 
-/** stress --cpu N --io N --vm N --vm-bytes B --vm-hang N --timeout T. */
+/** The program in polinux/stress: `stress --cpu N --io N --vm N --vm-bytes SIZE --timeout SECONDS`. */
 const stress: Program = async (process) => {
   const { argv, clock, stdout } = process;
   const count = (...names: readonly string[]): number => Number(option(argv, ...names) ?? 0);
@@ -41,7 +41,7 @@ export const STRESS_FLAGS: FlagNames = Object.freeze({
   string: 'mem-total mem-alloc-size',
 });
 
-/** stress -cpus N -mem-total B -mem-alloc-size B -mem-alloc-sleep T. */
+/** The program in vish/stress: `stress -cpus N -mem-total SIZE -mem-alloc-size SIZE -mem-alloc-sleep DURATION`. */
 export const vishStress: FlagProgram = async (process, flags) => {
   const { clock, stderr } = process;
   const cpus = flags.number('cpus', 0);

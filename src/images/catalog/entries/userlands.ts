@@ -58,7 +58,7 @@ export const netshoot: CatalogImage = {
   programs: userland({ system: 'tools' }),
 };
 
-/** Other images of network tools that courses name. */
+/** Other network debugging images that Kubernetes courses use. They all have netshoot's programs. */
 export const networkTools: readonly CatalogImage[] = [
   'docker.io/praqma/network-multitool',
   'docker.io/wbitt/network-multitool',

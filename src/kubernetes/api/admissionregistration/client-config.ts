@@ -20,7 +20,7 @@ function validateUrl(url: string, at: FieldPath): FieldError[] {
 
 function validateService({ name, namespace, port, path }: NonNullable<ClientConfig['service']>, at: FieldPath): FieldError[] {
   const errors: FieldError[] = [];
-  // The two errors below are on each other's fields, as they are in Kubernetes 1.33.
+  // Kubernetes 1.33 swaps these two errors: it reports a missing namespace as a missing name, and the other way around.
   if (!namespace) errors.push(required(at.child('name'), 'service name is required'));
   if (!name) errors.push(required(at.child('namespace'), 'service namespace is required'));
   errors.push(...isValidPortNumber(port ?? 0).map((message) => invalid(at.child('port'), port, `port is not valid: ${message}`)));
@@ -40,7 +40,7 @@ export function validateClientConfig(config: ClientConfig | undefined, at: Field
   return service ? validateService(service, at.child('service')) : validateUrl(url!, at.child('url'));
 }
 
-/** Validates the versions of the review object that a webhook understands. */
+/** Validates the list of AdmissionReview or ConversionReview versions that a webhook supports. */
 export function validateReviewVersions(versions: readonly string[], at: FieldPath): FieldError[] {
   if (versions.length === 0) return [required(at, 'must specify one of v1, v1beta1')];
   const errors = versions.flatMap((version, index) =>

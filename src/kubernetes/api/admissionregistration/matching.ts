@@ -98,7 +98,7 @@ function validateResources(resources: readonly string[], at: FieldPath): FieldEr
   }
   if (resources.length > 1 && resources.includes('*/*'))
     errors.push(invalid(at, resources, "if '*/*' is present, must not specify other resources"));
-  // Kubernetes compares the wildcard only with the last name that has no subresource.
+  // As in Kubernetes, only the last resource without a subresource is checked, so ['pods', '*'] passes while ['*', 'pods'] fails.
   const last = resources.filter((name) => name && !name.includes('/')).at(-1);
   if (resources.includes('*') && last !== '*')
     errors.push(invalid(at, resources, "if '*' is present, must not specify other resources without subresources"));

@@ -56,7 +56,7 @@ function ownSchemaOf(schema: JsonSchema, scale: OwnSchema['scale']): OwnSchema {
   };
 }
 
-/** Returns the fields whose changes increase the generation. */
+/** Returns the fields whose changes increase `metadata.generation`. */
 function generationFields(object: KubeObject, hasStatus: boolean): object {
   const { metadata, ...rest } = fieldsOf(object);
   if (hasStatus) delete rest['status'];

@@ -112,7 +112,7 @@ function validateSelectableFields({ selectableFields }: Version, root: JsonSchem
   });
 }
 
-/** Whether a field is the same in all versions. Kubernetes then moves it up into the spec, and reports its errors there, once. */
+/** Whether a field is the same in all versions. Kubernetes then reports its errors under `spec` instead of `spec.versions[i]`. */
 const isShared = (versions: readonly Version[], field: keyof Version): boolean =>
   versions.every((version) => deepEqual(version[field], versions[0]![field]));
 

@@ -1,4 +1,4 @@
-// Validation of a custom resource: its schema, its rules and the fields that its scale subresource reads (registry/customresource).
+// Validates a custom resource against its CRD's schema, CEL rules and scale subresource paths (registry/customresource).
 import { fieldsOf, goMapText, invalid, required, type FieldError, type KubeObject } from '#apimachinery';
 import { isObject } from '#stdlib';
 import type { ValidationContext, OwnSchema, Validation } from '../kind.ts';

@@ -192,7 +192,7 @@ interface Placed extends SchemaAt {
   readonly collections: readonly SchemaAt[];
 }
 
-/** Yields a schema and all schemas in it, except the `anyOf` that spells out x-kubernetes-int-or-string. */
+/** Yields a schema and all schemas nested in it. Skips `anyOf: [integer, string]`, which x-kubernetes-int-or-string fields may have. */
 function* schemasIn(
   schema: JsonSchema,
   at: FieldPath,

@@ -138,7 +138,7 @@ export function validateByRules(
 const CEL_TYPES: Readonly<Record<string, string>> = { boolean: 'bool', integer: 'int', number: 'double', array: 'list', object: 'map' };
 const REASONS = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired'];
 
-/** The type that rules see for a schema's values. A resource also has `apiVersion`, `kind` and `metadata`. */
+/** Returns the CEL type of a schema's values. If `isResource` is set, the type also has `apiVersion`, `kind` and `metadata`. */
 function celTypeOf(schema: JsonSchema, isResource = schema['x-kubernetes-embedded-resource'] === true): CelType {
   const { type = '', items, properties = {}, format } = schema;
   const name = schema['x-kubernetes-int-or-string'] ? undefined : type === 'string' && !format ? type : CEL_TYPES[type];
@@ -186,7 +186,7 @@ function compileErrors(rule: ValidationRule, self: CelType, at: FieldPath, regex
   return errors;
 }
 
-/** A schema within a definition's schema, and its path. */
+/** A schema nested in a CRD's schema, and its field path. */
 export interface SchemaAt {
   readonly schema: JsonSchema;
   readonly at: FieldPath;

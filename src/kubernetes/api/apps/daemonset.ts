@@ -1,4 +1,4 @@
-// DaemonSet: one pod on each node that fits (registry/apps/daemonset).
+// DaemonSet: runs one pod on each eligible node (registry/apps/daemonset).
 import { notSupported, path, required, selectorFromMap, type FieldError } from '#apimachinery';
 import { defaultPodSpec } from '../core/pod-defaults.ts';
 import { defineKind } from '../define-kind.ts';

@@ -1,4 +1,4 @@
-// StatefulSet: pods with stable names and their own claims (registry/apps/statefulset).
+// StatefulSet: pods with stable names and their own PersistentVolumeClaims (registry/apps/statefulset).
 import { deepCopy, forbiddenField, invalid, isDns1123Label, notSupported, path, type FieldError, type LabelSelector } from '#apimachinery';
 import { defaultClaimSpec, defaultPodSpec } from '../core/pod-defaults.ts';
 import { defineKind } from '../define-kind.ts';

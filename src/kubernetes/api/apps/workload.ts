@@ -28,7 +28,7 @@ import { textColumn } from '../tables.ts';
 import type { PodTemplateSpec } from '../types.ts';
 import { validatePodAnnotations } from '../core/pod-annotations.ts';
 
-/** The part of a spec these kinds have in common. */
+/** The spec fields that all workload kinds have in common. */
 export interface WorkloadSpec {
   selector?: LabelSelector;
   template?: PodTemplateSpec;

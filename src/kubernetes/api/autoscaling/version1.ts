@@ -1,5 +1,5 @@
-// Conversion between the two versions of HorizontalPodAutoscaler (apis/autoscaling/v1 conversion.go). Version 1 has fields only for the
-// use of the CPU. It carries everything else in annotations, so that a client of version 1 loses nothing when it updates an object.
+// Converts a HorizontalPodAutoscaler between v1 and v2 (apis/autoscaling/v1 conversion.go). The only metric that v1 has fields for is
+// CPU utilization. It carries everything else in annotations, so that a v1 client loses nothing when it updates an object.
 import type { KubeObject } from '#apimachinery';
 import { schemaNamed } from '../schema/compile.ts';
 import { decodeBySchema } from '../schema/decoding.ts';
@@ -89,7 +89,7 @@ function behaviorToV1({ scaleUp, scaleDown }: NonNullable<NonNullable<Horizontal
   return withInitials(JSON.stringify({ scaleUp: rulesOf(scaleUp), scaleDown: rulesOf(scaleDown) }), (letter) => letter.toUpperCase());
 }
 
-/** Reads an annotation as a field of version 2. Like Kubernetes, it ignores one that is malformed. */
+/** Parses a v1 annotation's JSON as the value of a v2 field. Like Kubernetes, it ignores a malformed annotation. */
 function annotated<T>(text: string | undefined, type: string, field: string, convert: (value: never) => unknown): T | undefined {
   if (text === undefined) return undefined;
   const schema = schemaNamed(`autoscaling.v2.${type}`).field(field)!;

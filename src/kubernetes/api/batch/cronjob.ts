@@ -1,4 +1,4 @@
-// CronJob: Jobs made on a schedule (registry/batch/cronjob).
+// CronJob: creates Jobs on a schedule (registry/batch/cronjob).
 import { ageOf, formatLabelSelector } from '#apimachinery';
 import { defaultPodSpec } from '../core/pod-defaults.ts';
 import { defineKind } from '../define-kind.ts';

@@ -36,7 +36,7 @@ function validateIndexes({ spec, status }: Job, old: Job, name: 'completedIndexe
   return errors;
 }
 
-/** Returns the intervals of a well-formed text such as "0-3,5". */
+/** Parses a valid index list such as "0-3,5" into [first, last] pairs. */
 const intervalsOf = (text = ''): [number, number][] =>
   text
     .split(',')

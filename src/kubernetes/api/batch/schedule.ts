@@ -33,7 +33,7 @@ const notANumber = (word = ''): string => `failed to parse int from ${word}: str
 /** Splits a cron item into `FROM[-TO][/STEP]`. It matches any text: extra hyphens end up in TO, and extra slashes in STEP. */
 const ITEM = /^([^-/]*)(?:-([^/]*))?(?:\/(.*))?$/;
 
-/** Reads a comma-separated field, and skips empty items. `names` stand for the values from `min` up. */
+/** Parses a comma-separated cron field, skipping empty items. `names` are aliases for the values from `min` up, such as jan for 1. */
 function readField(text: string, min: number, max: number, names: readonly string[] = []): Field {
   const valueOf = (word: string): number => (names.includes(word.toLowerCase()) ? min + names.indexOf(word.toLowerCase()) : digitsOf(word));
   const items = (text.match(/[^,]+/g) ?? []).map((item) => {

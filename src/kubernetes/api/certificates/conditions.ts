@@ -21,7 +21,7 @@ const finalTypes = [...decisions, 'Failed'];
 
 const conditionsOf = ({ status }: CertificateSigningRequest): Condition[] => status?.conditions ?? [];
 
-/** Fills in the times that the client left out, in place. */
+/** Fills in each condition's missing `lastUpdateTime` and `lastTransitionTime`, in place. */
 export function stampConditions(object: CertificateSigningRequest, old: CertificateSigningRequest, nowMs: number): void {
   const now = formatTime(nowMs);
   for (const condition of conditionsOf(object)) {

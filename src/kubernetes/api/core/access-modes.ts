@@ -18,7 +18,7 @@ export function formatAccessModes(modes: readonly string[] | undefined): string 
     .join(',');
 }
 
-/** Requires at least one mode. All must be known, and ReadWriteOncePod can't be combined with others. */
+/** Requires at least one access mode. All must be known, and ReadWriteOncePod can't be combined with others. */
 export function validateAccessModes(modes: readonly string[] | undefined, at: FieldPath, whenMissing: string): FieldError[] {
   if (!modes?.length) return [required(at, whenMissing)];
   const errors = modes

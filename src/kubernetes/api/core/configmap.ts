@@ -1,4 +1,4 @@
-// ConfigMap: configuration as text by key (registry/core/configmap).
+// ConfigMap: configuration data as key-value pairs (registry/core/configmap).
 import { forbiddenField, invalid, isConfigMapKey, path, semanticEqual, tooLong, utf8Length, type FieldError } from '#apimachinery';
 import { defineKind } from '../define-kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
@@ -25,7 +25,7 @@ function validateConfigMap(object: ConfigMap): FieldError[] {
   return errors;
 }
 
-/** Returns the size in bytes without decoding. */
+/** Returns the decoded size of a base64 string in bytes, without decoding it. */
 export function decodedLength(base64: string): number {
   return Math.floor((base64.replace(/==?$/, '').length * 3) / 4);
 }

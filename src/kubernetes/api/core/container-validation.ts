@@ -1,4 +1,4 @@
-// Validation of containers (validation.validateContainers), with the API server's texts and order.
+// Validation of containers (validation.validateContainers), with the API server's error messages in the same order.
 import {
   duplicate,
   forbiddenField,

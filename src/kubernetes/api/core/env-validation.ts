@@ -116,7 +116,7 @@ function validateEnvSource(variable: EnvVar, at: FieldPath): FieldError[] {
   return errors;
 }
 
-/** Checks `env` and `envFrom` of the container at a path. */
+/** Checks a container's `env` and `envFrom`. `at` is the container's field path. */
 export function validateEnv({ env = [], envFrom = [] }: Pick<Container, 'env' | 'envFrom'>, at: FieldPath): FieldError[] {
   const errors = env.flatMap((variable, index) => {
     const field = at.child('env').index(index);

@@ -26,8 +26,8 @@ type Part = 'max' | 'min' | 'default' | 'defaultRequest' | 'maxLimitRequestRatio
 const types: readonly string[] = ['Pod', 'Container', 'PersistentVolumeClaim'];
 
 /**
- * The rules that one amount must not exceed another. Each row has the lower and the upper amount, the field that gets the error, the amount
- * that the error prints, and the names of the lower and upper amounts in the message.
+ * The ordering rules for a limit's quantities, such as min <= max. A row is [lower field, upper field, field that the error is reported on,
+ * field whose value the error prints, lower field's name in the message, upper field's name in the message].
  */
 const orders: readonly (readonly [Part, Part, Part, Part, string, string])[] = [
   ['min', 'max', 'min', 'min', 'min', 'max'],

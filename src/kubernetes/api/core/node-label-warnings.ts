@@ -1,4 +1,4 @@
-// Warnings about node labels that were renamed (api/node/util.go), wherever nodes are selected by them.
+// Warnings about selectors that use deprecated node labels (api/node/util.go).
 import { path, type FieldPath } from '#apimachinery';
 import type { NodeSelectorTerm } from '../types.ts';
 

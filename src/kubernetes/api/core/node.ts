@@ -1,4 +1,4 @@
-// Node: a machine that runs pods (registry/core/node); its columns are those of the server's node printer.
+// Node: a machine that runs pods (registry/core/node).
 import {
   duplicate,
   invalid,

@@ -42,7 +42,7 @@ function validateCsi(csi: NonNullable<Spec['csi']>, field: FieldPath): FieldErro
   ];
 }
 
-/** Adds the check that a source's secret names its namespace. */
+/** Extends a volume source's check, so that its `secretRef`, if set, must have a namespace. */
 const withSecretNamespace =
   <T>(check: (source: T, field: FieldPath) => FieldError[]) =>
   (source: T & { secretRef?: { namespace?: string } }, field: FieldPath): FieldError[] => [

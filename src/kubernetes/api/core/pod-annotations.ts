@@ -1,4 +1,4 @@
-// The annotations of pods and pod templates that the API server reads: AppArmor, seccomp, the deletion cost and the mark of mirror pods.
+// The annotations of pods and pod templates that the API server reads: AppArmor, seccomp, the deletion cost and the mirror pod annotation.
 import { deepEqual, forbiddenField, invalid, path, type FieldError, type FieldPath } from '#apimachinery';
 import type { StrategyContext } from '../kind.ts';
 import type { Container, Pod, PodSpec } from '../types.ts';

@@ -5,7 +5,7 @@ import type { Column } from '../kind.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Container, ContainerStatus, Pod } from '../types.ts';
 
-/** The container statuses that a pod's row describes. */
+/** The container statuses from which the READY, STATUS and RESTARTS columns are computed. */
 interface Shown {
   /** The init container that the pod is waiting for. */
   readonly blocker: ContainerStatus | undefined;

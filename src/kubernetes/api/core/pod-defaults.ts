@@ -6,12 +6,12 @@ import { defaultPodResources } from './pod-resources.ts';
 const defaultMode = 0o644;
 const volumeSourceFields: ReadonlySet<string> = new Set(['name']);
 
-/** A reference without a digest: an optional registry, a lowercase path and an optional tag. */
+/** An image reference without a digest: an optional registry, a lowercase path and an optional tag. */
 const taggedImage = /^([a-zA-Z0-9.-]+(:\d+)?\/)?[a-z0-9]+(([./_]|__|-+)[a-z0-9]+)*(:\w[\w.-]{0,127})?$/;
 
 /** Returns `Always` for the tag `latest` or no tag, and `IfNotPresent` for anything else, including a malformed reference. */
 function defaultPullPolicy(image: string): 'Always' | 'IfNotPresent' {
-  // An image ID isn't a valid name. Neither is a name over 255 characters, counting the default registry.
+  // The second pattern matches two more malformed references: a bare image ID, and a name over 255 characters with the default registry.
   if (!taggedImage.test(image) || /^[0-9a-f]{64}$|^[^:]{248}/.test(image)) return 'IfNotPresent';
   const lastPart = image.slice(image.lastIndexOf('/') + 1);
   const colon = lastPart.indexOf(':');

@@ -67,7 +67,7 @@ function validateUpdate(pod: Pod, old: Pod, { release }: ValidationContext): Fie
   return errors;
 }
 
-/** Takes only the resources and resize policies from a request. */
+/** The strategy for pods/resize. It applies the containers' `resources` and `resizePolicy` from the request and ignores other changes. */
 export const resizeStrategy: SubresourceStrategy<Pod> = {
   prepareForUpdate(pod, old) {
     const wanted = pod.spec;

@@ -1,4 +1,4 @@
-// Validation of pods and pod templates (validation.ValidatePodSpec), in the API server's order and words.
+// Validation of pods and pod templates (validation.ValidatePodSpec), with the API server's error messages in the same order.
 import {
   duplicate,
   forbiddenField,
@@ -62,8 +62,8 @@ function validateDnsConfig({ dnsConfig, dnsPolicy }: PodSpec, at: FieldPath): Fi
 }
 
 /**
- * With host networking, each `hostPort` must equal its `containerPort`. It may be omitted in a template, because the pods get it by
- * default.
+ * With host networking, each `hostPort` must equal its `containerPort`. A template may omit `hostPort`, because it's defaulted when a pod
+ * is created.
  */
 function validateHostPorts(containers: readonly Container[], at: FieldPath): FieldError[] {
   return containers.flatMap(({ ports = [] }, index) =>

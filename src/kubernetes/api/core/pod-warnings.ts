@@ -92,7 +92,7 @@ function listWarnings({ hostAliases, imagePullSecrets }: PodSpec, at: FieldPath)
   return warnings;
 }
 
-/** Warns when a variable is redefined without building on its earlier value. */
+/** Warns when a container defines an environment variable again, unless the new value extends the earlier one through `$(NAME)`. */
 function environmentWarnings({ container, at }: PlacedContainer): string[] {
   const seen = new Set<string>();
   return (container.env ?? []).flatMap(({ name, value = '', valueFrom }, index) => {

@@ -1,4 +1,4 @@
-// Pod: containers that live and die together on one node (registry/core/pod: strategy, subresources, selectable fields).
+// Pod: a group of containers that run together on one node (registry/core/pod: strategy, subresources, selectable fields).
 import {
   deepCopy,
   forbiddenField,

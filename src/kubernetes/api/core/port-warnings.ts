@@ -1,4 +1,4 @@
-// Warnings about duplicate ports in a pod, which are valid but hide each other (api/pod/warnings.go).
+// Warnings about ports in a pod that share a number or a name, which validation allows (api/pod/warnings.go).
 import type { ContainerPort } from '../types.ts';
 import type { PlacedContainer } from './placed-container.ts';
 

@@ -14,7 +14,7 @@ const counted: readonly string[] = [
   'services.nodeports',
   'services.loadbalancers',
 ];
-/** Names without a domain that a quota may hold. */
+/** The resource names without a domain prefix that a ResourceQuota may limit. */
 const quotaNames: ReadonlySet<string> = new Set([
   ...compute,
   ...compute.flatMap((name) => [`requests.${name}`, `limits.${name}`]),

@@ -61,7 +61,7 @@ function validatePodResourceName(name: string, at: FieldPath): FieldError[] {
   return errors.length > 0 || isPodLevelResource(name) ? errors : [notSupported(at, name, ['cpu', 'hugepages-', 'memory'])];
 }
 
-/** Checks a pod's own requests and limits, which must leave room for its containers. */
+/** Checks the pod-level requests and limits (`spec.resources`), which must be at least as large as its containers need. */
 export function validatePodResources(spec: PodSpec, at: FieldPath): FieldError[] {
   const { resources, containers = [] } = spec;
   if (!resources) return [];

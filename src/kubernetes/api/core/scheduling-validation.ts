@@ -83,7 +83,7 @@ function validateWeight(weight: number, at: FieldPath): FieldError[] {
   return weight >= 1 && weight <= 100 ? [] : [invalid(at.child('weight'), weight, 'must be in the range 1-100')];
 }
 
-/** Checks the terms that a pod or a volume requires of a node. */
+/** Checks the required node affinity of a pod or a PersistentVolume. */
 export function validateNodeSelector({ nodeSelectorTerms: terms }: NodeSelector, at: FieldPath): FieldError[] {
   const field = at.child('nodeSelectorTerms');
   if (!terms?.length) return [required(field, 'must have at least one node selector term')];

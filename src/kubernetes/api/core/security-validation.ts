@@ -136,7 +136,7 @@ export function validatePodSecurity(spec: PodSpec, at: FieldPath): FieldError[] 
   return errors;
 }
 
-/** Checks that Windows host processes make up the whole pod and use the host's network. */
+/** If a pod has a Windows HostProcess container, all of its containers must be HostProcess containers, and `hostNetwork` must be true. */
 export function validateHostProcess(spec: PodSpec, at: FieldPath): FieldError[] {
   const ofPod = spec.securityContext?.windowsOptions?.hostProcess;
   const errors: FieldError[] = [];
@@ -157,7 +157,7 @@ export function validateHostProcess(spec: PodSpec, at: FieldPath): FieldError[] 
 
 const linuxFields = ['appArmorProfile', 'seLinuxOptions', 'seccompProfile'];
 const idFields = ['runAsUser', 'runAsGroup'];
-/** The fields of a security context that each operating system refuses. */
+/** The security context fields that are forbidden for each value of `spec.os.name`. */
 const foreignFields = {
   linux: { pod: ['windowsOptions'], container: ['windowsOptions'], detail: 'windows options cannot be set for a linux pod' },
   windows: {

@@ -11,7 +11,7 @@ const hasNodePorts = ({ type }: Spec): boolean => type === 'NodePort' || type ==
 const hasAddress = ({ type }: Spec): boolean => type !== 'ExternalName';
 const isLoadBalancer = ({ type }: Spec): boolean => type === 'LoadBalancer';
 
-/** Returns whether a load balancer has to ask each node if it has pods of the Service. */
+/** Whether the Service needs a `healthCheckNodePort`, through which a load balancer finds the nodes that run the Service's pods. */
 export const needsHealthCheckPort = (spec: Spec): boolean => isLoadBalancer(spec) && spec.externalTrafficPolicy === 'Local';
 
 /** Returns whether traffic from outside the cluster can reach the Service. */

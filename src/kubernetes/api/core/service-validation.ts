@@ -1,4 +1,4 @@
-// Validation of Services and their status (validation.ValidateService), with the API server's texts.
+// Validation of Services and their status (validation.ValidateService), with the API server's error messages.
 import {
   duplicate,
   forbiddenField,

@@ -1,4 +1,4 @@
-// Service: a stable address in front of pods (registry/core/service). Cluster addresses and node ports are given out by the API server.
+// Service: a stable address in front of pods (registry/core/service). The API server allocates its cluster IP and node ports.
 import { defineKind } from '../define-kind.ts';
 import { isServiceName } from '../metadata-rules.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';

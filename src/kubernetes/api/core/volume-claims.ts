@@ -3,7 +3,7 @@ import type { Pod } from '../types.ts';
 
 type Volume = NonNullable<NonNullable<Pod['spec']>['volumes']>[number];
 
-/** Name of the claim; undefined for a volume of another kind. */
+/** Returns the name of the volume's PersistentVolumeClaim, or undefined if it doesn't use one. */
 export function volumeClaimName(pod: Pod, volume: Volume): string | undefined {
   if (volume.persistentVolumeClaim) return volume.persistentVolumeClaim.claimName;
   return volume.ephemeral ? `${pod.metadata.name}-${volume.name}` : undefined;

@@ -1,4 +1,4 @@
-// Warnings about files of a volume that would hide each other (api/pod/warnings.go).
+// Warnings about overlapping file paths in a ConfigMap, Secret, downward API or projected volume (api/pod/warnings.go).
 import type { Volume } from '../types.ts';
 
 interface VolumeFile {

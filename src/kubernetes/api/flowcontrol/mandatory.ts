@@ -1,4 +1,5 @@
-// The fixed specs of the mandatory flow control objects, which make sure that every request has a level and that a superuser gets through.
+// The fixed specs of the two mandatory FlowSchemas and priority levels. `catch-all` makes sure that every request has a priority level, and
+// `exempt` that requests from system:masters are never throttled.
 import { deepEqual, invalid, path, type FieldError } from '#apimachinery';
 import type { FlowSchema, PriorityLevelConfiguration } from '../types.ts';
 

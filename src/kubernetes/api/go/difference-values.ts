@@ -34,8 +34,8 @@ function hiddenFields({ type, value }: Member, limits: Limits): Record<string, s
 }
 
 /**
- * Formats a member for the old or new side of the diff, as `margin` says. `level` is the depth below the changed value: 0 for that value
- * itself, and negative for the values that contain it.
+ * Formats a member as an item in the diff. `margin` marks it as old, new or unchanged. `level` is the depth below the changed value: 0 for
+ * that value itself, and negative for the values that contain it.
  */
 export function formatMember(member: Member, margin: string, level: number, showsType: boolean): Item {
   const { label, type, value } = member;

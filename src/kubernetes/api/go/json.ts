@@ -1,5 +1,5 @@
-// Newer releases print bad values and differences as the JSON of Kubernetes' internal types. Those types have no JSON tags, so every
-// field appears, under its name in Go.
+// In newer releases, validation errors print values and diffs as the JSON of Kubernetes' internal Go types. Those types have no JSON tags,
+// so every field appears, under its Go name.
 import { marshalJson } from '#apimachinery';
 import { unifiedDiff } from '#stdlib';
 import { fieldValue } from './values.ts';
@@ -28,7 +28,7 @@ function internalValue(type: string, value: unknown): unknown {
 
 export const goJson = (type: string, value: unknown, indent?: number): string => marshalJson(internalValue(type, value), indent);
 
-/** Returns a unified diff without the two lines that name files. */
+/** Returns a unified diff of two values' JSON, without the `---` and `+++` header lines. */
 export function jsonDifference(type: string, before: unknown, after: unknown): string {
   return unifiedDiff(`${goJson(type, before, 1)}\n`, `${goJson(type, after, 1)}\n`, { from: '', to: '' }).replace(/^[^@]*/, '');
 }

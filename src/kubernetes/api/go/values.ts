@@ -1,4 +1,4 @@
-// Reads JSON values as the Go values that they stand for.
+// Inspects a JSON value as if it had a given Go type. Types use the notation in types.ts.
 import { quoteGo } from '#stdlib';
 import { goFields, isStruct } from './types.ts';
 

@@ -73,12 +73,12 @@ function schemaOr(bytes: Uint8Array, goType: string): unknown {
 function single(value: WireValue, node: SchemaNode): unknown {
   if (node.type === 'scalar') return scalar(value, node);
   if (node.type === 'struct') return struct(asBytes(value), node);
-  // A map's values may be lists in a message of their own (ExtraValue).
+  // A list gets here only as a map's value, which protobuf wraps in a separate message (such as ExtraValue).
   if (node.type === 'list')
     return [...wireFields(asBytes(value))].map((field) => (node.items ? single(field.value, node.items) : undefined));
   if (node.goType.includes('JSONSchemaPropsOr')) return schemaOr(asBytes(value), node.goType);
   if (node.goType.endsWith('SubresourceStatus')) return {};
-  // Anything else is JSON text in a message of its own (RawExtension, FieldsV1, JSON).
+  // Anything else is JSON text in field 1 of a wrapper message (RawExtension, FieldsV1, JSON).
   const raw = fieldOf(asBytes(value), 1);
   return raw === undefined ? undefined : parseJson(asText(raw));
 }

@@ -47,7 +47,7 @@ export function* wireFields(bytes: Uint8Array): Generator<WireField> {
   }
 }
 
-/** A field number and its JSON name. With `isPart`, `field` instead names an embedded type whose fields are inlined in JSON. */
+/** A field number and its JSON name. With `isEmbedded`, `field` instead names an embedded type whose fields are inlined in JSON. */
 export interface LayoutEntry {
   readonly number: number;
   readonly field: string;

@@ -20,7 +20,7 @@ import { goSyntax } from '../go/syntax.ts';
 
 export const rbacGroup = 'rbac.authorization.k8s.io';
 
-/** Rules of a Role (namespaced) or a ClusterRole. */
+/** Validates the rules of a Role, if `namespaced` is true, or of a ClusterRole. */
 export function validateRules(rules: readonly PolicyRule[] | undefined | null, namespaced: boolean): FieldError[] {
   const errors: FieldError[] = [];
   (rules ?? []).forEach((rule, index) => {
@@ -80,7 +80,7 @@ export function validateBindingUpdate(binding: AnyBinding, old: AnyBinding, name
   return errors;
 }
 
-/** Fills the API groups a client may leave out. */
+/** Defaults the `apiGroup` of a binding's `roleRef` and of its User and Group subjects. */
 export function defaultBinding(binding: AnyBinding): void {
   binding.roleRef.apiGroup ||= rbacGroup;
   for (const subject of binding.subjects ?? []) {

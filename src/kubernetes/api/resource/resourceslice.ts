@@ -22,7 +22,7 @@ export const resourceSlice = defineKind<ResourceSlice>({
       dropDisabledDeviceFields(slice);
     },
     prepareForUpdate(slice, old) {
-      // Kubernetes raises the generation even if the changed field is then dropped.
+      // Compare the specs before dropping the disabled fields, because Kubernetes raises the generation even for a change to one of those.
       if (!equalAs('resource.v1.ResourceSliceSpec', slice.spec, old.spec)) slice.metadata.generation = (old.metadata.generation ?? 0) + 1;
       dropDisabledDeviceFields(slice);
     },

@@ -1,4 +1,5 @@
-// Compiles the published schema facts (facts.json, made by scripts/api-facts.mjs, which describes the format) into nodes.
+// Compiles facts.json, a compact form of Kubernetes' OpenAPI schemas, into SchemaNodes. scripts/api-facts.mjs generates that file and
+// describes its format.
 import type { ListType } from '#apimachinery';
 import { MINORS, type Minor, type Release, releaseNamed } from '#releases';
 import facts from './facts.json' with { type: 'json' };

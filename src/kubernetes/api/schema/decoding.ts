@@ -1,5 +1,5 @@
-// Decodes a JSON body by its schema as a typed decoder would: wrong types are errors in Go's words, unknown fields are dropped
-// and listed, and quantities become canonical. A null is the zero value. Empty optional fields are dropped.
+// Decodes a JSON body by its schema, as Go does when it unmarshals into a struct. A wrong type throws Go's error message, unknown fields
+// are dropped and listed, and quantities become canonical. A null is the zero value. Empty optional fields are dropped.
 import { canonicalMicroTime, canonicalQuantity, canonicalTime, unknownFieldText } from '#apimachinery';
 import { checkBase64 } from '#stdlib';
 import type { SchemaNode } from './schema-node.ts';

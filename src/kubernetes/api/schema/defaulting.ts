@@ -33,7 +33,7 @@ function roundToMillis(amounts: Record<string, unknown>): void {
   }
 }
 
-/** Fills defaults below a value, in place. */
+/** Applies the schema's defaults to a value recursively, in place. */
 export function fillDefaults(value: unknown, node: SchemaNode): void {
   if (typeof value !== 'object' || value === null) return;
   if (node.type === 'list' && Array.isArray(value)) {

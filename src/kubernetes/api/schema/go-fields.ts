@@ -46,7 +46,7 @@ function isListed(list: ReadonlySet<string>, struct: string, field: string): boo
 
 /** Looks up a field of a struct such as "core.v1.Container". */
 export function goTraitsOf(struct: string, field: string): { isPointer: boolean; isGranular: boolean } {
-  // `claimRef` is the only ObjectReference whose fields are owned individually.
+  // For server-side apply, an ObjectReference is atomic, except for a PersistentVolume's `claimRef`, whose fields are owned individually.
   return { isPointer: isListed(pointers, struct, field), isGranular: field === 'claimRef' };
 }
 

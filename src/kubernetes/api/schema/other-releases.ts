@@ -1,5 +1,5 @@
-// API servers of several releases share one etcd during an upgrade, and objects outlive the release that wrote them. A real server
-// decodes each stored object into its own types. The lab serves the stored JSON, so it removes what those types wouldn't hold.
+// Removes the fields that an API server's release doesn't know from stored objects, which another release may have written before or
+// during an upgrade. A real server loses those fields when it decodes an object into its Go types, but the lab serves the stored JSON.
 import { type Release, releaseNamed, type Minor } from '#releases';
 import { memoize } from '#stdlib';
 import { fieldFactsOf, shortNameOf } from './compile.ts';
@@ -17,8 +17,8 @@ const REFERENCE = /^!?([[{]*)@([^|]+)/;
 const plansOf = memoize<Minor, Map<string, readonly Step[]>>(() => new Map());
 
 /**
- * Computes a struct's pruning steps. It reads facts.json directly, because a starting server would otherwise compile almost every schema
- * twice.
+ * Computes a struct's pruning steps by comparing one release's fields with those of all releases. It reads facts.json directly, because
+ * using compiled schemas would make a starting server compile almost every schema twice.
  */
 function stepsOf(struct: string, minor: Minor): readonly Step[] {
   const known = plansOf(minor).get(struct);

@@ -1,4 +1,4 @@
-/** A client needs only a kind's structure for a strategic patch. This finds it without loading the kinds and their validation. */
+/** Looks up the schema that a client needs for a strategic merge patch, without importing the kinds and their validation code. */
 import type { FieldSchema } from '#apimachinery';
 import { schemaNamed } from './compile.ts';
 import facts from './facts.json' with { type: 'json' };

@@ -8,13 +8,13 @@ export type ScalarType =
 /** A FieldSchema that also knows names, formats and defaults. */
 export interface SchemaNode extends FieldSchema {
   readonly scalar: ScalarType;
-  /** Name of the struct in the facts ("core.v1.Container"); '' for anything else. */
+  /** The struct's name in facts.json, such as "core.v1.Container", or '' if the node isn't a struct. */
   readonly structName: string;
   /** The type as Go prints it in decoding errors ("[]v1.Container", "int32"). */
   readonly goType: string;
   /**
-   * Whether Go writes the field even when it's zero. The value comes from the oldest supported release, because later ones change only
-   * `isMarkedRequired`, not what Go writes.
+   * Whether Go writes the field even when it's zero. This is the OpenAPI `required` flag of the oldest supported release. Later releases
+   * change that flag (see `isMarkedRequired`) without changing what Go writes.
    */
   readonly isRequired: boolean;
   /** This release's OpenAPI lists the field as required. */

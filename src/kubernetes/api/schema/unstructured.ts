@@ -1,4 +1,4 @@
-// The type errors of Go's unstructured converter, which strategic merge patches go through.
+// Reproduces the type errors of apimachinery's unstructured converter, which turns the result of a strategic merge patch into a Go struct.
 import type { SchemaNode } from './schema-node.ts';
 import { checkBase64, errorMessage, isObject } from '#stdlib';
 import { stringTypeOf } from './string-types.ts';

@@ -51,7 +51,7 @@ function validate({ spec }: CSIDriver): FieldError[] {
 function validateUpdate(object: CSIDriver, old: CSIDriver): FieldError[] {
   return [
     ...validate(object),
-    // The real server misspells the field's name.
+    // The real API server also misspells `attachRequired` as `attachedRequired` in this error.
     ...validateImmutable(at.child('attachedRequired'), object.spec.attachRequired, old.spec.attachRequired),
     ...validateImmutable(at.child('volumeLifecycleModes'), object.spec.volumeLifecycleModes, old.spec.volumeLifecycleModes),
   ];

@@ -28,7 +28,7 @@ export type CelFunction = (...values: unknown[]) => unknown;
 const noOverload = (): CelError => new CelError('no such overload');
 
 const conversionError = (type: string): CelError => new CelError(`type conversion error from 'string' to '${type}'`);
-/** Returns what was parsed from a string, or throws the error of a conversion to `type`. */
+/** Returns `parsed`. If it's undefined because parsing failed, throws CEL's error for a failed conversion from string to `type`. */
 function converted<T>(parsed: T | undefined, type: string): T {
   if (parsed === undefined) throw conversionError(type);
   return parsed;

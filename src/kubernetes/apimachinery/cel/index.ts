@@ -106,7 +106,7 @@ export function compileCel(text: string, known: readonly string[], regexps: Rege
 /** Wraps a value as a CEL optional, as needed for `oldSelf.hasValue()`. */
 export const celOptional = (value: unknown): unknown => new Optional(value);
 
-/** Returns the timestamp or duration that a string with this OpenAPI format stands for. Any other string stays as it is. */
+/** Converts a string with the OpenAPI format `date`, `date-time` or `duration` to its CEL type. Returns any other string unchanged. */
 export function celFormatted(text: string, format: string | undefined): unknown {
   if (format !== 'duration' && format !== 'date' && format !== 'date-time') return text;
   const ms = format === 'duration' ? tryParseDuration(text) : maybeParseTime(format === 'date' ? `${text}T00:00:00Z` : text);
@@ -114,7 +114,7 @@ export function celFormatted(text: string, format: string | undefined): unknown 
   return format === 'duration' ? new Duration(ms) : new Timestamp(ms);
 }
 
-/** A value as `string()` writes it. Throws CelError for lists and maps. */
+/** Converts a value as CEL's `string()` function does. Throws CelError for lists and maps. */
 export const celText = (value: unknown): string => textOf(value);
 
 export { CelError, type Expression as CelExpression, type CelType, type CelTypes, type Variables };

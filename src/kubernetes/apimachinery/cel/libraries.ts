@@ -57,7 +57,7 @@ export const libraryFunctions = Object.freeze({
   ...Object.fromEntries(Object.entries(formats).map(([name, check]) => [`format.${name}`, () => new Format(check)])),
 });
 
-/** A value as `%s` writes it. A string is quoted only within a list or a map. */
+/** Formats a value for the `%s` verb of CEL's `format()`. A string is quoted only within a list or a map. */
 function formatted(value: unknown, isNested = false): string {
   const nested = (item: unknown): string => formatted(fromJson(item), true);
   if (Array.isArray(value)) return `[${value.map(nested).join(', ')}]`;

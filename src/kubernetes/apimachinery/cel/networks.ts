@@ -70,7 +70,7 @@ const contains = (outer: Network, inner: Network): boolean =>
   outer.prefixLength! <= (inner.prefixLength ?? Infinity) &&
   inner.bits.startsWith(outer.bits.slice(0, outer.prefixLength));
 
-/** Creates a method that says whether an address lies in one of some ranges. */
+/** Creates a CEL method that checks whether an IP address is in any of these CIDRs. */
 const isIn =
   (...ranges: string[]) =>
   (value: unknown): boolean =>

@@ -16,7 +16,7 @@ export class Duration {
 export class Timestamp {
   constructor(readonly ms: number) {}
 }
-/** An amount like 500m or 1Gi. */
+/** CEL's kubernetes.Quantity, such as 500m or 1Gi. */
 export class Amount {
   constructor(readonly quantity: Quantity) {}
 }
@@ -37,7 +37,7 @@ export class Optional {
 }
 
 const ESCAPES: Readonly<Record<string, string>> = { underscores: '__', dot: '.', dash: '-', slash: '/' };
-/** Returns the property that an identifier stands for: `__namespace__` is `namespace`, and `a__dash__b` is `a-b`. */
+/** Converts an escaped CEL identifier to its JSON property name: `__namespace__` is `namespace`, and `a__dash__b` is `a-b`. */
 export const unescapeField = (name: string): string =>
   name.replace(/__([a-z]+)__/g, (whole, escape: string) =>
     Object.hasOwn(ESCAPES, escape) ? ESCAPES[escape]! : whole === name ? escape : whole,
@@ -97,7 +97,7 @@ export function equals(a: unknown, b: unknown): boolean {
   return keys.length === Object.keys(b).length && keys.every((key) => key in b && equals(fromJson(a[key]), fromJson(b[key])));
 }
 
-/** A value as string() writes it. Throws CelError. */
+/** Converts a value as CEL's `string()` function does. Throws CelError. */
 export function textOf(value: unknown): string {
   if (typeof value === 'string') return value;
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);

@@ -14,7 +14,7 @@ export function applyMergePatch(target: unknown, patch: unknown): unknown {
   return deepCopy(result);
 }
 
-/** A patch that makes `from` into `to` ({} when equal). */
+/** Returns the merge patch that turns `from` into `to`, or {} if they're equal. */
 export function createMergePatch(from: unknown, to: unknown): unknown {
   if (!isObject(from) || !isObject(to)) return deepCopy(to);
   const patch: JsonObject = {};

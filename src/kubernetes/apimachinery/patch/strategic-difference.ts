@@ -85,8 +85,8 @@ function listFragment(name: string, versions: Versions<unknown[]>, schema: Field
 }
 
 /**
- * Groups list items by merge key. Items can share a key, as port 53 does for TCP and UDP. Those are paired from the end, so each group
- * lists its last item first.
+ * Groups list items by merge key. Items can share a key, as port 53 does for TCP and UDP. Each group is in reverse order, so that
+ * `itemFragments` pairs up the applied, wanted and live items starting from the last.
  */
 function groupByKey(list: readonly unknown[], mergeKey: string): Map<string, JsonObject[]> {
   const groups = new Map<string, JsonObject[]>();

@@ -108,7 +108,7 @@ function mergedList(original: readonly unknown[], patch: readonly unknown[], sch
   return inElementOrder(result, plain, original, mergeKey);
 }
 
-/** Strips directives and nulls from a value that is set whole, where they have no meaning. */
+/** Strips directives and nulls from a patch value that replaces the old value instead of merging with it. They have no meaning there. */
 function withoutDirectives(value: unknown): unknown {
   if (Array.isArray(value)) return value.filter((item) => !isObject(item) || item[directives.patch] === undefined).map(withoutDirectives);
   if (!isObject(value)) return value;

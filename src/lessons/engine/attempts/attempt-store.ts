@@ -33,7 +33,7 @@ export interface AttemptHead {
   readonly atMs: number;
   /** Whether anything has changed the cluster since its setup. */
   readonly hasWork: boolean;
-  /** The modification time of each file that the setup has written. */
+  /** The modification times of the home directory's files after the setup, by path. A file that differs is the learner's work. */
   readonly given: Readonly<Record<string, number>>;
   readonly view: AttemptView;
 }
@@ -50,7 +50,7 @@ export const isExamKey = (key: string): boolean => key.startsWith('exam/');
 
 const isHead = (value: unknown): value is AttemptHead => isRecord(value) && value.format === FORMAT;
 
-/** Decodes a stored attempt's snapshot. Returns undefined if it's damaged, and the learner is then told that their cluster is gone. */
+/** Decodes a stored attempt's snapshot. Returns undefined if it's damaged, so that the attempt counts as missing. */
 export function snapshotIn({ snapshot }: Record<string, unknown>): ClusterSnapshot | undefined {
   let decoded: ClusterSnapshot | undefined;
   problemOf(() => (decoded = decodeSnapshot(snapshot as unknown[])));
@@ -76,8 +76,8 @@ export class AttemptStore {
   #lastTurn: Promise<void> = Promise.resolve();
 
   /**
-   * `onOvertaken` is called if another tab has saved a newer version of an attempt, which it can do after taking the lock from this frozen
-   * tab.
+   * `onOvertaken` is called if another tab has saved a newer version of an attempt. That happens if the browser froze this tab, and the
+   * other tab took the lock in the meantime.
    */
   constructor(
     private readonly device: Device,
@@ -103,8 +103,8 @@ export class AttemptStore {
   }
 
   /**
-   * Makes room for a starting attempt. It deletes the one stored under `key`, unless that's the one being resumed (`from`), and any over
-   * the limit.
+   * Makes room for a starting attempt. Deletes the attempt stored under `key`, unless it's the one being resumed (`from`). Also evicts
+   * other attempts to stay within ATTEMPTS_MAX.
    */
   begin(key: string, from: AttemptHead | undefined): Promise<void> {
     return this.#inTurn(async () => {

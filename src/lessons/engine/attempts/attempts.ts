@@ -60,7 +60,10 @@ export class Attempts {
     return `${kind}/${link?.startsWith(`${id}~`) ? link : id}`;
   }
 
-  /** Whether the embed's URL names this step or seed. The URL is the same on every visit, so it isn't a request to start over. */
+  /**
+   * Whether this step or seed comes from the URL of an embedded frame. That URL is the same on every page load, so the caller should resume
+   * the stored attempt instead of starting over.
+   */
   isLink(id: string, value: number | string | undefined): boolean {
     return this.host.device.link === `${id}~${value}`;
   }

@@ -27,7 +27,10 @@ const answersOf = (guess: Guess): unknown => [
   'rows' in guess && guess.rows.map(({ id }) => id),
 ];
 
-/** Returns the extra fingerprint inputs for a teacher's file. Adding them for built-in files would discard their stored attempts. */
+/**
+ * Returns the extra fingerprint inputs for a teacher's file. Built-in files don't get them, because their fingerprints would change and
+ * invalidate the stored attempts.
+ */
 function detailsOf(file: Lesson | Task): unknown {
   if (!('steps' in file)) return [file.cluster, file.checks.map(({ probe }) => probe)];
   const steps = allSteps(file).map(({ guess, checks }) => [

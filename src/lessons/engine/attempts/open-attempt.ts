@@ -11,7 +11,7 @@ const FIRST_SAVE_AFTER_MS = 1_000;
 const SAVE_AGAIN_AFTER_MS = 500;
 /** The time that a long-running command, such as a port-forward, gets to start before its shell is saved again. */
 const COMMAND_STARTS_WITHIN_MS = 2_000;
-/** How long the final write waits if the learner leaves an attempt with no unsaved work, so that the next attempt opens first. */
+/** How long to postpone the last write of an attempt that the learner leaves with no unsaved work, so that the next one opens first. */
 const LAST_WRITE_AFTER_MS = 3_000;
 /** How often, and how many times after the learner's last change, to save the cluster's own progress, such as a rollout. */
 const IDLE_SAVES = { everyMs: 30_000, count: 12 };
@@ -20,7 +20,7 @@ const IDLE_SAVES = { everyMs: 30_000, count: 12 };
 export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'fingerprint'> {
   readonly lab: Lab;
   readonly isResumed: boolean;
-  /** The stored attempt to continue. */
+  /** The metadata of the stored attempt that is being resumed, if any. */
   readonly from: AttemptHead | undefined;
   readonly picture?: unknown;
   /** Why an earlier attempt couldn't be resumed. */
@@ -56,7 +56,7 @@ export class OpenAttempt {
    * another tab holds the lock and this tab shows an unsaved copy.
    */
   status: 'kept' | 'temporary' | 'elsewhere' | 'moved';
-  /** The error from the latest attempt to take a snapshot. */
+  /** The error message if the latest snapshot failed, and otherwise empty. */
   problem = '';
   /** Whether a command was running at the latest snapshot. */
   isBusy = false;
@@ -69,7 +69,7 @@ export class OpenAttempt {
   /** Whether a command has started or ended since the latest snapshot. */
   #hasNewCommand = false;
   #savedView = '';
-  /** Performs the postponed write. It's undefined if there is none. */
+  /** Writes the snapshot that `#postpone` has held back. It's undefined if there is none. */
   #writeLast: (() => void) | undefined;
   #onLastWrite: (() => void) | undefined;
   /** The learner's files that no snapshot has yet. They're copied to "Recovered files" if the attempt ends now. */

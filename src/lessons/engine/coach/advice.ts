@@ -5,7 +5,7 @@ import type { Play } from '../file/lesson.ts';
 export interface PasteFix {
   readonly do: 'paste';
   readonly line: string;
-  /** The line to use in an ssh session, by machine. If it's set, `line` is for the workstation only. */
+  /** The line to paste instead if the learner is in an ssh session, by machine. If it's set, `line` is for the workstation only. */
   readonly inLogin?: Readonly<Record<string, string>>;
 }
 

@@ -3,7 +3,7 @@
  * command (typed-lines.ts), or when the learner is idle. Its rules are general, so they also work for a teacher's lesson.
  *
  * Terms used in this folder: a "call" is one simple command in a line, a "given" call appears in the step's text, a "secret" call belongs
- * to a solution that the step doesn't show, and a "slip" is a mistyped attempt at a call.
+ * to a solution that the step doesn't show, and a "near miss" is a mistyped attempt at a call (its advice has the kind `slip`).
  */
 import type { Lab } from '#lab';
 import type { CheckState } from '../check-run.ts';
@@ -29,7 +29,7 @@ import { hasRun } from './verdict.ts';
 
 /** The learner counts as idle after this much real time without a command, keystroke, click or passed check. */
 const IDLE_MS = 30_000;
-/** The minimum interval between searches for why a check fails, which cost more than evaluating the check. */
+/** The minimum interval between diagnoses of a failing check. A diagnosis costs more than evaluating the check. */
 const MISMATCH_EVERY_MS = 1_000;
 /** The shortest wait in a step's solution for which the coach offers to fast-forward. */
 const LONG_WAIT_MS = 20_000;
@@ -53,7 +53,7 @@ export interface CoachMark {
    * Whether the cluster already differed from what the lesson expects when the step began. If so, the step's snapshot has the same problem.
    */
   readonly beganOffPath: boolean;
-  /** Whether the learner has run a command that isn't in the lesson, before this step or at any time. */
+  /** Whether the learner has run a command that isn't in the lesson. `before` counts only earlier steps, and `ever` this one too. */
   readonly improvised: { readonly before: boolean; readonly ever: boolean };
 }
 
@@ -73,7 +73,7 @@ export class Coach {
   #started: { readonly open: number; readonly shown: number; readonly rejection: Rejection | undefined } | undefined;
   readonly #typed = new TypedLines();
   readonly #early: EarlyLines;
-  /** The value of `changed` at the last `consult`. */
+  /** The value of the `changed` getter when the advice was last recomputed, to detect when the UI needs an update. */
   #lastChanged: Effect | undefined;
   readonly #lab: Lab;
   readonly #lesson: Lesson;
@@ -203,7 +203,7 @@ export class Coach {
     );
   }
 
-  /** Limits advice to typed lines while the learner is still reading `step`, which has passed. */
+  /** Called while `step` has passed but is still on screen. Until `release`, the coach gives advice only on typed commands. */
   hold(step = this.#index - 1): void {
     const isNew = this.#held?.step !== step;
     this.#held = { step, hasRun: this.#held?.hasRun ?? false };

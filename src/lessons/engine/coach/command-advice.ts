@@ -123,7 +123,7 @@ function leftoverAdvice({ matched, command }: TypedLine, leftovers: Leftovers): 
   return call && isConflict ? { kind: 'leftover', error: errorOf(command.output), fix: fixFor([call], leftovers) } : undefined;
 }
 
-/** Returns advice based on weak matches, for a line that has no other advice. */
+/** Returns advice for a line that only loosely resembles a command of the step. It's used if there is no other advice. */
 export function fallbackOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {
   if (!line.nearDue) return line.otherKind && doubtAdvice(line, line.otherKind, leftovers.namespace);
   const created = [...leftovers.created, ...effectsOf(line).filter(({ did }) => did === 'created')];
@@ -164,7 +164,7 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   const isVague = /^(?:other|unreachable|invalid)$/.test(failure?.reason ?? reason);
   if (hasFailed) return (isVague ? nearSolutionAdvice(line) : undefined) ?? failure;
   if (line.undoesUndo) return note('secondUndo');
-  // Also inspect matched calls with `--rev`. A shell-computed value always counts as a match, even if the revision is wrong.
+  // Also inspect calls with `--rev` that matched the step's command. A value such as `$REV` always matches, even if the revision is wrong.
   const own = calls.filter((call) => unknown.includes(call) || hasTerm(call, '--rev'));
   return (
     own.flatMap(

@@ -34,8 +34,8 @@ export class EarlyLines {
   }
 
   /**
-   * Records the line if it ran too early. `ran` has the IDs of the step's commands that had already run. Repeating one of those isn't too
-   * early, because its `ready` condition may have stopped holding since.
+   * Records the line if it ran too early. `ran` has the IDs of the step's commands that had already run. Repeating such a command doesn't
+   * count as too early, because its `ready` condition may have been true the first time and false since.
    */
   noteEnd(line: TypedLine, ran: ReadonlySet<string>): void {
     const call = line.matched.findLast(({ isPiped }) => !isPiped);

@@ -29,7 +29,7 @@ export function isInTheWay({ resource, name, namespace }: Effect, call: Call, cu
   return (creates || valuesOf(call.terms, '.kind').includes(`"${kindOf(resource)}"`)) && isThere && namesOf(call).includes(name);
 }
 
-/** Verbs that do no harm on the wrong target, or that only create an object which the fix can delete. */
+/** The subcommands that need no reset if mistyped: they do no harm on the wrong target, or only create an object that can be deleted. */
 const ADDS =
   /^(?:create|run|expose|autoscale|apply|annotate|put|pull|enable|start|restart|update|hold|unhold|daemon-reload|token create|snapshot save|repo .*|config .*)$/;
 /** Verbs for which the correct command simply overwrites an earlier mistake on the same object. */

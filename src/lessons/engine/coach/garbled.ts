@@ -23,7 +23,7 @@ const splitAtSpaces = (call: Call): Term[] =>
     .filter(([text]) => text !== '\\')
     .map(({ 0: text, index }) => ({ key: 'text', value: plain(text), pos: call.pos + index, end: call.pos + index + text.length }));
 
-/** Returns the part in which two calls differ, without their common prefix and suffix. */
+/** Returns the words in which two calls differ, without the words that both start and end with. */
 export function textDifference(typed: Call, expected: Call): Difference | undefined {
   const [own, wanted] = [splitAtSpaces(typed), splitAtSpaces(expected)];
   let gap = typed.pos;

@@ -66,7 +66,7 @@ export interface Intent {
   readonly hasOtherFaults: boolean;
   /** The machines that the step's link, disk or clock faults are meant for. If undefined, any machine is fine. */
   readonly faulty?: readonly string[] | undefined;
-  /** Set if the step's only fault targets this component, and a check requires this machine. */
+  /** Set if all the step's faults target one component on one machine, and a check names that machine, so no other machine will do. */
   readonly only?: { readonly machine: string; readonly component: string };
   /**
    * In a task that is solved by injecting a fault, the machines on which any fault is allowed. Missing in state saved by earlier releases.
@@ -105,7 +105,7 @@ export function intentOf(step: Step & { readonly setup?: readonly Play[] }, text
   };
 }
 
-/** Whether the step calls for this component outage or fault. A whole machine being down is handled elsewhere. */
+/** Whether the step calls for this component outage or fault. It's false for a whole machine being down, which path.ts judges. */
 export function intends({ only, components, hasOtherFaults, faulty }: Intent, outage: Outage): boolean {
   const { machine, component } = outage;
   if (component === undefined) return !isDown(outage) && hasOtherFaults && (!faulty || isOn(faulty, outage));

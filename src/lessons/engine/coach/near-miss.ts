@@ -38,7 +38,7 @@ const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-empty
 const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
 /** Flags that select objects or changes in a different way. A command that adds one is an alternative solution, not a typo. */
 const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --server');
-/** The terms that must match exactly, even in a command whose other words may vary, such as a script. */
+/** The term keys whose values must match exactly, even in a command whose other words may vary, such as a script. */
 const EXACT = namesIn('host name --i > >> --out --container --subj');
 /** Equivalent verbs, as `typed/expected`. */
 const SAME_EFFECT = ['create/apply', 'apply/create', 'replace/apply', 'restart/start'];

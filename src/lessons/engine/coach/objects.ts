@@ -10,7 +10,7 @@ import { tokensOf } from './footprint.ts';
 export interface StrayObject {
   readonly step: number;
   readonly request: SeenRequest;
-  /** The name that the lesson expects. It's missing if the object was deleted. */
+  /** For a misnamed object, the name that the lesson expects. It's undefined for a deleted object. */
   readonly wanted?: string;
 }
 
@@ -19,7 +19,7 @@ export interface Expected {
   readonly step: number;
   /** The commands of this step and the one before, which the learner may still be finishing. */
   readonly lines: readonly string[];
-  /** The commands whose object names are required. Alternative solutions are left out, because they may pick any name. */
+  /** The commands that determine what new objects must be named. Alternative solutions are left out, because they may pick any name. */
   readonly naming: readonly string[];
   /** `known` has the words in all of the lesson's commands and checks, and `needed` those in the remaining steps. */
   readonly known: ReadonlySet<string>;

@@ -14,7 +14,7 @@ import { intends, intentOf, isDown, isOn, machineDeparture, mayBeShuttingDown, o
 import { objectDeparture, objectKey, straysAfter, type StrayObject } from './objects.ts';
 import { failingLines } from './plan.ts';
 
-/** The lab time that the checks get to pass if a different machine goes down than in the solution. After that, the coach objects. */
+/** If the learner takes down a different machine than the solution does, the coach waits this much lab time for a check to pass anyway. */
 const GRACE_MS = 3_000;
 /** How much lab time etcd gets to elect a leader before it counts as having no quorum. */
 const ELECTION_MS = 15_000;
@@ -210,7 +210,7 @@ export class Path {
     return this.#voterCount === 0 || (this.values('etcd') as { running: number }).running >= quorumOf(this.#voterCount);
   }
 
-  /** Whether a majority of etcd members is running and has had a leader recently. Running members that are partitioned elect none. */
+  /** Whether a majority of etcd members is running and has had a leader recently. Running isn't enough, because they may be partitioned. */
   #hasQuorum(): boolean {
     const { leader } = this.values('etcd') as { leader: string };
     const { now } = this.lab.time;

@@ -55,7 +55,8 @@ export function failingLines(step: Step, textOf: TextOf): string[] {
 export const tokensIn = (text: string): string[] => text.match(/[\w-]+(?:\.[\w-]+)*/g) ?? [];
 
 /**
- * Collects the words in backticks and the words with digits. Other words are left out, because they may equal a solution's value by chance.
+ * Collects the values that a step's text specifies: words in backticks, and words with digits. Ordinary words are left out, because one
+ * may equal a solution's value by chance.
  */
 function valuesIn(texts: readonly string[]): Set<string> {
   const parts = texts.flatMap((text) =>

@@ -108,8 +108,8 @@ export class TypedLines {
   }
 
   /**
-   * Drops the current advice, but remembers which commands have run. Advice on the step `passed` is kept if it still explains the result
-   * (see `outlastsStep`).
+   * Drops the current advice, but remembers which commands have run. `passed` is the index of a step that has just passed. Advice on that
+   * step is kept if it still explains the result (see `outlastsStep`).
    */
   forget(passed?: number): void {
     const kept = this.#recent.filter((line) => line.step === passed && outlastsStep(line));

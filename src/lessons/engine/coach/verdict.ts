@@ -47,7 +47,7 @@ export interface Verdict {
   readonly undoesUndo: boolean;
 }
 
-/** The exit code above which a signal ended the command, usually Ctrl+C. The exception is 255, which is ssh's own error. */
+/** A higher exit code means that a signal ended the command, usually Ctrl+C. The exception is 255, which is ssh's own error. */
 const SIGNALED = 128;
 const UNIT_INACTIVE = 3;
 /** The maximum number of calls compared per line. */
@@ -222,7 +222,8 @@ function dependsOn(call: Call, earlier: Call, foundNothing: boolean): boolean {
     );
   }
   const usesFile = filesWrittenBy(earlier).some((file) => call.terms.some(({ value }) => `${file}/`.startsWith(`${value}/`)));
-  // Creating objects works in any order. Order matters for a file that's used later, a script, work on a machine, or a drain.
+  // Objects can be created in any order. The skipped command matters only if it writes a file that `call` uses, applies a manifest before
+  // a script runs, works on another machine, or drains a node.
   const isOnMachine = earlier.host !== WORKSTATION || earlier.program === 'scp';
   return usesFile || (call.program === 'sh' && earlier.verb === 'apply') || isOnMachine || earlier.verb === 'drain';
 }
@@ -341,7 +342,7 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
   const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
   const mayFail = (call: Call): boolean => !call.isPiped && plan.meantToFail.some((each) => passesFor(call, each, closestTo(call)));
-  // Detect a skipped `source` of etcdctl's variables, without which it tries its default address or doesn't use TLS.
+  // Detect that the learner skipped the `source` command that sets etcdctl's variables. etcdctl then uses its default address, or no TLS.
   const lacksVariables =
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
   const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));

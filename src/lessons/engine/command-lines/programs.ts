@@ -1,6 +1,6 @@
 /**
- * The subcommands, shorthands and Boolean flags needed to parse the lessons' commands. The programs' own tables are bundled with code that
- * the page doesn't load, so they're repeated here. A test compares kubectl's with these.
+ * The subcommands, shorthands and Boolean flags needed to parse the lessons' commands. They duplicate each program's own definitions,
+ * which are bundled with code that the page doesn't load. A test keeps the kubectl entry in sync with kubectl's definitions.
  */
 import { declareFlags, type FlagSpec } from '#stdlib';
 

@@ -19,7 +19,8 @@ export interface CourseOptions {
   /** The Kubernetes version that the URL sets for lessons and tasks. It overrides the version in their files and in a stored attempt. */
   readonly kubernetesVersion?: string | undefined;
   /**
-   * Opens an in-memory cluster, whose workers start once `mayStart` resolves. With `isOwn`, it gets the author's course files and version.
+   * Opens an in-memory cluster, whose workers start once `mayStart` resolves. `isOwn` means that it's for an author's lesson or task, so
+   * it gets the files and the Kubernetes version of the author's course.
    */
   openLab(spec: Partial<ClusterSpec>, mayStart?: Promise<unknown>, from?: ClusterSnapshot, isOwn?: boolean): Promise<Lab>;
   /** The options for preparing the next lesson's cluster in advance. Without them, nothing is prepared. */

@@ -64,7 +64,7 @@ export class Course implements Lessons {
   #requests = 0;
   #opening: Promise<unknown> = Promise.resolve();
   /**
-   * Resolves when the learner leaves the open lesson. Calls to its cluster race against this, because they never settle once the cluster
+   * Resolves when the learner leaves the open lesson. Calls to its cluster are raced against it, because they never settle once the cluster
    * closes.
    */
   #left: Promise<void> = Promise.resolve();
@@ -196,7 +196,7 @@ export class Course implements Lessons {
     );
   }
 
-  /** Opens a lesson that the learner has clicked. Unlike `open`, this also returns to an unfinished "Your turn". */
+  /** Opens a lesson that the learner has clicked. Unlike `open`, it resumes an unfinished "Your turn" instead of starting over. */
   choose(id: string): Promise<void> {
     return this.#begin(() => this.#openings.resume(id, 'after-your-turn'), 'new');
   }

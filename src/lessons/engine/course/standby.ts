@@ -1,6 +1,7 @@
 /**
- * Prepares the next lesson while the learner reads. Its cluster is downloaded, and where there is room it's started, set up and paused.
- * A failure here isn't reported: opening the lesson then starts another cluster, and reports what happens to that one.
+ * Prepares the next lesson while the learner reads. If memory and the machine limit allow, it starts that lesson's cluster, runs the setup
+ * and pauses it. Otherwise it only downloads the cluster's files. Errors aren't reported here, because opening the lesson then starts a
+ * new cluster and reports its errors.
  */
 import type { Classroom, Lab } from '#lab';
 import { completeSpec, MAX_MACHINES, planMachines, type ClusterSpec } from '#spec';
@@ -49,7 +50,7 @@ interface Waiting extends Attempt, StartedLesson {}
 /** Holds the prepared cluster of at most one lesson. */
 export class Standby {
   #waiting: Waiting | undefined;
-  /** Counts the calls that make a preparation in progress obsolete. */
+  /** Incremented to cancel a preparation that is in progress. */
   #generation = 0;
   #cancelTimer: (() => void) | undefined;
 

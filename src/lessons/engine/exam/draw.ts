@@ -88,7 +88,7 @@ export function weighTasks<T extends { readonly group: string; readonly of: numb
   return tasks.map((task) => ({ ...task, weight: (((100 * WEIGHTS[task.group]!) / whole) * task.of) / pointsIn(task.group) }));
 }
 
-/** Draws the tasks, each in one of its variants. */
+/** Picks an exam's tasks, and a random variant of each. */
 export async function taskItems(
   kind: 'full' | 'short',
   practice: Pick<Practice, 'examHeads' | 'task' | 'clusterOf'>,

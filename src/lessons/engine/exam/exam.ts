@@ -1,5 +1,5 @@
 /**
- * The mock exams of one learner, as `course.exam`. One exam runs at a time, and one tab has it open. Its clock is the real one, so it
+ * The mock exams of one learner, as `course.exam`. One exam runs at a time, and one tab has it open. It's timed in real time, so its clock
  * keeps running while the exam isn't open. Every change of the record is saved at once, including each grade.
  */
 import { errorMessage, ignoreFailure } from '#stdlib';

@@ -70,7 +70,8 @@ export function demandReadable({ text, place }: Piece): void {
 }
 
 /**
- * Matches syntax that the first release with stored attempts parsed as plain text: prompts, admonitions, directives, markers and entities.
+ * Matches syntax that an earlier release of the lab parsed as plain text: prompts, admonitions, directives, markers and entities. A file
+ * that uses it no longer hashes to the fingerprint that the earlier release stored. See `matchesFingerprint`.
  */
 const LATER_SYNTAX =
   /^[ \t>]*(?:(?:[\w.-]+@\S+[$#]|\$|!!!|===) |\?\?\?|:::|\[\^|\{[:%])|> ?\[!|\w&amp;\w|\btabernetes:|&(?!(?:lt|gt|quot|amp|#39);)#?\w+;/m;

@@ -1,4 +1,4 @@
-/** Reads the front matter for a lesson's introduction and recap, and a step's scene. */
+/** Reads the front matter fields for a lesson's introduction and recap (its "frame"). Also reads a step's `scene` block. */
 import { readLine } from './markdown/inlines.ts';
 import { COMPETENCIES, DOMAINS } from './curriculum.ts';
 import { readTemplate } from './expressions.ts';

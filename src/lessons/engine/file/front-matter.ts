@@ -1,4 +1,4 @@
-/** Reads a file's front matter, which may be missing or meant for a site generator, and decides how the rest is read. */
+/** Reads a file's front matter, which may be missing or meant for a site generator, and determines the file's `Dialect`. */
 import { editDistance, fnv1a } from '#stdlib';
 import { hasLessonBlock } from './fences.ts';
 import { readFields, type Field } from './fields.ts';
@@ -33,7 +33,7 @@ export function isMisspelling(written: string, name: string): boolean {
   return editDistance(word, name) <= (isReordered || name.length > 6 ? 2 : name.length > 2 ? 1 : 0);
 }
 
-/** Returns the known fields. A misspelled one is reported and then read under its right name, so that it isn't also missing. */
+/** Returns the known fields. A misspelled field is reported and then read under its right name, to avoid a second error. */
 export function headFields<Name extends string>(head: Field, known: readonly Name[]): Partial<Record<Name, Field>> {
   const fields: Partial<Record<Name, Field>> = {};
   for (const [written, field] of head.entries()) {

@@ -17,8 +17,8 @@ function readChoices(field: Field): Choice[] {
 }
 
 /**
- * Reads the correct answer, and checks that a literal one is among the choices. One that is computed from the cluster can't be checked
- * here.
+ * Reads the correct answer, and checks that it's among the choices. An answer that is computed from the cluster can't be checked
+ * until the lesson runs.
  */
 function demandChoice(truth: Field, choices: readonly Choice[]): Template {
   const template = truthOf(truth);

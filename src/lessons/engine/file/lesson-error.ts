@@ -1,7 +1,8 @@
 /** Errors and warnings in a lesson file, with their positions. */
 
 /**
- * - A `lesson` has checks, guesses or buttons. Whatever looks like the lab's syntax has to be right.
+ * How strictly a file is parsed, depending on its content.
+ * - A `lesson` has checks, guesses or buttons. Anything that looks like the lab's syntax must be valid.
  * - A `walk-through` has only a lesson's front matter. It may use the lab's syntax, and a `{{ … }}` that isn't an expression is text.
  * - A `page` is ordinary Markdown, in which nothing is the lab's syntax.
  */
@@ -25,7 +26,7 @@ export interface Place {
   readonly reading?: Reading | undefined;
 }
 
-/** How many characters from each end of a long error message are kept, such as one that quotes the file. */
+/** A long error message, such as one that quotes the file, is shortened to this many characters from each end. */
 const END_LETTERS = 200;
 const shortened = (text: string): string =>
   text.length > 2 * END_LETTERS ? `${text.slice(0, END_LETTERS)} … ${text.slice(-END_LETTERS)}` : text;

@@ -38,7 +38,7 @@ export function readMark(field: Field): Mark {
   };
 }
 
-/** Returns a command's marks, in whichever form its file has them. */
+/** Returns a command's highlights, whether its `output` block has a single `mark` or a list of `marks`. */
 export const marksOf = (output: Output | undefined): readonly Mark[] =>
   output?.mark ? [{ ...output.mark, isOnEveryLine: true, says: [{ kind: 'text', text: [output.mark.says] }] }] : (output?.marks ?? []);
 

@@ -1,4 +1,4 @@
-/** Reads a lesson's file: Markdown with fields. Everything is checked here, so that a lesson that opens can be played. */
+/** Parses and validates a lesson file (Markdown with YAML front matter and blocks), so that mistakes surface before the lesson runs. */
 import { readLine } from './markdown/inlines.ts';
 import { readCluster } from './cluster.ts';
 import { readExpression } from './expressions.ts';
@@ -179,7 +179,7 @@ function readPlain(text: string, start: Place): Omit<Lesson, 'warnings'> {
     steps: yourTurn ? steps.slice(0, -1) : steps,
     ...(yourTurn && { yourTurn }),
     ...(isPage(start) && { isPage: true }),
-    // Also set the flag if there are parser warnings. The first fingerprint format hashed the warnings, and these didn't exist then.
+    // Parser warnings also count as later syntax. The first fingerprint format hashed a file's warnings, and the parser gave none then.
     ...((hasLaterSyntax(text) || start.reading!.warnings.length > 0) && { hasLaterSyntax: true }),
   };
 }

@@ -1,4 +1,4 @@
-/** Reads a task's file and its translation. Everything is checked here, so that a task that opens can be graded. */
+/** Parses and validates a task file and its translation, so that mistakes surface before the task runs. */
 import { readLine } from './markdown/inlines.ts';
 import { readCluster } from './cluster.ts';
 import { DOMAINS } from './curriculum.ts';
@@ -40,7 +40,7 @@ const HISTORIES = ['requests', 'commands', 'fetches', 'etcdctl', 'looks', 'spans
 
 const line = (field: Field): Inline[] => readLine(field.text(), field.place);
 
-/** Whether a file is meant as a task, even if its front matter has mistakes. Site generators use `kind` for other things. */
+/** Whether a file is meant as a task, even if its front matter has mistakes. The value counts too, as site generators also use `kind`. */
 export const isTaskFile = (text: string, file: string): boolean =>
   [...splitFile(text, file).head.text.matchAll(/\b(\w+)["']? *:\s*["']?(\w+)["']? *(?=$|[,}#])/gm)].some(
     ([, name, value]) => isMisspelling(name!, 'kind') && isMisspelling(value!, 'task'),

@@ -1,4 +1,4 @@
-/** Splits a lesson file into its front matter and one section per step, with its text, hints, Why and fenced YAML blocks. */
+/** Splits a lesson file into its front matter and one section per step, with its text, hints, "Why" section and YAML blocks. */
 import { commandsIn, readOutput } from './commands.ts';
 import { fencedAs, type Fenced } from './fences.ts';
 import { readFields, type Field } from './fields.ts';

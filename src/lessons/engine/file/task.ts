@@ -30,7 +30,7 @@ export interface TaskCheck extends CommonCheck {
 
 /** An outage that begins after the setup, on a healthy cluster. */
 export interface Incident {
-  /** The cause in one sentence, which starts the timeline. */
+  /** The cause in one sentence, shown as the first entry of the incident's timeline. */
   readonly summary: readonly Inline[];
   readonly cause: readonly Play[];
 }
@@ -46,7 +46,7 @@ export interface Task extends TaskHead {
   /** The ways to solve the task. The first is the model solution. */
   readonly solutions: readonly (readonly Play[])[];
   readonly tricks: readonly (readonly Play[])[];
-  /** Patterns for the objects and machines that a solution may remove or stop. */
+  /** Glob patterns for the objects and machines that the learner may remove or stop without a penalty for collateral damage. */
   readonly expendable: readonly string[];
   /** The plurals of the custom resources that its expressions may name. */
   readonly resources: readonly string[];

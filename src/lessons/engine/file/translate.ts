@@ -61,7 +61,7 @@ function marksIn(marks: readonly Mark[], field: Field): Mark[] {
 /** A translation's `output` blocks, keyed by placeholder objects that are later replaced with the original's outputs. */
 type OutputFields = Map<Output, Field>;
 
-/** Gives each command of a translated text the `output` of the original's command, with the translation's labels. */
+/** Copies each original command's `output` block to the matching translated command, and swaps in the translated sentences. */
 function withOutputs(translated: readonly Block[], original: readonly Block[], outputs: OutputFields, head: Field): Block[] {
   const commands = commandsIn(original.filter(({ kind }) => kind === 'commands' || kind === 'sample'));
   return translated.map(function withOutput(block): Block {

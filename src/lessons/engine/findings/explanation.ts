@@ -56,7 +56,7 @@ function expectedText({ relation, isNegated, expected, field, refersTo }: Miss, 
   if (expected === undefined && relation !== 'has') return phrases.relations.matches[0]!;
   const value =
     relation === 'in' && Array.isArray(expected) ? expected.map((each) => shown(each, phrases)).join(phrases.or) : shown(expected, phrases);
-  // Show an image's `contains` or `endsWith` test as equality. It only allows for a registry prefix, which the learner needn't know about.
+  // Show `contains` or `endsWith` on an image as equality. Checks use them only to allow a registry prefix, which learners can ignore.
   const isImage = field.endsWith('image') && (relation === 'contains' || relation === 'endsWith') && !value.startsWith(':');
   return filled(phrases.relations[isImage ? '==' : relation][Number(isNegated)]!, value);
 }
@@ -103,7 +103,7 @@ function valueTexts(miss: Miss, phrases: Phrases): Explanation {
   // Say "doesn't include …" rather than "empty", because the check may have filtered the list.
   if (miss.relation === 'contains' && !isNegated && Array.isArray(miss.found) && miss.found.length === 0)
     return { found: expectedText({ ...miss, isNegated: true }, phrases), expected: expectedText(miss, phrases) };
-  // Show only a component's top-level state. Show a missing count in a status as 0, because Kubernetes omits zeros there.
+  // Cut a component's nested state at the first dot. Show a missing count in a status as 0, because Kubernetes omits zeros there.
   const value = field.startsWith('parts.') && typeof miss.found === 'string' ? miss.found.split('.')[0] : miss.found;
   const found = shown(value ?? (field.startsWith('status.') && typeof expected === 'number' ? 0 : undefined), phrases);
   const label =

@@ -108,7 +108,7 @@ function mayBeMeant(
   siblings: readonly Explained[],
 ): boolean {
   const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
-  // Skip an entry that is too old to count for this check.
+  // Skip a request or call that failed the check's comparison with `since`, which means that it came too early to count.
   if (others.some(({ field, origin }) => field === 'seconds' && origin?.source === 'since')) return false;
   if (source === 'requests')
     return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb') && !isLookup(item as SeenRequest, values);
@@ -147,8 +147,8 @@ function troubleOf(pod: Pod): Finding['stuck'] {
 }
 
 /**
- * Finds a pod that the check waits for but that can't start. Older pods are ignored, because they may be the fault that the learner must
- * find.
+ * Finds a pod that the check waits for but that can't start. Pods that existed before the step are ignored, because they may be the fault
+ * that the learner must find.
  */
 function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values, created: readonly SeenRequest[]): Finding['stuck'] {
   const wantsFailure = isNegated || /^(?:Pending|Failed|false|0)$/i.test(String(expected));
@@ -216,7 +216,7 @@ export function isInterim({ miss, stuck, isMistake, isViolation, otherNamespace 
   const { source, item, field, path, found } = miss;
   if (stuck || isMistake || isViolation || otherNamespace) return false;
   if (['requests', 'fetches', 'etcdctl'].includes(source)) return item === undefined || check.found !== undefined;
-  // Treat an object with a very different name as a possible intermediate step, if the author has written a `found` text for it.
+  // An object with a very different name is probably no typo, so treat it as unfinished work if the check has its own `found` text.
   if (check.found && field === 'metadata.name' && !isSimilar(String(found), String(miss.expected))) return true;
   const object = objectOf(item);
   if (!object || found === undefined || object.metadata.ownerReferences || source === 'leases' || SET_BY_CLUSTER.test(field)) return true;

@@ -21,7 +21,7 @@ export interface Miss extends Place {
   readonly refersTo?: string;
   /** Whether the comparison is on the size of a list. */
   readonly isCount?: boolean;
-  /** The comparisons that identify the missing item. */
+  /** If the expected item doesn't exist, the comparisons that identify it, such as those on its name and namespace. */
   readonly keys?: readonly Miss[];
 }
 
@@ -104,7 +104,7 @@ function mostPromising(scopes: readonly Scope[], test: CelExpression): Scope[] {
   return scopes.filter((scope) => best.has(scope));
 }
 
-/** Returns a failed comparison that reports the whole list, if even the list's nearest string doesn't resemble the expected one. */
+/** If no string in a list resembles the expected one, rewrites `miss` to show the whole list instead of its closest item. */
 function inWholeList(miss: Miss, list: Place | undefined, items: unknown): Miss {
   const { field, found, relation, isNegated } = miss;
   if (!list?.item || field !== list.field || typeof found !== 'string' || isNegated || !Array.isArray(items) || distanceOf(miss) < 0.3)
@@ -140,8 +140,8 @@ export class MissFinder {
       if ((operator === '&&') === wanted) return sides.flat();
       // In `!(a && b)` and `!a || b`, `a` only selects the items, so report `b`, which is the real requirement.
       if (!wanted) return sides.at(-1) ?? [];
-      // Report the `||` alternative that is closest to passing. Avoid one about another kind of object, which is usually a solution that
-      // the step doesn't teach.
+      // Report the `||` alternative that is closest to passing. Prefer those about the same kind of object as the first alternative,
+      // because the others usually allow for solutions that the step doesn't teach.
       const cost = ([miss]: Miss[]): number =>
         distanceOf(miss!) + (miss!.isNegated ? KEY_COST : 0) + Number(miss!.source !== sides[0]![0]!.source);
       return cheapest(sides, cost) ?? [];

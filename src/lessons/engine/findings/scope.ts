@@ -1,4 +1,4 @@
-/** Evaluates the parts of an expression, and knows which field of which object each part reads. */
+/** Evaluates the subexpressions of a CEL expression, and tracks which field of which object each of them reads. */
 import { CelError, deepEqual, type CelExpression, type CelProgram } from '#apimachinery';
 import type { Values } from '../values.ts';
 import { ANY_ITEM, fieldAt, type FieldPath } from './field-path.ts';

@@ -8,7 +8,7 @@ import { ANY_ITEM, fieldAt } from './field-path.ts';
 import type { Miss } from './misses.ts';
 
 export const TEMPLATE_OWNERS = ['replicasets', 'deployments', 'statefulsets', 'daemonsets'];
-/** Matches the fields that come unchanged from a pod template. Admission and the scheduler add to the others. */
+/** Matches the fields that a pod gets unchanged from its template. Admission or the scheduler may have changed any other field. */
 const FROM_TEMPLATE = /^spec\.(?:template\.|nodeSelector|(?:containers|initContainers)\.(?!volumeMounts))/;
 
 /**

@@ -1,4 +1,4 @@
-/** Finds the events of an incident in what the lab reports and in the API's objects. Pure. */
+/** Derives an incident's timeline events from machine states, request spans and pod statuses. Pure. */
 import type { LabEvents, MachineInfo } from '#lab';
 import { etcdCallOf } from '../etcd-calls.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
@@ -66,7 +66,7 @@ interface Pod extends Seen {
   };
 }
 
-/** Returns a pod's crash events. For control plane containers, only OOM kills are included, because machines report their exits already. */
+/** Returns a pod's crash events. For control plane containers, it returns only OOM kills, because `machineFacts` reports their exits. */
 export function crashesOf({ metadata, status }: Pod): IncidentEvent[] {
   const pod = `${metadata.namespace}/${metadata.name}`;
   return (status?.containerStatuses ?? []).flatMap(({ name, lastState, state }) =>

@@ -13,7 +13,7 @@ const TOGETHER_MS = 3_000;
 const kindOf = (name: EventName): TimelineEntry['kind'] =>
   name === 'cause' ? name : CHANGES.includes(name) ? 'change' : name === 'passing' ? 'recovery' : 'consequence';
 
-/** Drops a goal's brief recoveries: those that lasted less than the time for which the goal has to hold. */
+/** Drops the events of a check that passed for less than its `holds` duration, because that wasn't a real recovery. */
 function withoutLulls(events: readonly IncidentEvent[], { checks }: Task, nowMs: number): IncidentEvent[] {
   const lulls = checks.flatMap(({ id, holdsMs }) => {
     const own = events.filter(({ fact }) => fact[1] === id && OF_GOALS.includes(fact[0]));

@@ -1,4 +1,4 @@
-/** Finds collateral damage: what existed or worked when a task began, and no longer does. Pure. */
+/** Finds collateral damage: objects, machines and components that existed or were healthy when a task began, and no longer are. Pure. */
 import type { Damage } from '#lab';
 import { compileGlob } from '#stdlib';
 import { DEFINITIONS, type Seen } from '../object-lists.ts';
@@ -32,7 +32,7 @@ export const isInventoried = (kind: string, verbs: readonly string[]): boolean =
 
 export const kindsIn = (inventory: Inventory): Set<string> => new Set(Object.keys(inventory).map((name) => name.split('/')[0]!));
 
-/** The kinds that must be fetched in full. For all others, `comesAndGoes` and `works` need only the metadata. */
+/** The kinds that must be fetched in full. For all others, `isManaged` and `isWorking` need only the metadata. */
 export const READ_IN_FULL: readonly string[] = ['secrets', 'jobs', 'nodes', 'daemonsets', 'deployments', 'statefulsets'];
 
 interface Inspected extends Seen {
@@ -52,8 +52,8 @@ interface Inspected extends Seen {
 }
 
 /**
- * Whether a controller, a tool or the API server manages this object's lifetime. Default RBAC roles aren't included, because only a restart
- * restores them.
+ * Whether a controller, a tool or the API server manages this object's lifetime, so that its deletion isn't damage. Default RBAC roles
+ * aren't included, because the API server recreates them only when it restarts.
  */
 const comesAndGoes = ({ metadata, spec, type = '' }: Inspected): boolean =>
   (metadata.ownerReferences?.length ?? 0) > 0 ||
@@ -97,8 +97,8 @@ function matches(pattern: string, name: string): boolean {
 }
 
 /**
- * Compares the cluster with its inventory `before`. Kinds that couldn't be listed are skipped, as are objects of a deleted namespace or
- * CRD.
+ * Lists the damage since the inventory `before` was taken. Kinds that couldn't be listed are skipped. A deleted namespace or CRD is
+ * reported once, without its objects.
  */
 export function damageOf(before: Inventory, lists: Lists, machines: Machines, expendable: readonly string[]): Damage[] {
   // Include managed objects this time, or an object that has gained an owner or a TTL would count as deleted.

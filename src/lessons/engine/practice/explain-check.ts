@@ -31,7 +31,7 @@ function isWrongSetting({ miss: { item, source, field } }: Finding): boolean {
 
 export function explainCheck(check: TaskCheck, task: Task, values: Values, language: string): CheckDetails {
   const first = findingOf(check, values, task.checks);
-  // For a failed probe, hide the expected value and the check's objects, because either may give the task's answer away.
+  // If the check's probe command failed, report only its output. The expected value or the objects involved may give the answer away.
   const finding =
     first?.probeMiss && !(check.explain && first.miss !== first.probeMiss)
       ? { miss: { ...first.probeMiss, expected: undefined }, isMistake: false }

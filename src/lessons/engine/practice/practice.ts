@@ -81,7 +81,7 @@ export class Practice implements Tasks {
   /** Serializes opening, grading and solving. */
   #turn: Promise<unknown> = Promise.resolve();
   /**
-   * Rejects when the learner leaves the open task. Calls to its cluster race against this, because they never settle once the cluster
+   * Rejects when the learner leaves the open task. Calls to its cluster are raced against it, because they never settle once the cluster
    * closes.
    */
   #left: Promise<never> = new Promise(() => undefined);

@@ -1,4 +1,7 @@
-/** A task on its cluster: sets it up, plays actions, and grades the cluster's state on request. Only an incident is watched in between. */
+/**
+ * Runs one task on its cluster: does the setup, plays solutions, and grades the cluster's state on request. Between those calls, it watches
+ * the cluster only if the task is an incident, to record its timeline.
+ */
 import { CelError } from '#apimachinery';
 import type { Lab } from '#lab';
 import { namesIn } from '../file/expressions.ts';
@@ -91,7 +94,7 @@ export class TaskSession {
     return this.#baseline;
   }
 
-  /** Fills the `{{ }}` values of a text with what was true when the task began. */
+  /** Fills in a text's `{{ }}` values from the cluster's state when the task began. */
   readonly textOf = (template: Template): string | undefined => this.#baseline && textOf(template, this.#valuesIn(this.#baseline.before));
 
   #pluralsIn(piece: unknown): string[] {
@@ -163,7 +166,7 @@ export class TaskSession {
     });
   }
 
-  /** Schedules one test of the waiting conditions for a whole batch of machine events. */
+  /** Reevaluates the conditions in `#waits` in a microtask, so that a batch of events causes only one evaluation. */
   readonly #testWaits = (): void => {
     if (this.#isTestDue) return;
     this.#isTestDue = true;
@@ -219,7 +222,7 @@ export class TaskSession {
     });
   }
 
-  /** Reads what a check with this expression would see now. */
+  /** Returns the current values of the variables that a check with this expression would see. */
   async valuesFor(expression: string): Promise<Values> {
     const state = await this.#atHighRate(() => this.#readState(this.#pluralsIn(expression)));
     return this.#valuesIn(state);

@@ -1,4 +1,4 @@
-/** The stored records of each quiz: the first answer to each question, the best score, and the current sitting. */
+/** The stored records of each quiz: the first answer to each question, the best score, and the attempt in progress (the "sitting"). */
 import { isRecord, newer, type RecordKind } from './records.ts';
 
 export interface QuizAnswer {

@@ -1,4 +1,4 @@
-/** Describes the kinds of records that the progress consists of, and the storage behind them. */
+/** The types and helpers shared by all kinds of progress records, such as lesson results and review cards. */
 import { errorMessage } from '#stdlib';
 
 /** Stores one string. Both methods may throw, and the stored string may be malformed. */
@@ -23,7 +23,7 @@ export const isRecord = (value: unknown): value is Record<string, unknown> => ty
 
 export const newer = <T extends { readonly atMs: number }>(stored: T, other: T): T => (other.atMs > stored.atMs ? other : stored);
 
-/** Returns a time for a change that is later than the record's, even if the device's clock was set back. */
+/** Returns the timestamp for a change to `record`. It's always later than the record's own, even if the device's clock was set back. */
 export const timeAfter = (record: { readonly atMs: number } | undefined, nowMs: number): number =>
   Math.max(nowMs, (record?.atMs ?? -1) + 1);
 

@@ -175,7 +175,7 @@ export class ProgressStore {
   }
 
   /**
-   * Imports the records that older releases stored in format 1. Not all have a timestamp, so a record counts as newer than the latest
+   * Imports the records that older releases stored in format 1. Some lack a timestamp, so a record counts as newer than the latest
    * progress reset if its content has changed since that reset.
    */
   #mergeOld(name: Name): void {
@@ -189,7 +189,7 @@ export class ProgressStore {
     if (entries.length > 0) this.#add(name, entries);
   }
 
-  /** Returns the hashes of the format 1 records that predate the latest reset. If that reset didn't record them, all current ones count. */
+  /** Returns the hashes of the format 1 records that predate the latest reset. If that reset saved no hashes, every record counts. */
   #oldAtReset(name: Name): Stored['oldAtReset'] {
     const [stored, old] = [this.#stored.get(name), this.#old.get(name)];
     if (stored?.resets === this.resets && stored.oldAtReset) return stored.oldAtReset;

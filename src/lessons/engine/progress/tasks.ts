@@ -70,7 +70,7 @@ export const HELP: RecordKind<TaskHelp> = {
   limit: { count: 100, timeOf: ({ atMs }) => atMs },
 };
 
-/** A fault that the learner has repaired. */
+/** The result for one variant of the "Find the fault" lesson that the learner has finished. */
 export interface FaultResult {
   /** Whether the learner's first diagnosis was right in at least one attempt. */
   readonly isSolved: boolean;

@@ -1,4 +1,4 @@
-/** The questions that the learner has missed, and when each comes back. */
+/** Spaced repetition: keeps a card for each question that the learner answered wrongly, with the time at which it's asked again. */
 import { isOwnLesson } from '../course/course-options.ts';
 import { FIND_THE_FAULT } from '../course/progress-of.ts';
 import type { QuestionTexts, ReviewCard } from '../progress/cards.ts';

@@ -1,4 +1,4 @@
-/** The interface that replaces image registries. The code that starts containerd supplies the implementation. */
+/** The image catalog, from which containerd pulls images instead of contacting a registry. src/images implements it. */
 import type { Crypto, Files, Process } from '#host';
 import type { ImageFile, ResolvedImage } from './image.ts';
 

@@ -23,9 +23,9 @@ export interface Release {
   readonly tags: readonly string[];
   /** The software version without the tag's OS suffix: `1.27.5` for `1.27.5-alpine`. */
   readonly software?: string;
-  /** Size that `ImageStatus` reports. The default is the image's. */
+  /** The size that `ImageStatus` reports. It defaults to `Image.sizeBytes`. */
   readonly sizeBytes?: number;
-  /** The requested manifest digest, if the lab can't verify it. The default is computed from the name and version. */
+  /** A fixed manifest digest, such as the one in the reference that was pulled. By default, it's computed from the name and version. */
   readonly digest?: string;
   /** Added to the image's environment (NGINX_VERSION …). */
   readonly env?: Readonly<Record<string, string>>;
@@ -57,7 +57,7 @@ export interface Image {
   readonly env?: Readonly<Record<string, string>>;
   readonly workingDir?: string;
   readonly exposedPorts?: readonly number[];
-  /** Numeric user it runs as; default 0, root. */
+  /** The UID that the image's containers run as. It defaults to 0, root. */
   readonly uid?: number;
   /**
    * The name in the image's `USER`. It's '' if `USER` is numeric or missing, and undefined if the lab doesn't know the real image's user.
@@ -94,7 +94,7 @@ export interface Image {
   readonly annotations?: Readonly<Record<string, string>>;
   /** Returns the release that a pull with this definition gets. Throws RpcError if the definition is invalid or missing. */
   readonly applyDefinition?: (release: Release, definition: ImageDefinition | undefined) => Release;
-  /** Adapts one container. `imageData` is the opaque field of the container's CRI configuration. */
+  /** Returns extra files and variables for one container. containerd passes `imageData` through unread from the CRI configuration. */
   readonly setUpContainer?: (container: {
     readonly imageData?: unknown;
     readonly memoryLimitBytes: number;
@@ -105,7 +105,7 @@ export interface Image {
   readonly pullMs?: number;
 }
 
-/** A release of an image, as a reference resolves to it. */
+/** The image and version that an image reference resolves to. */
 export interface ResolvedImage {
   readonly image: Image;
   readonly release: Release;

@@ -24,7 +24,7 @@ import {
 
 export interface EvictionOptions {
   readonly context: KubeletContext;
-  /** Pods of the node that have not ended. */
+  /** Returns the node's pods that haven't finished. */
   readonly activePods: () => readonly Pod[];
   /** Fails a pod permanently and stops its containers. */
   readonly evict: (pod: Pod, rejection: Rejection) => void;

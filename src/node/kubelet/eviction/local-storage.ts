@@ -8,7 +8,7 @@ import type { Files } from '#host';
 import { podLogDirectory } from '../container-logs.ts';
 import { podDirectory } from '../context.ts';
 
-/** Bytes of all files below a path; 0 where there is nothing. */
+/** Returns the total size of the files under a path, or 0 if the path doesn't exist. */
 function bytesBelow(files: Files, path: string): number {
   const stat = files.stat(path, { follow: false });
   if (!stat) return 0;

@@ -33,7 +33,7 @@ export interface Threshold {
 
 const CRITICAL_PRIORITY = 2_000_000_000;
 
-/** The condition each shortage sets. */
+/** The node condition that reports pressure on each resource. */
 export const CONDITION_OF: Readonly<Record<Shortage, string>> = Object.freeze({
   memory: 'MemoryPressure',
   'ephemeral-storage': 'DiskPressure',

@@ -8,7 +8,7 @@ import { text } from './text-answer.ts';
 
 /** The users with full access to the kubelet's API, which kubeadm grants through the ClusterRole system:kubelet-api-admin. */
 const ADMINISTRATORS: readonly string[] = ['kube-apiserver-kubelet-client'];
-/** How long a review's result is cached. */
+/** How long the result of a TokenReview or SubjectAccessReview is cached. */
 const REMEMBERED_MS = 120_000;
 const VERBS: Readonly<Record<string, string>> = {
   GET: 'get',

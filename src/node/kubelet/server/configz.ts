@@ -84,7 +84,7 @@ const DEFAULTS: Fields = {
   localStorageCapacityIsolation: true,
 };
 
-/** The fields whose zero is a real value, because they're pointers in Go. In any other field, zero means the default. */
+/** Matches the fields in which 0 or '' is a real value, because they're pointers in Go. In any other field, it means the default. */
 const KEEPS_ZERO = /QPS$|Percent$|Bit$|^(healthzPort|oomScoreAdj|podPidsLimit|resolvConf|nodeStatusMaxImages)$/;
 
 function withDefault(value: unknown, fallback: unknown, name = ''): unknown {

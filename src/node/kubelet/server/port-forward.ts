@@ -6,7 +6,7 @@ import { RpcError, type Duplex, type RpcStream } from '#host';
 import { rpcText } from '../cri-client.ts';
 import { channelMessage } from './exec-channel.ts';
 
-/** A connection into a pod, as the runtime's stream carries it. */
+/** The CRI stream that carries one forwarded connection. */
 type PortStream = RpcStream<{ readonly data: Uint8Array }, unknown>;
 
 /** The ports of a sandbox to forward. Each gets one connection. */

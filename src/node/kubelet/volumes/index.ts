@@ -1,4 +1,7 @@
-/** Volumes of pods on this machine: set up before the containers, refreshed while they run, torn down after the last one has ended. */
+/**
+ * The kubelet's volume manager. It sets up a pod's volumes before its containers start, refreshes them on each sync, and tears them down
+ * when the pod is removed. Start with `setUpOne` in `createVolumes`, which handles each volume type.
+ */
 import { volumeClaimName, type PersistentVolume, type Pod, type Volume } from '#api';
 import { PROVISIONED_BY } from '#client';
 import { isWithin, mountNfs, type Files } from '#host';
@@ -14,11 +17,11 @@ import { volumeContent, type VolumeContent } from './volume-files.ts';
 export class MountError extends Error {}
 
 export interface Volumes {
-  /** Sets up what is missing and refreshes what may have changed. Rejects with MountError. */
+  /** Sets up a pod's missing volumes, and updates the files of its ConfigMap, Secret and similar volumes. Rejects with MountError. */
   setUp(pod: Pod, facts: NodeFacts): Promise<void>;
   /** Returns a volume's path on the machine. Throws MountError for a volume type that the lab doesn't support. */
   pathOf(pod: Pod, name: string): string;
-  /** Returns the groups that the annotations of the pod's PersistentVolumes add to its containers. */
+  /** Returns the supplemental group IDs from the `pv.beta.kubernetes.io/gid` annotations of the pod's PersistentVolumes. */
   groupsOf(pod: Pod): number[];
   tearDown(uid: string): void;
 }
@@ -43,7 +46,7 @@ interface MountedClaim {
 }
 const claimKey = (pod: Pod, { name }: Volume): string => `${pod.metadata.uid ?? ''}/${name}`;
 
-/** An NFS or CSI volume: either inline in a pod, or a PersistentVolume under its own name. */
+/** An NFS or CSI volume. `name` is the volume's name in the pod if it's inline, and otherwise the PersistentVolume's name. */
 type NetworkVolume = Pick<Volume, 'name' | 'nfs' | 'csi'>;
 
 const mountPointOf = (pod: Pod, { name, nfs }: NetworkVolume): string =>

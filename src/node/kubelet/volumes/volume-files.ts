@@ -50,7 +50,10 @@ function pick(
   }
 }
 
-/** Returns a volume's files, or undefined if it isn't a projection. A rejection's message goes into the FailedMount event. */
+/**
+ * Returns the files of a configMap, secret, downwardAPI or projected volume, or undefined for any other type. If it rejects, the message
+ * goes into the FailedMount event.
+ */
 export async function volumeContent(
   pod: Pod,
   volume: Volume,

@@ -44,8 +44,8 @@ export interface BrowserMachine {
 }
 
 /**
- * A batch of packets from one machine to another. An incarnation identifies one boot of a machine. It's a tuple because property names
- * would be copied with every message.
+ * A batch of packets from one machine to another. It's a tuple because `postMessage` would copy an object's property names every time.
+ * An incarnation identifies one boot of a machine.
  */
 type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: Packet[]];
 
@@ -111,8 +111,8 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   const { disk, storage } = await openDisk(options);
   const start = await findStart(disk, options);
   const turns = createTurns();
-  // Check for idleness after every send. Work triggered by the page or an asset load runs outside the run queue, but the time keeper (the
-  // shared clock) must still count the frames that it sends.
+  // The time keeper (the shared clock) learns from idle reports how many frames were sent. Check for idleness after every send, because
+  // work started by the page or by an asset load bypasses the run queue, and wouldn't cause a report.
   const links = createLinks(
     turns,
     () => driver.labMs(),

@@ -76,7 +76,7 @@ export class Connection<Schema = unknown> {
   /** The reason that the connection was closed permanently. */
   #endedBy: Error | undefined;
 
-  /** Creates the connection. `onLost` is called when a database that was open is deleted or upgraded, or when the retries are used up. */
+  /** `onLost` is called when a database that was open is deleted or upgraded, or when the retries are used up. */
   constructor(
     private readonly name: string,
     private readonly layout?: Layout,

@@ -18,7 +18,7 @@ export interface BootLike {
   readonly role: string;
   readonly address: string;
   readonly incarnation: number;
-  /** Wall clock when the lab asked for the boot. */
+  /** The wall-clock time at which the boot was requested. */
   readonly wallMs: number;
   readonly storage: 'indexeddb' | 'memory';
 }
@@ -163,7 +163,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       if (!(await pooled.isUsable) && isOn()) return dataCentre.powerOn(requested);
       const time = new MessageChannel();
       const ping = (): void => telemetry.port1.postMessage(undefined);
-      // An empty message is the answer to a ping.
+      // Any message shows the watchdog that the worker is alive. An empty one is only a reply to a ping, and has no telemetry.
       telemetry.port1.onmessage = ({ data }: MessageEvent<Batch | undefined>) => {
         if (isOn()) watchdog.recordActivity(name, ping);
         if (data) onTelemetry(data);
@@ -198,7 +198,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       }
       machine.hasBooted = true;
       await clock.attach(name, time.port2);
-      // Link to the running peers now. A peer that has packets waiting for this machine requested its link while this machine was off.
+      // Link to all running peers now, because a link that a peer requested while this machine was off was never created.
       for (const peer of running.values()) if (peer !== machine && !machine.links.has(peer.boot.address)) connect(machine, peer);
       return machine.management;
     },

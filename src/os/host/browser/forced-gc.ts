@@ -1,6 +1,7 @@
 /**
  * Forces periodic garbage collections. Chromium keeps message buffers until a worker's next full collection, but they rarely trigger one,
- * so at 60× they grow to hundreds of MiB. V8 does collect after 64 MiB of new ArrayBuffers, and an untouched buffer costs no memory.
+ * so at 60× speed they grow to hundreds of MiB. V8 does collect after 64 MiB of new ArrayBuffers, so this allocates a larger buffer and
+ * drops it. The buffer is never written to, and so uses no physical memory.
  */
 const MESSAGES_PER_COLLECTION = 10_000;
 const BUFFER_BYTES = 128 * 2 ** 20;
@@ -29,7 +30,7 @@ export class ForcedGc {
   }
 }
 
-/** Collects the previous cluster's garbage in this thread, once the next one has had time to resume. */
+/** Frees this thread's garbage after one cluster replaces another. The collection is delayed so that the new cluster can resume first. */
 export function collectAfterResume(): void {
   setTimeout(() => new ForcedGc().collect(), RESUME_MS);
 }

@@ -32,8 +32,8 @@ interface BatchEnd {
 }
 
 /**
- * Returns the name of a disk's IndexedDB database. A machine's first disk gets the suffix `.1`, because resetting a cluster in the lab's
- * first release deletes the databases without a suffix, even in memory mode.
+ * Returns the name of a disk's IndexedDB database. A machine's first disk gets the suffix `.1` to protect it from pages that still run the
+ * lab's first release. Resetting a cluster there deletes the databases without a suffix, even in memory mode.
  */
 export const databaseName = (cluster: string, disk: string): string =>
   `tabernetes/${cluster}/${disk}${disk === DATA_CENTRE || disk.includes('.') ? '' : '.1'}`;
@@ -78,8 +78,8 @@ function throwDiskError(error: unknown): never {
 }
 
 /**
- * Returns the fencing token for a new boot. If the database is deleted and recreated while an earlier boot is disconnected, the count
- * restarts, so a random fraction keeps their tokens distinct.
+ * Increments the stored fencing token for a new boot, and returns it. The count restarts if the database is deleted and recreated, so a
+ * random fraction is added. Otherwise, a worker from an earlier boot could reconnect and find that its token matches again.
  */
 async function raiseFence(database: IDBPDatabase<Schema>): Promise<number> {
   const { store, done } = database.transaction('fence', 'readwrite', { durability: 'strict' });
@@ -175,8 +175,8 @@ export async function openIndexedDbDisk(
   };
   const ends = new Map<string, Promise<BatchEnd[]>>();
   /**
-   * Reads a log. The first read also starts the log's entry in `ends`. Transactions run in the order of their creation, so every append
-   * either shows up in this read or is added to `ends` later.
+   * Reads a log. The first read also fills `ends`, the cache of batch boundaries that compaction uses. The cache misses no batch, because
+   * transactions run in creation order: an earlier append shows up in this read, and a later one adds itself.
    */
   const readLog = (log: string): Promise<readonly [keys: [string, number][], runs: StoredRun[]]> => {
     const range = IDBKeyRange.bound([log, -1], [log, Infinity]);

@@ -1,6 +1,6 @@
 /**
  * Ensures that only one page runs a stored cluster. The owner holds a Web Lock or, outside secure contexts, responds on a BroadcastChannel.
- * Each disk's fencing token protects it even if both fail. If the browser denies storage, every page counts as an owner.
+ * If both fail, fencing tokens still protect the disks. If the browser denies storage, every page counts as an owner.
  */
 import { canStore } from './indexeddb-disk.ts';
 
@@ -16,7 +16,7 @@ interface OwnershipMessage {
 /** A page's claim on a stored cluster. */
 export interface Ownership {
   readonly isOwner: boolean;
-  /** Whether Web Locks are available. Without them, only disk fencing separates two pages that open at the same instant. */
+  /** Whether Web Locks are available. Without them, two pages that open at the same instant can both become owners. */
   readonly hasLocks: boolean;
   /** Asks the owner to release the cluster, and resolves when this page owns it. */
   takeOver(): Promise<void>;
@@ -24,7 +24,7 @@ export interface Ownership {
   takeIfUnused(): Promise<void>;
   /** The listener runs when another page takes over, and must stop all writes. The claim is released afterward. */
   onTakenOver(listener: () => Promise<void> | void, isUnused?: () => Promise<boolean>): void;
-  /** Resolves when the lock is free, so that this page can claim it again. */
+  /** Gives up the claim. Resolves when the lock is free, so that this page can then claim it again. */
   release(): Promise<void>;
 }
 
@@ -42,7 +42,7 @@ function holdLock(name: string, options: LockOptions, onStolen: () => void): Pro
         isHeld = true;
         return new Promise<void>((release) => resolve({ release: () => (release(), held) }));
       });
-    // If the lock was already held, a rejection means that another page stole it.
+    // If this page had acquired the lock, a rejection means that another page stole it.
     const held: Promise<void> = hold().catch(() => (isHeld ? onStolen() : resolve('denied')));
   });
 }

@@ -9,7 +9,7 @@ async function storedDisks(): Promise<{ cluster: string; database: string }[]> {
   });
 }
 
-/** Lists and deletes stored clusters. Both methods reject if the browser denies storage. */
+/** Both methods reject if the browser denies storage. */
 export const storedClusters = {
   async list(): Promise<{ name: string; isOpen: boolean }[]> {
     const names = [...new Set((await storedDisks()).map(({ cluster }) => cluster))].sort();

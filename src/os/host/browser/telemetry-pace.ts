@@ -1,5 +1,5 @@
 /**
- * Decides when a machine sends its telemetry to the page. Notable records ("news") are sent within 100 ms. An idle cluster's routine
+ * Decides when a machine sends its telemetry to the page. Notable records are sent within 100 ms. An idle cluster's routine
  * records wait for the next whole second, so that all machines wake the page together. No record is dropped or reordered.
  */
 import type { RecordedSpan, Recorder } from '../machine/recorder.ts';
@@ -23,11 +23,11 @@ interface PaceOptions {
 
 /**
  * Calls `send` whenever the recorder's records are due. It returns a function that sends the waiting records at once. Call that when the
- * speed changes, or the page would still move for a second after a pause.
+ * speed changes, or delayed records would keep updating the page for up to a second after a pause.
  */
 export function paceTelemetry(recorder: Recorder, { isRealTime, isRoutineSpan }: PaceOptions, send: () => void): () => void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  /** Whether the pending timer fires within `NEWS_MS`. */
+  /** Whether the pending timer fires within `NOTABLE_DELAY_MS`. */
   let isPrompt = false;
   let raft: ComponentFacts['raft'];
   let sentRaft: ComponentFacts['raft'];

@@ -2,7 +2,7 @@
  * The time driver moves one machine's clock inside its worker. In paused mode, it runs nothing.
  *
  * In free mode, it follows real time: it sets a real timer for the first deadline, and each wake-up runs all timers that are due. Timers
- * with slack therefore share wake-ups.
+ * that are allowed to fire late (with "slack") therefore share wake-ups.
  *
  * In granted mode, the time keeper (time-keeper.ts) says how far the clock may advance. The driver runs the timers up to that time, and
  * then reports that the machine is idle.

@@ -37,7 +37,7 @@ export interface TimeStatus {
   readonly mode: 'free' | 'paused' | 'granted';
   /** Lab milliseconds per real millisecond. In granted mode, it's measured over the last second. */
   readonly trueRate: number;
-  /** Machines that have not answered the present grant for STUCK_AFTER_MS. */
+  /** The machines that haven't answered their latest grant within STUCK_AFTER_MS. */
   readonly stuck: readonly string[];
 }
 

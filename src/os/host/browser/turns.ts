@@ -1,11 +1,12 @@
 /**
  * Runs callbacks after the microtask queue has drained. Posting a message to oneself works, but costs as much as messaging another worker.
- * Browsers also drain microtasks after each event listener, so extra listeners on the same message ("moments") do the job almost for free.
+ * Browsers also drain microtasks after each event listener, so it's far cheaper to run each callback in an extra listener on the current
+ * message.
  */
 import type { Turn } from '../machine/run-queue.ts';
 import { ForcedGc } from './forced-gc.ts';
 
-/** The number of extra listeners per port. Once they're used up, other tasks get to run. */
+/** The number of extra listeners per port. Each runs one callback, and further callbacks wait for a new message, so other tasks can run. */
 const MOMENTS_PER_MESSAGE = 24;
 
 export interface BrowserTurns {

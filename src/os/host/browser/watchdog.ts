@@ -1,7 +1,7 @@
 /**
- * Detects a worker whose thread has stopped responding. It counts rounds instead of reading a clock, so a sleeping laptop, a throttled tab
- * or a blocked page costs only one round. A silent worker is reported only after another thread has finished a fixed amount of work, so the
- * timeout scales with the device's speed.
+ * Detects a worker whose thread has stopped responding. It counts rounds instead of reading a clock, so the time lost to a sleeping laptop,
+ * a throttled tab or a blocked page counts as only one round. A silent worker is reported only after another thread has finished a fixed
+ * amount of work, so the timeout scales with the device's speed.
  */
 
 /** The minimum interval between the watchdog's checks ("rounds"), in real milliseconds. */

@@ -82,7 +82,7 @@ export class WorkerPool {
     for (const worker of taken) this.#keep(worker, LINGER_MS.warmed);
   }
 
-  /** Opens a new instance of a service. The worker ends with its last instance. */
+  /** Connects to a service's worker, which is started on first use and terminated when its last connection closes. */
   connect(entry: ServiceEntry): ServiceEndpoint {
     const service = this.#services.get(entry) ?? this.#startService(entry);
     const { worker } = service;

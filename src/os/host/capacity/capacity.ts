@@ -1,4 +1,7 @@
-/** A machine's CPUs and memory: its control groups, the accounts of its processes, and one timer, which runs only while work is waiting. */
+/**
+ * Models a machine's CPUs and memory, with a tree of control groups and a usage account for each process. A single timer completes pending
+ * CPU work, and is set only while there is some.
+ */
 import type { Stop } from '../machine/clock.ts';
 import type { Recorder } from '../machine/recorder.ts';
 import type { RunQueue } from '../machine/run-queue.ts';
@@ -133,7 +136,7 @@ export class Capacity implements KernelUsage, AccountHost, OomHost {
     this.#load.note(this.timers.nowMs, this.#root.wanted / 1000, ms);
   }
 
-  /** Divides the CPUs again, and sets the timer for the next piece of work that ends. */
+  /** Redistributes CPU among the control groups, and sets the timer for the work item that finishes next. */
   reschedule(): void {
     const { nowMs } = this.timers;
     this.#root.distribute(this.#root.demand, nowMs);

@@ -100,7 +100,7 @@ export class ControlGroup {
     this.parent?.addDemand(this.demand - before, nowMs);
   }
 
-  /** Gives the group a rate. Children that want less than their share get all they want, and the others divide the rest. */
+  /** Sets the group's CPU rate and divides it among its children. Whatever a child doesn't need of its share goes to its siblings. */
   distribute(rate: number, nowMs: number): void {
     if (rate === this.rate && !this.#isChanged) return;
     this.#settle(nowMs);

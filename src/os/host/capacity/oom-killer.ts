@@ -62,7 +62,10 @@ function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, need
   }
 }
 
-/** Kills processes until an allocation fits into each of its groups and the machine. `minimumBytes` doesn't count against the machine. */
+/**
+ * Kills processes until the allocating process's control groups and the machine are within their memory limits. A group whose limit is
+ * below `minimumBytes`, the least that the program needs to run, also counts as over its limit. That check doesn't apply to the machine.
+ */
 export function enforceMemoryLimits(host: OomHost, asking: ProcessAccount, minimumBytes: number): void {
   for (let group = asking.leaf.parent; group; group = group.parent) {
     const limitBytes = group.settings.memoryLimitBytes || Infinity;

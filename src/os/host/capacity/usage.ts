@@ -47,7 +47,7 @@ export interface GroupUsage extends Readonly<CpuTimes> {
 
 export interface ProcessUsage {
   readonly cpuMs: number;
-  /** The time during which the group had work waiting for a CPU. */
+  /** The time during which the process had work waiting for a CPU. */
   readonly cpuWaitMs: number;
   /** The recent average number of CPUs in use. */
   readonly busyCpus: number;

@@ -1,6 +1,6 @@
 /**
- * Cryptography, synchronous and pure JavaScript, so that it also runs on plain http and replays in the simulator:
- * ECDSA P-256 and RSA keys, X.509 certificates (DER), SHA-256, HMAC, JSON Web Tokens' ES256 signatures.
+ * The cryptography API: ECDSA P-256 and RSA keys, X.509 certificates (DER), SHA-256, HMAC, and ES256 signatures for JSON Web Tokens.
+ * It's synchronous JavaScript instead of Web Crypto, so that it works on pages served over plain HTTP and is deterministic in simulations.
  */
 
 /** A private key: 32 bytes on P-256, or the DER of an RSAPrivateKey. */
@@ -10,7 +10,7 @@ export interface PrivateKey {
   readonly publicKey: Uint8Array;
 }
 
-/** The subject or issuer of a certificate; user name and groups of a Kubernetes client. */
+/** A certificate's subject or issuer. Kubernetes reads a client's user name from `commonName`, and its groups from `organizations`. */
 export interface DistinguishedName {
   readonly commonName: string;
   readonly organizations: readonly string[];
@@ -61,24 +61,24 @@ export interface Identity {
   readonly key: PrivateKey;
 }
 
-/** Cryptography of one process; keys come from its own random stream. */
+/** The cryptographic operations available to a process. Keys are drawn from a seeded random stream, so a run can be reproduced. */
 export interface Crypto {
   generateKey(): PrivateKey;
-  /** An RSA key of 1024 to 4096 bits. A long key has three or four primes of 1024 bits, which are far quicker to find. */
+  /** Generates an RSA key of 1024 to 4096 bits. A long key uses three or four 1024-bit primes, which is far quicker than two large ones. */
   generateRsaKey(bits: number): PrivateKey;
   /**
    * Like `generateRsaKey`, which can take seconds, but awaits `pause` every few milliseconds so that the machine's other processes keep
    * running.
    */
   generateRsaKeyInTurns(bits: number, pause: () => Promise<void>, primeCount?: number): Promise<PrivateKey>;
-  /** ES256: 64 bytes r‖s over SHA-256 of `message`. */
+  /** Signs the SHA-256 hash of `message`. A P-256 key gives an ES256 signature (r and s, 64 bytes), and an RSA key gives RS256. */
   sign(key: PrivateKey, message: Uint8Array): Uint8Array;
   verify(publicKey: Uint8Array, signature: Uint8Array, message: Uint8Array): boolean;
   sha256(message: Uint8Array | string): Uint8Array;
   /** Additional hash algorithms, for uses such as file checksums. */
   digest(algorithm: 'md5' | 'sha1' | SignatureDigest, message: Uint8Array): Uint8Array;
   hmacSha256(key: Uint8Array, message: Uint8Array): Uint8Array;
-  /** Signs a certificate for `publicKey`; `issuer` undefined makes a self-signed one with `issuerKey`. */
+  /** Issues a certificate for `publicKey`, signed with `issuerKey`. Without `issuer`, it's self-signed. */
   issueCertificate(template: CertificateTemplate, publicKey: Uint8Array, issuerKey: PrivateKey, issuer?: Certificate): Certificate;
   /** Whether `issuer`'s key made the signature on `certificate`. */
   isSignedBy(certificate: Certificate, issuer: Certificate): boolean;
@@ -88,13 +88,13 @@ export interface Crypto {
   certificateRequestToPem(template: CertificateRequestTemplate, key: PrivateKey): string;
   /** Throws if the PEM contains no request, or if the request's signature is invalid. */
   certificateRequestFromPem(pem: string): CertificateRequest;
-  /** A PEM block per certificate; label `CERTIFICATE`. */
+  /** Encodes each certificate as a `CERTIFICATE` PEM block. */
   certificatesToPem(certificates: readonly Certificate[]): string;
   certificatesFromPem(pem: string): Certificate[];
   /** Writes SEC 1 `EC PRIVATE KEY`, or PKCS #8 `PRIVATE KEY` for RSA. `keyFromPem` reads both, and also `RSA PRIVATE KEY`. */
   keyToPem(key: PrivateKey): string;
   keyFromPem(pem: string): PrivateKey;
-  /** PKIX `PUBLIC KEY`. */
+  /** Encodes the key as a `PUBLIC KEY` PEM block (SubjectPublicKeyInfo). */
   publicKeyToPem(publicKey: Uint8Array): string;
   publicKeyFromPem(pem: string): Uint8Array;
 }

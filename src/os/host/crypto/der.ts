@@ -1,4 +1,4 @@
-/** DER, as far as certificates and keys need it: a writer of definite-length values and a reader of tag, length and content. ITU-T X.690. */
+/** Encodes and parses the subset of ASN.1 DER (ITU-T X.690) that certificates and keys use. */
 
 export const TAG = {
   boolean: 0x01,

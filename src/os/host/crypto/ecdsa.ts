@@ -17,7 +17,10 @@ const SIGNATURE_BYTES = 64;
 const PUBLIC_KEY_BYTES = 65;
 const options = { prehash: false, lowS: false } as const;
 
-/** Speeds up field addition and subtraction, which are two thirds of all operations. Reduced operands need no division. */
+/**
+ * Returns the curve's field with faster addition and subtraction, which are two thirds of all operations. Their operands are always below
+ * the modulus, so a comparison can replace the `%`.
+ */
 function field(): typeof curve.Point.Fp {
   const { Fp } = curve.Point;
   const { ORDER } = Fp;

@@ -1,4 +1,4 @@
-/** Signatures of certificates and requests, whichever kind of key makes them: ECDSA on P-256, or RSA. */
+/** Signs and verifies certificates and certificate requests, with ECDSA P-256 or RSA depending on the key. */
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
 import type { SignatureDigest } from './crypto.ts';
 import { der, derInteger, derOid, oidText, readDer, TAG } from './der.ts';
@@ -14,10 +14,10 @@ export const SIGNATURE_DIGESTS: readonly SignatureDigest[] = ['sha256', 'sha384'
 /** ECDSA on P-256 uses only this much of a hash. */
 const CURVE_BYTES = 32;
 
-/** DER's NULL, the parameters of RSA's algorithms. */
+/** Encodes NULL, which RSA algorithm identifiers have in their parameters field. */
 export const derNull = (): Uint8Array => der(0x05);
 
-/** The algorithm of the signatures that a secret key makes. */
+/** Encodes the AlgorithmIdentifier for signatures made with this private key and digest. */
 export const signatureAlgorithm = (secret: Uint8Array, digest: SignatureDigest = 'sha256'): Uint8Array =>
   isRsa(secret) ? der(TAG.sequence, derOid(ALGORITHMS[digest].rsaOid), derNull()) : der(TAG.sequence, derOid(ALGORITHMS[digest].ecdsaOid));
 

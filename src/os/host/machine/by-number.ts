@@ -1,6 +1,6 @@
 /**
- * A replacement for Map, for short-lived streams, connections and processes. In V8, each table that a Map has outgrown points to the next,
- * so a long-lived Map retains deleted entries until a full garbage collection.
+ * A replacement for Map, for short-lived streams, connections and processes. In V8, a Map's discarded hash tables link to newer ones,
+ * so a long-lived Map retains deleted entries until a full garbage collection. A plain object with integer keys avoids that.
  */
 
 /** A map whose keys must be array indexes (integers below 2 ** 32 - 1). `values` returns the items in key order. */

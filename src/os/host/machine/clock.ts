@@ -33,6 +33,6 @@ export interface Clock {
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
   /** Calls `callback` once after `ms`. */
   after(ms: number, callback: () => void): Stop;
-  /** Calls `tick` every `ms`. A late tick doesn't delay the next one, and a gap (frozen page) counts as one tick. */
+  /** Calls `tick` every `ms`. A late tick doesn't delay the next one. Ticks missed during a freeze are merged into one. */
   every(ms: number, tick: () => void, options?: TickOptions): Stop;
 }

@@ -136,7 +136,7 @@ export interface Namespaces {
   list(): readonly { readonly name: string; readonly addresses: readonly Address[] }[];
 }
 
-/** A share of a file server, mounted on this machine. */
+/** An NFS export that is mounted on this machine. */
 export interface NetworkMount {
   /** `server:/share`. */
   readonly device: string;

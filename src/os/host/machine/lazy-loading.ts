@@ -5,7 +5,7 @@
  * machine. A lazy module is named by an importer, `() => import(…)`, and a program loads it with `process.load(importer)`. Keep the
  * importer in a constant, because the machine caches the module by that function's identity.
  *
- * Don't await a bare `import()` in a program. The machine would appear idle during the download, so granted and simulated time would run
+ * Don't await a bare `import()` in a program. The machine would appear idle during the download, so sped-up or simulated time would run
  * ahead and trigger timeouts. `process.load` counts as a pending disk read, so the clock waits for it.
  */
 import type { Importer, Process, Program } from './process.ts';

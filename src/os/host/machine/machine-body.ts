@@ -1,4 +1,4 @@
-/** The platform layer beneath a machine, called its "body". It covers everything that differs between a browser and the simulation. */
+/** The platform layer beneath a machine. It covers everything that differs between a browser and the simulation. */
 import type { Address } from '../network/network.ts';
 import type { LinkFrame } from '../network/packets.ts';
 import type { Disk } from '../storage/disk.ts';

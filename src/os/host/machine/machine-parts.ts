@@ -41,7 +41,7 @@ export interface MachineOptions extends MachineStart, Pick<management.BootMessag
   readonly zone: string;
   readonly seed: string;
   readonly incarnation: number;
-  /** Wall clock at power-on in lab milliseconds. */
+  /** The lab's wall-clock time at power-on, in milliseconds since the Unix epoch. */
   readonly wallMs: number;
   readonly cpus?: number;
   readonly memoryBytes?: number;

@@ -1,6 +1,6 @@
 /**
  * A machine has one run queue, a clock, a process table, files and a network stack. It models the hardware and the Linux kernel, and has no
- * Kubernetes logic. Platform differences are in machine-body.ts.
+ * Kubernetes logic. Platform differences are in machine-platform.ts.
  */
 import type { management } from '#contracts';
 import type { Files } from '../storage/files.ts';
@@ -51,7 +51,7 @@ export interface Machine {
   pageCache(): DiskImage;
   /** Writes all changed files and pending log batches to the disk. */
   sync(): Promise<unknown>;
-  /** Suspends or releases the machine. While it's held, it runs no tasks and sends no packets, even if its clock advances. */
+  /** Suspends or resumes the machine. While suspended ("held"), it runs no tasks and sends no packets, even if its clock advances. */
   setHeld(isHeld: boolean): void;
   readonly snapshots: { cut(isWhole: boolean): void; collect(): Promise<MachineChanges> };
   /** The total size of the machine's files and its containers' writable layers. */

@@ -12,7 +12,7 @@ const SHORT_TIMERS = { belowMs: 0.1, burst: 1_000, perSecond: 100 } as const;
 
 /**
  * How long a periodic timer may be delayed by default, so that it can share a wake-up with another timer. `maxMs` exceeds etcd's heartbeat
- * interval, so on a control plane node it can always share a heartbeat's wake-up.
+ * interval, so on a control plane node a timer with that much slack can always run together with a heartbeat.
  */
 const SLACK = { shareOfPeriod: 0.25, maxMs: 125 } as const;
 

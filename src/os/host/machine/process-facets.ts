@@ -244,8 +244,8 @@ function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: s
   parts.checkpoints = own ?? parts.checkpoints;
   control.setDaemon(component);
   const { files, network, kernel, telemetry, checkpoint, uplink } = processFor(parts, control);
-  // Ignore the telemetry of a second instance while the first is running. It usually fails on a port in use, and must not overwrite the
-  // first one's reports.
+  // If an older process of the same component is still running, ignore this one's telemetry so that it doesn't overwrite the older one's.
+  // A second instance usually exits soon anyway, because its port is in use.
   const isFirst = (): boolean => !first || !parts.kernel.process(first.pid);
   const facts: typeof telemetry.facts = (reported) => void (isFirst() && telemetry.facts(reported));
   const onInspect: typeof telemetry.onInspect = (answer) => void (isFirst() && telemetry.onInspect(answer));

@@ -9,7 +9,7 @@ import { MACHINE_PROCESSES, type PidNamespaces } from './pid-namespaces.ts';
 import type { Kernel, SpawnOptions } from './process.ts';
 import { BrokenPipeError, discardWriter, emptyReader, type ByteWriter } from './streams.ts';
 
-/** The process that looks at the files. */
+/** The process that is accessing the files, and that /proc/self refers to. */
 export interface Viewer {
   /** The process's PID in its own PID namespace. */
   readonly pid: number;
@@ -139,7 +139,10 @@ function streamAt(path: string, viewer: Viewer): StreamFile | undefined {
   return viewer.guard(Number(fd) === 0 ? { reader: stdin } : { writer: Number(fd) === 1 ? stdout : stderr });
 }
 
-/** Crashes the process after a failed write to a stream, because the synchronous `write` has already returned. A broken pipe is ignored. */
+/**
+ * Crashes the process after a write to a stream has failed, unless the pipe was broken. The error can't be thrown to the caller, because
+ * the synchronous `Files.write` has already returned.
+ */
 function failLater(viewer: Viewer, error: unknown): void {
   if (error instanceof BrokenPipeError) return;
   viewer.deliver(() => {

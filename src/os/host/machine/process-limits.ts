@@ -1,7 +1,7 @@
 /**
  * Limits the number of processes. They're counted per session, which is everything that descends from one container command, one `kubectl
  * exec`, one ssh login or one terminal. A fork bomb fills only its own session, so a new session can still start and kill it. All systemd
- * units share one session. systemd itself can always start a command in it, because the number of units is limited.
+ * units share one session. Processes started directly by systemd (PID 1) are never refused, because the number of units is limited.
  */
 import { ProcessLimitError } from './process.ts';
 import { createRateLimit, type RateLimit } from './rate-limit.ts';
@@ -21,8 +21,8 @@ const STARTS = { burst: 2_048, perSecond: 500 } as const;
 const UNIT_STARTS = { burst: 256, perSecond: 100 } as const;
 
 /**
- * The most processes and levels of nesting for a session that counts as an ordinary script. The rate limit on starts doesn't apply to such
- * a session, because its shell already paces it.
+ * A session with at most this many processes and levels of nesting counts as an ordinary script. It's exempt from the `STARTS` rate limit,
+ * because its shell already limits how fast it runs commands.
  */
 const ORDINARY = { processes: 16, generations: 16 } as const;
 

@@ -7,7 +7,7 @@ const IN_MEMORY = /^\/(?:dev|proc|run|sys)\//;
 /** A program's interface to the disk queue. Methods that wait return undefined instead of a promise if there's no delay. */
 export interface DiskDevice {
   readonly isBusy: boolean;
-  /** A cache of the file contents that dd has found to be all zeros. The buffers are immutable, so each needs only one scan. */
+  /** The file contents that the `dd` command has found to be all zeros. The buffers are immutable, so each needs only one scan. */
   readonly knownZeros: WeakSet<Uint8Array>;
   totals(): DiskTotals;
   /** Waits as long as a synchronous write of this size takes. If the program then writes the bytes to a file, they aren't counted again. */

@@ -59,7 +59,7 @@ export const SIGNAL_NUMBERS: Readonly<Record<Signal, number>> = {
 
 export const DAEMON_CHECKPOINT = 'daemon/';
 
-/** How a process ended. `code` is 0…255; a process ended by a signal has 128 + the signal's number and names it. */
+/** How a process ended. `code` is 0 to 255. If a signal ended the process, `signal` is set and `code` is 128 plus its number. */
 export interface ExitStatus {
   readonly code: number;
   readonly signal?: Signal;
@@ -79,7 +79,7 @@ interface Confinement {
  * /dev/null.
  */
 export interface SpawnOptions {
-  /** Name as `ps` and the map show it, e.g. `kube-apiserver`. */
+  /** The name that `ps` and the cluster map show, such as `kube-apiserver`. */
   readonly name: string;
   readonly argv?: readonly string[];
   readonly env?: Readonly<Record<string, string>>;
@@ -102,7 +102,7 @@ export interface SpawnOptions {
   readonly unit?: string;
   /** The container's ID, if this component is the main process of a container. */
   readonly containerId?: string;
-  /** Pid namespace (a container's id); default the parent's. */
+  /** The PID namespace, identified by a container ID. The default is the parent's. */
   readonly pidNamespace?: string;
   /** The control group the child and its children are accounted to; default the parent's. */
   readonly controlGroup?: GroupSettings;
@@ -194,17 +194,17 @@ export interface Process {
   readonly stdin: ByteReader;
   readonly stdout: ByteWriter;
   readonly stderr: ByteWriter;
-  /** Its controlling terminal, /dev/tty. A standard stream has its own `terminal` unless it's redirected. */
+  /** The controlling terminal, /dev/tty. A standard stream has its own `terminal` unless it's redirected. */
   readonly terminal: Terminal | undefined;
   readonly credentials: Credentials;
   readonly umask: number;
-  /** The root file system it sees, with its user's rights: the machine's own, or image layers and mounts. */
+  /** The process's root file system: the machine's, or a container's image and mounts. Access is checked against `credentials`. */
   readonly files: Files;
-  /** The size and use of its machine's space for files (statfs). */
+  /** Returns the capacity and usage of the machine's file system, like statfs. */
   readonly fileSpace: () => FileSpace;
   readonly disk: Disk & FileStores;
   readonly diskDevice: DiskDevice;
-  /** Its network namespace. */
+  /** The socket API for the process's network namespace. */
   readonly network: Network;
   /**
    * Downloads files from outside the lab. It's undefined in pods and system services. Pending requests are canceled when the process ends.
@@ -219,7 +219,7 @@ export interface Process {
   readonly kernel: Kernel | undefined;
   /** Sets this process's steady CPU and memory usage, on top of its image's baseline. */
   declareUsage(usage: ResourceUsage): void;
-  /** Charges one thread's CPU time. Returns undefined while there is CPU to spare, and otherwise the work to wait for. */
+  /** Uses `ms` of CPU time on one thread. Returns undefined if spare CPU covers it at once, and otherwise a promise to await. */
   spendCpu(ms: number): CpuWork | undefined;
   /** Holds memory until the returned function is called or the process ends. The OOM killer may end the process for it. */
   holdMemory(bytes: number): () => void;
@@ -229,18 +229,18 @@ export interface Process {
   onSignal(signal: CatchableSignal, handler: (() => void) | undefined): void;
   /** Starts a child process. Throws ProcessLimitError at the process limit. */
   spawn(program: Program, options: SpawnOptions): Child;
-  /** Becomes another program (`exec`): the same process under another name. Settles as that program does. */
+  /** Runs another program in this process under a new name and arguments, like exec(3). Resolves to that program's exit code. */
   exec(program: Program, options: { readonly name: string; readonly argv: readonly string[]; readonly title?: string }): Promise<number>;
   /**
    * Makes this a system process, and a component if one is named. The program must use the returned members from then on. Outside a unit,
    * it gets its own checkpoint, whose key starts with `DAEMON_CHECKPOINT`.
    */
   becomeDaemon(component?: string): Pick<Process, 'files' | 'network' | 'kernel' | 'telemetry' | 'checkpoint' | 'uplink'>;
-  /** The systemd unit that it belongs to. */
+  /** The systemd unit that the process belongs to. */
   readonly unit?: string | undefined;
   /** The contents of the executable file that the process was started from, if it's one of the machine's own programs. */
   readonly executable?: string;
-  /** The processes of its container; undefined outside of containers. */
+  /** The processes in the same container. It's undefined outside containers. */
   readonly peers: ProcessView | undefined;
   /** The processes that this one can see and signal if it's neither in a container (`peers`) nor privileged (`kernel`). */
   readonly userProcesses?: ProcessView | undefined;
@@ -253,7 +253,7 @@ export interface Process {
   machineProgram(text: string): Program | undefined;
   /** Loads a data file by name, such as `explain`, once per machine. Rejects with an error that names the asset. */
   asset(name: string): Promise<string>;
-  /** Imports a module lazily. Granted and simulated time wait for it, as for a disk read. Rejects if the download fails. */
+  /** Imports a module lazily. Sped-up or simulated lab time waits for the download, as for a disk read. Rejects if it fails. */
   load<Module>(importer: Importer<Module>): Promise<Module>;
 }
 
@@ -304,7 +304,7 @@ export interface Kernel {
   readonly firewall: Firewall;
   /** Replaces the whole routing table, which `Network.host` lists. */
   setRouteTable(routes: readonly Route[]): void;
-  /** Replaces the routes from the previous call, and keeps the administrator's routes to other destinations. */
+  /** Replaces the routes that the previous `setRoutes` call added, and keeps the administrator's routes to other destinations. */
   setRoutes(routes: readonly Route[]): void;
   routes(): readonly Route[];
   /** Replaces all rules of one table owner (`kube-proxy`). */
@@ -320,7 +320,7 @@ export interface Kernel {
     mounts: readonly Mount[],
     options?: { readonly readOnly?: boolean; readonly name?: string; readonly layer?: SavedLayer | undefined },
   ): Overlay;
-  /** How much has been written to the overlay with this name. */
+  /** Returns the size of the named overlay's writable layer. */
   layerBytes(name: string): number;
   /** The machine's own durable root file system. */
   readonly root: Files;

@@ -1,6 +1,6 @@
 /** A token bucket that always admits work, and returns how long the caller should wait afterward. */
 
-/** Charges `cost` at `nowMs` and returns the milliseconds until it is paid for; 0 within the burst. */
+/** Takes `cost` tokens at `nowMs`, and returns how many milliseconds the caller should wait. That's 0 if the bucket had enough. */
 export type RateLimit = (cost: number, nowMs: number) => number;
 
 /** A limit that allows `burst` at once and `perSecond` from then on. */

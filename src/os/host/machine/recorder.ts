@@ -47,7 +47,7 @@ export interface TelemetryRecords {
   readonly powerRequest: management.PowerRequest | undefined;
 }
 
-/** Called for each new record. `news` holds the record if it's only a span or only facts, and is otherwise undefined. */
+/** Called whenever something is recorded. It gets an argument only for a span or a facts update, which may be routine and sent later. */
 export type RecordListener = (news?: { readonly span?: RecordedSpan; readonly facts?: ComponentFacts }) => void;
 
 /** The limit on buffered spans, and on buffered log lines, between calls of `take`. */

@@ -62,7 +62,7 @@ function createKernel(
 }
 
 /**
- * Returns the uptime at which a process may start after a resume, or 0 for at once. The components in `startFirst` get a head start on
+ * Returns the uptime at which a process may start after a resume, or 0 for no delay. The components in `startFirst` get a head start on
  * other components and containers. Container shims aren't delayed, because they start those components.
  */
 function resumeAtMs({ startFirst, resume }: MachineOptions, { component, pidNamespace }: SpawnOptions): number {

@@ -53,7 +53,7 @@ export interface TerminalSize {
 }
 
 export interface TerminalAbilities {
-  /** Whether the terminal wants shells to mark where each command begins and ends. */
+  /** Whether shells should print escape sequences that mark where each command begins and ends. */
   readonly wantsMarks?: boolean | undefined;
   /** Sends a request to the page that shows this terminal. It's undefined without a page, and in a container. */
   readonly requestPage?: page.RequestHandler | undefined;

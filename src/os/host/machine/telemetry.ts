@@ -39,7 +39,7 @@ export interface Metrics {
   text(): string;
 }
 
-/** Facts about a component that the map shows live, beside its lifecycle state. */
+/** Live details about a component, which the cluster map shows beside its lifecycle state. */
 export interface ComponentFacts {
   /** Whether the component is the Raft leader, or holds its leader election lease. */
   readonly leader?: boolean;
@@ -54,9 +54,9 @@ export interface ComponentFacts {
 
 /** A process's reporting API. */
 export interface Telemetry {
-  /** One log line of a component; containers write to stdout and stderr instead. */
+  /** Writes a line to the component's log. Containers write to stdout and stderr instead. */
   log(level: 'info' | 'warning' | 'error', message: string, attributes?: Attributes): void;
-  /** Starts a span; `parent` is a `traceparent` value that came with the work. */
+  /** Starts a span. `parent` is the `traceparent` value of the request that caused it. */
   span(name: string, attributes?: Attributes, parent?: string): Span;
   readonly metrics: Metrics;
   /** Sets the state that the map shows for a component, and merges `facts` into its facts. */
@@ -80,8 +80,8 @@ export interface Telemetry {
    */
   onInspect(answer: (question: unknown) => unknown): void;
   /**
-   * Registers a reader for the load counters, which must return a new value on each call. The machine samples it every few seconds for the
-   * Load scene. `isKept` is false for the lab's extra reads, which aren't stored.
+   * Registers a function that reads the component's load counters, and returns a new object each time. The machine samples it every few
+   * seconds for the page's Load scene. `isKept` is true if the sample is stored in the history, and false for a read on demand.
    */
   onLoad(read: (isKept: boolean) => unknown): void;
 }

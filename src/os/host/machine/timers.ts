@@ -1,6 +1,6 @@
 /**
- * A machine's timers, in a heap ordered by due time and then by creation. The heap's driver sets the current time. As in Linux, a timer may
- * have slack: it can wait that much longer to share a wake-up. It never runs early.
+ * A machine's timers, in a heap ordered by due time and then by creation. Time advances only through `moveTo` and `takeDue`. As in Linux,
+ * a timer may have slack: it can wait that much longer to share a wake-up. It never runs early.
  */
 import type { Stop } from './clock.ts';
 

@@ -109,7 +109,7 @@ export function localAddressOf(files: Files, host: string): Address | undefined 
   return host === 'localhost' ? '127.0.0.1' : addressesInHosts(files, host)[0];
 }
 
-/** Asks one server, with its time-out and attempts. Rejects with DnsError `timeout` or `refused`. */
+/** Queries one DNS server, and retries after a timeout. Rejects with DnsError `timeout` or `refused`. */
 export async function queryServer(
   resolver: Resolver,
   server: Address,
@@ -146,7 +146,7 @@ export function candidatesOf(name: string, { search, ndots }: ResolverConfigurat
   return name.split('.').length - 1 >= ndots ? [name, ...searched] : [...searched, name];
 }
 
-/** Resolves `name` to IPv4 addresses; an address is its own answer. Rejects with DnsError. */
+/** Resolves `name` to IPv4 addresses. An IP address is returned unchanged. Rejects with DnsError. */
 export async function lookUp(resolver: Resolver, name: string): Promise<Address[]> {
   if (isDottedQuad(name)) return [name];
   const local = addressesInHosts(resolver.files, name.replace(/\.$/, ''));

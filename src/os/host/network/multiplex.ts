@@ -19,7 +19,7 @@ export interface WireStream {
   cancelReceive(): void;
   /** Ends both directions at once. */
   cancel(reason: string): void;
-  /** Called once if the other side cancels or the connection ends before both directions have. */
+  /** Calls `listener` once if the peer cancels the stream, or if the connection ends while the stream is still open. */
   onCancel(listener: (reason: NetworkError) => void): void;
   /** Called once when the stream is over, however it ended. */
   onOver(listener: () => void): void;

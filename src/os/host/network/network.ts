@@ -39,7 +39,7 @@ export type NetworkErrorKind =
   | 'certificate-expired'
   | 'certificate-name-mismatch';
 
-/** Rejection of a network operation. `message` ends as Go prints the cause, e.g. `connect: connection refused`. */
+/** A failed network operation. `message` matches the end of Go's error text, such as `connect: connection refused`. */
 export class NetworkError extends Error {
   constructor(
     readonly code: NetworkErrorCode,
@@ -86,28 +86,28 @@ export interface Connection {
   readonly peer: Peer;
   readonly localAddress: Address;
   readonly localPort: number;
-  /** Resolves when there is credit for more; rejects with NetworkError once the connection has ended. */
+  /** Sends a message, and resolves once flow control has let it through. Rejects with NetworkError if the connection has ended. */
   send(message: Message): Promise<void>;
   /** Sends without waiting. The caller must do its own flow control, and use `onEnd` to detect failure. */
   readonly post: (message: Message) => void;
   /** Passes each incoming message to `consumer` instead of queuing it for `receive`. Undefined switches back. */
   consume(consumer: ((message: Message) => void) | undefined): void;
-  /** The next message, undefined after an orderly close, NetworkError (`ECONNRESET`, `ETIMEDOUT`) otherwise. */
+  /** Resolves to the next message, or to undefined after a graceful close. Rejects with NetworkError on a reset or timeout. */
   receive(): Promise<Message | undefined>;
-  /** Orderly end: what was sent before is still delivered. */
+  /** Closes the connection gracefully (FIN). Messages that were already transmitted are still delivered. */
   close(): void;
-  /** Abrupt end: the other side gets ECONNRESET. */
+  /** Aborts the connection (RST). The peer gets ECONNRESET. */
   reset(): void;
-  /** Called once when the connection has ended, with the reason (undefined: orderly). */
+  /** Calls `listener` once when the connection has ended. `reason` is undefined after a graceful close. */
   onEnd(listener: (reason: NetworkError | undefined) => void): void;
 }
 
 export interface DialOptions {
   /** Client certificate to present when asked. */
   readonly identity?: Identity;
-  /** CAs that must have signed the listener's certificate. With them the connection is TLS; without, plain. */
+  /** The CAs to verify the server's certificate against. Setting this, `identity` or `insecureSkipVerify` turns on TLS. */
   readonly rootCas?: readonly Certificate[];
-  /** Name or address the listener's certificate must carry. Default: the dialled address. */
+  /** The name or IP address that the server's certificate must be valid for. The default is the dialed address. */
   readonly serverName?: string;
   /** TLS without verification of the listener (`--insecure-skip-tls-verify`, `curl -k`). */
   readonly insecureSkipVerify?: boolean;
@@ -217,7 +217,7 @@ export interface HostNetwork {
 
 /** The network of one namespace. */
 export interface Network {
-  /** Addresses of this namespace besides 127.0.0.1, the first one the primary. */
+  /** This namespace's addresses, without 127.0.0.1. The primary address comes first. */
   readonly addresses: readonly Address[];
   /** Set only in the host namespace. */
   readonly host?: HostNetwork | undefined;

@@ -9,7 +9,7 @@ export interface ClientHello {
   /** Requests resumption of an earlier session, without certificates (RFC 8446 §2.2). */
   readonly ticket?: string;
 }
-/** The credentials that one side presents: its DER certificates, and the public key of its private key. */
+/** What one side presents in a TLS handshake: its DER certificates and, in place of a signature, the public half of the key it holds. */
 export interface Shown {
   readonly chain: readonly Uint8Array[];
   readonly heldKey: Uint8Array;
@@ -102,10 +102,10 @@ export interface LinkFrame {
   readonly packet: Packet;
 }
 
-/** Sends a packet: to another machine, or (undefined) to this one. */
+/** Sends a packet to another machine, or to this one if `machine` is undefined. */
 export type Transmit = (machine: Address | undefined, packet: Packet) => void;
 
-/** The two ends of some traffic as this machine sees them, after its Service rules. */
+/** The local and remote endpoints of a connection or UDP flow, after this machine's Service rules have rewritten them. */
 export interface Flow {
   readonly local: Endpoint;
   readonly remote: Endpoint;

@@ -27,7 +27,7 @@ export type RpcCode =
   | 'DataLoss'
   | 'Unauthenticated';
 
-/** The error of a call; crosses the wire as code and message. */
+/** A failed call. Only the code and the message are sent to the client. */
 export class RpcError extends Error {
   constructor(
     readonly code: RpcCode,
@@ -136,7 +136,10 @@ async function serveCall(wire: WireStream, connection: Connection, service: RpcS
   }
 }
 
-/** Serves `service` on a connection until it ends. An error of a method goes to its caller. By default, HTTP gets an empty reply. */
+/**
+ * Serves `service` on a connection until it ends. An error thrown by a method is sent to the client. Plain HTTP requests go to `onHttp`,
+ * which by default ends them without a response.
+ */
 export function serveRpc(connection: Connection, service: RpcService, onHttp: OnHttp = (wire) => wire.end()): void {
   createMultiplexer(connection, (wire) => {
     // Cancel the stream if even the error can't be sent, which happens if the caller has already disconnected.

@@ -1,6 +1,6 @@
 /**
- * The simulation's disk. Completed writes survive a power cut. The seed decides how many pending writes also do, and they're applied whole
- * and in order, as in IndexedDB.
+ * The simulation's disk. Completed writes survive a power cut. A seeded random number of the pending writes survive too. As in
+ * IndexedDB, writes are atomic and applied in order.
  */
 import { DiskError, type Disk, type Log, type LogBatch, type Records } from '../storage/disk.ts';
 import { imageOf, type DiskImage, withoutSet } from '../storage/disk-image.ts';
@@ -29,14 +29,14 @@ export interface SimulatedDisk {
   image(): DiskImage;
   /** Like `image`, but without the files. */
   logsAndRecords(): DiskImage;
-  /** Puts an image on a wiped disk. */
+  /** Copies an image's logs and records onto the disk, which must be empty. */
   fill(image: DiskImage): void;
   readonly writeCount: number;
   /** The number of pending writes. */
   readonly underWayCount: number;
 }
 
-/** How long a strict transaction takes, lab milliseconds. */
+/** How long a write takes in lab milliseconds: `least`, plus a random amount up to `spread`. */
 const WRITE_MS = { least: 0.4, spread: 1.2 } as const;
 
 function fill({ logs, records }: Platter, image: DiskImage): void {

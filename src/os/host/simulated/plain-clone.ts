@@ -1,7 +1,7 @@
 /** Deep-copies each simulated network frame, so that machines share no references, and adds its contents to the trace hash. */
 import { hashText } from '../machine/random.ts';
 
-/** An incremental hash of everything that happens, order included (FNV-1a, 32 bits). */
+/** A running hash (32-bit FNV-1a) of a simulation's frames, disk writes and time steps. Identical runs give the same value. */
 export interface TraceHash {
   addText(text: string): void;
   addNumber(value: number): void;
@@ -30,7 +30,7 @@ export function createTraceHash(): TraceHash {
   };
 }
 
-/** Copies plain data (JSON values and byte arrays). Throws a TypeError for what a real port could not carry as data. */
+/** Copies plain data (JSON values and byte arrays). Throws a TypeError for a function, symbol or bigint. */
 export function clonePlain<T>(value: T, trace: TraceHash): T {
   if (typeof value === 'string') {
     trace.addText(value);

@@ -16,7 +16,7 @@ import { clonePlain, createTraceHash, type TraceHash } from './plain-clone.ts';
 
 export interface SimulationOptions {
   readonly seed: string;
-  /** One macrotask of the platform (Node's setImmediate, a browser's MessageChannel). */
+  /** Schedules a macrotask, for example with Node's setImmediate or a browser's MessageChannel. */
   readonly turn: Turn;
   /** Wall clock at lab time 0. */
   readonly startWallMs?: number;
@@ -24,8 +24,8 @@ export interface SimulationOptions {
 }
 
 /**
- * The options for powering on a machine. `incarnation`, the boot number, is only used if it's higher than the simulation's own count, which
- * matters for a disk from another simulation.
+ * The options for powering on a machine. The simulation counts each machine's boots itself, and uses `incarnation` (the boot number) only
+ * if it's higher, as it can be for a disk from another simulation.
  */
 export type SimulatedMachineOptions = Omit<MachineOptions, 'seed' | 'incarnation' | 'wallMs'> &
   Partial<Pick<MachineOptions, 'incarnation' | 'wallMs'>> & {

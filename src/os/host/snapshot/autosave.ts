@@ -1,6 +1,6 @@
 /**
  * Saves a machine's memory together with its files, so that it can resume whenever the page closes. Most changes are saved a moment later.
- * A write that will be acknowledged is saved before the machine sends anything more, so a resume never loses an acknowledged write.
+ * After a write that must not be lost, outgoing packets wait for the save, so the machine never acknowledges data that a resume would lack.
  */
 import { ignoreFailure } from '#stdlib';
 import { DiskError } from '../storage/disk.ts';

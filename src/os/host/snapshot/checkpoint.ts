@@ -25,11 +25,11 @@ export interface Checkpoint {
   /** Returns the saved values whose names have this prefix and that no process has claimed with `keep` yet. */
   unclaimed<T>(prefix: string): ReadonlyMap<string, T>;
   /**
-   * Call this when a saved value contains a write that will be acknowledged. In a stored cluster, the machine then saves it before it sends
-   * anything.
+   * Call this after changing a checkpointed value that must be saved before other machines hear of the change. If the cluster is stored in
+   * the browser, outgoing packets then wait until the save has finished.
    */
   noteWrite(): void;
-  /** Returns a part of this checkpoint whose names can't clash with other parts. */
+  /** Returns a view of this checkpoint that prefixes all names with `part`, so that they can't clash with other names. */
   within(part: string): Checkpoint;
 }
 

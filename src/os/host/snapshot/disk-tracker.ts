@@ -25,7 +25,7 @@ export class DiskTracker {
   #noted: DiskWrite[] | undefined;
   #length = 0;
 
-  /** Creates the tracker. `isKnown` is whether the last snapshot already has everything that's on the disk. */
+  /** `isKnown` is whether the last snapshot already has everything that's on the disk. */
   constructor(
     private readonly inner: WriteBackDisk,
     private readonly readImage: () => Promise<DiskImage>,
@@ -54,7 +54,7 @@ export class DiskTracker {
     this.#noted = undefined;
   }
 
-  /** Returns what has changed up to this instant. If the disk has to be read, the read is ordered before all later writes. */
+  /** Returns the writes since the last snapshot. If they aren't all known, it reads the whole disk, ahead of any later write. */
   cut(): { readonly disk: Promise<DiskImage> | undefined; readonly writes: readonly DiskWrite[] } {
     const noted = this.#noted;
     this.#noted = [];

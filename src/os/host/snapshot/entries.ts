@@ -1,6 +1,6 @@
 /** Finds the entries that have changed since the last snapshot. A snapshot stores a machine's memory as key-value entries of text. */
 
-/** A key with its new text. Without a text, the key is gone. */
+/** An entry's key and new value. Without `text`, the entry was deleted. */
 export type EntryChange = readonly [key: string, text?: string];
 
 /** A value that is already serialized as JSON. */
@@ -8,7 +8,7 @@ export class SavedText {
   constructor(readonly text: string) {}
 }
 
-/** Values by key, as they are at one instant. None of them changes afterward. */
+/** A machine's in-memory state at one instant, by entry key. The values must be immutable, because they're compared by identity. */
 export type Values = Map<string, unknown>;
 
 /** Remembers the values of the last snapshot. */

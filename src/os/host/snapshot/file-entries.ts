@@ -1,4 +1,4 @@
-/** Files as the entries of a snapshot. A long file is cut into pieces, so that snapshots share the part of a log that hasn't changed. */
+/** Converts files to snapshot entries and back. A long file is split into pieces, so that snapshots share the unchanged part of a log. */
 import { encodeBase64 } from '#stdlib';
 import type { Node } from '../storage/file-tree.ts';
 import { nodesOf, storedOf, type Change } from '../storage/stored-files.ts';

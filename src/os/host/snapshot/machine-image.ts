@@ -50,7 +50,7 @@ export const withoutOutageParts = ({ uptimeMs, entries }: MachineMemory): Machin
   entries: entries.filter(([key]) => !isForOutages(key)),
 });
 
-/** Returns the disk that a machine boots or resumes from. */
+/** Builds the disk image that a machine boots or resumes from, by encoding a snapshot's files and memory as disk records. */
 export function diskImageOf({ disk, files, memory }: DiskContents): DiskImage {
   if (files.length === 0) return disk;
   const journal = journalOf(filesIn(new Map(files))).map((value, at) => ({ set: FILES, key: journalKey(at + 1), value }));

@@ -27,7 +27,7 @@ export type RecordChanges = Record<string, string | undefined>;
 
 const keyOf = (number: number): string => `${MEMORY}-${String(number).padStart(10, '0')}`;
 
-/** Turns changes into records. The caller writes them. */
+/** Encodes changes to a machine's memory as disk records. The caller writes them to the disk. */
 export class MemoryJournal {
   /** The keys of all memory records that may be on the disk. */
   #keys = new Set<string>();

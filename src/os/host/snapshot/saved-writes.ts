@@ -41,8 +41,8 @@ export function savingWrites(files: Files, autosave: Autosave, { isUser, exit, c
 }
 
 /**
- * Wraps a disk so that log appends wait for the autosave, as packets do. Otherwise etcd could record that a Job on its node wrote a file
- * that isn't saved yet.
+ * Wraps a disk so that log appends wait for the autosave, as packets do. Otherwise etcd could durably record a Job as complete while a
+ * file that the Job wrote on the same node isn't saved yet.
  */
 export const appendingAfterWrites = (disk: Disk, { afterWrites }: Autosave): Disk => ({
   ...disk,

@@ -1,6 +1,6 @@
 /**
- * The page drops a snapshot if the learner changed nothing. A cluster changes by itself all the time, so comparing snapshots can't show
- * that. Instead, a user's processes get files and a kernel that report each change that they make.
+ * The page drops a snapshot if the learner changed nothing. A cluster changes by itself all the time, so comparing snapshots wouldn't
+ * reveal who changed it. Instead, a user's processes get wrappers around the file and kernel APIs, which report each change.
  */
 import type { Kernel, ProcessView } from '../machine/process.ts';
 import type { Files } from '../storage/files.ts';

@@ -11,7 +11,10 @@ import { convertPointer, pointerAt } from './store-pointers.ts';
 import { storeBytes, storeText, type StoreContents } from './store-text.ts';
 import { nodesOf } from './stored-files.ts';
 
-/** This record set lists the stores that may be freed. A store is listed before its first write, so a power cut can't leak it. */
+/**
+ * The record set that lists the stores to free once they're unused. A store is listed before its first write, so a power cut can't leave
+ * unlisted data behind.
+ */
 const STORES = 'file-stores';
 /** How long resumed processes have to reopen stores whose files were deleted. It's also the retry delay after a failed removal. */
 const SWEEP_LATER_MS = 10_000;
@@ -64,7 +67,7 @@ const storesBelow = (node: Node): string[] =>
       ? [node.backing.store]
       : [];
 
-/** Resolves with false if the disk refuses the work. */
+/** Resolves to whether `work` succeeded. Only a DiskError is caught. */
 async function succeeds(work: Promise<unknown>): Promise<boolean> {
   try {
     await work;

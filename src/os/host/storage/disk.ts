@@ -28,9 +28,8 @@ export interface LogBatch {
 /** One named log of consecutive entries. */
 export interface Log {
   /**
-   * Stores `entries` from `firstIndex` on, together with `meta`, as one record in one strict transaction; entries at or
-   * beyond `firstIndex` that were there before are superseded. `entries` may be empty (meta alone). Resolves at the
-   * transaction's complete event. Appends may be issued without waiting; they complete in order.
+   * Appends `entries` at `firstIndex`, atomically with `meta`, and resolves once they're stored. They supersede any earlier entries from
+   * `firstIndex` on. Pass no entries to store only `meta`. Appends may be issued without waiting, and complete in order.
    */
   append(firstIndex: number, entries: readonly string[], meta: string): Promise<void>;
   /** Deletes the batches whose entries are all below `index`. */
@@ -39,10 +38,10 @@ export interface Log {
   read(): Promise<LogBatch[]>;
 }
 
-/** Named records, written whole. */
+/** A durable key-value store. A write always replaces a whole value. */
 export interface Records {
   get(key: string): Promise<string | undefined>;
-  /** Stores all of `entries` (undefined deletes) in one strict transaction. */
+  /** Stores all `entries` atomically and durably. An undefined value deletes its key. */
   put(entries: Readonly<Record<string, string | undefined>>): Promise<void>;
   /** All records whose key begins with `prefix`. */
   entries(prefix: string): Promise<ReadonlyMap<string, string>>;

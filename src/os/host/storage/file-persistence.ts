@@ -26,7 +26,7 @@ export const isVolatile = (path: string): boolean => POD_TMPFS.test(path) || VOL
 export const leadsToVolatile = (path: string): boolean =>
   /^\/var(?:\/lib(?:\/kubelet(?:\/pods(?:\/[^/]+(?:\/volumes)?)?)?)?)?$/.test(path) || isVolatile(path);
 
-/** A durable tree: `flush` writes what is dirty; `load` must have resolved before anything reads it. */
+/** A file tree that is stored on disk. Wait for `load` before reading it. `flush` writes the changed paths. */
 export interface DurableFiles {
   readonly files: FileTree;
   /** Loads the tree from disk. `addVolatile` restores a snapshot's in-memory files, such as those under /run. */
@@ -35,7 +35,7 @@ export interface DurableFiles {
   /** Returns the current tree as disk records, including unsaved changes. */
   asRecords(): DiskImage['records'];
   readonly isDirty: boolean;
-  /** How often any path has changed. */
+  /** The number of changes to the tree so far. */
   readonly changeCount: number;
   /** The tree's size, including volatile paths. */
   readonly usedBytes: number;

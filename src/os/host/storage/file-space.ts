@@ -1,7 +1,7 @@
 /**
  * Limits the total size of a machine's files. They live in the tab's memory, so the limit is far below the disk size that the node reports
- * to Kubernetes, and the kubelet uses the fraction that is full. It works like a quota: shells and containers get ENOSPC, but the machine's
- * own services keep writing, as root does on ext4.
+ * to Kubernetes. The kubelet therefore looks only at what fraction of the limit is used. The limit works like a quota: shells and
+ * containers get ENOSPC, but the machine's own services keep writing, as root does on ext4.
  */
 import { byteLength } from '#stdlib';
 import { ENTRY_BYTES } from './file-tree.ts';
@@ -72,7 +72,7 @@ export function demandOrFillSpace(files: Files, space: FileSpace, path: string, 
   throw new FileError('ENOSPC', path);
 }
 
-/** Files that refuse to grow beyond the space. Removing, shrinking and renaming always work. */
+/** Wraps `files` so that a write beyond the available space throws ENOSPC. Removing, shrinking and renaming always work. */
 export function withSpaceLimit(files: Files, measure: () => FileSpace): Files {
   /** Throws unless `bytes` fit at `path`. For speed, it looks up the existing file's size only when space is short. */
   const demand = (path: string, bytes: number, isAppended = false): void => {

@@ -25,7 +25,7 @@ export class FileStore {
     return { batches: this.#batches, records: this.#records };
   }
 
-  /** Reads the disk once earlier writes have ended. A second call reads only the log, to notice damage. Rejects with DiskError. */
+  /** Loads the store after pending writes finish. Later calls reread only the log, to detect corruption. Rejects with DiskError. */
   async load(): Promise<void> {
     const { disk, name } = this;
     await ignoreFailure(this.#lastChange, 'its writer gets the error');

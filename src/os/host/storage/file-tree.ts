@@ -17,7 +17,7 @@ export type Node = { mode: number; modifiedMs: number } & FileOwner &
 
 type Directory = Extract<Node, { kind: 'directory' }>;
 
-/** Converts text that isn't valid Unicode to bytes. Text is saved as UTF-8, which would lose its raw bytes. */
+/** Converts a string to bytes if it contains escaped non-UTF-8 bytes, which would be lost if it were saved as text. */
 const storable = (content: string | Uint8Array): string | Uint8Array =>
   typeof content === 'string' && hasRawBytes(content) ? bytesOf(content) : content;
 
@@ -89,7 +89,7 @@ export interface TreeOptions {
   readonly sync?: () => Promise<void>;
   /** Reports a change in disk usage, which can be negative. `load` doesn't trigger it. */
   readonly onGrowth?: (bytes: number) => void;
-  /** Throws the FileError of a disk that cannot be written. */
+  /** Called before each change. It throws a FileError if the tree isn't writable. */
   readonly checkWritable?: (path: string) => void;
 }
 

@@ -4,7 +4,7 @@ import { RpcError } from '../network/rpc.ts';
 import type { Files, FileStat } from './files.ts';
 
 export const NFS_PORT = 2049;
-/** How long the server holds a `Wait` when nothing changes. */
+/** How long the server keeps a `Wait` call (a long poll for changes) open if nothing changes. */
 export const NFS_WAIT_MS = 5_000;
 
 /** The state of one path in a share. Without `stat`, the path doesn't exist. */
@@ -25,7 +25,7 @@ export interface NfsVersion {
   readonly count: number;
 }
 
-/** The request of `Exchange` and, without `batch`, of `Wait`. */
+/** The request for two RPC methods: `Exchange` uploads `batch` and returns the changes after `since`, and `Wait` long-polls for one. */
 export interface NfsRequest {
   readonly share: string;
   readonly since?: NfsVersion | undefined;

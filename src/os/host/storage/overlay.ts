@@ -1,6 +1,6 @@
 /**
  * The root file system of a container: an image's files below, a writable layer above (copy on write), and mounts over it, as
- * overlayfs and bind mounts do. The writable layer lives in memory and goes with the container.
+ * overlayfs and bind mounts do. The writable layer is kept in memory, and is discarded with the container.
  */
 import type { Stop } from '../machine/clock.ts';
 import { cleanPath, createFileTree, demandMovable, isWithin, parentOf, pathParts, ENTRY_BYTES, spaceOf } from './file-tree.ts';
@@ -36,7 +36,7 @@ export function createOverlay(
   if (options.layer) options.onGrowth?.(spaceOf(upper.root) - ENTRY_BYTES);
   // The deepest mount wins, so longer paths come first.
   const ordered = mounts.map((mount) => ({ mount, at: cleanPath(mount.path) })).sort((a, b) => b.at.length - a.at.length);
-  /** Index the mounts by first letter, which rules most of them out for most paths. */
+  /** The mounts by the first letter of their path, so that a lookup has to check only a few of them. */
   const byInitial = new Map<string, typeof ordered>();
   const mountsNear = (path: string): typeof ordered => {
     const initial = path.charAt(1);

@@ -11,7 +11,7 @@ interface Pointer {
   readonly store: string;
 }
 
-/** Returns the pointer, if the file is one. */
+/** Returns the store that an old etcd pointer file names, or undefined if `path` isn't a pointer file. */
 export function pointerAt(files: Files, path: string): Pointer | undefined {
   const stat = path.endsWith(POINTER_PATH) ? files.stat(path, { follow: false }) : undefined;
   const store = stat?.kind === 'file' && !stat.backing ? /^(etcd-[\da-f]{16})\n$/.exec(files.readText(path))?.[1] : undefined;

@@ -1,6 +1,6 @@
 /**
  * The on-disk format of a file tree. Format 2 is a journal with many changes per record, because IndexedDB's cost is per record. Format 1
- * has one record per path. Saved clusters use it, and it's replayed before any journal.
+ * has one record per path. Saved clusters use format 1. If a disk has both, the format 1 records are loaded first.
  */
 import { decodeBase64, encodeBase64 } from '#stdlib';
 import type { DiskImage } from './disk-image.ts';
@@ -80,7 +80,7 @@ export function nodesOf(root: Node, isLeftOut: (path: string) => boolean): (read
   return found.slice(1);
 }
 
-/** The values of the journal's records for these changes. */
+/** Packs changes into JSON arrays of about `RECORD_CHARACTERS` at most, one for each journal record. */
 export function journalOf(changes: readonly unknown[]): string[] {
   const values = [''];
   for (const change of changes) {

@@ -2,8 +2,8 @@
  * The line discipline holds what was typed until a program reads it. It echoes and edits lines, and turns keys into signals, as Linux's
  * n_tty does. It has no flow control with Ctrl+S and Ctrl+Q.
  *
- * Keys often arrive in a batch here: `cat`, Enter and the first line for cat can all come while the prompt is still in raw mode. Linux
- * would pass the rest on unedited. This discipline edits such keys when they're read, as if they had been typed at that moment.
+ * Keys often arrive in a batch here: `cat`, Enter and cat's first line of input can all arrive while the shell's prompt is still in raw
+ * mode. Linux would give cat that line without line editing. Here, editing is applied when cat reads it, as if it had just been typed.
  */
 import { textWidth } from '#stdlib';
 import { TEXT_LENGTH_MAX } from '../machine/streams.ts';

@@ -3,7 +3,7 @@
  * and the programs get a `Terminal`.
  *
  * Each job has its own mode, and the foreground job's mode is in effect. So a job that is stopped or killed can't leave the terminal in
- * raw mode. A reader first waits and only then takes its input, so a process that dies while it waits takes no key with it.
+ * raw mode. A reader first waits and only then takes its input, so no keystroke is lost if a process dies while it's waiting.
  */
 import type { Stop } from '../machine/clock.ts';
 import type { ProcessScope } from '../machine/process-scope.ts';

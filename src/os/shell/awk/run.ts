@@ -269,7 +269,7 @@ export class AwkRun implements RunningAwk {
     const frame = new Map<string, Value | Map<string, Value>>();
     for (const [at, parameter] of known.parameters.entries()) {
       const arg = args[at];
-      // An array or an unset variable is passed by reference.
+      // Pass an array by reference, and also an unset variable, because the function may use it as an array.
       const array = arg?.type === 'variable' ? this.state.arrayOf(arg.name) : undefined;
       frame.set(parameter, array ?? (arg ? await this.value(arg) : undefined));
     }

@@ -35,7 +35,7 @@ export class AwkState {
   private readonly frames: Map<string, Slot>[] = [];
   private record = '';
   private fields: string[] = [];
-  /** The most fields that any record has had so far. In BusyBox, a field beyond that is unset, so it equals both "" and 0. */
+  /** The highest NF of any earlier record. In BusyBox, a missing field with a higher number is unset, so it equals both "" and 0. */
   private mostFields = 0;
   /** The size of the elements added to arrays since their total size was last measured. */
   private storedLength = 0;

@@ -44,7 +44,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** Reads the escapes of a string or of a value on the command line. An unknown one keeps its backslash. */
+/** Decodes the backslash escapes in a string literal or a command-line assignment. An unknown escape keeps its backslash. */
 export const unescaped = (text: string): string =>
   text.replace(/\\(?:([0-7]{1,3})|x([\da-fA-F]{1,2})|([^]))/g, (all, octal?: string, hex?: string, letter?: string) =>
     letter ? (ESCAPES[letter] ?? all) : String.fromCharCode(parseInt(octal ?? hex!, octal ? 8 : 16) & 0xff),

@@ -4,7 +4,7 @@ import { formatWithoutEscapes } from '../printf.ts';
 /** Text from a field or from `getline`. It compares as a number if it looks like one. */
 export class InputText {
   readonly isNumber: boolean;
-  /** `allowsReturn` is whether a number may be followed by a carriage return. mawk treats that as text. */
+  /** With `allowsReturn`, a number followed by a carriage return still counts as a number, as in BusyBox but not in mawk. */
   constructor(
     readonly text: string,
     allowsReturn: boolean,

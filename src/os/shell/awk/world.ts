@@ -39,7 +39,7 @@ function buffered(pipe: ByteWriter): ByteWriter {
   };
 }
 
-/** Sets a variable if the word has the form `name=value`. */
+/** Sets a variable if a command-line argument has the form `name=value`, and returns whether it does. */
 export function assignWord(state: AwkState, word: string): boolean {
   const [, name, value = ''] = /^([A-Za-z_]\w*)=([^]*)$/.exec(word) ?? [];
   if (name) state.set(name, state.inputText(unescaped(value)));
@@ -110,7 +110,7 @@ export class AwkWorld {
     throw new UsageError(`${reader.code === 'EISDIR' ? 'read error' : `cannot open ${name}`} (${failureText(reader)})`);
   }
 
-  /** Reads the next record of the files in ARGV, and counts it. */
+  /** Reads the next record of the files in ARGV, and increments NR and FNR. */
   async readInput(): Promise<string | undefined> {
     const { state } = this;
     let record: string | undefined;

@@ -78,7 +78,7 @@ export function squareRoot(value: Decimal, wantedScale: number): Decimal {
   const scale = Math.max(wantedScale, value.scale);
   const square = digitsAt(value, 2 * scale);
   if (square === 0n) return wholeDecimal(0);
-  // Newton's method, starting above the root so that each step decreases until it's reached.
+  // Newton's method. The first estimate is above the root, so the root is reached when the estimate stops decreasing.
   let root = tenTo(Math.ceil(String(square).length / 2));
   for (let next = (root + square / root) / 2n; next < root; next = (root + square / root) / 2n) root = next;
   return { digits: root, scale };

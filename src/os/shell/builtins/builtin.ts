@@ -7,7 +7,7 @@ import type { Builtin, RunningShell } from '../running-shell.ts';
 
 const importUsage = () => import('./usage.ts');
 
-/** Loads a part of the shell that few scripts need. If that fails, so does the command. */
+/** Lazily imports a module that few scripts need. If the import fails, the command fails with status 126. */
 export const loadPart = <Module>(shell: RunningShell, importer: () => Promise<Module>): Promise<Module> =>
   shell.host.process.load(importer).catch((error: unknown) => {
     throw new ShellError(`Input/output error (${String(error)})`, { status: 126 });

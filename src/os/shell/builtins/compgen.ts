@@ -7,7 +7,7 @@ import { environmentOf } from '../state.ts';
 import { isName, printLines, refuse, type BuiltinBody } from './builtin.ts';
 import { KEYWORDS } from './names.ts';
 
-/** Returns the lists that `-A` can name, in bash's order. Except for `function`, a list's first letter is an option too. */
+/** Returns the candidates for each `-A ACTION`, in bash's order. Each but `function` has a short option too: `-a` means `-A alias`. */
 function actionsOf({ state, host, files, place }: RunningShell, prefix: string): Record<string, () => string[]> {
   const sorted = (names: ReadonlyMap<string, unknown>): string[] => [...names.keys()].sort();
   const paths = (end: string): string[] => expandPathname(quotePattern(prefix) + end, files, state.cwd, new Set(['dotglob']));

@@ -14,7 +14,7 @@ import { refuse, refuseUsage, withOptions } from './builtin.ts';
 import { untilReturn, updateSignalHandlers } from '../traps.ts';
 import { isShoptOn } from '../shell-options.ts';
 
-/** Paths of the script libraries that images ship. If the image simulates unknown commands, sourcing a missing library succeeds. */
+/** Paths where real images keep scripts to be sourced. If the image simulates unknown commands, sourcing a missing file there succeeds. */
 const SCRIPT_LIBRARY = /^\/(opt|usr)\/|\/bin\/activate$/;
 
 const statusOf = (text: string | undefined, shell: RunningShell): number =>
@@ -140,7 +140,7 @@ async function exec(args: readonly string[], shell: RunningShell): Promise<numbe
     throw new ShellExit(status);
   }
   if (shell.state.traps.delete('EXIT')) updateSignalHandlers(shell, 'EXIT');
-  // `exec` runs the program as a child here. Forward TERM, so that a server gets it as if it had replaced the shell.
+  // The lab's `exec` starts a child instead of replacing the shell. Forward TERM, so that a server started this way still receives it.
   if (shell.host.programs.unknownCommand && name !== 'sleep' && name !== 'tail')
     shell.host.process.onSignal('TERM', () => shell.job.children.forEach((child) => child.kill('TERM')));
   throw new ShellExit(await runNamed(name, rest, shell, { functions: false }));

@@ -22,8 +22,8 @@ export async function enter(
   try {
     for (const part of [...target.split('/'), undefined]) {
       if (isPhysical) path = canonicalPath(files, path) ?? path;
-      // Check the final directory, and the one before a `..`. Skip the second check for the working directory and its parents, so that `cd
-      // ..` still works after they have been removed.
+      // Check that the target, and any directory followed by `..`, exists and may be entered. Skip the check before `..` for the working
+      // directory and its parents, so that `cd ..` still works after they have been removed.
       if (part === undefined || (part === '..' && (isPhysical || state.dialect === 'bash') && !`${state.cwd}/`.startsWith(`${path}/`))) {
         const stat = files.stat(path);
         if (stat?.kind !== 'directory') throw new FileError(stat ? 'ENOTDIR' : 'ENOENT', path);

@@ -25,7 +25,7 @@ export const help: BuiltinBody = (options, shell) => {
   );
 };
 
-/** The `enable` builtin. Builtins can't be disabled here, so all are always enabled. */
+/** The `enable` builtin. It only lists builtins and checks their names, because this shell can't disable them. */
 export const enable: BuiltinBody = ({ operands, has }, shell) =>
   operands.length === 0 || has('p')
     ? printLines(

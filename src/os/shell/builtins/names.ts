@@ -1,4 +1,4 @@
-/** Builtins about names: alias, type, command, builtin, history. */
+/** Builtins that define or look up command names (alias, unalias, type, command and builtin), and history. */
 import { isSpecialBuiltin } from '../errors.ts';
 import { DEFAULT_PATH, findExecutable } from '../program.ts';
 import { singleQuoted } from '../quoting.ts';

@@ -55,7 +55,7 @@ async function runPrintf(args: readonly string[], shell: RunningShell): Promise<
 }
 
 async function test(name: 'test' | '[', args: readonly string[], shell: RunningShell): Promise<number> {
-  // ash prints this error without the script's or the builtin's name.
+  // ash prefixes the errors of `test` with only its own name, without the script's or the builtin's.
   const fail = async (words: DialectMessage): Promise<number> => {
     if (shell.state.dialect === 'ash') await shell.writer(2).write(`${shell.host.process.name}: ${messageFor(words, 'ash')}\n`);
     else await shell.complain(words, name);

@@ -131,7 +131,7 @@ function splitRecord(text: string, ifs: string, count: number, isRaw: boolean): 
   return isRaw ? fields : fields.map((field) => field.replace(/\\([^]?)/g, '$1'));
 }
 
-/** Checks the value of `-u`. */
+/** Returns an error message if the value of `-u` isn't a valid file descriptor. */
 export function descriptorProblem(shell: RunningShell, fd: string): DialectMessage | undefined {
   if (!(integerOf(fd) >= 0)) return { bash: `${fd}: invalid file descriptor specification`, dash: 'invalid file descriptor' };
   return shell.io.get(Number(fd))?.reader || shell.state.dialect !== 'bash'

@@ -18,7 +18,7 @@ export async function changeOption(shell: RunningShell, name: string, isOn: bool
   if (isIgnored && isOn !== isOnByDefault(state, name)) await warnOfNoEffect(shell, 'set', isOn ? name : `turning off ${name}`);
 }
 
-/** Returns an option's line in `set -o`, or as a command in `set +o`. */
+/** Formats an option as `set -o` lists it or, with `asCommand`, as `set +o` does. */
 export const optionLine = (state: ShellState, name: string, asCommand: boolean, isOn = isOptionOn(state, name)): string =>
   asCommand ? `set ${isOn ? '-' : '+'}o ${name}` : `${name.padEnd(15)}${state.dialect === 'bash' ? '\t' : ' '}${isOn ? 'on' : 'off'}`;
 
@@ -28,7 +28,7 @@ async function run(args: readonly string[], shell: RunningShell): Promise<number
   const { dialect } = state;
   const known = SET_OPTIONS[state.isLenient ? 'bash' : dialect];
   const names = [...known.keys()];
-  // dash refuses pipefail even if the cluster tolerates mistakes, because scripts test for it.
+  // Refuse pipefail in dash even if the cluster tolerates mistakes, because scripts try setting it to detect whether it's supported.
   const isTolerated = async (name: string): Promise<boolean> =>
     SET_OPTIONS.bash.has(name) && name !== 'pipefail' && shell.tolerate(`the option ${name}`);
   const rest = [...args];

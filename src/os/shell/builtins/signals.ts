@@ -9,7 +9,7 @@ export const SIGNALS: readonly string[] = [
   'RTMAX',
 ];
 
-/** Returns the name for `15`, `term` or `SIGTERM`. dash doesn't know the last form. */
+/** Returns a signal's canonical name, such as `TERM` for `15`, `term` or `SIGTERM`. dash doesn't accept the `SIG` prefix. */
 export function signalNamed(word: string, dialect: Dialect): string | undefined {
   const name = word.toUpperCase();
   return /^\d+$/.test(word)

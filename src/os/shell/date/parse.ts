@@ -92,7 +92,7 @@ const FORMS: readonly (readonly [RegExp, (groups: readonly (string | undefined)[
   [/^(\d\d?)(\d\d)?\b/, timeOf],
 ];
 
-/** Adds the item at the start of `text` to `parts`, and returns the rest. Returns undefined for a mistake. */
+/** Parses the first part of a date into `parts`, and returns the remaining text. Returns undefined if the part is invalid or repeated. */
 function readItem(text: string, parts: Parts): string | undefined {
   for (const [form, read] of FORMS) {
     const found = form.exec(text);

@@ -25,7 +25,7 @@ function valuesOf(value: unknown, scope: Scope): unknown[] {
   return values;
 }
 
-/** Replaces each member with its first replacement, and drops a member that has none. */
+/** Maps each element or field to the first value that `replacements` yields for it, and drops it if there is none. */
 function replaceMembers(collection: unknown, scope: Scope, replacements: (member: unknown) => Iterator<unknown>): unknown {
   const firsts = valuesOf(collection, scope).map((member) => replacements(member).next());
   const pairs = keysOf(collection).flatMap((key, at): [string, unknown][] =>

@@ -39,7 +39,7 @@ export interface Scope {
   readonly variables: ReadonlyMap<string, Item>;
   readonly findFunction: (signature: string) => Closure | undefined;
   readonly model: DataModel;
-  /** What `input` and `inputs` read. */
+  /** The remaining input values, which the `input` and `inputs` functions consume. */
   readonly inputs: { next(): unknown; readonly isEmpty: boolean };
   /** The remaining step budget for the next result. Filters run synchronously, so an endless one would block the machine. */
   readonly meter: { left: number; limit?: number };
@@ -47,7 +47,7 @@ export interface Scope {
   readonly regexps?: Regexps | undefined;
 }
 
-/** The most evaluation steps allowed between two results. They take less than a second. */
+/** The most evaluation steps allowed between two results. This many take less than a second. */
 export const STEPS_MAX = 1_000_000;
 
 /** Counts a step. Throws JqError when there are too many. */
@@ -117,7 +117,7 @@ const JSON_MODEL: DataModel = {
   },
 };
 
-/** Every combination of an object's keys and values. */
+/** Evaluates `{key: value, …}`, which yields one object for each combination of the key and value filters' results. */
 function* objects(entries: readonly (readonly [Filter, Filter])[], item: Item, scope: Scope, sofar: readonly Pair[]): Generator<Item> {
   const next = entries[sofar.length];
   if (!next) yield scope.model.object(sofar, item);

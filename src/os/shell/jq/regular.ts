@@ -5,7 +5,7 @@ import { JqError, shown, type Fields } from './values.ts';
 
 type Over = (compute: (value: unknown, ...args: unknown[]) => unknown) => Builtin;
 
-/** Whether a filter may call one of these functions, so that the engine must be loaded before it runs. */
+/** Whether a filter's text mentions a function of this file. If so, the regular expression engine must be loaded before the filter runs. */
 export const usesRegexps = (filter: string): boolean => /\b(?:test|match|capture|scan|splits?|g?sub)\b/.test(filter);
 
 /** The matches of a pattern in a text. */

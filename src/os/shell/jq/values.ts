@@ -22,7 +22,7 @@ export function typeOf(value: unknown): string {
 
 export const isTrue = (value: unknown): boolean => value !== null && value !== undefined && value !== false;
 
-/** How deep arrays and objects may nest: any API object fits, with room for a list around it. */
+/** How deep arrays and objects may nest. It's twice the limit for API objects, so that jq can also read a list of them. */
 export const DEPTH_MAX = 2 * NESTING_MAX;
 
 /**

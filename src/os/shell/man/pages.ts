@@ -1,6 +1,6 @@
 /**
  * Builds a manual page from a command's `--help`, or else from its usage line and declared options. Only the programs in HAS_HELP are ever
- * run for this. They come from the registry and not from PATH, and get only subcommands that their help lists.
+ * run for this. They're taken from the program registry, not from PATH, and are only passed subcommands that their own help lists.
  */
 import { createPipe, readAll, TAB_COLUMNS, type Process } from '#host';
 import { optionSpecOf } from '../applet.ts';

@@ -31,7 +31,7 @@ export class Buffer {
     return this.lines[this.row] ?? '';
   }
 
-  /** Remembers this moment for undo; called before a change. */
+  /** Saves the text and cursor as an undo step. Call it before a change. */
   remember(): void {
     this.done.push({ lines: this.lines, row: this.row, column: this.column });
     if (this.done.length > MAX_UNDO) this.done.shift();

@@ -26,7 +26,7 @@ export class Document extends Buffer {
     return this.lines.length - 1;
   }
 
-  /** Restores the empty last line, and keeps the cursor on a character. */
+  /** Restores the empty last line, and keeps the cursor inside the text and out of the middle of a surrogate pair. */
   settle(): void {
     if (this.lines.at(-1) !== '') this.lines = [...this.lines, ''];
     this.clamp(true);

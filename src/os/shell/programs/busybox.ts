@@ -8,7 +8,7 @@ import { busyboxOnly, genericPrograms, shell } from './index.ts';
 
 export const oldNslookup = busyboxOnly('oldNslookup');
 
-/** A program that runs as an applet. */
+/** Wraps a generic program so that it runs with BusyBox's options, messages and `--help`. */
 const asApplet =
   (program: Program, mayBeGnu: boolean): Program =>
   (process) =>

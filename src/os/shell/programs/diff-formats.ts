@@ -21,8 +21,8 @@ function comparable(text: string, options: GivenOptions): string {
 }
 
 /**
- * Moves each run of added or removed lines to where GNU diff would show it, since repeated lines allow several positions. That's next to
- * the previous change if possible. Otherwise it's as far down as possible, but at most `context` lines into the files' common ending.
+ * If lines repeat, a run of added or removed lines has several valid positions. This moves each run to the one that GNU diff shows: next to
+ * the previous change if possible, and otherwise as far down as possible, but at most `context` lines past the last change.
  */
 function slideChanges(given: readonly Edit[], context: number): Edit[] {
   const edits = [...given];

@@ -55,7 +55,7 @@ class Comparison {
     const { process, options, style } = this;
     const [a, b] = [await this.readSide(from, options.values('L')[0]), await this.readSide(to, options.values('L')[1])];
     const names = `${a.name} and ${b.name}`;
-    // BusyBox looks for a NUL byte only as far as the shorter file reaches.
+    // A NUL byte marks a file as binary. BusyBox looks for one only up to the length of the shorter file.
     const inspected = process.isBusybox ? Math.min(a.text.length, b.text.length) : Infinity;
     if (a.text !== b.text && !options.has('a') && [a, b].some(({ text }) => text.slice(0, inspected).includes('\0')))
       return this.print(`${options.has('q') || process.isBusybox ? 'Files' : 'Binary files'} ${names} differ`);

@@ -55,8 +55,8 @@ function settingsOf(process: Tool, options: GivenOptions): Omit<SearchSettings, 
 }
 
 /**
- * Whether --include and --exclude skip a path. The last matching option decides. If none matches, a file is skipped only if the first of
- * them is --include.
+ * Whether --include and --exclude skip a path. The last matching option decides. If none matches, a file is skipped only if an --include
+ * comes before any --exclude.
  */
 function isExcluded(options: GivenOptions, path: string, isDirectory: boolean): boolean {
   const matches = (glob: string): boolean => compileGlob(glob.replace(/\/$/, '')).matches(baseName(path));

@@ -39,8 +39,8 @@ export const PROGRAM_GROUPS: readonly ProgramGroup[] = [
 ];
 
 /**
- * Returns every generic program by name, except the shell: `programs.set('sh', shell({ programs }))`.
- * env, xargs, timeout and watch find what they run in `registry`. By default that's the returned map, with whatever is added to it later.
+ * Returns every generic program by name, except the shell, which the caller adds with `programs.set('sh', shell({ programs }))`.
+ * env, xargs, timeout and watch look up commands in `registry`. It defaults to the returned map, including programs added to it later.
  */
 export function genericPrograms(registry?: Programs): Map<string, Program> {
   const programs = new Map<string, Program>();

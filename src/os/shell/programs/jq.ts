@@ -118,7 +118,7 @@ function readOptions(process: Process): Options {
   return { letters, variables, indent: letters.has('c') ? 0 : indent, filter: letters.has('f') ? read(filter) : filter, files };
 }
 
-/** Yields the inputs in batches. Standard input is streamed, so that jq can follow a watch, unless the filter needs all of it. */
+/** Yields the inputs in batches. Standard input is streamed, so that `kubectl get -w … | jq` works, unless the filter needs all of it. */
 async function* inputBatches(process: Process, { letters, files, filter }: Options): AsyncGenerator<readonly unknown[]> {
   const [isRaw, isSlurped, readsInputs] = [letters.has('R'), letters.has('s'), /\binputs?\b/.test(filter)];
   if (letters.has('n') && !readsInputs) return yield [];

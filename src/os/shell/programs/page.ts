@@ -102,7 +102,7 @@ const editProgram = (alwaysWaits: boolean): Program =>
     if (options.has('h')) return process.stdout.write(EDIT_HELP).then(() => 0);
     if (options.operands.length === 0) throw new MisuseError('missing file operand');
     const request = connectToPage(process, 'Use nano or vi in other terminals, and lab.files in a script.');
-    // Under sudo, keep running to serve the file. Otherwise the editor tab would have only the permissions of the workstation's user.
+    // Under sudo, keep running, so that this process reads and writes the file. Otherwise the page does, as the workstation's user.
     const waits = alwaysWaits || options.has('w') || process.env['SUDO_USER'] !== undefined;
     return forEachPath(process, options.operands, async (path) => {
       readForEditing(process, path);

@@ -1,4 +1,4 @@
-/** Programs that run others: env, printenv, timeout, time, nice, nohup, setsid, which. They find them as the shell does. */
+/** Programs that run or locate a command, with the shell's lookup rules: env, timeout, time, nice, nohup, setsid, which. Also printenv. */
 import type { Program } from '#host';
 import { applet, MisuseError, tolerate, UsageError, type GivenOptions, type Tool } from '../applet.ts';
 import { parseSignal } from '../jobs.ts';
@@ -113,7 +113,7 @@ const timeout = (programs: Programs): Program =>
       const child = spawnChild(process, launch);
       const kill = options.has('foreground') ? child.kill : child.killGroup;
       let isTimedOut = false;
-      // A duration of 0 turns the limit off, except in BusyBox, which first checks after a second.
+      // A duration of 0 turns the limit off. BusyBox instead times out after one second, which is when it first checks the time.
       const limit = seconds || (process.isBusybox ? 1 : Infinity);
       const expire = (): void => {
         isTimedOut = true;

@@ -70,7 +70,7 @@ export const sleep = applet({}, async (process, options) => {
       throw process.isBusybox ? new UsageError(`invalid number '${operand}'`) : new MisuseError(`invalid time interval '${operand}'`);
     totalMs += seconds * 1000;
   }
-  // Timers hold at most 2^31 ms; a longer sleep is slept in parts.
+  // Split a long sleep into parts, because a timer's delay is limited to 2^31 ms.
   for (const partMs = 2_000_000_000; totalMs > 0; totalMs -= partMs) await process.clock.sleep(Math.min(totalMs, partMs));
   return 0;
 });

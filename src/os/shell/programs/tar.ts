@@ -166,7 +166,7 @@ export const archiveOf = (entries: Iterable<ArchiveEntry>): Uint8Array =>
 const isExcluded = (options: GivenOptions, name: string): boolean =>
   options.values('exclude').some((pattern) => matchesPattern(`//${name}/`, `*/${pattern}/*`));
 
-/** A name on the command line, and the directory that the -C options before it lead to. */
+/** A file name on the command line, and the directory that it's relative to after the preceding -C options. */
 interface Member {
   readonly name: string;
   readonly directory: string;
@@ -224,7 +224,10 @@ async function create(process: Process, archive: string, members: readonly Membe
   return status;
 }
 
-/** Extracts one entry. A link that could lead out of the directory goes to `lateLinks`, so no later entry is written through it. */
+/**
+ * Extracts one entry. A symbolic link that could lead out of the directory is added to `lateLinks` and created at the end, so that no later
+ * entry is written through it. `times` collects the modification times to set at the end.
+ */
 function unpackEntry(
   process: Tool,
   directory: string,

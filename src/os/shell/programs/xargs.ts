@@ -150,7 +150,7 @@ async function* commandsOf(process: Tool, options: GivenOptions): AsyncGenerator
       if (mode && (mode === 'n' || endsLine) && ++count >= Number(value)) yield take();
     }
   } catch (error) {
-    // GNU xargs still runs the command on what it read before the mistake.
+    // After an error in the input, GNU xargs still runs the command with the arguments that it has read so far.
     if (error instanceof UsageError && batch.length > 0 && !isBusybox && !mustFit && !options.has('x')) yield take();
     throw error;
   }

@@ -1,4 +1,4 @@
-/** Runs sed's commands over lines: pattern space and hold space, jumps, ranges that stay open. */
+/** Runs a parsed sed script on each input line, with the pattern space, the hold space, branches and address ranges. */
 import { UsageError } from '../applet.ts';
 import { demandItems, demandLength } from '../input.ts';
 import { unitsOf, type Pace } from '../pace.ts';
@@ -44,7 +44,7 @@ function unambiguous(text: string, width = WIDTH): string {
   return `${result}${line}$`;
 }
 
-/** One run of a script; ranges stay open from line to line. */
+/** Executes a script, and holds the state that lasts from one line to the next, such as the hold space and the active ranges. */
 export class SedRun {
   private lineNumber = 0;
   private pattern = '';
@@ -98,7 +98,7 @@ export class SedRun {
     }
   }
 
-  /** The line a range ends at, where its end is a number. */
+  /** Returns the last line of a range that starts on the current line, or Infinity if its end isn't given as a number. */
   private endLine(to: Address): number {
     if (to.kind === 'line') return to.line;
     if (to.kind === 'more') return this.lineNumber + to.count;
@@ -250,7 +250,7 @@ export class SedRun {
     return 'print';
   }
 
-  /** Runs to the end of the input or to q. Under -i and -s, each file has a run of its own. */
+  /** Runs until the end of the input or a `q`. With -i or -s, it's called once for each file. */
   async run(input: SedInput, output: SedOutput): Promise<void> {
     [this.input, this.output, this.lineNumber, this.exitCode] = [input, output, 0, undefined];
     if (!this.settings.isBusybox) {

@@ -78,7 +78,7 @@ const unescaped = (text: string): string =>
     ),
   );
 
-/** Joins the escaped bytes of a pattern into characters, so that `\xEF\xBB\xBF` finds a byte order mark. */
+/** Decodes a pattern's escaped non-ASCII bytes as UTF-8, so that `\xEF\xBB\xBF` matches a byte order mark. */
 const withHighBytes = (source: string): string =>
   fromByteString(
     toByteString(source).replace(BYTE_ESCAPE, (all, escape: string) => (byteOf(escape) > 127 ? String.fromCharCode(byteOf(escape)) : all)),

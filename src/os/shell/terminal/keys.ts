@@ -57,7 +57,7 @@ export const isCharacter = (key: string): boolean => [...key].length === 1;
  */
 type KeyStyle = 'plain' | 'meta' | 'literal';
 
-/** Returns the first key and its length, or undefined if it's incomplete. An unknown sequence is the empty key. */
+/** Returns the first key and its length, or undefined if it's incomplete. For an unknown escape sequence, the key is ''. */
 function parseKey(text: string, style: KeyStyle): readonly [key: Input, length: number] | undefined {
   const [first] = text;
   if (first === undefined) return undefined;

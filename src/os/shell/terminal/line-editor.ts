@@ -67,7 +67,7 @@ export class LineEditor {
   /** Whether the embedding page sent the current line. */
   isHostCommand = false;
   #hasInsertedHostText = false;
-  /** Whether the learner typed all input before the current key. */
+  /** The value of `terminal.isTyped` before the current key was read: whether all input until then came from the learner. */
   #wasTyped = false;
 
   constructor(

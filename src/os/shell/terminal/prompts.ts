@@ -4,12 +4,12 @@ import { linesOf } from '../input.ts';
 import { LineEditor } from './line-editor.ts';
 
 /**
- * The sequences that tell the page that a program is at its prompt. They toggle xterm's Meta key mode, and not bracketed paste as the shell
- * does, so that pasted lines still run one by one.
+ * The sequences that tell the page that a program is at its prompt. They toggle xterm's Meta key mode. The shell toggles bracketed paste
+ * for this, but here that would keep pasted lines from running one by one.
  */
 const META_KEY_MODE = ['\x1b[?1034h', '\x1b[?1034l'] as const;
 
-/** Removes the prompt marks for a terminal that doesn't want them. A program in a container can't know that, so it always writes them. */
+/** Removes the prompt marks from output. A program in a container always writes them, because it can't tell if the terminal wants them. */
 export const withoutPromptMarks = (output: string): string =>
   META_KEY_MODE.reduce<string>((text, mark) => text.replaceAll(mark, ''), output);
 

@@ -40,7 +40,7 @@ export interface Screen {
   takeInterrupt(): Promise<boolean>;
   /** Stops the program as Ctrl+Z does, and returns after `fg`. */
   stop(): Promise<void>;
-  /** Reports whether there is unsaved text, so that the page can keep it. `draft` is called a moment later. */
+  /** Reports whether there is unsaved text. After a short delay, it calls `draft` and sends that text to the page, which stores it. */
   setUnsaved(isUnsaved: boolean, draft?: Draft): Promise<void>;
   /** Reports whether the program needs Ctrl+V as a key. Otherwise the page pastes with it. */
   setWantsCtrlV(isWanted: boolean): Promise<void>;

@@ -74,8 +74,7 @@ const followJumps: Action = (editor, { count = 1 }, key) => {
   const target = editor.mark(name);
   if (jumps.index === jumps.marks.length) editor.recordJump();
   editor.cursor = target;
-  // Point to the target's entry in the jump list. If the jump just recorded is on the same line, it has replaced that entry, so point to
-  // the newest one.
+  // Find the target in the jump list again. If `recordJump` has just replaced its entry with one for the same line, use that newest entry.
   jumps.index = jumps.marks.includes(name) ? jumps.marks.indexOf(name) : jumps.marks.length - 1;
 };
 

@@ -143,7 +143,7 @@ export class Buffer {
     this.#openStep = undefined;
   }
 
-  /** Reverts the latest edits within one line. That is an edit too, so a second call brings them back. */
+  /** Implements `U`, which reverts the latest edits within one line. That counts as an edit too, so a second `U` brings them back. */
   restoreLine(): void {
     const { row, line, column } = this.#original ?? fail();
     this.#original = undefined;

@@ -63,7 +63,7 @@ interface OpenFile {
 
 /** The most work (see `Buffer.work`) that one typed key may cause. It ends a macro that would never stop. */
 const WORK_MAX = 30_000_000;
-/** The amount of work after which Ctrl+C interrupts a command. Before that, it's an ordinary key. */
+/** How much work a command must have done before Ctrl+C interrupts it. Until then, Ctrl+C is queued like any other key. */
 const WORK_BEFORE_INTERRUPT = 100_000;
 const WORK_PER_STEP = 32;
 const WORK_PER_PACE_UNIT = 512;
@@ -91,8 +91,8 @@ export class Editor {
   visual: { readonly shape: Shape; readonly anchor: Position; readonly repeatedCells?: number } | undefined;
   commandLine: { readonly prompt: string; text: string; column: number } | undefined;
   /**
-   * Set after Ctrl+O in Insert mode, which resumes after one Normal mode command. `endRow` is set if the cursor was past that row's last
-   * character.
+   * Set by Ctrl+O in Insert mode, which runs one Normal mode command and then returns to `mode`. `isDue` is set once that command has run.
+   * `endRow` is the cursor's row if the cursor was past the last character.
    */
   resume: { readonly mode: 'insert' | 'replace'; endRow?: number | undefined; isDue?: boolean } | undefined;
   /** The screen column that vertical motions aim for. It's Infinity after `$`, and undefined to use the cursor's own. */
@@ -221,7 +221,7 @@ export class Editor {
     return { row, column: this.lastVisual?.shape !== 'lines' ? column : name === '<' ? 0 : this.buffer.line(row).length };
   }
 
-  /** Shows a message in place of the last one. Errors stay. */
+  /** Shows a message in place of the last one, or below it if the last one is an error. */
   show(text: string, kind: Message['kind'] = 'info'): void {
     if (this.messages.at(-1)?.kind !== 'error' || this.messages.at(-1)?.text === text) this.messages.pop();
     this.print(text, kind);
@@ -234,7 +234,7 @@ export class Editor {
     else this.messages[MESSAGES_MAX - 1] = { text: 'The output is too long, and the rest is left out', kind: 'error' };
   }
 
-  /** Shows a command's failure and ends all replays. It throws any other error again. */
+  /** Shows a VimError's message, and cancels any running macro, mapping or `.`. It rethrows other errors, and a nested LimitError. */
   report(error: unknown): void {
     if (!(error instanceof VimError) || (error instanceof LimitError && this.#nesting > 0)) throw error;
     this.keyboard.cancelReplays();

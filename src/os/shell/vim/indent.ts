@@ -23,8 +23,8 @@ const BLOCK_START = /[:[{]$|[:-] [|>][+-]?(\d)?[+-]?(?:[ \t]*$|[ \t]+#)/;
 const ENTRY = /^(?!#).*:( |$)/s;
 
 /**
- * The kinds of YAML line that are aligned with an earlier line that matches `sibling`. With `skipsDash`, a key is aligned with the key
- * after a `- `.
+ * A YAML line that matches `pattern` (a closing bracket, a list item or a key) is indented like an earlier line that matches `sibling`.
+ * With `skipsDash`, a key is aligned with the key after a `- `.
  */
 const ALIGNED_KINDS = [
   { pattern: /^[\]}]/, sibling: /./s, closesBlock: true },

@@ -214,7 +214,7 @@ function wordEndings({ buffer, cursor }: Editor, direction: Direction): string[]
   return ['', ...(direction > 0 ? new Set(endings) : [...new Set(endings.reverse())].reverse())];
 }
 
-/** Runs the mode. Returns whether it ended with Escape, after which a block insert is copied to the other rows. */
+/** Runs Insert or Replace mode, and returns whether it ended with Escape. Only then is a Visual block insert copied to the other rows. */
 export async function insert(
   editor: Editor,
   { mode = 'insert', count = 1, repeatsLines = false, isResumed = false, prepare }: InsertRequest = {},

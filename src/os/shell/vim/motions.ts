@@ -1,4 +1,4 @@
-/** A motion says where a key moves the cursor, or how far an operator reaches. */
+/** Vim's motions, such as `w` and `G`. Each computes the position that the cursor moves to, or that an operator's region extends to. */
 import { truncateToWidth } from '#stdlib';
 import { readCommandLine } from './command-line.ts';
 import type { Editor } from './editor.ts';

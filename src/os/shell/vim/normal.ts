@@ -17,7 +17,7 @@ import { endVisual, selectionSize, selectObject, swapEnds } from './visual.ts';
 interface Command extends Prefix {
   /** The command's key, or both keys for a command such as `gg`. */
   readonly key: string;
-  /** The index in `keyboard.trail` where the command's own keys start. */
+  /** The index in `keyboard.commandKeys` where the command's own keys start. */
   readonly trailStart: number;
 }
 
@@ -203,8 +203,8 @@ export async function runNormal(editor: Editor): Promise<void> {
     if (!(error instanceof PasteInterruption)) throw error;
     if (error.text) paste(editor, error.text);
   } finally {
-    // Mark Insert mode as due to resume after Ctrl+O's one command. Skip that for `.`, which has only queued the command that still has to
-    // run.
+    // The one command that Ctrl+O allows has run, so Insert mode resumes next. The exception is `.`, which has only queued the keys of the
+    // command to repeat.
     if (resume && editor.keyboard.trail.join('').replace(/^\d+/, '') !== '.') resume.isDue = true;
     if (resume && editor.cursor.column >= editor.line.length) resume.endRow = editor.cursor.row;
     editor.keyboard.trail = [];

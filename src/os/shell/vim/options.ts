@@ -1,7 +1,7 @@
 /** Lists vim's options, and applies one argument of `:set`. */
 import { fail, unsupported } from './errors.ts';
 
-/** Debian's values before a vimrc or defaults.vim is read. 'indentkeys' has its value for YAML. */
+/** The options of Debian's Vim before it reads a vimrc or defaults.vim, except that 'indentkeys' has the value for YAML files. */
 const DEFAULTS = {
   autoindent: false,
   backspace: 'indent,eol,start',

@@ -54,7 +54,7 @@ export class Scanner {
     return true;
   }
 
-  /** Steps over the end of a line, unless the line is empty. */
+  /** Like `step`, but skips the position after a line's last character. It still stops on an empty line. */
   stepToCharacter(direction: Direction): boolean {
     return this.step(direction) && (!this.isAtLineEnd || this.column === 0 || this.step(direction));
   }
@@ -118,7 +118,7 @@ export class Scanner {
   }
 }
 
-/** Finds the next bracket in a direction that has no partner on the way. It skips escaped brackets, and those in quoted strings. */
+/** Finds the nearest unmatched bracket in a direction. Skips balanced pairs, escaped brackets and brackets in quoted strings. */
 export function unmatchedBracket(
   buffer: Buffer,
   from: Position,

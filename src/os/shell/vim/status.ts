@@ -51,7 +51,7 @@ function statusLine(editor: Editor, columns: number): Row {
   return [{ text: truncateToWidth(wrapText(name, columns)[0] + spaces(columns), columns - right.length) + right, isInverse: true }];
 }
 
-/** Returns the rows, and the cursor's place among them if it's there. */
+/** Returns the screen rows below the text. `cursor` is set only if the cursor is in these rows, such as on the command line. */
 export function statusRows(editor: Editor): { rows: Row[]; cursor?: Position } {
   const { commandLine } = editor;
   const { columns, rows: height } = editor.environment.screen;

@@ -9,8 +9,8 @@ export class Typing {
   /** The position where the current change began. */
   start: Position;
   /**
-   * The position where Ctrl+W and Ctrl+U stop once before erasing further. It follows `start` until Ctrl+G u or a move to the right pins
-   * it.
+   * The position where Ctrl+W and Ctrl+U stop once before erasing further. It equals `start` until Ctrl+G u or a move to the right sets
+   * `#isStopPinned`.
    */
   #stop: Position;
   #isStopPinned = false;
@@ -221,7 +221,7 @@ export class Typing {
     if (this.editor.mode === 'replace') for (let done = 0; done < count; done++) this.overwritten.push('');
   }
 
-  /** Inserts spaces until the cursor is in a cell, and returns their number. */
+  /** Inserts spaces until the cursor reaches the screen column `cell`, and returns how many it inserted. */
   #padTo(cell: number): number {
     const { editor } = this;
     const padding = spaces(cell - editor.cellOf(editor.cursor));

@@ -1,4 +1,4 @@
-/** Syntax highlighting for YAML and JSON, one line at a time. It uses the terminal's palette, whose colors all suit its background. */
+/** Syntax highlighting for YAML and JSON, one line at a time. It uses the terminal's own palette, to be readable on its background. */
 import type { Buffer } from './buffer.ts';
 import { indentOf } from './text.ts';
 

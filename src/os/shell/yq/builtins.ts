@@ -56,7 +56,7 @@ const valueFunctions = (context: Context): Functions<unknown> => ({
   },
 });
 
-/** The builtins that work on one node. One that returns undefined has changed its input in place, and that input is its result. */
+/** The builtins that work on a single node. Returning undefined means that the input node was changed in place and is the result. */
 const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> => ({
   'yq::recurse/0': (node) => descendantsOf(node, false),
   'yq::recurse_keys/0': (node) => descendantsOf(node, true),
@@ -122,7 +122,7 @@ function selectionBuiltins(context: Context): Readonly<Record<string, Builtin>> 
     'query/1': (...args) => items(query(...args)),
     'text/1': (...args) => [{ value: query(...args)[0]?.value ?? '' }],
     'with_children/1': (item, ...rest) => items([copy(context, nodes(item)[0]!, gather(item, ...rest))]),
-    // `or_none` yields an empty selection if there are no results. `or_missing` does that only if it has an input.
+    // `or_none` yields an empty selection if there are no results. `or_missing` does that only if its input has nodes.
     'or_none/1': (...args) => orNone(gather(...args)),
     'or_missing/1': (item, ...rest) => (nodes(item).length > 0 ? orNone : items)(gather(item, ...rest)),
     'nodes_or_none/0': (item) => orNone(nodes(item)),

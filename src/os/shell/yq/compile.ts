@@ -71,7 +71,7 @@ function compilePairs(body: Expression, sub: (part: Expression) => Filter, befor
   return before ? call('add_pair', before, pair) : pair;
 }
 
-/** The filter takes one selection, and yields an item for each result. Throws YqError. */
+/** Compiles a yq expression into a jq filter that takes one `Selection` and yields an item for each result. Throws YqError. */
 export function compile(expression: Expression, resolve: Resolve): Filter {
   const sub = (part: Expression): Filter => compile(part, resolve);
   const atLeastOnce = (filter: Filter): Filter => binary('|', call('nodes_or_none'), filter);

@@ -1,4 +1,4 @@
-/** Lets jq's engine work on YAML. An item has a plain value for jq's functions, and remembers the nodes that it stands for. */
+/** Lets jq's engine work on YAML. Each item is a `Selection`, which holds YAML nodes and gives jq's functions their plain value. */
 import { isObject, type Regexps } from '#stdlib';
 import { step, type DataModel, type Item } from '../jq/evaluate.ts';
 import { valueAt } from '../jq/paths.ts';

@@ -1,4 +1,4 @@
-/** A YAML document as a tree that assignments change in place. A node has its spelling, comments, style, anchor and parent. */
+/** A YAML document as a tree that assignments change in place. A node keeps its source text, comments, style, anchor and parent. */
 import { step, type Scope } from '../jq/evaluate.ts';
 import { demandItems, demandLength } from '../input.ts';
 
@@ -68,7 +68,7 @@ export function scalar(value: string, tag = '!!str'): Node {
 
 export const nullNode = (): Node => scalar('null', '!!null');
 
-/** Adds a node that belongs to no other collection. In a map, it keeps its key unless it gets another. */
+/** Appends `child`, which must not be in another collection. `key` is used only if `parent` is a map. */
 export function append(parent: Node, child: Node, key: Node | undefined = child.key): Node {
   child.parent = parent;
   child.isKey = child.isCombined = false;

@@ -26,7 +26,7 @@ class TreeBuilder {
   #last: Node | undefined;
   /** The latest entry at each depth. */
   readonly #entries: Entry[] = [];
-  /** Comments that wait for the next entry. */
+  /** Comments that have been read and will become the head comment of the next entry. */
   #pending = '';
 
   constructor(
@@ -41,7 +41,10 @@ class TreeBuilder {
     return root;
   }
 
-  /** Attaches the comments up to `end`. `nextColumn` is given if they follow a complete entry, which they may then belong to. */
+  /**
+   * Attaches the comments up to the offset `end` to their nodes. `nextColumn` is the column of the next entry. It's given only after a
+   * complete entry, whose foot comment they may then become.
+   */
   #readComments(end: number, nextColumn?: number): void {
     const start = this.#offset;
     const gap = this.parsed.source.slice(start, end);

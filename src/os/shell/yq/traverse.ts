@@ -1,4 +1,4 @@
-/** Finds the nodes below a node, through aliases and merge keys. Outside a condition, yq creates the keys that it doesn't find. */
+/** Finds a node's children, following aliases and merge keys. As in yq, a missing key is created unless `isReadOnly` is set. */
 import { compileGlob } from '#stdlib';
 import { step } from '../jq/evaluate.ts';
 import { JqError } from '../jq/values.ts';

@@ -50,7 +50,7 @@ async function healthOf({ client, timeoutMs, process }: Context, endpoint: strin
   const error =
     (await failed(
       () => own.range({ key: 'health' }, { timeoutMs }),
-      // "Permission denied" counts as healthy, because the member needed a quorum to get that far.
+      // "Permission denied" counts as healthy, because this linearizable read needs a quorum before its permissions are checked.
       async (failure) => (isEtcdError(failure, 'permissionDenied') ? '' : failureOf(process, failure, endpoint)),
     )) || (await alarmsAt(own, timeoutMs));
   return { endpoint, isHealthy: error === '', took: formatDuration(process.clock.monotonicMs() - startedMs), error };

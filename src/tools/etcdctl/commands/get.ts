@@ -44,7 +44,7 @@ export function rangeOf(command: string, args: readonly string[], flags: Flags):
       throw new CommandError('too many arguments, only accept one argument when `--prefix` or `--from-key` is set', EXIT.badArgs);
     return { key, rangeEnd };
   }
-  // An empty key with either flag means every key.
+  // With --prefix or --from-key, an empty key means every key.
   if (isPrefix) return key === '' ? { key: '\0', rangeEnd: '\0' } : { key, rangeEnd: prefixEnd(key) };
   if (isFromKey) return { key: key === '' ? '\0' : key, rangeEnd: '\0' };
   return { key };

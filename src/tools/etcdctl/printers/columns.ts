@@ -1,4 +1,4 @@
-/** The columns that the `simple` and `table` output formats share. etcdctl 3.6 added several of them. */
+/** The columns that the `simple` and `table` output formats share. Columns marked `detail` appear from etcdctl 3.6 on. */
 import type { etcd } from '#contracts';
 import type { Release } from '#releases';
 import { humanBytes, type DatabaseHash, type DatabaseStatus, type EndpointHash, type EndpointStatus, type Printer } from './printer.ts';

@@ -19,7 +19,7 @@ function jsonText(value: Json): string {
   return `{${fields.map(([name, field]) => `${JSON.stringify(name)}:${jsonText(field)}`).join(',')}}`;
 }
 
-/** Zero, empty and false are left out (`omitempty`). */
+/** Returns undefined for 0, '' and false, so that the field is omitted as with Go's `omitempty`. */
 const orNone = <Value extends string | number | bigint | boolean>(value: Value): Value | undefined =>
   value === '' || value === 0 || value === 0n || value === false ? undefined : value;
 const listOrNone = (items: readonly Json[]): Json => (items.length === 0 ? undefined : items);

@@ -63,7 +63,7 @@ export interface Printer {
 /** Converts a hexadecimal ID for the `json` and `fields` formats, which print it in decimal. */
 export const decimal = (id: string): bigint => BigInt(`0x${id}`);
 
-/** Bytes as humanize.Bytes writes them: 25 kB, 1.2 MB. */
+/** Formats a size like Go's humanize.Bytes: 25 kB, 1.2 MB. */
 export function humanBytes(bytes: number): string {
   if (bytes < 10) return `${bytes} B`;
   const units = ['B', 'kB', 'MB', 'GB', 'TB'];

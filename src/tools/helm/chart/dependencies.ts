@@ -1,4 +1,4 @@
-/** Applies the `dependencies` of Chart.yaml. One walk over the tree builds each chart from its finished subcharts. */
+/** Applies the `dependencies` of Chart.yaml: aliases, conditions, tags and `import-values`. Subcharts are resolved before their parent. */
 import { isObject, quoteGo } from '#stdlib';
 import { satisfies } from '../engine/semver.ts';
 import { coalesceValues, mergeDefaults, mergeTables } from '../values/coalesce.ts';

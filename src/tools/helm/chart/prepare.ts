@@ -12,7 +12,7 @@ import { withWarnings } from './warnings.ts';
 
 export type { Hook } from './manifests.ts';
 
-/** Everything but the values that rendering needs. */
+/** The inputs for rendering, except the values, which `prepareRelease` computes. */
 export type PrepareInput = Omit<RenderInput, 'values' | 'process'> & {
   readonly process: Process;
   readonly skipSchema?: boolean;

@@ -62,7 +62,7 @@ export function readDirectory(files: Files, root: string, budget: SizeBudget, wa
   return found;
 }
 
-/** Returns the name of an archive's member below the chart's directory. Throws HelmError if it leads anywhere else. */
+/** Returns an archive entry's path relative to the chart's directory. Throws HelmError if the path points outside that directory. */
 function memberName(given: string): string {
   const [base, ...parts] = given.split(given.includes('\\') ? '\\' : '/');
   const path = parts.join('/');

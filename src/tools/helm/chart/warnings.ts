@@ -1,7 +1,7 @@
 /** The warnings that Helm logs while it loads a chart and merges values. Like Helm's, each one starts with a position in Helm's source. */
 import type { Process } from '#host';
 
-/** Takes one line for standard error. */
+/** Records one warning line, which is printed to stderr later. */
 export type Warn = (line: string) => void;
 
 /** Runs `work` and then prints its warnings, even if it fails. */

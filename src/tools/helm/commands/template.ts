@@ -62,7 +62,7 @@ function selectTemplates(output: string, patterns: readonly string[]): string {
     .join('');
 }
 
-/** Writes each document to the file that is named after its template. */
+/** Writes each document to a file named after its template. If the path is already in `written`, the document is appended. */
 async function writeDocuments(
   { process, out }: Invocation,
   directory: string,

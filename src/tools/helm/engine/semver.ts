@@ -104,7 +104,7 @@ export function constraintProblem(constraint: string): string | undefined {
   return improper === undefined ? undefined : `improper constraint: ${improper}`;
 }
 
-/** Whether a version meets a constraint. The result is false if either is invalid. A prerelease only meets a range that names one. */
+/** Whether a version meets a constraint. The result is false if either is invalid. A prerelease needs a prerelease in the range. */
 export function satisfies(version: Version | string, constraint: string): boolean {
   const actual = typeof version === 'string' ? parseVersion(version) : version;
   if (!actual || constraintProblem(constraint) !== undefined) return false;

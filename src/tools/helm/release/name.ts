@@ -24,7 +24,7 @@ export function checkInstallable({ chart: { metadata } }: { readonly chart: Char
   if ((metadata.type || 'application') !== 'application') throw new HelmError(`${metadata.type} charts are not installable`);
 }
 
-/** The flags that make a name, so that the command needs only the chart. */
+/** The flags that generate a release name, so that the NAME argument can be left out. */
 export const NAME_FLAGS: readonly FlagSpec[] = [
   defineFlag('generate-name', 'bool', "make a name from the chart's name and the time", { short: 'g' }),
   defineFlag('name-template', 'string', 'a template for the name, such as "web-{{ randAlpha 5 | lower }}"'),

@@ -1,4 +1,4 @@
-/** Prints a revision as `helm status` and the commands that deploy one do (cmd/helm/status.go). */
+/** Prints a revision's status, as `helm status`, `helm install` and `helm upgrade` do (cmd/helm/status.go). */
 import { writeYaml } from '#stdlib/yaml';
 import type { Values } from '../chart/chart.ts';
 import { formatManifest } from '../chart/manifests.ts';

@@ -14,7 +14,7 @@ import { setStatus, type Release } from './record.ts';
 import { createRevision, NOT_FOUND, readHistory, recordRevision, trimHistory, updateRevision } from './storage.ts';
 import { storedTime } from './time.ts';
 
-/** Deletes the objects that a failed operation created. `original` describes that failure. */
+/** Deletes the objects that a failed operation created. `original` is that failure's message, repeated if the cleanup fails too. */
 export async function cleanUp(session: Session, created: readonly Resource[], original: string): Promise<void> {
   const messages = await deleteResources(session, created);
   if (messages.length > 0)

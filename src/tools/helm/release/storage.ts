@@ -103,7 +103,7 @@ export async function createRevision(session: Session, release: Release): Promis
   }
 }
 
-/** Saves a revision again. */
+/** Overwrites the Secret of an existing revision. */
 export async function updateRevision(session: Session, release: Release): Promise<void> {
   const path = pathOf(SECRETS, session.namespace, secretName(release));
   const body = await secretOf(session, release, 'modifiedAt');

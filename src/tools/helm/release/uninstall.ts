@@ -39,8 +39,8 @@ const inUninstallOrder = (resources: readonly Resource[]): Resource[] =>
 const isKept = ({ object }: Resource): boolean => object.metadata.annotations?.[RESOURCE_POLICY] !== undefined;
 
 /**
- * Deletes a release's objects, except those with a resource policy, and returns them all. The lab always prints why a deletion failed,
- * while Helm does so only with --debug.
+ * Deletes a release's objects, except those with a resource policy, and returns both the deleted and the kept ones. The lab always prints
+ * why a deletion failed, while Helm does so only with --debug.
  */
 async function deleteObjects(session: Session, release: Release, propagationPolicy: string | undefined): Promise<Resource[]> {
   let resources: Resource[] = [];

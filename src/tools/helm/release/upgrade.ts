@@ -16,7 +16,7 @@ import { computedValues, DRY_RUN_DESCRIPTION, setStatus, type Release } from './
 import { cleanUp, rollBack } from './rollback.ts';
 import { createRevision, readHistory, recordRevision, trimHistory, updateRevision } from './storage.ts';
 
-/** Returns the revision to upgrade from: the deployed one, or else a last one that failed. Throws HelmError. */
+/** Returns the revision to upgrade from: the deployed one, or else the latest if it's failed or superseded. Throws HelmError. */
 function findCurrent(name: string, history: readonly Release[]): Release {
   const last = history.at(-1);
   if (last?.info.status.startsWith('pending-')) throw new HelmError('another operation (install/upgrade/rollback) is in progress');

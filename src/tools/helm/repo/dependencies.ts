@@ -172,7 +172,7 @@ export async function updateDependencies(invocation: Invocation, path: string): 
   writeFile(process, `${path}/${metadata.apiVersion === 'v1' ? 'requirements' : 'Chart'}.lock`, text);
 }
 
-/** `helm dependency build` downloads the versions in the lock file. Without one, it updates. */
+/** `helm dependency build` downloads the versions in the lock file. Without a lock file, it acts as `helm dependency update`. */
 export async function buildDependencies(invocation: Invocation, path: string): Promise<void> {
   const { metadata, lock } = await loadDirectory(invocation.process, path);
   if (!lock) return updateDependencies(invocation, path);

@@ -88,5 +88,5 @@ export async function refreshIndexes(invocation: Invocation, repositories: reado
   return failed;
 }
 
-/** The last line of an update. */
+/** The line that Helm prints after it has refreshed the repository indexes. */
 export const UPDATE_COMPLETE = 'Update Complete. ⎈Happy Helming!⎈\n';

@@ -3,7 +3,7 @@
  * that the user sets to null, while "merging" keeps the null for a later step.
  *
  * The result for a key depends only on whether each of its two values is missing, null, a map or anything else, so the rules are lookup
- * tables (see `Grid`).
+ * tables (see `MergeRules`).
  */
 import { isObject, quoteGo } from '#stdlib';
 import type { Chart, Values } from '../chart/chart.ts';
@@ -29,7 +29,7 @@ interface Offer extends Scope {
 
 type Outcome = (offer: Offer) => void;
 /**
- * A table of merge rules, read as `grid[existing][incoming]` with the kinds of a key's two values. `plain` means a scalar or a list. An
+ * A table of merge rules, read as `rules[existing][incoming]` with the kinds of a key's two values. `plain` means a scalar or a list. An
  * existing null also counts as `plain` if `keepsNull` is set.
  */
 type Grid = Readonly<Record<'nothing' | 'plain' | 'table', Readonly<Record<'null' | 'plain' | 'table', Outcome>>>>;

@@ -52,7 +52,7 @@ export function kubeProxyConfiguration(cluster: ClusterConfiguration): Record<st
     winkernel: { enableDSR: false, forwardHealthCheckVip: false, networkName: '', rootHnsEndpointName: '', sourceVip: '' },
   };
   const merged = applyMergePatch(defaults, cluster.kubeProxy ?? {}) as typeof defaults;
-  // `config print` shows an empty clusterCIDR, which must not override the cluster's pod subnet.
+  // A file made with `kubeadm config print` has an empty clusterCIDR, which must not override the cluster's pod subnet.
   return { ...merged, clusterCIDR: merged.clusterCIDR || cluster.podSubnet };
 }
 

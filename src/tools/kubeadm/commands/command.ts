@@ -39,7 +39,7 @@ export interface KubeadmCommand extends Availability {
   readonly usage?: string;
   /** The names of its flags (see flags.ts), separated by spaces. */
   readonly flags?: string;
-  /** The flags that this group and every command below it take. */
+  /** Flags that this command and all its subcommands accept (Cobra's persistent flags). */
   readonly sharedFlags?: string;
   /** Flags that accept any value in this command, although the lab normally restricts their values (see `FIXED` in flags.ts). */
   readonly variable?: readonly FixedSetting[];

@@ -105,7 +105,7 @@ const upgradeConfiguration = {
   timeouts,
 };
 
-/** Documents of other components that `--component-configs` adds. */
+/** The default configurations that `--component-configs` can add to the output, by kind. */
 const componentConfigs: Readonly<Record<string, () => object>> = {
   KubeletConfiguration: () => kubeletConfiguration({ ...defaultClusterConfiguration, serviceSubnet: '10.96.0.0/12' }),
   KubeProxyConfiguration: () => kubeProxyConfiguration({ ...defaultClusterConfiguration, podSubnet: '' }),
@@ -125,7 +125,7 @@ const print =
 
 type ArgumentMap = Readonly<Record<string, string>>;
 
-/** Converts extra arguments from maps to v1beta4's lists of names and values. */
+/** Migrates a document to v1beta4: turns each map of extra arguments into a list of names and values, and sorts the keys. */
 function migrated(value: unknown, key = ''): unknown {
   if (/ExtraArgs$|^extraArgs$/.test(key) && isObject(value))
     return Object.entries(value as ArgumentMap).map(([name, argument]) => ({ name, value: String(argument) }));

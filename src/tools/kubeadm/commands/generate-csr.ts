@@ -18,7 +18,7 @@ function requireAbsent({ files, cwd }: Process, path: string, what: string): voi
 const writePrivate = ({ files, cwd }: Process, path: string, content: string): void =>
   writeFiles(files, [{ path: resolvePath(cwd, path), content, mode: 0o600 }]);
 
-/** Writes `STEM.csr`, and returns the PEM of its new key. */
+/** Generates a key, writes a signing request for it to `${stem}.csr`, and returns the key as PEM. */
 async function writeRequest(
   process: Process,
   cluster: ClusterConfiguration,

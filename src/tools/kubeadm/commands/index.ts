@@ -12,7 +12,7 @@ import { tokenCommands } from './token.ts';
 import { upgradeCommands } from './upgrade.ts';
 import { version } from './version.ts';
 
-/** `kubeadm` by itself. */
+/** The root command: `kubeadm` without a subcommand. */
 export const root: KubeadmCommand = { name: '', about: 'kubeadm sets up a Kubernetes cluster, one machine at a time' };
 
 /** Commands that only group subcommands. */

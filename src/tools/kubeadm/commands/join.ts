@@ -50,7 +50,7 @@ const preflight: JoinPhase = {
       [
         ...checkVersions(releaseOf(process), cluster.kubernetesVersion),
         ...checkControlPlane(process, cluster, run.node),
-        // Skip this check with --certificate-key, because etcd's certificates are only downloaded in the next phase.
+        // With --certificate-key, don't check an external etcd, because its client certificate is only downloaded in the next phase.
         ...(run.certificateKey === undefined ? await checkExternalEtcd(process, cluster) : []),
       ],
       run.ignoredChecks,
@@ -106,8 +106,8 @@ const waitBootstrap: JoinPhase = {
   since: 'kubeadmWaitBootstrapPhase',
   splitFrom: 'kubelet-start',
   async run(run) {
-    // Skip the wait if the cluster keeps removed features working (`keepsRemoved`). A script written for an older kubeadm may add the etcd
-    // member later, and the node can't register until then. The mark-control-plane phase waits for the node anyway.
+    // `keepsRemoved` keeps scripts for an older kubeadm working. They may add the etcd member in a later step, and a control plane node
+    // can't register before that, so don't wait here. The mark-control-plane phase waits for the node anyway.
     if (run.isWhole && run.isControlPlane && releaseOf(run.process).keepsRemoved) return;
     await run.changes.perform('wait for the kubelet to bootstrap', () => awaitRegistration(run));
   },

@@ -1,4 +1,4 @@
-/** `kubeadm token`: bootstrap tokens as Secrets in kube-system. */
+/** `kubeadm token` creates, lists and deletes bootstrap tokens, which are stored as Secrets in kube-system. */
 import type { Secret } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { readKubeconfig, resources } from '#client';

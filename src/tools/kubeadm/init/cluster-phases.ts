@@ -89,7 +89,7 @@ export async function markAsControlPlane(
   );
 }
 
-/** The cluster's CA. In a dry run it may exist only among the files that would be written. */
+/** Returns the cluster's CA certificate. A dry run hasn't written ca.crt, so it takes the certificate from the generated files. */
 export async function caOf(run: InitRun): Promise<Certificate> {
   const { files, crypto } = run.process;
   const path = `${PKI_DIRECTORY}/ca.crt`;

@@ -55,7 +55,7 @@ function requireAuthority({ process, changes }: InitRun, authority: string): voi
   }
 }
 
-/** Throws CommandError if an existing certificate is from another CA than the one on this node. */
+/** Throws CommandError if the existing certificate `name` isn't signed by this node's CA `authority`. */
 function requireSignedBy({ process: { files, crypto } }: InitRun, name: string, authority: string): void {
   if (!files.stat(`${PKI_DIRECTORY}/${authority}.crt`)) return;
   const read = (stem: string) => crypto.certificatesFromPem(files.readText(`${PKI_DIRECTORY}/${stem}.crt`));

@@ -33,7 +33,7 @@ export interface Discovered {
   readonly server: string;
 }
 
-/** SHA-256 over a certificate's public key in its PKIX form, as --discovery-token-ca-cert-hash takes it. */
+/** Returns the value for --discovery-token-ca-cert-hash: the SHA-256 hash of the CA's public key in PKIX form. */
 export function caCertHash(crypto: Crypto, publicKey: Uint8Array): string {
   const body = crypto.publicKeyToPem(publicKey).replace(/-----[^-]+-----|\s/g, '');
   const der = decodeBase64(body);

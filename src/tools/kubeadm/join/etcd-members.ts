@@ -14,7 +14,7 @@ const CALL_TIMEOUT_MS = 10_000;
 
 const ENDPOINT_ANNOTATION = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
 
-/** Client addresses of the members, from the annotations of their static pods. */
+/** Returns the etcd members' client URLs, from the annotations of their mirror pods. */
 export async function etcdEndpoints(client: RestClient): Promise<string[]> {
   const { items } = await client.list(resources.pods, { namespace: 'kube-system', labelSelector: 'component=etcd,tier=control-plane' });
   return (items as Pod[]).flatMap(({ metadata }) => metadata.annotations?.[ENDPOINT_ANNOTATION]?.split(',') ?? []);

@@ -109,7 +109,7 @@ function fileTargetOf({ files, crypto, cwd }: Process, flags: Flags, given: stri
   };
 }
 
-/** Checks a JoinConfiguration without looking for its cluster. Throws CommandError. */
+/** Validates a JoinConfiguration without contacting the cluster. Throws CommandError. */
 export function validateJoinDocument(document: object): void {
   const settings: JoinSettings = document;
   const { discovery, controlPlane } = settings;

@@ -4,7 +4,7 @@ import { resources, type RestClient } from '#client';
 import type { ClusterConfiguration } from '../configuration.ts';
 import { parseClusterConfiguration } from '../configuration-file.ts';
 
-/** The components of a control plane that follow the cluster's version, in the order they are upgraded. */
+/** The static pods whose image tag is the cluster's Kubernetes version (unlike etcd's), in upgrade order. */
 export const CONTROL_PLANE_COMPONENTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /** Returns an image's tag. */

@@ -91,7 +91,7 @@ function parentProblem({ metadata }: KubeObject, id: string): string | undefined
   return found === id ? undefined : `exists and has incorrect value for label "${ID}" (got: ${found}, want: ${id})`;
 }
 
-/** Reads the extent that the previous apply recorded on the parent. */
+/** Reads the member kinds and namespaces that the previous apply recorded on the parent object. */
 async function readExtent(session: Session, { resource, namespace, name, id }: ApplySet): Promise<Extent> {
   const title = `"${resource.plural}.${resource.group}/${name}"`;
   let parent: KubeObject;
@@ -119,7 +119,7 @@ async function readExtent(session: Session, { resource, namespace, name, id }: A
 }
 
 /**
- * Records the members' kinds and namespaces on the parent object. Until pruning is done, also pass the `earlier` extent, so that the old
+ * Records the members' kinds and namespaces on the parent object. Until pruning is done, also pass the `earlier` ones, so that the old
  * members can still be found if the apply fails.
  */
 async function writeExtent({ session, flags }: Invocation, set: ApplySet, members: readonly Target[], earlier?: Extent): Promise<void> {
@@ -173,7 +173,7 @@ async function formerMembers(session: Session, { id }: ApplySet, earlier: Extent
 /** The steps that an ApplySet adds to an apply, in their order. */
 interface ApplySetSteps {
   label(object: KubeObject): KubeObject;
-  /** Records the members before the first one is written. Returns the function that prunes after the last one. */
+  /** Records the members on the parent object. Call it before applying them, and call the returned function afterward to prune. */
   begin(members: readonly Target[]): Promise<(applied: readonly KubeObject[]) => Promise<void>>;
 }
 

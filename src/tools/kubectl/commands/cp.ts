@@ -25,7 +25,7 @@ function readPlace(session: Session, text: string): Place {
   return { pod: place.at(-1)!, namespace: place.length === 2 ? place[0]! : session.namespace, path: text.slice(colon + 1) };
 }
 
-/** The container that is copied from or to. */
+/** Runs commands, such as tar, in the container that files are copied from or to. */
 class Container {
   constructor(
     private readonly session: Session,

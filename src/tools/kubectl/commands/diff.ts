@@ -67,7 +67,7 @@ async function mergedOf({ session, flags }: Invocation, target: Target, live: Ku
   return session.json<KubeObject>({ method: 'PATCH', path, query: { dryRun: 'All', fieldManager }, contentType, body: toJson(patch, 0) });
 }
 
-/** Masks a Secret's values, so that the diff shows only whether they changed. */
+/** Masks a Secret's values. One that differs from its value in `other` is marked with `when`, so the diff still shows that it changed. */
 function masked(object: KubeObject | undefined, other: KubeObject | undefined, when: string): KubeObject | undefined {
   if (object?.kind !== 'Secret') return object;
   const data = (object as KubeObject & { data?: Record<string, string> }).data ?? {};
@@ -103,7 +103,7 @@ async function liveAndMerged(invocation: Invocation, target: Target): Promise<re
   }
 }
 
-/** An object's file name, and its text before and after. */
+/** The two sides of one object's diff: its YAML before and after the apply, and the file name shown for both. */
 interface Pair {
   readonly name: string;
   readonly texts: readonly [live: string, merged: string];

@@ -78,7 +78,7 @@ async function save(invocation: Invocation, info: Info, before: KubeObject, afte
   return { reasons: [], failed: false };
 }
 
-/** Whether labels and annotations are string maps, which decoding requires for every kind. */
+/** Whether an object's labels and annotations hold only strings. Otherwise kubectl can't decode the object, whatever its kind. */
 export function hasDecodableMetadata({ metadata }: KubeObject): boolean {
   const areTexts = (pairs: unknown): boolean =>
     pairs === undefined || pairs === null || (isObject(pairs) && Object.values(pairs).every((value) => typeof value === 'string'));

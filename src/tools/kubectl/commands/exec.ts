@@ -1,4 +1,4 @@
-/** kubectl exec: runs a command in a container; its streams travel as channel messages (v5.channel.k8s.io). */
+/** `kubectl exec` runs a command in a container over a WebSocket. Each message's first byte says which stream it belongs to. */
 import type { Status } from '#apimachinery';
 import { forwardInput } from '#host';
 import { encodePercent } from '#stdlib';

@@ -60,7 +60,7 @@ function selectorOf(object: Exposable): Record<string, string> {
   return matchLabels;
 }
 
-/** Ports of the object's containers or of the service. */
+/** Returns the ports that the object's containers declare or, for a Service, its own ports. */
 function portsOf(object: Exposable): { port: number; protocol: string }[] {
   if (object.kind === 'Service') return (object.spec?.ports ?? []).map(({ port, protocol = 'TCP' }) => ({ port, protocol }));
   const containers = object.spec?.template?.spec?.containers ?? object.spec?.containers ?? [];

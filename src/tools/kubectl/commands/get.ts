@@ -172,7 +172,7 @@ async function printObjects(invocation: Invocation, targets: readonly Target[]):
   throwCollected(errors);
 }
 
-/** Returns a function that formats the first list of a watch, or one of its events. */
+/** Returns a function that formats the output of --watch: first the initial list, and then each watch event. */
 function watchWriter(invocation: Invocation, resource: ApiResource): (bodies: readonly KubeObject[], type: string) => Iterable<string> {
   const { session, flags } = invocation;
   const [printer, tables] = [objectPrinter(session, flags, true), printerFor(invocation, resource, flags.on('show-kind'))];

@@ -121,7 +121,7 @@ async function changeOne(invocation: Invocation, info: Info, kind: Kind, change:
   if (isQuiet) return object;
   const printer = objectPrinter(session, flags, false);
   if (printer) {
-    // `label` prints its own changed copy, and `annotate` prints the server's response.
+    // `kubectl label` prints the object as changed on the client, while `kubectl annotate` prints the server's response.
     await session.out(printer.text(kind.noun === 'label' ? { ...info.object, metadata } : object));
     return object;
   }

@@ -1,4 +1,4 @@
-/** kubectl port-forward: listens on this machine and carries each connection to a port of a pod. */
+/** `kubectl port-forward` listens on a local port, and forwards each connection to a pod's port through the API server. */
 import type { Pod, Service } from '#api';
 import { klogLine, resources } from '#client';
 import { NetworkError, tunnelBytes, type Connection } from '#host';

@@ -76,7 +76,7 @@ const absentFrom = (present: readonly Subject[], subjects: readonly Subject[]): 
 const section = (title: string, lines: readonly string[]): string =>
   lines.length > 0 ? `\t${title}:\n${lines.map((line) => `\t\t${line}\n`).join('')}` : '';
 
-/** The rules or subjects that an existing object should have. */
+/** Returns the new rules of an existing role, or the new subjects of a binding, and the lines that report the changes. */
 function reconciledFields(flags: Flags, wanted: RbacObject, live: RbacObject): { fields: Partial<RbacObject>; details: string } {
   if (wanted.roleRef) {
     const [has, needs] = [live.subjects ?? [], wanted.subjects ?? []];

@@ -14,7 +14,7 @@ import { sendRaw } from '../raw.ts';
 import { readTargets, throwCollected, type Target } from '../targets.ts';
 import { waitUntilGone } from '../waiting.ts';
 
-/** Sets the object's namespace, and updates its last-applied annotation if needed. */
+/** Returns the object to send, with its namespace set. The last-applied annotation is updated if it exists, or with --save-config. */
 function toSend({ flags }: Invocation, target: Target): KubeObject {
   const object = target.object!;
   const named: KubeObject = { ...object, metadata: { ...object.metadata, ...(target.namespace && { namespace: target.namespace }) } };
@@ -47,7 +47,7 @@ async function replaceOne(invocation: Invocation, target: Target, dryRun: string
   }
 }
 
-/** Deletes all the objects before it recreates any of them. */
+/** For --force, deletes all the objects first, and then creates them again. */
 async function replaceByForce(invocation: Invocation, targets: readonly Target[]): Promise<void> {
   const { session, flags } = invocation;
   const body = await readDeleteOptions(invocation);

@@ -11,7 +11,7 @@ import { attachToNew } from './run-attached.ts';
 import { cascadeFlag, readDeleteOptions } from '../deletion.ts';
 import { recordFlag, withChangeCause } from '../record.ts';
 
-/** The variables that --env gives. Throws CommandError for one without a name or a value. */
+/** Parses the --env flags into a container's environment variables. Throws CommandError for one that isn't NAME=value. */
 export const environmentOf = (flags: Flags): { name: string; value: string }[] =>
   flags.list('env').map((pair) => {
     const at = pair.indexOf('=');
@@ -89,7 +89,7 @@ async function runPod(invocation: Invocation): Promise<number | void> {
     spec: { ports: [{ port, protocol: 'TCP', targetPort: port }], selector: pod.metadata.labels ?? {} },
     status: { loadBalancer: {} },
   } as unknown as KubeObject;
-  // The pod is created before the Service, but printed after it.
+  // With --expose, the pod is created before the Service, but its result is printed after the Service's.
   const printResult = await makeGenerated(invocation, pod, undefined, true);
   await createGenerated(invocation, service, undefined, true);
   if (flags.text('output') === 'yaml') await invocation.session.out('---\n---\n');

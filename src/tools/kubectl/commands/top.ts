@@ -60,7 +60,7 @@ function print({ session, flags }: Invocation, header: string, rows: readonly st
   return session.out(`${alignTabs([...(flags.on('no-headers') ? [] : [header]), ...rows].join('\n'), tableLayout)}\n`);
 }
 
-/** Returns the cells only if --show-swap asks for them. */
+/** Returns the swap columns to append to a row, or an empty string without --show-swap. */
 const swapCells = ({ flags }: Invocation, ...cells: readonly string[]): string => (flags.on('show-swap') ? `\t${cells.join('\t')}` : '');
 
 /** Returns a node's swap usage and percentage. Both are `<unknown>` if the node reports no swap capacity. */
@@ -113,7 +113,7 @@ async function runPods(invocation: Invocation): Promise<void> {
   const by = flags.text('sort-by');
   const order = (a: Line, b: Line): number =>
     by === 'cpu' ? b.cpu - a.cpu : by === 'memory' ? b.memory - a.memory : a.head < b.head ? -1 : 1;
-  // The containers of a pod stay together.
+  // Sort the pods first and then each pod's containers, so that with --containers a pod's rows stay together.
   const lines = pods
     .map(({ metadata, containers }) => {
       const head = `${everywhere ? `${metadata.namespace ?? ''}\t` : ''}${metadata.name}`;

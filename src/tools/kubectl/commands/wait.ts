@@ -77,7 +77,7 @@ async function run(invocation: Invocation): Promise<void> {
   const timeouts: unknown[] = [];
   for (const info of infos) {
     const { uid } = info.object.metadata;
-    // If the deadline has passed, fail as client-go does when it refuses the first request of a wait for deletion.
+    // With --for=delete, the real kubectl prints this client-go error if earlier objects have used up the whole timeout.
     if (awaitsDeletion && timeoutMs > 0 && leftMs() === 0) {
       timeouts.push(new CommandError('client rate limiter Wait returned an error: context deadline exceeded'));
       continue;

@@ -1,4 +1,4 @@
-/** A completion result: the choices, and a directive for the shell (Cobra's ShellCompDirective). */
+/** The result of a Tab completion: the choices, and a directive for the shell (Cobra's ShellCompDirective). */
 
 export interface Choice {
   readonly text: string;

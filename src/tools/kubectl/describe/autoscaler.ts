@@ -12,7 +12,7 @@ interface Target {
 }
 type Current = Omit<Target, 'type'>;
 
-/** One metric source. It has `target` in the spec and `current` in the status. */
+/** One of an autoscaler's metric sources. In the spec it has `target`, and in the status it has `current`. */
 interface Measure<T> {
   readonly name?: string;
   readonly container?: string;

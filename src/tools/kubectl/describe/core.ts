@@ -58,7 +58,7 @@ export const describeServiceAccount: Description<ServiceAccount> = async (object
   };
 };
 
-/** The first three ready endpoints behind a port of a Service. */
+/** Formats the ready endpoints of one Service port: the first three, and then `+ N more...`. */
 export function endpointsOf(slices: readonly EndpointSlice[], portName = ''): string {
   if (slices.length === 0) return '<none>';
   const found = slices.flatMap(({ ports, endpoints }) => {
@@ -113,7 +113,7 @@ export const describeService: Description<Service> = async (object, { session })
   ];
 };
 
-/** A role or cluster role: one line per resource. */
+/** Describes a Role or ClusterRole, with one table row per resource. */
 export const describeRole: Description<ClusterRole> = ({ metadata, rules }) => ({
   ...clusterHead(metadata),
   PolicyRule: [
@@ -122,7 +122,7 @@ export const describeRole: Description<ClusterRole> = ({ metadata, rules }) => (
   ],
 });
 
-/** A role binding or cluster role binding. */
+/** Describes a RoleBinding or ClusterRoleBinding. */
 export const describeRoleBinding: Description<RoleBinding> = ({ metadata, roleRef, subjects }) => ({
   ...clusterHead(metadata),
   Role: { Kind: roleRef.kind, Name: roleRef.name },

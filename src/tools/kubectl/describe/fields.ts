@@ -53,8 +53,8 @@ export const typedReference = (reference: { apiGroup?: string; kind: string; nam
   reference && { 'APIGroup?': reference.apiGroup, Kind: reference.kind, Name: reference.name };
 
 /**
- * Builds a table of conditions, with columns for the type, the status and each of `keys`. `spaced` is the number of leading cells that get
- * a trailing space, which kubectl adds for some kinds.
+ * Builds a table of conditions, with columns for the type, the status and each of `keys`. The first `spaced` cells of each row end with
+ * a space, to match kubectl's output for some kinds.
  */
 export function conditionTable<T extends { type: string; status: string }>(
   conditions: readonly T[] | undefined,

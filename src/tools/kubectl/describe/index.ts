@@ -1,6 +1,6 @@
 /**
  * The entry point for `kubectl describe` output. It picks a description by `group/Kind`, with a generic one as the fallback.
- * Read outline.ts first, because each description returns its data structure.
+ * Start with outline.ts, which defines the `Outline` that every description returns.
  */
 import type { KubeObject } from '#apimachinery';
 import type { PodTemplateSpec } from '#api';

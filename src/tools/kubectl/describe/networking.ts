@@ -38,7 +38,7 @@ async function backendText(session: Session, namespace: string, { service, resou
   return `${label} (${endpointsOf(slices.items, wanted?.name)})`;
 }
 
-/** An ingress with the endpoints behind its rules. */
+/** Describes an Ingress, and fetches the endpoints of each backend Service. */
 export const describeIngress: Description<Ingress> = async ({ metadata, spec, status }, { session }) => {
   const namespace = metadata.namespace ?? '';
   const fallback = spec?.defaultBackend ? await backendText(session, namespace, spec.defaultBackend) : '<default>';

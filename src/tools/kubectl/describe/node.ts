@@ -54,7 +54,7 @@ function usageOutline(pods: readonly Pod[], allocatable: Amounts, { session, now
     .filter((name) => name !== 'pods')
     .sort();
   const withShare = ['cpu', 'memory', 'ephemeral-storage', ...offered.filter((name) => name.startsWith('hugepages-'))];
-  /** The requests and the limits of some pods for one resource. */
+  /** Returns two table cells: the total requests and the total limits of the pods in `group`, for the resource `name`. */
   const cells = (name: string, group: typeof usages): string[] =>
     (['requests', 'limits'] as const).map((side) => {
       const [first = zeroQuantity, ...others] = group.flatMap((usage) => usage[side].get(name) ?? []);

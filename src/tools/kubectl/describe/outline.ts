@@ -1,5 +1,5 @@
 /**
- * A description is data: an outline that's nested like the text it stands for. This file turns an outline into lines with tabs.
+ * The output of `kubectl describe` is first built as an outline, a nested data structure. This file turns it into tab-separated lines.
  *
  *     { Name: 'web', 'Reason?': '', Role: { Kind: 'ClusterRole' } }   →   ['Name:\tweb', 'Role:', '  Kind:\tClusterRole']
  */

@@ -50,7 +50,7 @@ const limitTable = (ranges: readonly LimitRange[]): Outline => [
 
 export const describeLimitRange: Description<LimitRange> = (range) => [identity(range.metadata), limitTable([range])];
 
-/** A namespace with its quotas and limit ranges. */
+/** Describes a Namespace, and fetches its ResourceQuotas and LimitRanges. */
 export const describeNamespace: Description<Namespace> = async (namespace, { session }) => {
   const listOf = <T>(plural: string): Promise<{ items: T[] }> =>
     session.json({ method: 'GET', path: `/api/v1/namespaces/${namespace.metadata.name}/${plural}` });

@@ -34,7 +34,7 @@ function statusText({ metadata }: KubeObject, phase: string | undefined, nowMs: 
   return metadata.deletionTimestamp ? `Terminating (lasts ${ageOf(metadata.deletionTimestamp, nowMs)})` : (phase ?? '');
 }
 
-/** A claim, with the pods that use it. */
+/** Describes a PersistentVolumeClaim, and fetches the pods that use it. */
 export const describeClaim: Description<PersistentVolumeClaim> = async (object, { session, nowMs }) => {
   const { metadata, spec, status } = object;
   const { items } = await session.json<{ items: Pod[] }>({ method: 'GET', path: `/api/v1/namespaces/${metadata.namespace ?? ''}/pods` });

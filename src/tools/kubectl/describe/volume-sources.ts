@@ -1,4 +1,4 @@
-/** Describes what backs a pod's volume or a PersistentVolume. */
+/** Describes the source of a pod's volume or of a PersistentVolume, such as emptyDir, hostPath or CSI. */
 import type { PersistentVolume, Volume } from '#api';
 import { assignments, type Pairs } from './fields.ts';
 import { hanging, type Outline } from './outline.ts';

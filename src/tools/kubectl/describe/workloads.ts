@@ -37,7 +37,7 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
   return { ...template, metadata: { ...template?.metadata, labels } };
 }
 
-/** A deployment with its replica sets. */
+/** Describes a Deployment, and fetches its old and new ReplicaSets. */
 export const describeDeployment: Description<Deployment> = async ({ metadata, spec, status = {} }, { session }) => {
   const labelSelector = formatLabelSelector(spec?.selector as LabelSelector | undefined);
   const sets = await session.json<{ items: ReplicaSetFacts[] }>({
@@ -82,7 +82,7 @@ async function podsStatus(session: Session, owner: KubeObject, selector: LabelSe
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
 }
 
-/** A replica set or a replication controller, whose selector is a plain map. */
+/** Describes a ReplicaSet or a ReplicationController. A ReplicationController's selector is a plain map of labels. */
 export const describeReplicaSet: Description<ReplicaSet | ReplicationController> = async (object, { session }) => {
   const { metadata, spec, status } = object;
   const selector = (object.kind === 'ReplicationController' ? { matchLabels: spec?.selector } : spec?.selector) as
@@ -129,7 +129,7 @@ interface StatefulSet extends KubeObject {
   status?: { replicas?: number };
 }
 
-/** A stateful set with its volume claims. */
+/** Describes a StatefulSet, including its volumeClaimTemplates. */
 export const describeStatefulSet: Description<StatefulSet> = async (object, { session }) => {
   const { metadata, spec, status } = object;
   const claims = spec?.volumeClaimTemplates?.map((claim) => ({

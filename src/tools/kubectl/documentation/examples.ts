@@ -1,4 +1,4 @@
-/** The text of the documentation's examples and of flannel's manifest. A machine loads this module on first use. */
+/** The YAML of the Kubernetes documentation's example manifests, and of flannel's manifest. This module is loaded on first use. */
 import { writeOrderedYaml } from '#stdlib/yaml';
 import { readFacts } from './facts.ts';
 import facts from './facts.txt?raw';

@@ -23,8 +23,8 @@ const WEBHOOK_VOLUME = `      volumes:
 `;
 
 /**
- * Returns the add-on's manifest with extra annotations and no other change. With these annotations, the ingress controller and the API
- * server warn about mistakes that the upstream manifest wouldn't tolerate.
+ * Returns the add-on's manifest for a lab that tolerates mistakes. It only adds annotations, which make the ingress controller and the API
+ * server warn about an Ingress that works here but would fail with the upstream manifest.
  */
 function tolerantManifest(addon: string, version: string, needsClass: boolean): string {
   const warning = mistakeWarning("the Ingress has no ingressClassName, and ingress-nginx's manifest sets no default class");

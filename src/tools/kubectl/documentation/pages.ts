@@ -1,4 +1,4 @@
-/** Serves the lab's built-in copies of well-known manifests under their Internet URLs. A machine loads the manifests on first use. */
+/** Serves the lab's built-in copies of well-known manifests under their Internet URLs. The manifests are loaded on first use. */
 import type { Process } from '#host';
 import { DownloadError } from '#shell';
 
@@ -49,7 +49,7 @@ const GATEWAY_BASES =
 const GATEWAY_KUSTOMIZATION =
   'resources:\n- https://github.com/kubernetes-sigs/gateway-api/releases/latest/download/standard-install.yaml\n';
 /**
- * Matches every host that has built-in manifests. It's a fast first check, because all curl requests pass here and most go to the cluster.
+ * A quick test for hosts that may have a built-in manifest. Every curl request calls `examplePage`, and most are for cluster addresses.
  */
 const PUBLISHERS = /\.(?:io|com)$/;
 

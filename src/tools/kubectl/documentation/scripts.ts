@@ -1,4 +1,4 @@
-/** The shell scripts that the examples' containers run. Their messages, file names and delays are those that the tutorials look for. */
+/** The shell scripts that the examples' containers run. Their messages, file names and delays match what the tutorials describe. */
 
 const SCRIPTS: Readonly<Record<string, string>> = {
   'become-unhealthy': `

@@ -10,7 +10,7 @@ import { parseCommandFlags, type FlagSpec } from '../flags.ts';
 import { readKuberc, type Entry, type Preferences } from './file.ts';
 import { findKuberc } from './location.ts';
 
-/** At this log level and above, kubectl logs why it skips a document. */
+/** At this -v level and above, kubectl logs why it skips an invalid YAML document in the kuberc file. */
 const DETAILS_LEVEL = 5;
 
 const wordsOf = ({ command = '' }: Entry): string[] => command.match(/\S+/g) ?? [];
@@ -83,7 +83,7 @@ function flagsToAdd(entry: Entry, specs: readonly FlagSpec[], argv: readonly str
   });
 }
 
-/** Works like `findCommand`, with the user's preferences. It adds what kubectl has to print to `warnings`. Throws CommandError. */
+/** Like `findCommand`, but applies the kuberc file's aliases and defaults. Appends messages to `warnings`. Throws CommandError. */
 export function findWithPreferences(process: Process, commands: readonly Command[], argv: readonly string[], warnings: string[]): Found {
   const flag = earlyValue(argv, /^--kuberc(=|$)/);
   if (flag === '') throw new CommandError('kuberc file is not found');

@@ -21,7 +21,7 @@ export function findKuberc(process: Process, flag: string): KubercFile | undefin
   return { name, path: resolvePath(process.cwd, name), isExplicit: chosen !== '' };
 }
 
-/** Whether a kuberc file may have to be applied or reported. If not, kubectl can skip loading that code. */
+/** Whether there may be a kuberc file to apply, or a kuberc error to print. If not, kubectl doesn't need to load kuberc/apply.ts. */
 export function mayHavePreferences(process: Process): boolean {
   if (process.argv.some((word) => word.startsWith('--kuberc'))) return true;
   const file = findKuberc(process, '');

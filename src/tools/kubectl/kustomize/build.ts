@@ -67,7 +67,7 @@ interface Layer {
   readonly process: Process;
   /** An absolute path or a URL. */
   readonly directory: string;
-  /** The directories that include this one, from the top down. */
+  /** The directories of the kustomizations that led to this one, outermost first. They're used to detect cycles. */
   readonly ancestors: readonly string[];
   readonly resources: Resource[];
 }

@@ -26,12 +26,12 @@ export function rootFile(process: Process, root: string, path: string): string {
   return absolute;
 }
 
-/** The content of a file in or below a root. */
+/** Reads a file that a kustomization names, from its downloads or from inside its directory. Throws CommandError. */
 export function readRootFile(process: Process, root: Root, path: string): Uint8Array {
   return root.downloaded.get(path) ?? process.files.readBytes(rootFile(process, root.directory, path));
 }
 
-/** The text of a file in or below a root. */
+/** Like `readRootFile`, but returns text. */
 export function readRootText(process: Process, root: Root, path: string): string {
   return new TextDecoder().decode(readRootFile(process, root, path));
 }

@@ -77,7 +77,7 @@ function pairsOf(process: Process, root: Root, args: GeneratorArgs, kind: string
   return pairs;
 }
 
-/** The text of valid UTF-8, undefined for other bytes. */
+/** Decodes UTF-8. Returns undefined if the bytes aren't valid UTF-8. */
 function textOf(bytes: Uint8Array): string | undefined {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);

@@ -19,7 +19,7 @@ export function contentHash(process: Process, { object }: Resource): string {
   return shortHash(process, content);
 }
 
-/** Ten digits of the content's hash. */
+/** Returns the ten-character name suffix for `content`, from the SHA-256 of its JSON. */
 export function shortHash(process: Process, content: Readonly<Record<string, unknown>>): string {
   const digest = process.crypto.sha256(toJson(content, 0).trim());
   const hex = [...digest].map((byte) => byte.toString(16).padStart(2, '0')).join('');

@@ -113,7 +113,7 @@ const KNOWN =
     ' ',
   );
 
-/** Fields that need programs or files the lab does not run. */
+/** The kustomization fields that the lab doesn't implement. A kustomization that has one is rejected. */
 const UNSUPPORTED =
   'vars crds helmGlobals helmCharts helmChartInflationGenerator configurations generators transformers validators openapi inventory'.split(
     ' ',

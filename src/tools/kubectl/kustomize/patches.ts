@@ -98,7 +98,7 @@ function ownTarget(resources: readonly Resource[], patch: JsonObject): Resource 
   throw new CommandError(`no resource matches strategic merge patch "${shown}": ${why}; failed to find unique target for patch ${shown}`);
 }
 
-/** Applies strategic patches without a target. */
+/** Applies strategic merge patches that have no `target`. Each goes to the resource with the patch's own kind and name. */
 function mergeByName(resources: Resource[], merges: readonly JsonObject[], options?: Options): void {
   for (const merge of merges) {
     const target = ownTarget(resources, merge);

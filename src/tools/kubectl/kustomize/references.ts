@@ -6,7 +6,7 @@ import { podSpecPaths } from './pod-templates.ts';
 import { effectiveNamespace, identitiesOf, identityOf, type Resource } from './resource.ts';
 import type { JsonObject } from '#apimachinery';
 
-/** The fields that can refer to a kind by name. */
+/** A kind, and the fields in other objects that can hold the name of an object of that kind. */
 interface Referrers {
   readonly kind: string;
   readonly fields: readonly FieldSpec[];

@@ -56,7 +56,7 @@ export function refuseOtherRepository(path: string): void {
 }
 
 /**
- * Returns the text of a remote directory's kustomization file. It first looks for a copy in the lab under each possible file name, and only
+ * Returns the text of a remote directory's kustomization file. It first tries each possible file name among the lab's own copies, and only
  * then asks the browser to download the file.
  */
 export async function downloadKustomization(process: Process, directory: string): Promise<string> {

@@ -126,7 +126,7 @@ function changedImage(image: string, { name, newName, newTag, tagSuffix, digest 
   return `${newName || base}${tag ? `:${tag}` : ''}${sum ? `@${sum}` : ''}`;
 }
 
-/** Visits `image` of everything in a list called containers or initContainers, at any depth. */
+/** Applies `change` to the image of each container in any `containers` or `initContainers` list, at any depth. */
 function visitImages(value: unknown, change: (image: string) => string | undefined): void {
   if (Array.isArray(value)) return value.forEach((item) => visitImages(item, change));
   if (!isObject(value)) return;

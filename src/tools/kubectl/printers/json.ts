@@ -1,7 +1,7 @@
 /** Formats JSON like kubectl: sorted keys, an indent of four spaces, and Go's escaping of <, > and &. */
 import { formatSortedJson } from '#apimachinery';
 
-/** A copy with keys in sorted order, all the way down. */
+/** Returns a deep copy in which every object's keys are sorted. */
 export function sortKeys(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sortKeys);
   if (typeof value !== 'object' || value === null) return value;

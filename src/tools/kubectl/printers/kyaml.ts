@@ -1,6 +1,6 @@
 /**
  * `-o kyaml` prints YAML in flow style, with every string in quotes. It keeps the key order of Go's JSON: maps are sorted, and
- * structs keep the order of their fields. That takes the API's field layouts, so kubectl loads this file only when it's needed.
+ * structs keep the order of their fields. That order comes from the API's schemas, so kubectl loads this file only on demand.
  */
 import { layoutOf, schemaNamed, type SchemaNode } from '#api';
 import { fixedOrder, keysInOrder, parseGroupVersion, type KeyOrder, type KubeObject } from '#apimachinery';

@@ -11,7 +11,7 @@ import type { Session } from '../session.ts';
 import { toJson } from './json.ts';
 import { columnsWriter, parseColumns, parseColumnsFile } from './custom-columns.ts';
 
-/** Prints objects one at a time; `text` gives what one object adds to the output. */
+/** Formats objects for -o. Call `text` once per object, in order, because it may add a separator or a header. */
 export interface ObjectPrinter {
   text(object: KubeObject): string;
   /** Formats several objects with aligned columns. Only the custom-columns printer has this method. */

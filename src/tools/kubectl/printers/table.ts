@@ -20,7 +20,7 @@ export interface TableOptions {
 /** Escapes the ESC and carriage return characters, so that a value can't move the terminal's cursor. */
 export const escapeControls = (text: string): string => text.replaceAll('\x1b', '^[').replaceAll('\r', '\\r');
 
-/** A cell as it is printed: one line, no control characters. */
+/** Formats a table cell. It's cut off with `...` at its first line break, and escape characters are made visible. */
 function cellText(cell: unknown): string {
   if (cell === null || cell === undefined) return '';
   const text = goText(cell);

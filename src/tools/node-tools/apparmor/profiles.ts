@@ -1,4 +1,4 @@
-/** Parses AppArmor's profile language. It keeps the file rules, and recognizes other rules only by their first word. */
+/** Parses AppArmor's profile language. It keeps only file access rules, and skips other rules, such as `capability` or `network`. */
 import { RUNTIME_PROFILE, storeProfiles, type AppArmorProfile, type AppArmorRule, type Files } from '#host';
 
 export class ProfileError extends Error {
@@ -114,7 +114,7 @@ export const profileFiles = (files: Files, directory: string): string[] =>
     .map((name) => `${directory}/${name}`)
     .filter((path) => files.stat(path)?.kind === 'file');
 
-/** Loads the profiles in /etc/apparmor.d, as a boot does. */
+/** Loads the container runtime's default profile and the profiles in /etc/apparmor.d when the machine boots. */
 export function loadBootProfiles(files: Files): void {
   if (!files.stat(DIRECTORY, { follow: false })) files.makeDirectory(DIRECTORY, { recursive: true });
   const profiles = new Map([[RUNTIME_PROFILE.name, RUNTIME_PROFILE]]);

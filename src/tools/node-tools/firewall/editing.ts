@@ -1,4 +1,4 @@
-/** The commands of iptables that change the filter table, as functions from one table to the next. */
+/** The iptables commands that change the filter table. Each returns a new table instead of modifying the old one. */
 import { FILTER_JUMPS_MAX, isSameRule, type FilterRule, type FilterTable } from '#host';
 import { UsageError } from '#shell';
 import type { Command } from './command-line.ts';

@@ -95,7 +95,7 @@ function listLines(table: Table, chain: string, options: Command['flags']): stri
   ];
 }
 
-/** The text of -L or -S for the chain and the rule number among the operands, or for the whole table. Throws UsageError. */
+/** Returns the output of `iptables -L` or `-S`. The operands can narrow it to one chain or one rule. Throws UsageError. */
 export function listText(table: Table, { verb, flags: options, operands: [wanted, number] }: Command): string {
   const all = [...table.builtIn, ...chainsOf(table)];
   if (wanted !== undefined && !all.includes(wanted)) throw noSuchChain();

@@ -1,4 +1,4 @@
-/** Fetches a Git repository as a zip or tar archive, from the course, the lab's site or an upload. */
+/** Fetches a Git repository as a zip or tar archive, which comes from the current course, the lab's website or a learner's upload. */
 import { INPUT_LENGTH_MAX, PATH_LENGTH_MAX, readerOf, type Process } from '#host';
 import {
   DownloadError,

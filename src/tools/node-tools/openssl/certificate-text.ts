@@ -33,7 +33,7 @@ function hexLines(bytes: Uint8Array, indent: string, perLine = 15): string {
   return lines.join('\n');
 }
 
-/** Returns an RSA key's modulus with its leading zero, or undefined for a P-256 key, whose first byte is 4. */
+/** Returns an RSA key's modulus with its leading zero, or undefined for a P-256 key. Only an RSA key starts with 0x30 (DER SEQUENCE). */
 function modulusOf(publicKey: Uint8Array): Uint8Array | undefined {
   return publicKey[0] === 0x30 ? readDer(readDer(publicKey)[0]!.content)[0]!.content : undefined;
 }
@@ -70,7 +70,7 @@ export const publicKeyLines = (publicKey: Uint8Array): string[] =>
     .slice(1)
     .map((lines) => lines.replace(/^ {16}/gm, ''));
 
-/** `serial` as openssl writes long numbers: pairs of digits. */
+/** Formats a hexadecimal serial number as colon-separated bytes, such as `0a:ff`. */
 export const serialPairs = (serial: string): string =>
   (serial.length % 2 ? `0${serial}` : serial).replace(/(..)(?=.)/g, '$1:').toLowerCase();
 

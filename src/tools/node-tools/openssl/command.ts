@@ -5,7 +5,7 @@ import { readBytes, resolvePath } from '#shell';
 /** The largest value of -days, because a certificate's year can't exceed 9999. */
 const DAYS_MAX = 2_900_000;
 
-/** Ends openssl with a text on standard error. */
+/** An expected failure. openssl prints its message to standard error and exits with 1. */
 export class OpensslError extends Error {}
 
 export interface Options {

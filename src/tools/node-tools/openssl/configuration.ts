@@ -37,7 +37,7 @@ const LONG_NAMES: Readonly<Record<string, string>> = {
   organizationalUnitName: 'OU',
 };
 
-/** A name from its attributes in order. */
+/** Builds a distinguished name from pairs such as `['CN', 'jane']`, and keeps their order. */
 export function distinguishedName(pairs: readonly (readonly [string, string])[]): DistinguishedName {
   const attributes = pairs.map(([key, value]) => {
     const short = key.replace(/^\d+\./, '');

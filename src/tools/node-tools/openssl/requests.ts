@@ -1,4 +1,4 @@
-/** openssl req: a signing request, or with -x509 a certificate that signs itself. */
+/** `openssl req` creates or prints a certificate signing request. With -x509, it creates a self-signed certificate. */
 import { readLines, type CertificateTemplate, type DistinguishedName, type PrivateKey, type Process } from '#host';
 import { certificateText, modulusText, nameText, requestText } from './certificate-text.ts';
 import {
@@ -152,7 +152,7 @@ async function requestToSign(process: Process, options: Options) {
   return request;
 }
 
-/** Writes a request, or with -x509 a certificate, after the details that the options ask for. */
+/** Prints the details that options such as -text and -subject ask for, followed by the PEM of the request or certificate. */
 async function show(process: Process, options: Options, pem: string): Promise<number> {
   const { crypto, stderr } = process;
   const [certificate] = options.has('x509') ? crypto.certificatesFromPem(pem) : [];

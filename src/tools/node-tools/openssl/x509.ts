@@ -47,7 +47,7 @@ const SWITCHES: readonly string[] = [
   'modulus',
 ];
 
-/** The certificates in a file. There is at least one. */
+/** Reads the certificates in a file or standard input. Throws OpensslError if there are none. */
 export async function readCertificates(process: Process, path: string | undefined): Promise<[Certificate, ...Certificate[]]> {
   const pem = await readPem(process, path, 'certificate', 'CERTIFICATE');
   let found: Certificate[] = [];

@@ -48,7 +48,7 @@ async function unpack({ files, stdout, clock }: Process, wanted: KnownPackage, i
     removeFile(files, path);
     files.symlink(target, path);
   }
-  // Installing a held package releases its hold.
+  // The new record has no `isHeld`, because installing a held package releases its `apt-mark hold`.
   writeRecords(files, [{ ...wanted, isAutomatic }]);
 }
 

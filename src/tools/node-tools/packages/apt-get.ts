@@ -1,4 +1,4 @@
-/** apt-get and apt, on every machine. They show a plan, ask, and carry it out. */
+/** apt-get and apt. To install or remove packages, they print the planned changes, ask for confirmation and then apply them. */
 import { discardWriter, type Process, type Program } from '#host';
 import { compareVersions, olderReleaseNote } from '#releases';
 import { aptProgram, confirmChanges, UsageError, type GivenOptions } from '#shell';

@@ -43,7 +43,7 @@ function paragraphOf({ name, version, about, isHeld, isAutomatic, isRemoved }: P
   return `Package: ${name}\nStatus: ${status}\nArchitecture: amd64\nVersion: ${version}\n${automatic}Description: ${about}\n\n`;
 }
 
-/** Adds or replaces the changed records, and drops the purged package's. */
+/** Adds or replaces the records in `changed`, and deletes the record of the package named `purged`. */
 export function writeRecords(files: Files, changed: readonly PackageRecord[], purged?: string): void {
   const others = packageRecords(files).filter(({ name }) => name !== purged && !changed.some((each) => each.name === name));
   files.makeDirectory('/var/lib/dpkg', { recursive: true });

@@ -1,4 +1,4 @@
-/** apt-mark holds packages. apt-cache shows what is offered and installed. */
+/** `apt-mark` holds packages at their current version. `apt-cache` and apt's read-only commands show available and installed packages. */
 import type { Process, Program } from '#host';
 import { aptProgram, UsageError, type GivenOptions } from '#shell';
 import { loadRegexps, PatternError } from '#stdlib';

@@ -1,4 +1,4 @@
-/** Debian's packages of HAProxy and keepalived. The default haproxy.cfg has those of Debian's settings that matter in the lab. */
+/** The files in Debian's HAProxy and keepalived packages. haproxy.cfg is shortened to the default settings that matter in the lab. */
 import { VENDOR_UNITS } from '#systemd';
 
 export const HAPROXY_FILES: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-/** Placeholders for executables that must exist on a machine but that the lab can't run from a command line. They print that and fail. */
+/** Placeholders for executables that must exist on a machine but can't be run by hand in the lab. They print the reason and exit with 1. */
 import type { Program } from '#host';
 import { CNI_PLUGINS, CONTAINERD_VERSION, RUNC_VERSION, UNSIMULATED } from './catalog.ts';
 

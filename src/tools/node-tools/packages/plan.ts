@@ -20,7 +20,7 @@ type HasOption = (option: string) => boolean;
 
 /**
  * Picks a substitute for an unavailable version. kubeadm, kubectl and kubelet get a substitute only if that minor version's repository is
- * configured, because forgetting the repository also fails on a real machine.
+ * configured, because installing them without it also fails on a real machine.
  */
 function substituteFor({ name, origin, version, offers }: KnownPackage, pattern: string): string | undefined {
   const minor = /^(?:\d:)?(\d+\.\d+)[.*]/.exec(pattern)?.[1];

@@ -9,7 +9,10 @@ import { DEFAULT_PATH, executableText, machineExecutable } from '#shell';
  */
 export const programText = (name: string, version?: string): string => executableText(`machine/${name}${version ? ` ${version}` : ''}`);
 
-/** Runs the program as a version of Kubernetes, such as `v1.35.6`, or of etcd, such as `3.6.6`. Other software has only one version. */
+/**
+ * Makes a program behave like the given Kubernetes version (`v1.35.6`) or etcd version (`3.6.6`), by setting `RELEASE_VARIABLE` in its
+ * environment. Other software has only one version.
+ */
 export function withVersion(version: string | undefined, program: Program): Program {
   if (version === undefined) return program;
   const release = version.startsWith('v')

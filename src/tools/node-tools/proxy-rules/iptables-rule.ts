@@ -18,7 +18,7 @@ export interface Rule extends PacketCounters {
   readonly listed: string;
 }
 
-/** A table: its built-in chains, those that kube-proxy added, and the rules. */
+/** An iptables table, such as `nat` or `filter`, in printable form. */
 export interface Table {
   readonly builtIn: readonly string[];
   readonly rules: readonly Rule[];
@@ -33,10 +33,10 @@ export type Match = readonly [saved: string, listed: string];
 export const MASQUERADE = 'KUBE-MARK-MASQ';
 /** The comment of every jump to KUBE-SERVICES. */
 const PORTALS = 'kubernetes service portals';
-/** Packets for an address of this machine. */
+/** Matches packets whose destination is one of this machine's addresses. */
 export const TO_NODE: Match = ['-m addrtype --dst-type LOCAL', 'ADDRTYPE match dst-type LOCAL'];
 
-/** A comment, which is a condition that always holds. */
+/** Builds a rule's comment. iptables implements comments as a match (`-m comment`) that every packet passes. */
 export const comment = (text: string): Match => [
   `-m comment --comment ${/[^\w-]/.test(text) ? `"${text.replace(/["'\\]/g, '\\$&')}"` : text}`,
   `/* ${text} */`,

@@ -30,7 +30,7 @@ type Mode = 'iptables' | 'ipvs' | 'nftables';
 /** Whether a rule has endpoints, and so is listed in the nat table. A rule without endpoints is listed in the filter table. */
 export const isTranslated = ({ insideBackends, backends }: ServiceRule): boolean => (insideBackends ?? backends).length > 0;
 
-/** Removes kube-proxy's rules of one mode, until its next sync. */
+/** Removes the matching Service rules of one proxy mode from the kernel. kube-proxy writes them again at its next sync. */
 export function removeRules(kernel: Kernel, mode: Mode, isMeant: (rule: ServiceRule) => boolean = () => true): void {
   kernel.setServiceRules(
     'kube-proxy',

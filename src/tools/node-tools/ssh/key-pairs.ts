@@ -1,4 +1,4 @@
-/** Generates the keys of ssh-keygen. A login only reads keys, so it doesn't load this code. */
+/** Generates key pairs for ssh-keygen. It's separate from keys.ts so that ssh and sshd, which only read keys, don't load this code. */
 import { ed25519 } from '@noble/curves/ed25519.js';
 import { derInteger, readDer, toPem, type Process } from '#host';
 import { concatBytes } from '#stdlib';

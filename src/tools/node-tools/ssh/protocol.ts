@@ -28,7 +28,7 @@ export interface OpenRequest {
   readonly terminal?: { readonly columns: number; readonly rows: number; readonly wantsMarks?: boolean; readonly hasPage?: boolean };
   /** Whether the client can download files from outside the lab on the session's behalf. */
   readonly hasUplink: boolean;
-  /** Whether the learner typed the ssh command. */
+  /** Whether the learner typed the ssh command, as opposed to a link, a lesson or an embedding page running it. */
   readonly isTyped: boolean;
   readonly commandLine?: downloads.CommandLine | undefined;
   readonly env: Readonly<Record<string, string>>;

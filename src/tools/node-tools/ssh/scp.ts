@@ -52,7 +52,7 @@ async function unpack(
 ): Promise<void> {
   const root = resolvePath(cwd, target);
   const areSeveral = options.has('d') || entries.filter(({ name }) => !/\/./.test(name)).length > 1;
-  // Create a missing target directory for several files. As in OpenSSH 9, only the remote side (-t) does that.
+  // When several files are copied, create the target directory if it's missing. As in OpenSSH 9, that happens only on a remote target (-t).
   if (areSeveral && options.has('t') && !files.stat(root)) files.makeDirectory(root);
   const isDirectory = files.stat(root)?.kind === 'directory';
   if (!isDirectory && (areSeveral || options.operands.length > 2)) throw new UsageError(`scp: ${target}: Not a directory`);

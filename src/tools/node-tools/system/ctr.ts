@@ -16,7 +16,7 @@ interface Invocation {
 }
 
 interface Command {
-  /** Matches the command's words, with all their aliases. */
+  /** Matches the command's name and its aliases, such as `images ls` and `i list`. */
   readonly words: RegExp;
   readonly flags?: FlagNames;
   /** Resolves to the output, or to an exit code. */

@@ -2,7 +2,7 @@
 import { KERNEL_PARAMETERS, type Files } from '#host';
 
 export const MODULES = '/proc/modules';
-/** The modules that Kubernetes setup guides load, with their sizes. The first `LOADED` entries are loaded at every boot. */
+/** The modules that Kubernetes setup guides load, with their sizes. The first `BOOT_MODULE_COUNT` entries are loaded at every boot. */
 export const KNOWN_MODULES: Readonly<Record<string, number>> = {
   overlay: 212_992,
   bridge: 421_888,

@@ -5,7 +5,6 @@ const VERSION = 'conntrack v1.4.7 (conntrack-tools)';
 /** How long Linux remembers an established connection without traffic: five days. */
 const ESTABLISHED_SECONDS = 431_999;
 
-/** conntrack -L: established connections of this machine. */
 export const conntrack: Program = async ({ argv, network, stdout, stderr }: Process) => {
   if (argv[0] === '-V' || argv[0] === '--version') return stdout.write(`${VERSION}\n`).then(() => 0);
   if (argv[0] !== '-L' && argv[0] !== '--dump') {

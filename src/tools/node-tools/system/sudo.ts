@@ -1,4 +1,4 @@
-/** sudo runs a command as root or as another user. As for a cloud image's default user, it needs no password. */
+/** sudo runs a command as root or as another user. It never asks for a password, as is usual on cloud VMs. */
 import type { Credentials, Process, Program } from '#host';
 import {
   LOGIN_DEFAULT,
@@ -67,7 +67,7 @@ async function run(process: Process, programs: Programs): Promise<number> {
   const words = [...options.operands];
   for (let found; (found = /^([A-Za-z_]\w*)=([^]*)$/.exec(words[0] ?? '')); words.shift()) variables[found[1]!] = found[2]!;
   if (Object.hasOwn(variables, process.env[LOGIN_DEFAULT] ?? '')) variables[LOGIN_DEFAULT] = '';
-  // Options may also follow the variables.
+  // Options may also come after the variables, as in `sudo A=1 -u bob id`. Move the variables into the environment and parse again.
   if (words.length < options.operands.length && words[0]?.startsWith('-')) {
     const before = process.argv.slice(0, -options.operands.length);
     return run({ ...process, argv: [...before, ...words], env: { ...process.env, ...variables } }, programs);

@@ -1,4 +1,4 @@
-/** The disk reports of sysstat: `iostat` for the device, and `pidstat -d` for the processes. Reads cost nothing in the lab, so they show 0. */
+/** The disk reports of sysstat: `iostat` for the device, and `pidstat -d` for the processes. Only writes are counted, so reads show 0. */
 import type { Process, Program } from '#host';
 import { applet, UsageError } from '#shell';
 import { timeOfDay } from '#stdlib';
@@ -18,7 +18,7 @@ function banner({ hostname, clock, kernel }: Process): string {
   return `Linux 6.8.0-60-generic (${hostname}) \t${day} \t_x86_64_${kernel ? `\t(${kernel.facts.cpus} CPU)` : ''}\n`;
 }
 
-/** Returns the columns for the time between two readings. */
+/** Computes iostat's columns, by heading, from two samples of the disk's counters. */
 function deviceColumns(from: Totals, to: Totals, elapsedMs: number, unit: 'kB' | 'MB', isExtended: boolean): Record<string, string> {
   const [writes, bytes, waitedMs] = [to.writes - from.writes, to.bytes - from.bytes, to.waitedMs - from.waitedMs];
   const amount = bytes / (unit === 'kB' ? 1024 : 1024 ** 2);

@@ -1,4 +1,4 @@
-/** unzip extracts a whole archive. It asks no questions, so replacing a file takes -o. */
+/** unzip extracts a whole archive. It never prompts, so overwriting an existing file requires -o. */
 import { INPUT_LENGTH_MAX, parentOf, type Program } from '#host';
 import { applet, resolvePath, UsageError } from '#shell';
 import { zipEntries, ZipError } from '#stdlib/zip';

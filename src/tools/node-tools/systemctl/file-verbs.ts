@@ -36,7 +36,7 @@ async function edited(
   return code === 0;
 }
 
-/** Creates a verb that enables, disables, masks or unmasks a unit. `now` is the job that --now also runs. */
+/** Creates a verb that enables, disables, masks or unmasks a unit. With --now, it also starts or stops the unit, as `now` says. */
 const linkVerb =
   (changes: readonly ('enable' | 'disable' | 'mask' | 'unmask')[], now?: 'start' | 'stop'): Verb =>
   async (call, name) => {

@@ -60,7 +60,7 @@ Options:
      --state=STATE     List only the units in this state
 ${limitsHelp([...Object.keys(ELSEWHERE), ...UNSUPPORTED, ...UNSUPPORTED_FOR_FILES.map((name) => `${name} for unit files`)].map(withDashes))}`;
 
-/** Reads the options. Throws UsageError, also for a real option that the lab can't honor. */
+/** Parses the options. Throws UsageError for an invalid option, or for a valid one that the lab doesn't support. */
 export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
   const options = readOptions(argv, SPEC);
   for (const [longName, name] of Object.entries(ELSEWHERE))

@@ -126,9 +126,9 @@ export function certificateControl({
   systemd,
   signersWith,
 }: RunningMachine): Pick<management.MachineManagement, 'changeCertificates' | 'awaitCertificateCure'> {
-  /** Processes that loaded their certificates before the fault began. */
+  /** The PIDs of processes that loaded their certificates before the expired-certificates fault began. */
   let unaffected = new Set<number>();
-  /** Processes that loaded an expired certificate. */
+  /** The PIDs of processes that loaded an expired certificate. The fault isn't repaired until they've exited. */
   const affected = new Set<number>();
   /** The lab's wall-clock time, ignoring any skew of the machine's clock. */
   const nowMs = (): number => machine.facts.bootedWallMs + machine.timers.nowMs;

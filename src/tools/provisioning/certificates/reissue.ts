@@ -10,7 +10,7 @@ import { decodeBase64Text, encodeBase64 } from '#stdlib';
 const DAY_MS = 24 * 60 * 60 * 1_000;
 const YEAR_MS = 365 * DAY_MS;
 const BACKDATE_MS = 5 * 60 * 1_000;
-/** A certificate is reissued this long before it expires. The lab checks every 30 days, so three checks fall within this margin. */
+/** A certificate is reissued this long before it expires. The lab checks every 30 days, so it gets three chances to renew it. */
 const MARGIN_MS = 90 * DAY_MS;
 /**
  * The shortest lifetime that is renewed automatically. Kubernetes issues certificates for a year or more, so a shorter one is deliberate.
@@ -34,7 +34,8 @@ export const oneYearFrom = (nowMs: number): Validity => ({ notBeforeMs: nowMs - 
 export const expiredAt = (nowMs: number): Validity => ({ notBeforeMs: nowMs - USUAL_LIFE_MIN_MS, notAfterMs: nowMs - DAY_MS });
 
 /**
- * Renews certificates that have expired, expire soon or aren't valid yet. A CA is extended by whole decades, so that all its copies match.
+ * The policy that renews certificates that have expired, expire soon or aren't valid yet. A CA is extended by whole decades from its old
+ * expiration date, so that machines that renew their copies at different times get the same date.
  */
 export const renewal =
   (nowMs: number): Policy =>
@@ -55,7 +56,7 @@ export interface Signers {
   readonly pki: ClusterPki;
   /** The CAs on the machines' disks. They differ from `pki` after `kubeadm reset` and `kubeadm init`. */
   readonly authorities: readonly management.AuthorityFiles[];
-  /** Returns a Crypto whose serial numbers depend only on `part`. */
+  /** Returns a Crypto seeded with `part`, so that every machine gives a reissued certificate the same serial number. */
   readonly cryptoOf: (part: string) => Crypto;
 }
 

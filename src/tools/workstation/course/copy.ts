@@ -85,7 +85,7 @@ export function copyCourse(
         if (before?.hash !== now.hash) kept.push([path, before || kind === 'file' ? now : undefined]);
       }
     }
-    // Record the files that weren't updated only at the end, so that a retry after a failed copy still reports them to the learner.
+    // Record the kept files only now. If the copy had failed with them already recorded, the retry wouldn't report them to the learner.
     for (const [path, now] of kept) if (now) recorded.set(path, now);
     isFinished = true;
   } finally {

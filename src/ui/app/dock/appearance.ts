@@ -1,4 +1,4 @@
-/** Gives the dock its host page's colors and font. A color that would make text hard to read is left to the lab's theme. */
+/** Gives the dock its host page's colors and font. If a host's color would make text hard to read, the lab's own color stays. */
 import type { DockAppearance } from '#lab/embedding';
 
 type Rgb = readonly number[];

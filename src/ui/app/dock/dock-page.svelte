@@ -23,7 +23,7 @@
   import { applyAppearance } from './appearance.ts';
   import NodeSummary from './node-summary.svelte';
 
-  /** The notices' maximum height. Any more would leave the terminal only a few rows. */
+  /** If the notices are taller than this, the dock grows temporarily, because the terminal would have only a few rows left. */
   const NOTICES_MAX_PX = 60;
   const DIALOG_CHECK_MS = 200;
 
@@ -50,7 +50,7 @@
     workbench.showEditor(true);
   });
   $effect(() => (needsRoom ? untrack(() => dock.borrowRoom()) : undefined));
-  // Poll while a dialog is open. Its opening shows up as a focus event, but no event says that it was unmounted.
+  // Poll until an open dialog is gone. `focusin` reveals that a dialog has opened, but no event fires when it's unmounted.
   $effect(() => (hasDialog ? every(DIALOG_CHECK_MS, checkDialog) : undefined));
   $effect(() => {
     applyAppearance(dock.appearance);

@@ -29,7 +29,8 @@ class Dock {
     if (!SIZES.includes(size)) throw new Error(`"size" must be one of ${SIZES.join(', ')}`);
     if (typeof isNarrow !== 'boolean' || typeof focus !== 'boolean') throw new Error('"isNarrow" and "focus" must be true or false');
     checkAppearance(appearance);
-    // Cancel a temporary size only if the host collapses or closes the dock. Any other size may be a late echo of the dock's own request.
+    // Forget the size to return to only if the host collapses or closes the dock. With any other size, the host may just be confirming
+    // the dock's own request for a temporary enlargement.
     if (size === 'collapsed' || size === 'closed') this.#sizeBefore = undefined;
     [this.size, this.isNarrow, this.appearance] = [size, isNarrow, appearance];
     this.isFocusWanted ||= focus;

@@ -78,7 +78,7 @@
   $effect(() => {
     if ((isTabbed || isSideBySide) && hasTerminal) terminals.resetHeight();
   });
-  // If the embed has no view, reopen a panel whenever none is open.
+  // An embed that has only side panels would be empty without an open one, so reopen the first panel.
   $effect(() => {
     if (!hasView && firstBeside && !router.panel) router.adjust({ panel: firstBeside });
   });

@@ -1,4 +1,4 @@
-/** Implements the calls that a host page can make. Errors go to its script, so they're in English. */
+/** Implements the calls that a host page can make. Error messages aren't translated, because they go to the host's script. */
 import type { FramedPage, TerminalRun } from '#lab/embedding';
 import type { Lab } from '#lab';
 import type { Views } from '../../state/context.ts';

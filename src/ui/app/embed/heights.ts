@@ -19,7 +19,7 @@ export const WANTED_PX = {
 } as const;
 const MAP = { leastPx: 200, mostPx: 900, stepPx: 4, headlinePx: 32, podLines: 1 };
 
-/** Returns the map's rows for a cluster with this spec. */
+/** Describes the rows of machines that the map would have for this spec, as input for the map's layout. */
 export function rowsOf(shape: Partial<ClusterSpec>): RowNeeds[] {
   const { topology, controlPlanes = 1, etcdMembers = 3, workers = 1, hosts = [] } = { ...FIRST_CLUSTER, ...shape };
   const isExternal = topology === 'external';

@@ -1,4 +1,4 @@
-/** Lets the host page use the terminal and the editor, in the order of its calls. Errors are for its script, so they're in English. */
+/** Runs the host page's terminal and editor calls in order. Error messages aren't translated, because they go to the host's script. */
 import { splitCommands } from '#code-blocks';
 import type { FramedPage, TerminalRun } from '#lab/embedding';
 import { succeedsWithin } from '#loader';
@@ -12,7 +12,7 @@ import { every } from '../../state/updates/every.ts';
 import { dock } from '../dock/dock.svelte.ts';
 
 const COMMANDS_LENGTH_MAX = 200_000;
-/** How long opening a file waits for earlier commands. They may change the directory, but they may also never end. */
+/** How long `openFile` waits for earlier commands, which may change the working directory. It's limited because they may never end. */
 const EARLIER_COMMANDS_MS = 1_500;
 const SHELL_OPENS_MS = 10_000;
 

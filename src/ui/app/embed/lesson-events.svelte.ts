@@ -1,4 +1,4 @@
-/** Sends the learner's progress to the host page, but only for the open lesson or task. */
+/** Sends the learner's progress in the open lesson or task to the host page. */
 import { untrack } from 'svelte';
 import type { ParentLink, Progress } from '#lab/embedding';
 import type { OpenLesson } from '#lessons';

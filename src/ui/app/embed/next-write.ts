@@ -5,7 +5,7 @@ import tries from './next-write.txt?raw';
 export const GUESSES = ['under', 'seconds', 'over'] as const;
 export type Guess = (typeof GUESSES)[number];
 
-/** Returns the lab milliseconds until a write succeeds, or Infinity if none does within ten seconds. */
+/** Returns how many simulated milliseconds pass until a write to the API succeeds, or Infinity if none does within ten seconds. */
 export async function timeNextWrite(lab: Lab): Promise<number> {
   const { stdout, stderr, exitCode } = await lab.run(tries, { session: 'next-write' });
   if (exitCode !== 0) throw new Error(stderr);

@@ -1,4 +1,4 @@
-/** Lays out the cluster diagram on an embed's placeholder. It works in pixels, so that the text has the same size at any width. Pure. */
+/** Lays out the cluster diagram that an embed shows before it starts. It works in pixels, so that text has the same size at any width. */
 import { FIRST_CLUSTER, type ClusterSpec } from '#spec';
 import type { english } from '../../i18n/en/embed.ts';
 

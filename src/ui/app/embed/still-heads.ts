@@ -2,7 +2,7 @@
 import type { ClusterSpec } from '#spec';
 import type { Language } from '../../i18n/languages.ts';
 
-/** The lesson or task metadata that the placeholder shows before the lab starts. */
+/** A lesson's or task's title and cluster spec, which the placeholder shows before the lab starts. */
 export interface StillHead {
   readonly title: Readonly<Record<Language, string>>;
   readonly shape: Partial<ClusterSpec>;

@@ -65,7 +65,7 @@ export function attend(session: Session, { steps, assignment, known }: ScormPack
       hasChanges = false;
       showStatus(({ reported }) => reported(score, progress === 1));
     } finally {
-      // Mark this window's own write as seen. Packing may have dropped data from it, so it must not be merged back into the full record.
+      // Keep `refresh` from merging this window's own write back into `record`, because data may have been dropped to make the write fit.
       if (session.suspendData() === suspendData) seenData = suspendData;
     }
   }

@@ -1,4 +1,4 @@
-/** The learner's record that a SCORM platform stores, and the score that follows from it. */
+/** The learner's record that a SCORM learning platform stores, and the score that is computed from it. */
 import type { LessonProgress, TaskResult } from '#lessons';
 import type { Counted } from '../../state/course/scorm-package.ts';
 
@@ -58,7 +58,7 @@ function withBest(record: LearnerRecord, counted: Counted, other = record): Lear
   return { ...updated, reached: standingOf(updated, counted) };
 }
 
-/** The text that the lab has stored under a key. */
+/** Reads a storage key from the record, like `localStorage.getItem`. */
 export function storedIn(record: LearnerRecord, key: string): string | null {
   if (key === KEYS.quizzes) return record.quizzes ?? null;
   if (key !== KEYS.progress && key !== KEYS.practice) return record.others?.[key] ?? null;
@@ -66,7 +66,7 @@ export function storedIn(record: LearnerRecord, key: string): string | null {
   return stored ? JSON.stringify(stored) : null;
 }
 
-/** The record after the lab has stored this text under a key. */
+/** Returns a copy of the record with `text` stored under a storage key, and with the best scores updated. */
 export function withStored(record: LearnerRecord, key: string, text: string, counted: Counted): LearnerRecord {
   if (key === KEYS.quizzes) return { ...record, quizzes: text };
   if (key !== KEYS.progress && key !== KEYS.practice) return { ...record, others: { ...record.others, [key]: text } };

@@ -1,8 +1,8 @@
 /**
  * Fits a learner's record into `cmi.suspend_data`, which has 4,096 characters in SCORM 1.2. Pure.
  *
- * A record that fits is written whole, in the first format. The second format packs tasks and the oldest lessons into rows, which
- * have no predictions and are exact to the second or minute. It also replaces each of the lab's IDs with a short hash.
+ * A record that fits is written as compressed JSON (`WHOLE`). Otherwise (`PACKED`), tasks and the oldest lessons are reduced to rows,
+ * which omit the learner's predictions and round times to seconds or minutes. Lesson and task IDs are also replaced with short hashes.
  */
 import { strFromU8, strToU8, unzlibSync, zlibSync } from 'fflate';
 import type { LessonProgress, TaskResult } from '#lessons';
@@ -16,7 +16,7 @@ const MINUTE_MS = 60_000;
 
 /**
  * The packed rows for lessons and tasks. In both, `minutes` is relative to the previous row. `marks` has a digit per step: 1 if it was
- * skipped, plus 2 if outside changes disturbed it.
+ * skipped, plus 2 if it has `isDisturbed` set.
  */
 type LessonRow = readonly [id: string, minutes: number, seed: number, seconds: number, isDone: number, marks: string, ...turn: number[]];
 type TaskRow = readonly [id: string, minutes: number, seed: number, attempts: number, hints: number, ...points: number[]];
@@ -128,7 +128,10 @@ function highestThat(most: number, fits: (count: number) => boolean): number {
   return low;
 }
 
-/** Returns an empty version of a store that doesn't fit. It keeps the reset count, so that a window with older data can't undo a reset. */
+/**
+ * Returns what remains of an entry of `others` that doesn't fit. Usually that's nothing, but a store that has been reset is only emptied.
+ * It keeps its `resets` count, so that a window with older data can't undo the reset.
+ */
 function stubOf([key, text]: [string, string]): [string, string][] {
   if (!text.includes('"resets"')) return [];
   const store = JSON.parse(text) as { resets?: number };

@@ -1,6 +1,6 @@
 /**
- * Protects the files on a cluster that isn't stored, where the page can't ask before it closes. Work that begins when the page is hidden
- * may never finish, so the files are copied to Recovered files after each change.
+ * Backs up a temporary cluster's home directory to Recovered files, for devices that close a page without `beforeunload`. It runs after
+ * each change, because a backup that starts only when the page is hidden may never finish.
  */
 import { internalsOf, type Lab } from '#lab';
 import type { Views } from '../../state/context.ts';

@@ -1,4 +1,7 @@
-/** Asks before a reload would lose work, saves it where the page can't ask, and brings the editor's tabs back when the learner returns to a cluster. */
+/**
+ * Protects the learner's work. It warns before an unload that would lose work, makes backups on devices that can't show that warning, and
+ * reopens the editor's tabs when the learner returns to a cluster.
+ */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { reasonOf } from '../../i18n/reason-of.ts';
@@ -48,7 +51,7 @@ function saveUnasked(views: Views): void {
 
   $effect(() => lab.lab?.on('change', onChange));
   $effect(() => on(document, 'visibilitychange', onVisibilityChange));
-  // When an attempt ends, clear the backup copies of its files. The attempt moves its files to Recovered files itself.
+  // When a lesson or task attempt ends, delete the backups of its files, because the attempt moves the originals to Recovered files.
   const attempt = $derived(learning.attempt);
   $effect(() => {
     const head = attempt?.head;

@@ -1,6 +1,6 @@
 /**
  * Decides whether to ask before running the commands in the URL's `run` parameter. On a new cluster, which holds no work, they run at once.
- * Otherwise a link asks in a dialog. An embed only offers them in a notice, because it loads every time that its host page does.
+ * Otherwise the full page asks in a dialog. An embed uses a notice instead, because it loads every time that its host page does.
  */
 import { ignoreFailure } from '#stdlib';
 import type { Views } from '../../state/context.ts';
@@ -24,7 +24,7 @@ export interface Joined {
 export const asCommands = (lines: readonly string[]): readonly string[] =>
   lines.some((line) => /<<|([\\|{]|&&|\bdo|\bthen)$/.test(line.trimEnd())) ? [lines.join('\n')] : lines;
 
-/** A cluster remembers the commands of this many pages, so that a user who goes back isn't offered them again. */
+/** For how many host pages a cluster remembers that their `run` commands have run, so that they aren't offered again on a later visit. */
 const PAGES_MAX = 30;
 
 /** Offers the `run` commands in a notice. Resolves only if the user accepts them. */

@@ -1,4 +1,4 @@
-<!-- The full page's Map view. A newcomer sees a welcome message above the scene, and later only that message's Start button. -->
+<!-- The full page's Map view. A new user sees a welcome message above the scene. Once it's dismissed, only its Start button remains. -->
 <script lang="ts">
   import Lazy from '../../components/lazy.svelte';
   import PowerOffLeader from '../../features/cluster/failover/power-off-leader.svelte';

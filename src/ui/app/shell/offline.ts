@@ -17,12 +17,13 @@ async function withinLimit<T>(registering: Promise<T>): Promise<T> {
 }
 
 /**
- * Asks the service worker for the offline copy. Resolves to whether it has cached this page's build, and rejects if it can't cache its own.
+ * Asks the service worker to complete the offline copy. Resolves to whether the worker belongs to the same build as this page, and rejects
+ * if it can't cache its files.
  */
 function greet(worker: ServiceWorker, own: readonly string[]): Promise<boolean> {
   const fetched = own.filter((file) => URL.canParse(file, location.href)).map((file) => new URL(file, location.href).href);
   const { port1, port2 } = new MessageChannel();
-  // This script's hashed name identifies the build, because it changes with any other script.
+  // This script's URL identifies the build, because the hash in its name changes whenever any other script does.
   worker.postMessage({ script: import.meta.url, fetched }, [port2]);
   return new Promise((resolve, reject) => {
     port1.onmessage = ({ data }: MessageEvent<{ isSameBuild: boolean } | { problem: string }>) =>
@@ -90,7 +91,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
   }
 
   function fail(error: unknown): void {
-    // Report service workers as blocked only in these two cases. A SecurityError isn't proof, because a server's error page causes one too.
+    // Service workers are blocked in a sandboxed frame or where unsupported. A SecurityError is retried, as an error page causes one too.
     if (window.origin === 'null' || (error instanceof DOMException && error.name === 'NotSupportedError'))
       return storage.reportOfflineCopy({ phase: 'denied' });
     const failure = { phase: 'failed', reason: reasonOf(error), retry: check } as const;

@@ -31,7 +31,8 @@ export function enterMain(event: Event): void {
 }
 
 /**
- * Focuses a panel's tab after the DOM updates. On a wide page, the tabs move between the dock and the side column, which loses the focus.
+ * Focuses a panel's tab after the DOM updates. On a wide page, opening or closing a panel moves the tabs between the terminal's bar and the
+ * side column, which drops the focus.
  */
 export async function focusPanelTab(name: string | undefined): Promise<void> {
   await tick();

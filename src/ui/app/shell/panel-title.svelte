@@ -1,4 +1,4 @@
-<!-- The text of a panel's tab. Faults also shows how many there are. -->
+<!-- The text of a panel's tab. The Faults tab also shows the number of faults. -->
 <script lang="ts">
   import { getViews, type PanelEntry } from '../../state/context.ts';
   import { inActiveLanguage } from '../../i18n/languages.ts';

@@ -1,4 +1,4 @@
-<!-- Shows the open panel: Details, Faults, Requests, Browser or Settings. In the dock, the dock's bar shows the panels' tabs. -->
+<!-- Shows the open panel: Details, Faults, Requests, Browser or Settings. With `isDocked`, the parent's bar shows the panels' tabs. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
   import Lazy from '../../components/lazy.svelte';

@@ -1,5 +1,6 @@
 /**
- * Chooses the stored cluster for a URL. If the named one has a different spec, it's left alone and the requested one gets a derived name.
+ * Chooses the stored cluster for a URL. If the cluster with the URL's name has a different spec than the URL asks for, that cluster is left
+ * alone, and a derived name such as `default-1cp-2w` is used instead.
  */
 import type { Lab } from '#lab';
 import type { ClusterSpec } from '#spec';
@@ -45,8 +46,8 @@ function* namesFor(cluster: string, { kubernetesVersion, topology, controlPlanes
 }
 
 /**
- * The key under which to remember that the user changed the requested spec. It's needed because a host page loads its frame with the same
- * URL every time.
+ * The storage key that records that the user has changed an embedded cluster's spec. A host page always loads the same URL, so without this
+ * record the changed cluster would no longer match, and the frame would open another one.
  */
 const reshapedKey = (cluster: string, requested: Shape): string => `reshaped/${cluster}/${JSON.stringify(requested)}`;
 

@@ -1,4 +1,4 @@
-<!-- The whole page: the header, the lesson, the stage with its time bar and terminal, and the panel. A compact page has them in tabs. -->
+<!-- The layout of the full page: the header, lesson, current view, time bar, terminal and side panel. A compact page has them in tabs. -->
 <script lang="ts">
   import '../../components/styles/regions.css';
   import ErrorBoundary from '../../components/error-boundary.svelte';

@@ -1,4 +1,4 @@
-/** The texts of the Learn home, and the quizzes' labels and buttons. */
+/** The texts of the Learn page, and the quizzes' labels and buttons. */
 import { defineTexts } from '../active-language.svelte.ts';
 
 export const english = {

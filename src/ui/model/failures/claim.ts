@@ -50,7 +50,7 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   if (refusal) return texts.refused(claim.metadata.name, refusal.split(/": |desc = /).at(-1)!);
   // If a new volume is being provisioned, the existing volumes are irrelevant.
   if (events.some(({ reason }) => reason === 'Provisioning')) return undefined;
-  // While the claim waits for its pod, blame the volumes only if the scheduler's message does.
+  // While the claim waits for its pod, check the volumes only if the scheduler reports that none is available.
   const lacksVolume = users.some(({ status }) =>
     status?.conditions?.some(({ message = '' }) => /available persistent volumes/.test(message)),
   );

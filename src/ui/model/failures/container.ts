@@ -25,7 +25,7 @@ function logsCommand({ pod, spec }: Subject, isPrevious = false): string {
   return [`kubectl logs ${name}`, ...flags].filter(Boolean).join(' ');
 }
 
-/** Returns the image that couldn't be pulled. It may belong to an image volume, so this uses the one that the kubelet's message quotes. */
+/** Returns the image that couldn't be pulled. In a pod with an image volume, it's read from the kubelet's message and not the spec. */
 function failedImage({ pod, spec, status }: Subject): string {
   const quoted = /image (?:tag )?"([^"]+)"/.exec(status.state?.waiting?.message ?? '')?.[1];
   return (pod.spec.volumes?.some(({ image }) => image) && quoted) || (spec.image ?? '');
@@ -83,7 +83,7 @@ function explainKill(subject: Subject, { exitCode, startedAt = '' }: Exit): stri
   const { name } = subject.spec;
   const kill = latestEvent(subject.events, /^Killing$/, /failed \w+ probe|PostStartHook/);
   if (!kill) return undefined;
-  // Repeated events are rate-limited, so an older event still counts if the exit code fits it.
+  // Repeated events are rate-limited, so an event from an earlier run still counts if the exit code is consistent with a kill.
   if ((kill.lastTimestamp ?? '') < startedAt && ![0, SIGKILL, SIGTERM].includes(exitCode)) return undefined;
   const probe = /failed (\w+) probe/.exec(kill.message ?? '')?.[1];
   if (!probe) return exit.hook(name);

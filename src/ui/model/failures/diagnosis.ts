@@ -36,7 +36,7 @@ export type Kind = keyof typeof KIND_PATHS;
  */
 export interface Facts {
   readonly machines: ReadonlyMap<string, MachineInfo>;
-  /** The Leases held by programs in pods or on the bridge. Each key is `namespace/name`. */
+  /** The Leases held by programs in pods, or on the user's computer (through the bridge). Each key is `namespace/name`. */
   readonly foreignLeases?: readonly { readonly key: string }[];
   list<T extends KubeObject>(kind: Kind): readonly T[] | undefined;
   port(pod: PodObject, port: number, protocol: string): decisions.PortState | undefined;

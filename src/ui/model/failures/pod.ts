@@ -77,7 +77,7 @@ export const selectedPods = (selector: Selector, namespace: string | undefined, 
 const revisionOf = ({ metadata }: KubeObject): number => Number(metadata.annotations?.['deployment.kubernetes.io/revision']);
 
 /**
- * Whether a pod belongs to its Deployment's current revision. A pod from an earlier one may have a mistake that has been corrected since.
+ * Whether a pod belongs to its Deployment's current revision. An older pod isn't diagnosed, because its mistake may already be fixed.
  */
 function isCurrent({ metadata: { ownerReferences, namespace } }: PodObject, facts: Facts): boolean {
   const owner = ownerReferences?.find(({ kind }) => kind === 'ReplicaSet');

@@ -12,8 +12,8 @@ const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 const CORDON = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 /**
- * Rules that the page doesn't evaluate itself. Each entry has a pattern for the scheduler's message, the key of its explanation, and the
- * pod's field.
+ * Scheduling constraints that are only recognized in the scheduler's message, and not checked against the nodes here. Each entry has the
+ * message's pattern, the key of its explanation, and the API field that sets the constraint.
  */
 const RULES = [
   [/free ports/, 'hostPort', 'hostPort'],

@@ -1,6 +1,6 @@
 /**
  * Groups the API servers' requests by the command that sent them, for the Access scene and the Requests panel. It separates the learner's
- * requests from those that programs send by themselves, so that a polling client never displaces the learner's. It's pure.
+ * requests from those that programs send by themselves, so that a polling client never pushes the learner's out of the list. It's pure.
  */
 import { clientOf } from './clients.ts';
 import type { Span } from './followed-request.ts';
@@ -48,8 +48,8 @@ function append<Value>(lists: Map<string, Value[]>, key: string, value: Value): 
 }
 
 /**
- * Groups requests by their command, oldest first. A request without a command is its own group. A command on the bridge is identified by
- * its connection.
+ * Groups requests by their command, oldest first. A request without a command is its own group. A command on the user's computer, which
+ * connects through the bridge, is identified by its connection.
  */
 function groupsOf(spans: readonly Span[], commands: readonly Span[]): Pick<ApiCall, 'root' | 'request'>[] {
   const requests = new Map<string, Span[]>();

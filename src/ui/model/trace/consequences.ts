@@ -7,7 +7,7 @@ import { verdictOf } from '../activity.ts';
 import type { Hop, Span } from './followed-request.ts';
 import { endMsOf, text } from './span-fields.ts';
 
-/** How long after a write something may still count as its consequence, lab milliseconds. */
+/** How long after a write, in lab time, a controller's write can still count as its consequence. */
 const WITHIN_MS = 120_000;
 /** The longest ownership chain to follow. CronJob, Job and Pod make three levels. */
 const DEPTH_MAX = 4;
@@ -39,7 +39,7 @@ const hopAt = ({ sinceMs }: Search, kind: Kind, span: Span, who: string, did: st
 const hopsAt = (search: Search, kind: Kind, span: Span | undefined, who: string, did: string): Hop[] =>
   span ? [hopAt(search, kind, span, who, did)] : [];
 
-/** The reconcile in which a controller wrote something. */
+/** Finds the controller's `reconcile` span for `ownerKey` during which `write` was sent. */
 function reconcileAround({ spans }: Search, ownerKey: string, write: Span): Span | undefined {
   return spans.find(
     (span) =>

@@ -18,8 +18,8 @@ export interface Call {
 }
 
 /**
- * How much earlier a NetworkPolicy refusal's timestamp can be than that of the call that it blocked. A node reports a flow only once a
- * second, and clocks differ slightly.
+ * How long before a call a NetworkPolicy drop can be reported and still be matched to that call. A node reports the drops of one flow only
+ * once a second, and clocks differ slightly.
  */
 export const REFUSAL_EARLIER_MS = 1_500;
 

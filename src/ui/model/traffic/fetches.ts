@@ -31,7 +31,7 @@ interface Station {
 
 /** The kernel steps in causal order. Timestamps from different machines are too unreliable to sort them. */
 const STATIONS = ['balancer', 'service.rule', 'policy.refused', 'pod.accept'];
-/** Returns a kernel step's name in `STATIONS`. A cloud load balancer is a Service rule too, so it's recognized by its machine. */
+/** Returns a kernel step's name in `KERNEL_STEPS`. A cloud load balancer is a Service rule too, so it's recognized by its machine. */
 const stationOf = ({ machine, name }: Span): string => (machine === 'load-balancer' ? 'balancer' : name);
 
 const took = ({ startMs, endMs }: Span): number => endMs - startMs;
@@ -69,7 +69,7 @@ function stationHop({ span, to }: Station): Hop {
   };
 }
 
-/** The requests of one cluster that can be followed. */
+/** Stores the workstation's latest curl and wget requests, so that the Requests panel can show their hops. */
 export class Fetches {
   readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[]; readonly way: Station[] }>();
   /** Spans whose request hasn't arrived yet, keyed by trace ID, oldest first. */

@@ -30,7 +30,7 @@ function requestPersistence({ storage }: Views): void {
 
 export function followCourse(course: Course, views: Views): () => void {
   const { lab, router, addressBar, learning, terminals, trace } = views;
-  /** Whether the open attempt began after the learner last reset their progress, so that it still counts. */
+  /** Whether the open attempt counts toward progress. It stops counting if the learner resets their progress after it began. */
   let counts = true;
 
   function follow(): void {
@@ -43,7 +43,7 @@ export function followCourse(course: Course, views: Views): () => void {
       if (learning.lesson) keepChoice('lessons', 'begun');
     }
     if (session !== learning.session || lesson?.reopenings !== learning.lesson?.reopenings) {
-      // Swap the notices only if a cluster is already shown. Earlier notices are about the URL, so they stay.
+      // Swap the notices only if a cluster is already shown. Before that, they're about the URL's parameters and must stay.
       if (lab.lab) lab.notices.changeCluster(session !== undefined, isOpen);
       showSession(views);
     }

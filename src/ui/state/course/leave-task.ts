@@ -37,7 +37,7 @@ export async function mayLeaveByHistory(views: Views): Promise<boolean> {
   return !attempt?.isUnsaved || (attempt.status === 'kept' && !attempt.problem) || mayDiscard(views);
 }
 
-/** Asks before the commands in these exam tasks are ended. */
+/** Asks whether the commands that are still running in these exam tasks may be stopped. `tasks` has their indexes in the exam. */
 export async function mayStop(tasks: readonly number[], reasons: readonly string[] = []): Promise<boolean> {
   const { stopTitle, stopMeans, stop } = examTexts().sitting;
   const title = stopTitle(tasks.map((at) => at + 1).join(', '));

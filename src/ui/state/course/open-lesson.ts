@@ -1,4 +1,4 @@
-/** Opens a lesson from anywhere in the page. The lessons are fetched only then. */
+/** Opens a lesson from anywhere in the page, and loads the course first if needed. */
 import type { Views } from '../context.ts';
 import { frameTexts } from '../../i18n/en/frame.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';

@@ -1,4 +1,4 @@
-/** Counts the faults that the learner diagnosed with their first answers, and repaired. */
+/** Says how many "Find the fault" variants the learner has solved, by diagnosing the fault on the first try and repairing it. */
 import { FAULT_COUNT } from '#lessons';
 import { reviewTexts } from '../../i18n/en/review.ts';
 import type { Learning } from '../learning.svelte.ts';

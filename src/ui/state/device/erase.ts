@@ -1,4 +1,4 @@
-/** Deletes all of a learner's data. Every tab of the lab first reloads into a page without a cluster, so that none writes it again. */
+/** Deletes all of a learner's data. Every tab first reloads into a page without a cluster, so that no tab writes the data back. */
 import { studentSuffix } from './scope.ts';
 import { ignoreFailure } from '#stdlib';
 

@@ -21,8 +21,8 @@ export const localText = (key: string): TextStore => ({
 });
 
 /**
- * Returns the store for this lab folder's progress. While it's empty, it reads the site-wide progress that format 1 stored, except on a
- * learning platform.
+ * Returns the store for this lab folder's progress. While it's empty, reads fall back to the key without a suffix, where the older storage
+ * format kept progress for the whole site. There's no such fallback on a learning platform.
  */
 export function deviceProgress(key: string): TextStore {
   const own = localText(scoped(key));

@@ -10,7 +10,7 @@ interface UploadOffer {
 }
 
 export class Downloads {
-  /** The repository and command line of the latest one-time permission. */
+  /** The repository and command line ID of the latest download permission that covers only one command line. */
   allowedLine: string | undefined;
   #offer = $state.raw<UploadOffer>();
   #kept: KeptDownloads | undefined;

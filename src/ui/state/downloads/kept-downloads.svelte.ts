@@ -8,7 +8,7 @@ import { ignoreFailure } from '#stdlib';
 import { downloadTexts } from '../../i18n/en/downloads.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 
-/** The storage key prefixes, which start with the format. A file's bytes have their own key, so that listing files doesn't load them. */
+/** The storage key prefixes, with a format version. A file's bytes have their own key, so that listing files doesn't load them. */
 const FILE = 'format-1/file/';
 const BYTES = 'format-1/bytes/';
 const PERMISSION = 'format-1/permission/';
@@ -25,7 +25,7 @@ export interface KeptFile {
 const keysOf = ({ url }: KeptFile): string[] => [FILE + url, BYTES + url];
 
 export class KeptDownloads {
-  /** Counts this page's changes. */
+  /** Increases with each change made by this page, so that an effect that reads it can reload its lists. */
   revision = $state(0);
   readonly #unstored = new SvelteMap<string, unknown>();
   readonly #values: ValueStore | undefined;

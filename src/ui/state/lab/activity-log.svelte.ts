@@ -1,4 +1,4 @@
-/** The list of what just happened in the cluster, which the panel shows while nothing is selected. */
+/** The log of recent changes in the cluster, which the Details panel shows while nothing is selected. */
 import type { Fact, Happening } from '../../model/happenings.ts';
 
 const ENTRIES_MAX = 200;

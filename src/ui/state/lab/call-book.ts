@@ -1,6 +1,6 @@
 /**
- * Keeps the latest result of recent calls between workloads, and detects when one stops or resumes responding. It's bounded and not
- * reactive.
+ * Keeps the latest result of recent network calls between workloads, and detects when a workload stops or resumes responding. It's bounded
+ * and not reactive.
  */
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 import type { Span } from '../../model/trace/followed-request.ts';
@@ -86,7 +86,10 @@ export class CallBook {
     return this.#withRefusals([...this.#flows.values()].flat().filter(counts));
   }
 
-  /** Returns the changes since the last call. A workload that has never responded is still starting, and isn't reported. */
+  /**
+   * Returns activity log entries for the workloads that have stopped or resumed responding since this method last ran. A workload that has
+   * never responded is still starting, and isn't reported.
+   */
   takeChanges(calls: readonly Call[], nowMs: number): Fact[] {
     const worst = new Map<string, Call>();
     for (const call of calls) if (!worst.get(call.to.part)?.isFailed) worst.set(call.to.part, call);
@@ -119,8 +122,8 @@ export class CallBook {
   }
 
   /**
-   * Attaches each policy refusal to the call that it blocked, or lists it alone if there is none. A later call that wasn't refused clears
-   * it.
+   * Attaches each NetworkPolicy denial to the failed call that it explains. A denial without such a call is returned as a call of its own,
+   * and a later call that wasn't denied clears it.
    */
   #withRefusals(calls: Call[]): Call[] {
     if (this.#refusals.size === 0) return calls;

@@ -6,7 +6,7 @@ export class FailoverTracker {
   story = $state.raw<FailoverStory>();
   #leadership: Leadership | undefined;
 
-  /** Updates the failover. One begins only while `isReady`, because a cluster that has never been ready has no leader to lose. */
+  /** Updates `story`. The first failover can begin only while `isReady`, because a booting cluster has no leader to lose. */
   update(cluster: Parameters<typeof followFailover>[2], isReady: boolean): void {
     if (isReady || this.story) this.story = followFailover(this.story, this.#leadership, cluster);
     this.#leadership = leadershipOf(cluster.machines) ?? this.#leadership;

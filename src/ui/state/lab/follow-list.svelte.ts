@@ -5,7 +5,7 @@ import type { LabView } from './lab-view.svelte.ts';
 import type { KubeObject } from '../../model/objects.ts';
 import type { WatchedList } from './watched-list.svelte.ts';
 
-/** Follows the current list, if there is one. If the API server was away, it tries again as the clock advances. */
+/** Watches the list that `list` returns, if any. While the API server is unreachable, it retries as the lab's clock advances. */
 export function followList(view: LabView, list: () => WatchedList<KubeObject> | undefined, fetch?: Lab['fetch']): void {
   $effect(() => {
     const following = list();

@@ -12,7 +12,7 @@ const TICKS_PER_SECOND = 2;
 
 export class LabClock {
   status = $state.raw<TimeStatus>({ labMs: 0, rate: 1, mode: 'free', trueRate: 1, stuck: [], wallMs: 0 });
-  /** The wall clock on display. It changes about once a second, so that everything that reads it is redrawn in one frame. */
+  /** The lab's wall clock time as displayed. It changes only about once a second, so that all of its readers redraw in the same frame. */
   nowMs = $state(0);
   /** Time resumes at this rate after a pause. */
   chosenRate = $state(1);

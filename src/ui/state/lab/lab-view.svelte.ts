@@ -1,6 +1,6 @@
 /**
  * The page's reactive view of a lab. It routes the lab's events to the stores that hold the state, and decides when they are redrawn: at
- * most a few times a second, but at once for each mark on the time bar. Detaching it leaves the lab running.
+ * most a few times a second, but at once for an event that the time bar marks. Detaching it leaves the lab running.
  */
 import type { Lab, LabFault, MachineInfo, SnapshotInfo } from '#lab';
 import type { ClusterSpec } from '#spec';

@@ -13,7 +13,10 @@ const DECISIONS_MAX = 200;
 const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 /** The key of the list with all API servers' writes. */
 export const WRITES = 'writes';
-/** The keys of two lists: the latest request of each client on the bridge, and those clients' latest write of each Lease. */
+/**
+ * The keys of two lists about the bridge, which connects real clients such as kubectl to the lab: each client's latest request, and those
+ * clients' latest write of each Lease.
+ */
 export const BRIDGE = { clients: 'bridge', leases: 'bridge-leases' };
 
 const isWrite = ({ component, attributes }: Span): boolean =>
@@ -95,8 +98,8 @@ export class LatestWork {
   #noteWrite(span: Span): void {
     const [uid, resource] = [text(span, 'k8s.object.uid'), text(span, 'k8s.resource')];
     const { 'client.pod': pod, 'client.is_command': isCommand } = span.attributes;
-    // For a command such as kubectl on the bridge, count only a create as a program's write. The command may come from a script, but a
-    // change to an existing object is more likely the learner's.
+    // A command-line client on the bridge, such as kubectl, may be run by a script or by the learner. Count its creates (201) as a
+    // program's writes, but not its changes to existing objects, which are more likely the learner's.
     const isProgram = pod !== undefined || isCommand === false || (isCommand && text(span, 'http.response.status_code') === '201');
     if (resource === 'pods/binding' || resource === 'bindings') this.#byObject.bindings.note(uid, span);
     else if (isProgram && !/\/|^(events|leases)$/.test(resource)) this.#byObject.writers.note(uid, span);

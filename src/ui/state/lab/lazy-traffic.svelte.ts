@@ -1,4 +1,4 @@
-/** Fetches the code for the applications' traffic when a cluster first has any. */
+/** Lazily loads traffic.svelte.ts, which tracks calls between applications, when the first such call happens. */
 import type { Span } from '../../model/trace/followed-request.ts';
 import type { Notices } from './notices.svelte.ts';
 import type { Traffic } from './traffic.svelte.ts';
@@ -8,7 +8,7 @@ type Source = ConstructorParameters<typeof Traffic>[0] & { readonly notices: Not
 /** The most spans to buffer while the code is loading. */
 const EARLY_MAX = 500;
 
-/** The traffic of the present cluster, once there is some. */
+/** Holds the current cluster's `Traffic`, which is undefined until an application has made a call. */
 export class LazyTraffic {
   loaded = $state.raw<Traffic>();
   #early: Span[] = [];

@@ -1,6 +1,6 @@
 /**
- * Supplies the facts for diagnoses. It starts following a list or a port when a diagnosis asks for it, and stops when none needs it
- * anymore.
+ * Supplies the cluster state that diagnoses read. It starts watching a resource, or polling a pod's port, when a diagnosis asks for it, and
+ * stops when no diagnosis needs it anymore.
  */
 import { untrack } from 'svelte';
 import { SvelteMap } from 'svelte/reactivity';
@@ -99,8 +99,8 @@ export class LiveFacts implements Facts {
   }
 
   /**
-   * Marks a list or port as used, and starts following it if it's new. That starts a moment later, because derived values read facts and
-   * must not change state.
+   * Marks a list or port as used, and starts following it if it's new. The start is deferred to a microtask, because this is called from
+   * `$derived` values, which must not change state.
    */
   #follow(key: string, start: () => void): void {
     void this.#sweptMs;

@@ -1,7 +1,8 @@
 /**
  * Turns the network frames that machines report into moving marks on the map's links. Frames are summed per link and direction. While a
  * mark is moving, further frames wait and make the next one larger.
- * In a calm cluster, marks aren't animated: they step once a second, when the clock is redrawn anyway. A busy link shows a rate instead.
+ * In a calm cluster (real speed, no faults), marks aren't animated: they step once a second, when the clock is redrawn anyway.
+ * A busy link shows a rate instead of marks.
  * Nothing is subscribed while the map is hidden.
  */
 import type { Lab, MachineInfo } from '#lab';
@@ -23,7 +24,7 @@ const MARKS_MAX = 40;
 /** From this many frames per real second in both directions, a link counts as dense and shows a rate instead of marks. */
 const DENSE_PER_SECOND = 150;
 const SECOND_MS = 1_000;
-/** The number of positions at which a slow mark rests along its link, for a second each. */
+/** In a calm cluster (see `isCalm`), a mark jumps along its link through this many positions, one per second. */
 export const SLOW_STOPS = 4;
 const BACK = '<';
 
@@ -56,7 +57,7 @@ export class Messages {
   #isSeen = false;
   #subscribe: (() => () => void) | undefined;
   #unsubscribe: (() => void) | undefined;
-  /** Frames per link since the meter was started. */
+  /** The frames per link in the current one-second measurement, from which `dense` is computed. */
   readonly #metered = new KeyedBuffer<number>();
   #meter: number | undefined;
   /**
@@ -169,7 +170,7 @@ export class Messages {
     if (this.slowMarks.length > 0) this.#slowBatch.request();
   }
 
-  /** Turns the buffered network frames into marks. Frames stay buffered if a mark is already moving their way, or at `MARKS_MAX`. */
+  /** Turns the buffered network frames into marks. Frames stay buffered while their link and direction has a mark, or at `MARKS_MAX`. */
   #takeMarks(underWay: readonly Mark[], untilMs: number): Mark[] {
     const begun: Mark[] = [];
     for (const [key, frames] of this.#frames.take()) {

@@ -1,4 +1,4 @@
-/** Captures a view of the cluster as a moment for the time bar, and restores a view from such a moment. */
+/** Records a `LabView`'s state as a `Moment`, which the time bar can show later, and fills a `LabView` from a recorded moment. */
 import type { ClusterSpec } from '#spec';
 import type { ActivityLog } from './activity-log.svelte.ts';
 import type { BootStatus } from './boot-status.svelte.ts';

@@ -12,7 +12,7 @@ export interface Notice {
   /** The message, in the current language. */
   readonly text: string;
   readonly tone: 'plain' | 'bad';
-  /** Repeats the last action that failed with this text because a file was missing. */
+  /** Retries the action that caused this notice. The notice offers it if one of the page's files failed to download. */
   retry: (() => unknown) | undefined;
   readonly action?: { readonly label: () => string; readonly run: () => void } | undefined;
 }
@@ -50,7 +50,7 @@ export class Notices {
   addFailure(text: () => string, load: () => unknown): void {
     this.#failedLoads.push({ text, load });
     addEventListener('online', this.#retryLoads, { once: true });
-    // Don't add a Retry button if the text is about a missing file, because that text comes with its own.
+    // Don't add a Retry action if the text is about a missing file, because failure-text.svelte renders a Retry button for such a text.
     const action = missingFileIn(text()) ? undefined : { label: () => componentTexts().retry, run: this.#retryLoads };
     this.add(text, 'bad', action, this.#retryLoads);
   }

@@ -24,7 +24,7 @@ export interface Command {
   readonly wallMs: number;
 }
 
-/** Turns spans into commands and hops. The Requests panel supplies it, which keeps it out of the first paint. */
+/** The functions that turn spans into commands and hops. The Requests panel passes them in, so that their code loads only with it. */
 type SpanReader = Pick<typeof hops, 'followRequest'> & Pick<typeof apiCalls, 'apiCallsIn' | 'listedCalls'>;
 
 /** The selected command, and the spans to build its hops from. */

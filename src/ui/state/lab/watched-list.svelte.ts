@@ -1,6 +1,6 @@
 /**
  * Lists and watches one resource through `lab.fetch`, like any client. If the API server is unreachable, it keeps the last objects and
- * retries with exponential backoff, counted in calls to `nudge`.
+ * retries with exponential backoff. It has no timer: the backoff is counted in calls to `nudge`, which its owner makes about once a second.
  */
 import { SvelteMap } from 'svelte/reactivity';
 import { jsonLines } from '#apimachinery';
@@ -72,7 +72,7 @@ export class WatchedList<T extends KubeObject> {
   #wake: (() => void) | undefined;
   #nudges = 0;
   #wait = 1;
-  /** The latest version of each object since it was last shown; `undefined` for one that is gone. */
+  /** The changes that aren't in `items` yet: each changed object's latest version, or `undefined` if it was deleted. */
   readonly #changed = new KeyedBuffer<T | undefined>();
   readonly #batch: FrameBatch;
 
@@ -84,7 +84,7 @@ export class WatchedList<T extends KubeObject> {
     this.#batch = batched(() => this.#show());
   }
 
-  /** Counts the objects that are shown, and the new ones that are waiting to be. */
+  /** The number of objects in `items`, plus the new ones that are still buffered. */
   get knownCount(): number {
     return this.items.size + [...this.#changed.keys()].filter((key) => !this.items.has(key)).length;
   }

@@ -1,4 +1,4 @@
-/** Stores UI preferences in localStorage. If storage is denied, they last until the page closes. */
+/** Stores UI preferences in localStorage. If storage is denied, nothing throws: reads return undefined and writes return false. */
 
 const keyOf = (name: string): string => `tabernetes-${name}`;
 

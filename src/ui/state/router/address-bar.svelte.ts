@@ -1,4 +1,4 @@
-/** Keeps the browser's URL and history in sync with the router. Nothing else writes to the history. */
+/** Keeps the browser's URL and history in sync with the router. Nothing else adds history entries. */
 import { untrack } from 'svelte';
 import { on } from 'svelte/events';
 import { hashOf, parseHash } from './hash.ts';
@@ -42,12 +42,12 @@ export class AddressBar {
     this.#router.restore(isLinkToView ? { ...place, front: place.front ?? 'view' } : place);
   }
 
-  /** Sets parameters in this entry, and in every entry that the user goes back to. */
+  /** Sets query parameters in the current history entry, and in every entry that the user goes back to. */
   setQuery(query: Query): void {
     this.#query = { ...untrack(() => this.#query), ...query };
   }
 
-  /** Replaces the whole query of this entry. */
+  /** Replaces the whole query string of the current history entry. */
   replaceQuery(search: string): void {
     const url = urlWith(location.href);
     url.search = search;

@@ -48,7 +48,8 @@ function panelParts({ panel, selection, browsing }: Route): readonly string[] {
 }
 
 /**
- * Builds a route's fragment. The panel follows the stage in the path, or becomes a `panel=` option if the path names a page of the stage.
+ * Builds a route's fragment. An open panel follows the view's name, as in `#map/faults`. If the path already names a page within the view,
+ * the panel becomes an option instead, as in `#dashboard/pods/_?panel=faults`.
  */
 export function hashOf(route: Route, front?: Front): string {
   const { stage, scene, replay } = route;

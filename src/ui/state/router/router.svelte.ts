@@ -1,4 +1,4 @@
-/** Owns the route. `adjust` and `restore` change the current entry of the browser's history, and the other methods add one. */
+/** Owns the route. `adjust` and `restore` change the current browser history entry, while `navigate` and its callers add a new one. */
 import type { Layout, PageTab } from '../layout.svelte.ts';
 import type { Learning } from '../learning.svelte.ts';
 import { BESIDE, isView } from '../named-panels.ts';

@@ -152,7 +152,10 @@ export class CommandQueue {
     block.sent.push((this.#latest = { command, shell }));
   }
 
-  /** Waits for starting pods, because course pages assume the few seconds that a person needs to type the next command. */
+  /**
+   * Whether to hold back a command such as `kubectl exec` because pods are still starting. Course pages are written for a person, who takes
+   * a few seconds to type the next command.
+   */
   #waitsForPods(line: string): boolean {
     if (!NEEDS_PODS.test(line) || this.#unchangedMs >= POD_START_MS) return false;
     this.#podsSettledMs = this.hooks.arePodsStarting?.() ? 0 : this.#podsSettledMs + TICK_MS;
@@ -170,7 +173,10 @@ export class CommandQueue {
     }
   }
 
-  /** Focuses the terminal for an editor, an interactive prompt, or a login that no further command is waiting for. */
+  /**
+   * Focuses the terminal if the command needs the user: an editor, a question, or a remote shell with no more commands queued for it. If
+   * kubectl has missed a remote shell's prompt, it presses Enter to get a new one.
+   */
   #serveProgram(sent: Sent): void {
     const { command, shell } = sent;
     if (!command.isRunning || sent.hasGotKeyboard) return;

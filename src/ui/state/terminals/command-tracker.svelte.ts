@@ -67,7 +67,7 @@ export class ShellCommand {
     return plainText(this.written);
   }
 
-  /** Whether the exit code is really the previous command's, as it is for a login, an `exit` and a comment. */
+  /** Whether the exit code is really another command's. That's so for a remote session such as ssh, a bare `exit`, and a comment line. */
   get passesOnExitCode(): boolean {
     return this.hasLoggedIn || this.line.split('\n').every((line) => /^(?:exit|logout)?\s*(?:#|$)/.test(line.trim()));
   }
@@ -155,7 +155,7 @@ export class CommandTracker {
     else if (kind === 'd' && this.#outer && !this.#expected) this.#returnToLogin(Number(value));
   }
 
-  /** Ends the command that's running in a login, if there is one. */
+  /** Ends the command that's running in a nested shell, such as one opened by ssh, if there is one. */
   #returnToLogin(exitCode?: number): void {
     this.#publish();
     if (this.current && this.current !== this.#outer) {

@@ -18,7 +18,7 @@ export interface Shell {
   send(keys: string): void;
   interrupt(): void;
   directory(): Promise<string | undefined>;
-  /** Replaces a shell that has ended. */
+  /** Makes the tab open a new shell in place of one that has ended, as soon as the workstation is reachable. */
   awaitWorkstation(): void;
 }
 
@@ -74,7 +74,7 @@ export class Terminals {
   marks = $state.raw<readonly TerminalMark[]>([]);
   /** Notified of the commands in all shells of the visible cluster. */
   listener: CommandListener | undefined;
-  /** Counts the requests to show the terminal. The dock closes its panel at each one. */
+  /** Counts the requests to show the terminal. On each one, terminal-panel.svelte closes any panel that covers the shell. */
   showings = $state(0);
   /**
    * The tabs of the clusters that aren't shown. `session` is the lesson's or task's session, or undefined for the learner's own cluster.
@@ -88,8 +88,8 @@ export class Terminals {
   readonly #shells: Record<number, SavedTab> = {};
   #hasOpenedShell = false;
   /**
-   * The lowest tab ID so far. A cluster's first tab and its resumed tabs get decreasing IDs, so that the numbers in new tabs' titles have
-   * no gaps.
+   * The lowest tab ID so far. Tabs that the user adds count up, and their ID is the number in their title. So that those numbers have no
+   * gaps, a new cluster's first tab and resumed tabs get negative IDs instead.
    */
   #lowestId = 0;
   #ids = 1;
@@ -187,7 +187,7 @@ export class Terminals {
     this.isKeyboardWanted = true;
   }
 
-  /** Makes the terminal high enough to work in, unless the user has chosen a height. */
+  /** Expands the terminal if it's collapsed, and closes any panel that covers it. */
   makeRoom(): void {
     this.unfold();
     this.showings++;

@@ -17,7 +17,7 @@ export const CHANGE_DELAY_MS = 1_500;
 /** The longest that an action waits for its snapshot, in real time. */
 export const SNAPSHOT_WAIT_MS = 3_000;
 
-/** The cluster as it was before something that the learner did. */
+/** An undo step, with a snapshot of the cluster from before the learner's action. */
 export interface Step {
   readonly snapshot: SnapshotInfo;
   readonly label: Translatable;
@@ -33,7 +33,7 @@ interface Undone {
   readonly steps: readonly Step[];
 }
 
-/** Something that the learner is doing. */
+/** A command or UI action in progress. It becomes an undo step if it changes the cluster. */
 export interface Action {
   /** Whether a snapshot was taken before it. */
   readonly isUndoable: boolean;
@@ -68,7 +68,7 @@ export interface HistoryOptions {
 export class History {
   /** Oldest first. */
   steps = $state.raw<readonly Step[]>([]);
-  /** The states that Undo has left. Redo returns to the last one. */
+  /** The redo stack: the cluster's state before each Undo. Redo restores the last entry. */
   undone = $state.raw<readonly Undone[]>([]);
   readonly #options: HistoryOptions;
   #actions: OpenAction[] = [];

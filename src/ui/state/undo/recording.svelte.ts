@@ -42,7 +42,7 @@ export interface Moment {
 
 const objectsOf = ({ pods, nodes, leases }: Moment): number => pods.items.length + nodes.items.length + leases.items.length;
 
-/** The moments of one cluster, and the one that the user looks at. */
+/** One cluster's recorded moments, and the moment that the user has selected on the time bar. */
 export class Recording {
   /** Oldest first. */
   moments = $state.raw<readonly Moment[]>([]);

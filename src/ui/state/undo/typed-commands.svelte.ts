@@ -25,7 +25,7 @@ class Commands {
   action: Action | undefined;
 }
 
-/** The keys of one terminal, on their way to its shell. */
+/** Forwards one terminal's keys to its shell, and takes an undo snapshot before each command. */
 export class TypedCommands {
   readonly #undo: Pick<LazyUndo, 'begin' | 'restoring'>;
   readonly #send: (...input: Input) => void;

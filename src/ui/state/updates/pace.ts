@@ -12,7 +12,7 @@ const CROWD = { pods: 60, changes: 10, everyMs: 2 * CLOCK_PERIOD_MS };
 const LARGE_CROWD_PODS = 200;
 /** Changes arrive in waves, so a burst ends only after this many quiet samples. */
 const QUIET_SAMPLES = 3;
-/** The update interval while the frame is out of view. It doesn't stop updating, because its host page may query its state. */
+/** The update interval while the iframe is out of view. Updates don't stop entirely, because the host page may query the lab's state. */
 const UNSEEN_SECONDS = 10;
 
 export class Pace {
@@ -42,7 +42,7 @@ export class Pace {
   }
 
   /**
-   * Tracks whether the user is typing. Any key that doesn't edit text ends that: after Enter, for example, the user wants to see the
+   * Records a key press. Only keys that edit text count as typing, because after any other key, such as Enter, the user wants to see the
    * effect.
    */
   noteKey(key: string): void {

@@ -26,7 +26,7 @@ const commandOf = (text: Template, { line, reading }: Place, placeholders: reado
   ...(option === 'fails' && { output: { fails: true, runsUntilStopped: false } }),
 });
 
-/** Splits a script into commands. Only an unquoted `<name>` counts as a placeholder, because anything else could be meant literally. */
+/** Splits a script into commands. Only an unquoted `<name>` counts as a placeholder, because other forms could be meant literally. */
 function readScript(script: string, start: Place, option: string | undefined): Command[] {
   let [end, line] = [0, start.line];
   return splitCommands(script).map((text) => {

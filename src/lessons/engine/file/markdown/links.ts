@@ -7,8 +7,8 @@ import { isPage, warn } from '../reading.ts';
 const MAP_TARGET = /^#([a-z0-9-]+(?:\/[a-z0-9-]+)?)$/;
 const OTHER_SITE = /^(?:https?:\/\/|mailto:)[^\s"<>]+$/i;
 /**
- * Matches a URL on the lab's own site. It rejects control characters and backslashes, which browsers drop or read as slashes to reach a
- * host.
+ * Matches a URL on the lab's own site. It rejects control characters and backslashes, because browsers drop the former and read the
+ * latter as slashes, which could turn a path into `//other-host`.
  */
 const OWN_SITE = /^\/?[^\s\p{Cc}:\\/][^\p{Cc}:\\]*$/u;
 

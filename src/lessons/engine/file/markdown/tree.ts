@@ -1,4 +1,4 @@
-/** Turns Markdown and the HTML in it into one tree, whose nodes have HTML's names and know their lines. */
+/** Turns Markdown and the HTML in it into one tree. Its elements are named after HTML tags, and carry their line numbers. */
 import type { MarkedToken, Token, Tokens } from 'marked';
 import { demandReadable } from '../file-text.ts';
 import { LessonError, type Place } from '../lesson-error.ts';
@@ -195,7 +195,7 @@ class TreeBuilder {
   }
 
   /**
-   * Closes the innermost element. One without an end tag is cut off before the next step heading, so that it doesn't swallow later steps.
+   * Closes the innermost element. If it has no end tag, it ends before the next step heading, so that it doesn't swallow later steps.
    */
   #close(hasEndTag: boolean): void {
     const closed = this.#open.pop()!;

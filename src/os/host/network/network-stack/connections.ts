@@ -159,8 +159,8 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     for (const held of ends.values()) {
       const { end, machine, remoteId, userTimeoutMs, relay, path } = held;
       if (machine === undefined && !relay && !path.holder) continue;
-      // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, only apply it after a keep-alive was sent,
-      // because this check can run seconds late.
+      // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, a keep-alive normally prevents it. This sweep
+      // also sends the keep-alives and can run seconds late, so apply such a timeout only after a keep-alive has gone unanswered.
       const silentMs = timers.nowMs - end.lastReceivedMs;
       if (
         relay?.session &&

@@ -28,7 +28,7 @@ interface Dialling {
   pending: { from: EndId; hello: ServerHello | undefined } | undefined;
   /** The address that accepted the connection, or the dialed address until then. */
   backend: Address;
-  /** The load balancer that forwarded the connection, or else the first machine that did. */
+  /** The load balancer that the connection passes through or, without one, the first node that forwarded it. */
   relay: Relayed | undefined;
   /** Whether the load balancer has already been asked for a second backend. */
   isRetried: boolean;
@@ -37,7 +37,7 @@ interface Dialling {
   readonly settle: (outcome: ConnectionEnd | NetworkError) => void;
 }
 
-/** Where a dial goes: the endpoint after rewriting and the machine it is on (undefined: this one). */
+/** A dial's target after Service rules have rewritten it, and the machine to send it to. `machine` is undefined for this machine. */
 interface Destination {
   readonly target: Rewritten;
   readonly machine: Address | undefined;
@@ -69,7 +69,7 @@ function resolveDestination(
   client: Address,
   traceparent?: string,
 ): Destination | 'drop' | NetworkError {
-  // The machine's connections to itself also match node ports (route_localnet), but a pod's connections to itself don't.
+  // A host's connections to localhost also get here if they match a node port (route_localnet). A pod's loopback connections don't.
   const target = rules.rewrite(requested, 'TCP', client, traceparent);
   if (target === 'reject') return new NetworkError('ECONNREFUSED', 'connect: connection refused');
   if (target === 'drop') return 'drop';

@@ -28,7 +28,7 @@ export interface BoundListener {
   readonly scope: ProcessScope;
   readonly options: ListenOptions;
   readonly accept: (connection: Connection) => void;
-  /** Sessions that may be resumed, by ticket; they end with the listening process. */
+  /** The TLS sessions that clients may resume, by session ticket. They end with the listening process. */
   readonly sessions: Map<string, ServerSession>;
   /** For a load balancer's listener, the connections that it has passed to backends. */
   readonly handedOver: HandedOver | undefined;

@@ -23,7 +23,7 @@ const OBJECT_BYTES = 200;
 export type Direction = 'in' | 'out';
 
 export interface PacketFilter extends Firewall {
-  /** Returns the verdict for a connection's first packet, which travels in `direction`, together with its reply. */
+  /** Returns the verdict for opening a connection. It checks both the SYN, which travels in `direction`, and the reply. */
   opening(flow: Flow, direction: Direction): FilterVerdict;
   segment(flow: Flow, direction: Direction, message: Message): FilterVerdict;
   datagram(flow: Flow, direction: Direction, payload: Message): FilterVerdict;

@@ -14,13 +14,13 @@ export interface SavedPodLinks {
   readonly detached: readonly Address[];
 }
 
-/** The links as the network stack uses them. */
+/** Extends `PodLinks` with the checks that the network stack applies to pod traffic. */
 export interface PodLinkFilter extends PodLinks {
   /** Whether packets between `local`, an address of this machine, and `remote` are lost. */
   drops(local: Address, remote: Address): boolean;
   /**
-   * Whether a Service's reply would be lost: it would cross the bridge with the backend's own source address, which the client doesn't
-   * expect.
+   * Whether a Service's reply to a pod on the same node would be lost. Without bridge-nf-call-iptables, the reply skips the reverse DNAT,
+   * and arrives from the backend's address instead of the Service's.
    */
   missesAnswer(client: Address, requested: Address, backend: { readonly address: Address; readonly mask?: Address }): boolean;
   /** Attaches a new namespace. */

@@ -12,7 +12,7 @@ import type { LinkChange } from './relays.ts';
 /** A machine's address, or undefined for this machine. */
 type Neighbor = Address | undefined;
 
-/** The relay in one machine's kernel. */
+/** Tracks the connections that this machine forwards, and reports its forwarding state to their endpoints. */
 export interface Relaying {
   /** Registers a connection between two machines that passes through this one. */
   add(from: Neighbor, to: Neighbor): void;

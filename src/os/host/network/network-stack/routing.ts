@@ -22,7 +22,7 @@ export interface Routing {
   readonly host: HostNetwork;
   table(): readonly Route[];
   setTable(routes: readonly Route[]): void;
-  /** Whether `setTable` was ever called. Until then, open connections don't look at the routes. */
+  /** Whether `setTable` was ever called. Until then, packets of open connections skip the route check. */
   isEdited(): boolean;
   managed(): readonly Route[];
   setManaged(routes: readonly Route[]): void;

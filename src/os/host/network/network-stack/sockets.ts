@@ -4,7 +4,7 @@ import type { SocketInfo } from '../network.ts';
 import type { EstablishedConnection } from './connections.ts';
 import { LOOPBACK, type Namespace } from './namespaces.ts';
 
-/** Listeners, connections and datagram sockets of `space`; `connections` are those of the whole machine. */
+/** Lists a namespace's listeners, connections and UDP sockets. `connections` has the whole machine's, and is filtered by address. */
 export function socketsOf(space: Namespace, connections: readonly EstablishedConnection[]): SocketInfo[] {
   const isLocal = (address: string): boolean => address === LOOPBACK || space.addresses.includes(address);
   return [

@@ -30,7 +30,7 @@ export function sessionKeyOf(address: string, port: number, options: DialOptions
   return [address, port, serverName, idOf(identity?.chain[0]), trust, ...(options.verifiesLikeCurl ? ['curl'] : [])].join('|');
 }
 
-/** Remembers a session and forgets the oldest beyond the bound. */
+/** Caches a session, and evicts the oldest if the cache is full. */
 export function rememberSession<Session>(sessions: Map<string, Session>, key: string, session: Session): void {
   sessions.delete(key);
   sessions.set(key, session);

@@ -14,7 +14,7 @@ export function modeText({ kind, mode }: FileStat): string {
   return `${kind === 'directory' ? 'd' : kind === 'symlink' ? 'l' : '-'}${letters.join('')}`;
 }
 
-/** Sizes as `ls -h` and `du -h` show them: coreutils rounds up, busybox has one decimal always. */
+/** Formats a size as `ls -h` and `du -h` do. coreutils rounds up, and BusyBox always prints one decimal place. */
 export function humanSize(bytes: number, isBusybox = false): string {
   if (bytes < 1024) return String(bytes);
   let value = bytes;
@@ -74,7 +74,7 @@ export function hasName(process: Process, path: string, name: string): boolean {
 
 export function ownerOf(process: Process, { uid, gid }: FileStat): Owner {
   const identity = identityOf(process);
-  // If the only user comes from the environment, that user owns all files.
+  // The UIDs differ only on a machine without /etc/passwd (see `identityOf`), where $USER is shown as the owner of every file.
   if (identity.uid !== process.credentials.uid)
     return { uid: identity.uid, gid: identity.gid, user: identity.user!, group: identity.user! };
   return {

@@ -26,7 +26,7 @@ interface Copying {
   readonly pace: Pace;
   /** Directories whose content is left out (-x). */
   readonly mountPoints: ReadonlySet<string>;
-  /** Files that this run has written: a later source of the same name doesn't replace them. */
+  /** The files that this run has written. GNU cp refuses to overwrite them with a later source of the same name. */
   readonly written: Set<string>;
   status: number;
 }
@@ -44,7 +44,7 @@ function followsLinks({ options, isRecursive }: Copying, isOperand: boolean): bo
   return choice === undefined ? !isRecursive : choice === 'L' || (choice === 'H' && isOperand);
 }
 
-/** Why a source can't be copied to its destination. */
+/** Returns an error message if a source can't be copied to its destination. */
 function findObstacle(copying: Copying, { source, shown }: Pair, stat: FileStat): string | undefined {
   const { files, cwd, isBusybox } = copying.process;
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];

@@ -187,7 +187,7 @@ function holdsZeros(process: Tool, path: string, length: number): boolean {
   return true;
 }
 
-/** Gathers the output and writes the file at once. An output that is known not to fit is refused before anything is read or changed. */
+/** Buffers the output, and writes the whole file at the end. If the size is known in advance and won't fit, it throws before reading. */
 function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(block: Uint8Array): Promise<void>; finish(): void } {
   const { files } = process;
   const path = resolvePath(process.cwd, given.get('of')!);
@@ -197,7 +197,7 @@ function fileOutput(process: Tool, given: ReadonlyMap<string, string>): { take(b
   if (stat?.kind === 'directory') throw new FileError('EISDIR', path);
   const blockBytes = numberOf(given.get('bs') ?? given.get('ibs'), 512);
   const knownBytes = ENDLESS_INPUTS.includes(given.get('if') ?? '') ? numberOf(given.get('count'), 0) * blockBytes : 0;
-  // If the output won't fit, fail. For a node's administrator, fill the disk first, because that may be the intention.
+  // Fail if the output won't fit. For a privileged process on a node, fill the disk before failing, because the user may want a full disk.
   const demand = process.kernel && !process.peers && seek === 0 ? demandOrFillSpace : demandSpace;
   demand(files, process.fileSpace(), path, seek + knownBytes);
   if (!stat) files.write(path, '');
@@ -253,7 +253,7 @@ async function copyData(process: Tool, given: ReadonlyMap<string, string>, wait:
   return copied;
 }
 
-/** Copies the input to the output, and waits for the disk where the operands ask for that. */
+/** Copies the input to the output. With operands such as `oflag=dsync` or `conv=fsync`, it waits for the simulated disk. */
 async function copy(process: Tool, given: ReadonlyMap<string, string>): Promise<Copied> {
   const target = given.get('of');
   const path = resolvePath(process.cwd, target ?? process.stdout.path ?? '/dev/stdout');

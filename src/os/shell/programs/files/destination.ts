@@ -22,7 +22,7 @@ export interface Destination {
   readonly isDirectory: boolean;
 }
 
-/** Reads the operands, -t and -T. Without `follow`, a link to a directory doesn't count as one. Throws UsageError. */
+/** Reads the operands, -t and -T. Without `follow`, a symbolic link to a directory isn't treated as a directory. Throws UsageError. */
 export function readDestination(process: Tool, options: GivenOptions, follow = true): Destination {
   const { operands } = options;
   const { isBusybox } = process;
@@ -82,7 +82,7 @@ export interface Overwriting {
   readonly makesBackups: boolean;
   /** Whether the file may be replaced; under -i the user decides. */
   allows(shown: string, source: FileStat, existing: FileStat): Promise<boolean>;
-  /** The suffix of the file's backup; undefined where none is wanted. */
+  /** Returns the suffix for the file's backup, or undefined if backups are off. */
   backupSuffix(path: string): string | undefined;
 }
 

@@ -10,7 +10,7 @@ import type { Found } from './find-walk.ts';
 const TIME_FORMATS: Readonly<Record<string, string>> = { '@': '%s.%10N', '+': '%F+%T.%10N', S: '%S.%10N', T: '%T.%10N', X: '%T.%10N' };
 const PIECE = /%(-?\d{0,6}(?:\.\d{1,6})?)([ACT].|[^])|[^%]+/g;
 
-/** Returns the directives of a format that the lab can't fill in. */
+/** Returns the `%` directives in a `-printf` format that the lab doesn't support. */
 export const unknownDirectives = (format: string): string[] =>
   [...format.matchAll(PIECE)].flatMap(([all, , name]) => (name?.length === 1 && !'pfhHPiskmMdugUGyltac%'.includes(name) ? [all] : []));
 

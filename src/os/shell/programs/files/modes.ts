@@ -32,7 +32,7 @@ function applyClause(mode: number, who: string, operator: string, rights: string
   return result;
 }
 
-/** The mode after `u+x`, `644`, `a=rX` … Throws UsageError. */
+/** Applies a chmod argument such as `u+x`, `644` or `a=rX` to `mode`, and returns the result. Throws UsageError. */
 export function changedMode(mode: number, text: string, isDirectory = false): number {
   if (/^[0-7]{1,4}$/.test(text)) return parseInt(text, 8);
   let result = mode;

@@ -5,7 +5,7 @@ import { failureText } from '../../messages.ts';
 import { baseName, resolvePath } from '../../paths.ts';
 import { DESTINATION_OPTIONS, destinationName, isInside, isSameFile, readDestination, readOverwriting } from './destination.ts';
 
-/** Why a source can't be moved to a name. Throws FileError where rename(2) would fail. */
+/** Returns an error message if `source` can't be moved to the destination `shown`. Throws FileError where rename(2) would fail. */
 function findObstacle({ files, cwd, isBusybox }: Tool, source: string, shown: string): string | undefined {
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
   const stat = files.stat(from, { follow: false });

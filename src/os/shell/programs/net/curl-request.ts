@@ -45,8 +45,8 @@ function readPem<T>(process: Process, path: string, what: 'CAfile' | 'cert' | 'k
 }
 
 /**
- * Returns the host and port to connect to for a URL, after applying `--connect-to HOST:PORT:OTHER-HOST:OTHER-PORT`. An empty part matches
- * anything on the left, and changes nothing on the right.
+ * Returns the host and port to connect to for a URL, after applying `--connect-to HOST:PORT:OTHER-HOST:OTHER-PORT`. An empty HOST or PORT
+ * matches anything, and an empty OTHER-HOST or OTHER-PORT keeps the URL's value.
  */
 function endpointOf(url: URL, options: GivenOptions): { readonly host: string; readonly port: number } {
   const port = url.port || (url.protocol === 'https:' ? '443' : '80');

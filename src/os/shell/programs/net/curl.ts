@@ -50,7 +50,7 @@ async function withPassword({ terminal }: Process, options: GivenOptions): Promi
   return { ...options, value: (name) => (name === 'u' ? `${user}:${password}` : options.value(name)) };
 }
 
-/** How far a transfer has come. `-w` prints it, also after a failure. */
+/** A transfer's state so far, which provides the variables of `-w` even after a failure. */
 interface Progress {
   readonly startMs: number;
   url: string;

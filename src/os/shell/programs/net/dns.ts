@@ -36,7 +36,7 @@ async function serverOf(process: Process, given: string | undefined): Promise<st
   throw new UsageError(`no servers could be reached${process.files.stat('/usr/bin/systemctl') ? hint : ''}`, 9);
 }
 
-/** Asks for each candidate of the search list until one exists. */
+/** Queries the name with each domain of resolv.conf's search list, until a query returns records. */
 async function search(process: Process, server: string, name: string, type: DnsType, useSearchList: boolean): Promise<Found> {
   const candidates = useSearchList ? candidatesOf(name, readResolverConfiguration(process.files)) : [name.replace(/\.$/, '')];
   let found: Found | undefined;

@@ -14,7 +14,7 @@ export interface Link {
   readonly hardware?: string;
   readonly addresses: readonly LinkAddress[];
   readonly mtu: number;
-  /** The other end of a veth: `@if2`. */
+  /** For a veth interface, the suffix after its name that identifies the pair's other end, such as `@if2`. */
   readonly peer?: string;
   readonly isDown?: boolean;
 }

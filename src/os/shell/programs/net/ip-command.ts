@@ -29,14 +29,14 @@ export class IpError extends UsageError {
 
 export const unsupported = (what: string): UsageError => new UsageError(`the lab doesn't support ${what}`, 2);
 
-/** Returns the kernel if the process may change the machine's network. */
+/** Returns the kernel if the process may change the machine's network, and throws otherwise. */
 export function networkAdmin({ kernel, network, credentials }: Process): Kernel {
   if (kernel && network.host && isCapable(credentials, 'NET_ADMIN')) return kernel;
   if (kernel && !network.host) throw unsupported("changes to a pod's own network");
   throw new IpError('RTNETLINK answers: Operation not permitted');
 }
 
-/** The keywords of a command, separated by spaces. */
+/** The keywords that an `ip` command accepts. Each field is a space-separated list. */
 interface Grammar {
   /** The keyword that is assumed for a bare value, such as `dev` in `ip link show eth0`. */
   readonly implied: string;

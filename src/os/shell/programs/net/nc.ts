@@ -25,8 +25,8 @@ const REASONS: Readonly<Record<string, string>> = {
 const DEFAULT_TIMEOUT_MS = 30_000;
 
 /**
- * Copies standard input to the connection, and the connection to standard output, until the peer closes it. With `lingerMs`, it also closes
- * it that long after standard input ends.
+ * Copies standard input to the connection, and the connection to standard output, until the peer closes it. If `lingerMs` is set, this side
+ * closes the connection that long after standard input ends.
  */
 export async function joinStreams(process: Process, connection: Connection, lingerMs?: number): Promise<void> {
   let ended = false;
@@ -109,7 +109,7 @@ async function listen(
 
 async function dialPort(process: Tool, host: string, address: string, port: number, options: GivenOptions): Promise<boolean> {
   const timeoutMs = options.has('w') ? wholeNumber(options.value('w')!, 'timeout invalid') * 1000 : DEFAULT_TIMEOUT_MS;
-  // A connection can't be half closed here, so -N waits a second for the answer and then closes it.
+  // The real -N half-closes the connection when standard input ends. The lab's connections can't, so -N acts like `-q 1` instead.
   const quitS = wholeNumber(options.value('q') ?? (options.has('N') ? '1' : '-1'), 'quit timer invalid');
   const where = process.isBusybox ? `${host} (${address}:${port})` : `${host === address ? host : `${host} (${address})`}`;
   const opened = process.isBusybox ? `${where} open\n` : `Connection to ${where} ${port} port [tcp/*] succeeded!\n`;
@@ -134,7 +134,7 @@ async function dialPort(process: Tool, host: string, address: string, port: numb
   }
 }
 
-/** nc: what follows -e is a program and its arguments. */
+/** The nc program. Everything after -e is a command with its arguments, so it's split off before the options are parsed. */
 export const nc =
   (programs: Programs): Program =>
   (process) => {

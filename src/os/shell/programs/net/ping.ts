@@ -1,6 +1,6 @@
 /**
  * ping. The lab's network has no ICMP, so each probe connects to the echo port instead.
- * A refused connection counts as a reply, and the time that it takes is the round trip.
+ * A refused connection counts as a reply too, and the time until the result is the round-trip time.
  */
 import { ECHO_PORT, isCapable, NetworkError, type Process } from '#host';
 import { applet, UsageError, wholeNumber, type Tool } from '../../applet.ts';

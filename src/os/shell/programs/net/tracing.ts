@@ -4,7 +4,7 @@ import type { HeaderPairs, HttpResponse, Process } from '#host';
 /** The trace context to attach to a request. */
 export interface Traced {
   headers(given: HeaderPairs): HeaderPairs;
-  /** Tags the connection, so that kernels report its path. Only requests from the workstation have it. */
+  /** Tags the connection, so that the simulated kernels report the path that it takes. It's set only for requests from the workstation. */
   readonly traceparent: string | undefined;
 }
 
@@ -19,7 +19,7 @@ export async function traceFetch<Fetched extends { readonly response: HttpRespon
     'server.address': url.hostname,
     'client.address': process.network.addresses[0] ?? '',
   });
-  // The real programs send no trace headers. `tracestate` lets echo servers distinguish these from headers that the user set.
+  // Real curl and wget send no trace headers. `lab=added` lets an echo server tell the lab's headers from those that the user set.
   const withTrace = (headers: HeaderPairs): HeaderPairs =>
     headers.some(([name]) => name === 'traceparent' || name === 'tracestate')
       ? headers

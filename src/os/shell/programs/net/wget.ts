@@ -155,7 +155,7 @@ const keepsExisting = (options: GivenOptions): boolean => options.has('no-clobbe
 
 /**
  * Returns the file name to save to. If that file exists, GNU's wget appends `.1`, `.2` and so on. With -N or -c, the whole file is
- * downloaded again under the same name, because the lab has no dates to compare.
+ * downloaded again under the same name, because the lab neither compares timestamps nor resumes downloads.
  */
 function outputName({ files, cwd, isBusybox }: Tool, url: URL, options: GivenOptions): string {
   const [remoteName, directory] = [url.pathname.split('/').at(-1) || 'index.html', options.value('P')];

@@ -80,7 +80,7 @@ export const aptProgram =
     }
   };
 
-/** Asks before something changes, unless -y or --assume-no has answered. The end of the input is a no. */
+/** Asks "Do you want to continue?", unless -y or --assume-no gives the answer. The end of the input counts as no. */
 export async function confirmChanges({ stdin, stdout }: Tool, options: GivenOptions): Promise<boolean> {
   const isDeclined = options.has('assume-no');
   if (options.has('y') && !isDeclined) return true;

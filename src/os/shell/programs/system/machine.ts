@@ -30,7 +30,7 @@ export function processorsOf({ files, kernel }: Process): number {
   return (textOf(files, '/proc/cpuinfo') ?? '').match(/^processor\s*:/gm)?.length ?? kernel?.facts.cpus ?? 1;
 }
 
-/** `up 3 min`, `up 1:05`, `up 2 days, 3:04`. */
+/** Formats an uptime as `up 3 min`, `up 1:05` or `up 2 days, 3:04`. */
 export function upText(ms: number): string {
   const minutes = Math.floor(ms / 60_000);
   const hours = Math.floor(minutes / 60) % 24;

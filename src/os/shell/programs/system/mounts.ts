@@ -44,8 +44,8 @@ export const mountOf = (process: Process, path: string): MountLine | undefined =
     .sort((a, b) => b.path.length - a.path.length)[0];
 
 /**
- * Throws a "not supported" error for root in a privileged container. It could really change mounts, so "permission denied" would be
- * misleading.
+ * Throws a "not supported" error for root in a privileged container. On a real system that user may change mounts, so "permission denied"
+ * would be misleading.
  */
 function refusePrivileged({ kernel, peers, credentials }: Process): void {
   if (kernel && peers && credentials.uid === 0) throw new UsageError("the lab doesn't support changing a container's mounts", 32);
@@ -81,7 +81,7 @@ export const mountpoint = applet({ flags: 'qdxn', ignored: 'dxn' }, async (proce
   return isMount ? 0 : process.isBusybox ? 1 : 32;
 });
 
-/** Bytes of all files below a directory of the same file system. */
+/** Sums the sizes of all files below a directory, without entering other mounts. */
 function usedBytes(process: Tool, path: string, mounted: ReadonlySet<string>): number {
   let sum = 0;
   for (const name of process.files.list(path)) {

@@ -42,7 +42,7 @@ const stateOf = (info: ProcessInfo, own: number): string =>
 const minutesText = (ms: number, hasHundredths = false): string =>
   `${Math.floor(ms / 60_000)}:${new Date(ms).toISOString().slice(17, hasHundredths ? 22 : 19)}`;
 
-/** The name of a user, or the number where there is none. */
+/** Returns a user's name, or the UID if it has no name. */
 export const userName = (process: Process, uid: number): string =>
   nameOfId(process.files, '/etc/passwd', uid) ?? (uid === 0 ? 'root' : String(uid));
 

@@ -117,7 +117,7 @@ export const pkill = signaling(
   USAGE_FAILURE,
 );
 
-/** killall: -SIGNAL, -s, -u, -i, -q, -v, -w. Names are always compared whole, as -e asks. */
+/** killall: -SIGNAL, -s, -u, -i, -q, -v, -w. Names must always match exactly, so -e has no effect. */
 export const killall = signaling(
   { flags: 'eiqvw', values: 'su', long: { exact: 'e', interactive: 'i', quiet: 'q', verbose: 'v', wait: 'w', user: 'u' } },
   async (process, options, signal) => {

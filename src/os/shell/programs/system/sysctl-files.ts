@@ -1,6 +1,6 @@
 /**
- * Reads and applies kernel parameters, which are files below /proc/sys. Every machine does that at boot, so this file avoids importing the
- * shell's programs.
+ * Reads and applies kernel parameters, which are files below /proc/sys. Every machine runs this at boot, so it's separate from sysctl.ts,
+ * which would load the shell's programs.
  */
 import type { Files } from '#host';
 

@@ -114,7 +114,7 @@ const SUM_OPTIONS = {
 };
 
 /**
- * Verifies lists of checksums. An unreadable list gets different messages than an unreadable file in it. BusyBox exits at a missing list.
+ * Implements `-c`, whose operands are lists of checksums. If a list is missing, BusyBox exits, while GNU continues with the next one.
  */
 async function checkLists(process: Tool, algorithm: Algorithm, options: GivenOptions): Promise<number> {
   const check = process.isBusybox ? checkAsBusybox : checkAsGnu;

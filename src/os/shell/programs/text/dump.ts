@@ -5,7 +5,7 @@ import { UsageError, type Tool } from '../../applet.ts';
 import { createPace } from '../../pace.ts';
 import { readInputs, writeBinary } from './inputs.ts';
 
-/** The most input that these programs hold. */
+/** The most input that od, hexdump and xxd buffer. */
 const DUMPED_BYTES_MAX = 4 * 1024 ** 2;
 const WRITE_LENGTH = 65_536;
 
@@ -13,7 +13,7 @@ export const OFFSET_SYNTAX = { hasUnits: true, hasRadix: true };
 
 export const printable = (bytes: Uint8Array): string => binaryString(bytes).replace(/[^ -~]/g, '.');
 
-/** Shows a byte as itself, as an escape of C, or in octal. */
+/** Formats a byte as a printable character, as a C escape such as `\n`, or in octal. */
 export function escapedByte(byte: number): string {
   const letter = byte === 0 ? '0' : 'abtnvfr'[byte - 7];
   if (letter) return `\\${letter}`;

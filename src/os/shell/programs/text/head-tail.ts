@@ -26,7 +26,7 @@ function amountOf(process: Tool, options: GivenOptions, signs: RegExp, fallback 
   return amounts.at(-1)!;
 }
 
-/** Returns where the first `count` lines end, and how many of them are missing. */
+/** Returns the offset after the first `count` lines. If `bytes` has fewer lines than that, `missing` says how many fewer. */
 export function afterLines(bytes: Uint8Array, count: number, lineEnd = NEWLINE): { end: number; missing: number } {
   let end = 0;
   for (let missing = count; missing > 0; missing--) {
@@ -64,7 +64,7 @@ function headings(process: Tool, options: GivenOptions, fileCount: number): (nam
   };
 }
 
-/** Passes on the first lines or bytes and reads no further. */
+/** Copies the first lines or bytes to standard output, and reads no further. */
 async function copyHead(process: Tool, { reader }: Input, { count, lineEnd }: Amount): Promise<void> {
   for (let left = count; left > 0;) {
     const chunk = await reader.read();

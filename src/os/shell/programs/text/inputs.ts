@@ -104,7 +104,10 @@ export function openOutput({ stdout, files, cwd }: Tool, name: string | undefine
 export const warn = ({ stderr, name }: Tool, message: string): Promise<void> => stderr.write(`${name}: ${message}\n`);
 export const orStdin = (operands: readonly string[]): readonly string[] => (operands.length > 0 ? operands : ['-']);
 
-/** Passes each operand to `use`, and returns the exit status. Some tools print a heading or a count even for a directory. */
+/**
+ * Opens each operand, passes it to `use`, and returns the exit status. With `usesDirectories`, a directory is reported as an error and then
+ * passed as an empty input, for tools that still print a heading or a count for it.
+ */
 export async function readInputs(
   process: Tool,
   operands: readonly string[],

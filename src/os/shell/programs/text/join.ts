@@ -97,7 +97,7 @@ export const comm = applet(
 
 const INVALID_FIELD = "invalid field number: '%s'";
 
-/** Reads `-o`. The field `0` is the key, and has no side. */
+/** Parses the FILE.FIELD entries of join's `-o`. The entry `0` means the join field, so it has no `side`. */
 function readOutputFields(process: Tool, options: GivenOptions): { side?: number; field: number }[] {
   return options
     .values('o')

@@ -5,7 +5,7 @@ import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
 import { countsOf } from './arguments.ts';
 import { fromBinary, mapLines, toBinary } from './inputs.ts';
 
-/** Returns the test for the lines that get a number. With the style `a`, `blankRun` empty lines count as one. */
+/** Returns a predicate for whether a line gets a number. With the style `a`, each run of `blankRun` empty lines gets only one. */
 async function parseStyle(process: Tool, section: string, style: string, blankRun: number): Promise<(line: string) => boolean> {
   let blanks = 0;
   if (style.startsWith('a')) return (line) => (blanks = line === '' ? blanks + 1 : 0) % blankRun === 0;

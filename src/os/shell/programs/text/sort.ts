@@ -1,4 +1,4 @@
-/** sort orders, merges or checks lines. It works in memory, so `-S` and `-T` have nothing to change. */
+/** sort orders, merges or checks lines. It works in memory, so `-S` (buffer size) and `-T` (temporary directory) have no effect. */
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { readKeyword } from '../../options.ts';
 import { fromBinary, lineEndOf, openInput, openOutput, orStdin, readBinaryLines, writeBinary } from './inputs.ts';
@@ -34,7 +34,7 @@ function merge(left: readonly Row[], right: readonly Row[], order: Order): Row[]
   return rows.concat(right.slice(at));
 }
 
-/** Returns `c` for a check that names the first line out of order, and `C` for a quiet one. */
+/** Returns the check mode, if any: `c` reports the first line that's out of order, and `C` only sets the exit code. */
 function readCheck({ isBusybox }: Tool, options: GivenOptions): string | undefined {
   const modes = options
     .values('c')

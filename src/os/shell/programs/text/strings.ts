@@ -10,7 +10,7 @@ export const strings = applet({ flags: 'afo', values: 'nt', numberLetter: 'n' },
   const length = countsOf(process, options)('n', 'invalid integer argument %s', { min: process.isBusybox ? 1 : -Infinity }) ?? 4;
   if (length < 1) throw new UsageError(`invalid minimum string length ${length}`);
   if (options.values('t').some((text) => !/^[dox]$/.test(text))) throw new MisuseError('');
-  // For GNU, `-` is another name for `-a`.
+  // In GNU strings, `-` doesn't mean standard input. It's another name for `-a`, so drop it.
   const names = options.operands.filter((name) => process.isBusybox || name !== '-');
   if (names.length === 0 && options.operands.length > 0) throw new MisuseError('');
   const radix = (process.isBusybox ? options.value('t') : options.last('o', 't')?.value) || (options.has('o') && 'o');

@@ -4,7 +4,7 @@ import { checkOperands, countsOf } from './arguments.ts';
 import { binaryBlocks, lineEndOf, openInput, openOutput, splitAtNewlines, writeBinary } from './inputs.ts';
 import { foldCase } from './orderings.ts';
 
-/** Returns the function that finds the compared part of a line. */
+/** Returns a function that extracts the part of a line to compare, according to -f, -s, -w and -i. */
 function readKey(process: Tool, options: GivenOptions): (line: string) => string {
   const count = countsOf(process, options);
   const fields = count('f', '%s: invalid number of fields to skip');

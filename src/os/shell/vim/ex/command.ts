@@ -24,8 +24,8 @@ export interface ExCommand {
    */
   readonly range?: 'line' | 'gap' | 'all';
   /**
-   * The kind of argument. `words` ends at `|` or a comment, `keys` only at `|`, and `rest` is the rest of the line. `register` allows a
-   * count too.
+   * The kind of argument. `words` ends at `|` or a comment, `keys` only at `|`, and `rest` is the rest of the line. `register` is an
+   * optional register name and count, as in `:d a 3`.
    */
   readonly takes?: 'count' | 'register' | 'words' | 'keys' | 'rest';
   run(editor: Editor, call: Call): unknown;

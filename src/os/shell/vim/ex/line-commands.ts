@@ -114,7 +114,7 @@ function shiftLines(editor: Editor, { first, last, name }: Call): void {
   editor.goToLine(first);
   const before = editor.buffer.lines(first, last);
   shift(editor, linesRegion(editor, first, last), name[0] === '>' ? name.length : -name.length);
-  // Take the cursor's column from the last line that was shifted or is empty.
+  // Put the cursor on the range's last row. Its column is the indentation of the last line that either was shifted or is empty.
   const moved = editor.buffer.lines(first, last).findLast((line, at) => line === '' || line !== before[at]);
   editor.cursor = { row: last, column: indentOf(moved ?? '').length };
 }

@@ -4,7 +4,7 @@ import { regroupBits } from './encodings.ts';
 const ALPHABET = './ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 const SUBKEYS = 18;
 const STATE_WORDS = SUBKEYS + 4 * 256;
-/** Extra bits that absorb the rounding errors of the series. */
+/** Extra bits of precision that absorb rounding errors when `initialState` computes π. */
 const GUARD_BITS = 64n;
 
 /**
@@ -36,7 +36,7 @@ function encrypt(state: Int32Array, block: Int32Array): void {
   block[1] = left;
 }
 
-/** Reads bytes as big-endian words, and starts over at their end. */
+/** Reads `length` big-endian 32-bit words from the bytes, wrapping around to the first byte when they run out. */
 const wordsOf = (bytes: ArrayLike<number>, length: number): Int32Array =>
   Int32Array.from({ length }, (_, at) => [0, 1, 2, 3].reduce((word, byte) => (word << 8) | bytes[(4 * at + byte) % bytes.length]!, 0));
 
@@ -57,7 +57,7 @@ const encode = (bytes: Iterable<number>): string =>
     .map((digit) => ALPHABET[digit])
     .join('');
 
-/** Hashes a password of at most 72 bytes with a salt of 16 bytes, in two to the `cost` rounds. */
+/** Hashes a password of at most 72 bytes with a salt of 16 bytes, in 2^`cost` rounds. */
 export function bcrypt(password: Uint8Array, salt: Uint8Array, cost: number): string {
   const [state, key, saltWords] = [initialState(), wordsOf([...password, 0], SUBKEYS), wordsOf(salt, SUBKEYS)];
   expandKey(state, key, saltWords);

@@ -1,4 +1,4 @@
-/** Helm's `toToml` and `fromToml`. The output follows the Go library BurntSushi/toml. Both functions return an error instead of failing. */
+/** Helm's `toToml` and `fromToml`, after the Go library BurntSushi/toml. On an error, both return its message instead of failing. */
 import { errorMessage, readToml, type TomlValue } from '#stdlib';
 import { goFunction, isMap, newMap, sortedEntries, type GoFunctions, type GoMap } from '#stdlib/template';
 import { toData } from '../data.ts';

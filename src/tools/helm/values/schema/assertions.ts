@@ -1,4 +1,4 @@
-/** The keywords of JSON Schema that test one value without another schema. Each function returns messages. */
+/** Checks the JSON Schema keywords that have no subschema, such as `type` and `minimum`. Each check returns error messages. */
 import { isObject } from '#stdlib';
 import type { Values } from '../../chart/chart.ts';
 import type { SchemaDocument } from './document.ts';
@@ -10,7 +10,7 @@ const TYPE_NAMES = ['null', 'boolean', 'number', 'integer', 'string', 'array', '
 const typeOf = (value: unknown): string => (value === null ? 'null' : Array.isArray(value) ? 'array' : typeof value);
 const isScalar = (value: unknown): boolean => value === null || typeof value !== 'object';
 
-/** Returns a text that is the same for equal values. */
+/** Returns a value as JSON with sorted keys, so that deeply equal values give the same string. */
 const fingerprint = (value: unknown): string =>
   JSON.stringify(value, (_, item: unknown) =>
     isObject(item) ? Object.fromEntries(Object.entries(item).sort(([a], [b]) => (a < b ? -1 : 1))) : item,

@@ -1,4 +1,4 @@
-/** The values of `format` that charts use. Up to draft 7 they are checked; later drafts treat them as comments. */
+/** Checks for JSON Schema's `format` keyword, such as `email`. Only drafts up to 7 enforce it; later drafts treat it as an annotation. */
 import { isIpv4, isIpv6 } from '#stdlib';
 
 /** Returns why a text doesn't have the format, or undefined if it does. */
@@ -70,7 +70,7 @@ function uuidProblem(text: string): string | undefined {
 const uriProblem: FormatCheck = (text) => (/^[a-z][a-z\d+.-]*:/i.test(text) ? undefined : 'relative url');
 const uriReferenceProblem: FormatCheck = (text) => (text.includes('\\') ? 'contains \\' : undefined);
 
-/** The formats by name. A schema may name any other format, which then allows everything. */
+/** The checks by format name. A format that isn't listed here accepts every string. */
 export const FORMATS: ReadonlyMap<string, FormatCheck> = new Map<string, FormatCheck>([
   ['hostname', hostnameProblem],
   ['email', emailProblem],

@@ -14,7 +14,7 @@ export const credentialPluginFlags: readonly FlagSpec[] = [
   defineFlag('exec-provide-cluster-info', 'bool', 'Whether the exec credential plugin gets information about the cluster'),
 ];
 
-/** The fields of a user entry. */
+/** The fields of a kubeconfig's user entry that configure a credential plugin. */
 export interface CredentialPlugins {
   exec?: { env?: readonly { name: string; value: string }[] | null; [field: string]: unknown };
   'auth-provider'?: { name: string; config?: Record<string, string> | null };
@@ -52,7 +52,7 @@ function changedExec(flags: Flags, before: CredentialPlugins['exec']): Credentia
   };
 }
 
-/** The fields after the flags have changed them. Throws CommandError. */
+/** Returns a user entry's `exec` and `auth-provider` fields with the flags applied. Throws CommandError. */
 export function changedCredentialPlugins(flags: Flags, user: CredentialPlugins): Record<string, unknown> {
   const provider = user['auth-provider'];
   const name = flags.text('auth-provider') || provider?.name;

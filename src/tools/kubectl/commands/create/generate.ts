@@ -50,7 +50,7 @@ export async function createGenerated(...parts: Parameters<typeof makeGenerated>
   await printResult();
 }
 
-/** Like `createGenerated`, but returns a function that prints the result. */
+/** Like `createGenerated`, but doesn't print the result yet. It returns a function that prints it. */
 export async function makeGenerated(
   invocation: Invocation,
   object: KubeObject,

@@ -50,7 +50,7 @@ function urlRule(urls: readonly string[], verbs: readonly string[]): object {
   return { nonResourceURLs: urls, verbs };
 }
 
-/** Rules of --verb, --resource and --resource-name, one per API group. */
+/** Builds a role's rules from --verb, --resource and --resource-name: one rule per API group, plus one for --non-resource-url. */
 async function rulesOf({ flags, session }: Invocation, kind: string): Promise<object[]> {
   const distinct = (flag: string): string[] => [...new Set(flags.list(flag))];
   const orStar = (words: string[]): string[] => (words.includes('*') ? ['*'] : words);

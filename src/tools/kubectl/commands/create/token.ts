@@ -1,4 +1,4 @@
-/** kubectl create token: a bound service account token through the TokenRequest subresource. */
+/** `kubectl create token` requests a ServiceAccount token from the TokenRequest API, and prints it. */
 import { StatusError, type KubeObject } from '#apimachinery';
 import { resources } from '#client';
 import { defineFlag, outputFlags } from '../../common-flags.ts';

@@ -18,7 +18,7 @@ interface EnvContainer {
   env?: EnvEntry[];
 }
 
-/** Variables for the keys of --from's ConfigMap or Secret. */
+/** Returns an environment variable for each key of the ConfigMap or Secret that --from names. */
 async function variablesFrom(invocation: Invocation): Promise<EnvEntry[]> {
   const { session, flags } = invocation;
   const from = flags.text('from');

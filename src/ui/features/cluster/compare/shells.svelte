@@ -1,6 +1,6 @@
 <!--
-  The compared clusters' terminals, which replace the user's own. The first click on a tab starts its shell, and another collapses it. For
-  copies of a snapshot, both shells are shown if they fit.
+  The compared clusters' terminals, which replace the user's own. Clicking a tab expands or collapses its shell, which starts when it's
+  first shown. For copies of a snapshot, both shells are shown if they fit.
 -->
 <script lang="ts">
   import { SvelteSet } from 'svelte/reactivity';

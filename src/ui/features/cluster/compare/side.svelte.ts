@@ -17,7 +17,7 @@ export class Side {
   answer = $state.raw<RunOutput | 'unasked' | 'waits'>('unasked');
   readonly #machines = $derived([...this.view.machines.values()]);
   readonly reach = $derived(etcdReach(this.view.machines, this.view.faults));
-  /** The number of usable API servers. The load balancer notices failures and recoveries late, so this takes the lower count. */
+  /** The number of usable API servers. Health checks lag, so it's the lower of the load balancer's count and the number really serving. */
   readonly servers = $derived(
     Math.min(healthyBackends(this.#machines).healthy, this.#machines.filter((each) => isServing(each, 'kube-apiserver')).length),
   );
@@ -42,7 +42,7 @@ export class Side {
     this.view.attach(lab);
   }
 
-  /** Resolves when the cluster is ready and has its workload. */
+  /** Waits until the cluster is ready, and then deploys `WORKLOAD`. */
   async settle(): Promise<void> {
     await this.lab.ready;
     const { exitCode, stderr } = await this.lab.run(WORKLOAD);

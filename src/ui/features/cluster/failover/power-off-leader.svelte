@@ -1,4 +1,4 @@
-<!-- Powers off the machine that leads etcd. The failover's report then offers a replay of the election. -->
+<!-- A button that powers off the etcd leader's machine. The failover report then offers a replay of the election. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { invitationTexts } from '../../../i18n/en/invitation.ts';

@@ -1,4 +1,4 @@
-/** Heals faults one after the other, because each call builds on what the previous one stored. */
+/** Heals faults. The calls run one at a time, because each reads and rewrites the stored list of faults. */
 import type { Lab, LabEvents } from '#lab';
 import type { FaultGroup } from '../../../model/fault-groups.ts';
 

@@ -11,7 +11,7 @@ export interface Verb {
   readonly fault?: string;
   readonly title: string;
   readonly does: string;
-  /** The action's name in the undo history. An action without a label changes nothing by itself. */
+  /** The action's name in the undo history. It's omitted if there's nothing to undo, as when the action only navigates. */
   readonly label?: Translatable;
   readonly isDestructive?: boolean;
   readonly isPossible: boolean;

@@ -5,7 +5,7 @@ import { createFrameBatch } from '../../../state/updates/frame-batch.ts';
 import { zoomOf } from '../../../components/styles/zoom-of.ts';
 import type { Box } from './link-shapes.ts';
 
-/** Measures elements against one surface. */
+/** Measures elements relative to one container element, the `surface`. */
 export class Boxes {
   readonly boxes = new SvelteMap<string, Box>();
   #surface: HTMLElement | undefined;
@@ -20,7 +20,7 @@ export class Boxes {
   );
   readonly #observer = new ResizeObserver(() => this.#batch.request());
 
-  /** The element that the boxes are measured against. */
+  /** An attachment for the container element. Box coordinates are relative to its top left corner. */
   readonly surface: Attachment<HTMLElement> = (element) => {
     this.#surface = element;
     this.#observer.observe(element);
@@ -31,8 +31,8 @@ export class Boxes {
   };
 
   /**
-   * Tracks an element's box under `name`. Pass a `$derived` name: reading `machine.name` directly would remeasure everything on each
-   * machine update.
+   * Tracks an element's box under `name`. Pass a `$derived` name. If the template read `machine.name` directly, each machine update would
+   * rerun this attachment and remeasure everything.
    */
   box(name: string): Attachment<HTMLElement> {
     return (element) => {

@@ -1,4 +1,4 @@
-/** The headline of the Cluster scene: the most important thing that is true now. */
+/** Chooses the Cluster scene's headline, which states the most important fact about the cluster's current state. */
 import type { LabFault, MachineInfo } from '#lab';
 import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
 import { isSystemPod } from './pod-groups.ts';
@@ -42,7 +42,7 @@ export function outageOf({ machines, faults }: ClusterFacts): string | undefined
   return healthyBackends(all).healthy === 0 ? headline.noApi : undefined;
 }
 
-/** The first thing that is wrong with the machines, starting with an outage. */
+/** Describes the most serious problem, if any: an API outage, then machines that are off, unhealthy components and injected faults. */
 export function machineTrouble(facts: ClusterFacts): string | undefined {
   const { machines, faults, pods } = facts;
   const all = [...machines.values()];

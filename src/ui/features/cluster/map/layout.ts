@@ -89,7 +89,7 @@ const PARTS = {
 /** Below this width, the map has narrow edges and no legend. */
 const PHONE_PX = 600;
 const NOTES_MIN_PX = 980;
-/** The minimum card width at which the name and state share one line, and the node agents another. */
+/** The minimum card width at which a machine's name and state fit on one line, and all node agents fit on one line. */
 export const WIDE_CARD_PX = 204;
 /** The minimum width at which a slim card has the scheduler and the controller manager side by side. */
 export const PAIRED_PX = 176;
@@ -98,7 +98,7 @@ const TWO_AGENTS_PX = 140;
 const VERSION_PX = 44;
 const SLIM_MIN_PX = 88;
 const CARD_MAX_PX = 340;
-/** Roomy cards need this much spare height. */
+/** The spare height above which components are drawn larger (`isRoomy`). */
 const ROOMY_PX = 96;
 /** The width that isn't available for names when two components share a line. */
 const BESIDE_NAMES_PX = 48;
@@ -175,7 +175,7 @@ function tryLayout(size: Size, rows: readonly RowNeeds[], step: Step): MapLayout
   const inner = innerOf(size.width);
   const besideNotes = step.notes && size.width >= NOTES_MIN_PX ? leastRows(inner - EDGES.notes, rows, step) : undefined;
   const notes = besideNotes?.every(({ form }) => form === 'card') ?? false;
-  // Reject a layout that shows Raft log indexes without the margin notes, because the indexes must be the first detail to go.
+  // `DETAILS` hides the Raft log before the margin notes, so reject a layout that has the log but no room for the notes.
   if (step.log && !notes) return undefined;
   const least = notes ? besideNotes! : leastRows(inner, rows, step);
   const { head, bus } = AROUND[step.isDense ? 'dense' : 'usual'];
@@ -207,15 +207,15 @@ function tryLayout(size: Size, rows: readonly RowNeeds[], step: Step): MapLayout
 
 const fitsTwice = (cardPx: number, longNamePx: number): boolean => cardPx >= 2 * longNamePx + BESIDE_NAMES_PX;
 
-/** The densest cards, at the height that they need. */
+/** The fallback if nothing fits: the densest layout, with no limit on its height. */
 const denseLayout = (width: number, rows: readonly RowNeeds[]): MapLayout => ({
   ...tryLayout({ width, height: Infinity }, rows, DENSE)!,
   rows: leastRows(innerOf(width), rows, DENSE),
 });
 
 /**
- * Returns the most detailed layout that fits, or else the densest. `longNamePx` is the width of the longest component name that shares a
- * line.
+ * Returns the most detailed layout that fits, or else the densest. `longNamePx` is the width of the label "controller manager", which
+ * decides `hasLongNames`.
  */
 export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
   for (const step of STEPS) {

@@ -25,9 +25,9 @@
   $effect(() => onFilled(isFilled));
   const views = getViews();
   const { lab, router, learning, layout: pageLayout, parameters, panels } = views;
-  /** If there's no dock, the legend provides the buttons that open the panels. */
+  /** Whether the page has a dock, whose tabs open the panels. Without it, this line provides buttons that open them. */
   const hasDock = $derived(parameters.embed ? !learning.session : !pageLayout.isCompact && parameters.panels.includes('terminal'));
-  /** More names than this don't fit the line, but the browser would still lay them out. */
+  /** The most pending pods to name. Further names would be cut off anyway, but would still cost layout time. */
   const NAMES_MAX = 50;
   const names = $derived(pending.map(({ metadata }) => metadata.name));
   const texts = $derived(clusterSceneTexts());

@@ -8,7 +8,8 @@
   const { paths, up }: { paths: readonly LinkPath[]; up: ReadonlySet<string> } = $props();
   const { router, messages } = getViews();
   /**
-   * Whether a link is alive and has no fault. If not, only its own branch is drawn as broken, and not the trunk that it shares with others.
+   * Whether both of a link's machines are up and it has no fault. If not, its own branch is drawn as broken, while the trunk that it shares
+   * with other links stays normal.
    */
   const isHealthy = ({ isDead, fault }: LinkPath): boolean => !isDead && fault === '';
   const wires = $derived(

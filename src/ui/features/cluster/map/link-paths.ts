@@ -127,10 +127,10 @@ export function linkPaths(input: LinkInput): LinkPath[] {
   }
   const cards = new Map(input.members.map((name) => [name, memberBox(input, name)] as const));
   const belowY = input.members.length > 0 ? lowest(boxesOf(boxes, input.members)) + 8 : 0;
-  // Detours run down the middle of the gap between two machines.
+  // A link between members that aren't neighbors detours below the row. It turns down in the middle of the gap between two cards.
   const [first, second] = cards.values();
   const asidePx = first && second ? Math.round((second.x - right(first)) / 2) : 0;
-  // If the members' row wraps, there's no room for these links.
+  // If the members' row wraps, there's no room for the Raft links.
   if (new Set(boxesOf(boxes, input.members).map(({ y }) => y)).size > 1) return lines;
   input.members.forEach((name, at) => {
     input.members.slice(at + 1).forEach((other, between) => {

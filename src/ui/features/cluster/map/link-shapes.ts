@@ -1,6 +1,6 @@
 /** The geometry of the map's links. Each has a trunk, which it may share with other links, and a branch of its own. */
 
-/** A bounding box in pixels, relative to the map. */
+/** A bounding box in pixels, relative to the map's top left corner. */
 export interface Box {
   readonly x: number;
   readonly y: number;
@@ -79,7 +79,7 @@ function branching(trunk: readonly Corner[], to: Box, lineY: number, isOuter: bo
   };
 }
 
-/** Routes from one box's bottom to another's top, along a line between their rows. `isOuter` means that the line ends at `to`. */
+/** Routes from one box's bottom to another's top, via a horizontal line at `lineY`. If `isOuter`, the corner above `to` is rounded. */
 export function downTo(from: Box, to: Box, lineY: number, isOuter: boolean): Shape {
   const startX = middleX(from);
   const trunk = [

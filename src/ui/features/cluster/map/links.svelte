@@ -23,7 +23,7 @@
     station: string;
     layout: MapLayout;
     widthPx: number;
-    /** Returns the machines in the same network partition, or none if it's the largest partition. */
+    /** Returns the machines on a machine's side of a network partition. It's empty for the largest side, and without a partition. */
     groupOf: (machine: string) => readonly string[];
     textWidth: (text: string) => number;
   }

@@ -16,7 +16,7 @@
   const backends = $derived(healthyBackends(lab.drawn.machines.values()));
   const machine = $derived(endpoint.holders[0]);
   const name = $derived(machine?.name ?? '');
-  /** Whether this is the lab's built-in load balancer. Any other machine also has its own card. */
+  /** Whether this is the lab's built-in load balancer. If another machine holds the endpoint, that machine also has its own card. */
   const isOfLab = $derived(!endpoint.isVirtual && machine?.roles.includes('load-balancer') && !isHost(machine));
   const style = $derived(stateStyle(machine?.state ?? 'down'));
   const texts = $derived(mapTexts().balancer);

@@ -24,7 +24,7 @@
     machine: MachineInfo;
     boxes: Boxes;
     groups: readonly PodGroup[];
-    /** The machines in this machine's network partition, or none if it's the largest partition. */
+    /** The machines on this machine's side of a network partition. It's empty for the largest side, and without a partition. */
     apart: readonly string[];
     layout: MapLayout;
     rowLayout: RowLayout;

@@ -29,8 +29,8 @@ const isUnhealthy = ({ name, state }: ComponentInfo): boolean =>
 export const isUrgent = ({ tone }: MachineTag): boolean => tone === 'fault' || tone === 'state';
 
 /**
- * Returns a machine's tag. With `isBrief`, the card doesn't draw the components, so an unhealthy component takes priority over the Node's
- * status.
+ * Returns a machine's tag. `apart` lists the machines that a network partition has cut off with it, including itself. With `isBrief`, an
+ * unhealthy component takes priority over the Node's status.
  */
 export function machineTag(
   machine: MachineInfo,

@@ -40,8 +40,8 @@
   }
 
   /**
-   * Returns the keyframe for a slow mark, which jumps between a few stops instead of moving smoothly. The stops are offset by half, so that
-   * a message and its reply never overlap.
+   * Returns the keyframe index for a mark in `slowMarks`, which jumps between a few positions instead of being animated. The positions are
+   * shifted by half a step, so that a message and its reply never overlap.
    */
   const stopIn = ({ length }: readonly unknown[]): number => Math.round(((messages.stop + 0.5) / SLOW_STOPS) * (length - 1));
 

@@ -29,7 +29,7 @@ interface PodLines {
   readonly omitted: readonly PodObject[];
 }
 
-/** The widths of a monospace character, a chip's frame and a square. The last two include the preceding gap. */
+/** The widths of a monospace character, of the frame around a pod's name, and of a pod's square. The last two include the gap before. */
 const LETTER_PX = 7;
 const FRAME_PX = 17;
 const SQUARE_PX = 18;
@@ -78,7 +78,7 @@ function flow(forms: ReadonlyMap<PodGroup, Form>, linePx: number): PodRun[][] {
     usedPx += labelPxOf(group, form);
     for (const pod of shownPods(group, form)) {
       const podPx = isNamed(run) ? namePx(pod) : SQUARE_PX;
-      // Truncate a label rather than wrap before its first square. A count never wraps.
+      // Truncate a label rather than wrap before its first square. A group in the `count` form never wraps.
       const mayWrap = form !== 'count' && (run.pods.length > 0 || (run.hasLabel && isNamed(run)));
       if (mayWrap && usedPx + podPx > linePx) {
         run = { group, form, hasLabel: false, pods: [] };

@@ -18,7 +18,7 @@
   const { groups, machine, lines, linePx, isStale }: Props = $props();
   const { lab, router } = getViews();
   const texts = $derived(mapTexts().pods);
-  /** With more pods than this in the cluster, only the cards in or near the view draw theirs. */
+  /** With more pods than this in the cluster, only the cards in or near the viewport draw their pods. */
   const MANY_PODS = 300;
   let isNearView = $state(false);
   const isDrawn = $derived(isNearView || lab.drawn.pods.items.size <= MANY_PODS);

@@ -12,7 +12,7 @@
     boxes: Boxes;
     /** Keyed by node name. */
     groups: ReadonlyMap<string, readonly PodGroup[]>;
-    /** Returns the machines in the same network partition, or none if it's the largest partition. */
+    /** Returns the machines on a machine's side of a network partition. It's empty for the largest side, and without a partition. */
     groupOf: (machine: string) => readonly string[];
     layout: MapLayout;
     rowLayout: RowLayout;

@@ -1,4 +1,4 @@
-<!-- A scene's headline. It says what's true `now`, or only the `neutral` title while that could answer a lesson's question. -->
+<!-- A scene's headline. It describes the current state (`now`), or shows a `neutral` title if that would give away a lesson's answer. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { hasNeutralHeadline } from '../../../state/neutral.ts';

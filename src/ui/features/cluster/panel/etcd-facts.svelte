@@ -1,4 +1,4 @@
-<!-- Shows an etcd member's database size and version, polled with etcdctl while the panel is open. -->
+<!-- Shows an etcd member's version and database size, polled with etcdctl while the panel is open. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../state/context.ts';

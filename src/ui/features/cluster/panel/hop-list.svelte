@@ -1,4 +1,4 @@
-<!-- The numbered hops of a followed request, with the API server's stages. -->
+<!-- The numbered hops of a traced request, with the API server's stages. -->
 <script lang="ts">
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import type { FollowedRequest, Hop } from '../../../model/trace/followed-request.ts';

@@ -1,4 +1,4 @@
-<!-- Lists the machines that started blank, and adds and removes them. -->
+<!-- Lists the hosts, which are machines that started without any Kubernetes components, and lets the user add and remove them. -->
 <script lang="ts">
   import Button from '../../../components/button.svelte';
   import Confirm from '../../../components/confirm.svelte';

@@ -30,7 +30,7 @@
     proxyMode: first.proxyMode,
     cloudProvider: first.cloudProvider,
   });
-  /** The seed field. It's empty unless the learner chose a seed, because a custom seed forces a cold boot. */
+  /** The random seed field. It's empty for the default seed, because entering any seed makes the cluster boot from scratch. */
   let seed = $state(firstSeed === DEFAULT_SPEC.seed ? null : firstSeed);
   let hostNames = $state(first.hosts?.join(', ') ?? '');
   const hosts = $derived(hostNames.split(/[\s,]+/).filter((name) => name !== ''));
@@ -67,7 +67,7 @@
       lab.undo.run(
         () => undoTexts().newCluster,
         () => {
-          // A course's cluster needs no URL change, because a URL without a topology already opens it.
+          // Put the new spec in the URL, except in a course, whose cluster opens from a URL without any spec parameters.
           if (!ofCourse)
             addressBar.replaceQuery(specAddress(location.search, { seed: undefined, ...(isBlank && { addons: undefined }), ...shape }));
           router.deselect();

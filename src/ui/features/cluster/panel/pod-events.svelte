@@ -16,8 +16,8 @@
   let events = $state.raw<readonly EventObject[]>([]);
   let problem = $state('');
   /**
-   * A counter that reloads the events periodically while the pod is waiting. A failed mount or probe records an event without changing the
-   * pod.
+   * A counter that reloads the events periodically while the pod is waiting. Reloading on pod changes isn't enough, because a failed mount
+   * or probe records an event without changing the pod.
    */
   const refreshes = $derived(podTone(pod) === 'waiting' ? Math.floor(lab.nowMs / REFRESH_MS) : 0);
 

@@ -8,7 +8,7 @@ const WIDE_FROM = 560;
 const ROW_HEIGHT = 36;
 const FIRST_ARROW_Y = 23;
 const ARROW_GAP = 6;
-/** Marks that would overlap are staggered by this much. */
+/** The vertical offset between a step's `marks` (labels for events inside a component) if they would overlap. */
 const MARK_GAP = 26;
 /** The arrow of a lost message ends this far short of the receiver's lane. */
 const LOST_SHORT = 16;
@@ -36,7 +36,7 @@ export interface Row {
   readonly height: number;
   readonly arrows: readonly { readonly from: number; readonly to: number; readonly y: number; readonly isLost: boolean }[];
   readonly label: Label | undefined;
-  /** The step's note and "not delivered", where there's room for them. */
+  /** Secondary labels: the step's note, and "not delivered" for a lost message. Any that would overlap another label is left out. */
   readonly asides: readonly Label[];
   readonly marks: readonly (Label & { readonly y: number; readonly isFault: boolean })[];
 }

@@ -1,4 +1,4 @@
-/** Turns a recorded election into lanes and steps. Every arrow is a message that a member really sent. */
+/** Turns a recorded etcd election into a sequence diagram. Every arrow is a message that a member really sent. */
 import { replayTexts } from '../../../i18n/en/replay.ts';
 import { byCountedName } from '../../../model/machine-rows.ts';
 import type { FailoverStory } from '../../../model/failover-story.ts';
@@ -115,7 +115,8 @@ function messageDrafts(election: Election, narrator: ElectionNarrator): Draft[] 
 }
 
 /**
- * Inserts the first write's request and response. If the write had to wait for the election, its request is placed at the time it was sent.
+ * Inserts the request and response of the first client write after the election. If the write had to wait for the election, its request is
+ * placed at the time it was sent.
  */
 function withFirstWrite(drafts: readonly Draft[], write: Span, client: Place, win: Span): Draft[] {
   const texts = replayTexts().election;

@@ -2,7 +2,7 @@
 import type { Span } from '../../../model/trace/followed-request.ts';
 import { count, text } from '../../../model/trace/span-fields.ts';
 
-/** Two machines' clocks can differ by this much while time runs freely. */
+/** The tolerance for comparing timestamps from different machines, whose clocks can differ slightly. */
 const CLOCK_SLACK_MS = 50;
 /** A campaign is over once its member has been quiet for this many election timeouts. */
 const QUIET_TIMEOUTS = 3;
@@ -13,7 +13,7 @@ const CAMPAIGN_TIMEOUTS = 4;
 const REPORT_DELAY_MS = 300;
 
 export interface Election {
-  /** The last heartbeat that each follower received from the old leader. There are none after a handover. */
+  /** The last heartbeat that each follower received from the old leader. There are none after a leadership transfer. */
   readonly heartbeats: readonly Span[];
   /** The sent messages and any leader step-downs, in causal order. */
   readonly events: readonly Span[];
@@ -62,7 +62,7 @@ function followsWin(span: Span, win: Span, firstWrite: Span | undefined): boolea
   return isSent(span, 'propose') && firstWrite !== undefined && text(span, 'etcd.request.id') === text(firstWrite, 'etcd.request.id');
 }
 
-/** Collects what happened after the `previous` win, up to `win` and its first write. */
+/** Collects the election between two leaders' first appends, `previous` and `win`. Without `win`, it collects an undecided campaign. */
 function electionBetween(spans: readonly Span[], previous: Span | undefined, win: Span | undefined): Election | undefined {
   const oldTerm = previous ? termOf(previous) : 0;
   const untilMs = win ? win.wallMs + CLOCK_SLACK_MS : Infinity;

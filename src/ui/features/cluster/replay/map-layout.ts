@@ -1,4 +1,4 @@
-/** Lays out the replay's small map: a grid of machines, with arrows that run in the gaps between them. It's pure, and measures are pixels. */
+/** Lays out the replay's small map: a grid of machines, with arrows that run in the gaps between them. All sizes are in pixels. Pure. */
 import type { MachineInfo } from '#lab';
 import { byCountedName } from '../../../model/machine-rows.ts';
 import { phaseRuns, placesOf, type Place, type Recording } from './recording.ts';
@@ -19,10 +19,10 @@ export interface Box {
   readonly height: number;
 }
 
-/** A machine, and the components on it that take part. */
+/** A machine's box, with a box for each of its components that takes part in the replay. */
 interface MachineBox extends Box {
   readonly parts: readonly (Box & { readonly lane: string })[];
-  /** The y of the gap below its row. */
+  /** The y coordinate of the gap below the machine's row, along which arrows run. */
   readonly channel: number;
 }
 

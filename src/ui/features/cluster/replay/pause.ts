@@ -16,8 +16,8 @@ export function pauseCluster(lab: Lab, { lab: view, learning }: Pick<Views, 'lab
   return () => {
     const present = learning.course?.present?.session;
     if (present === session) return resume();
-    // If a lesson was closed, its cluster is gone and there's nothing to resume. If one was opened, resume the learner's own cluster when
-    // it comes back.
+    // The lab switched clusters during the replay. If the paused cluster was a lesson's, it's gone and there's nothing to resume. If it was
+    // the learner's own, resume it once the lab switches back to it.
     if (session) return;
     const unsubscribe = lab.on('cluster', () => {
       if (learning.course?.present) return;

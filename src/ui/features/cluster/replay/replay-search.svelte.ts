@@ -1,4 +1,4 @@
-/** Waits until a recording is complete, and runs an example first if the replay asks for one. */
+/** Waits until a recording is complete, and can run an example command if there's no request to replay yet. */
 import type { Lab } from '#lab';
 import type { Views } from '../../../state/context.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';

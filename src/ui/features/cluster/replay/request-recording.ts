@@ -1,4 +1,4 @@
-/** Turns the hops of a followed request into lanes and steps. Each step comes from a recorded span. */
+/** Turns the hops of a traced request into a sequence diagram. Each step comes from a recorded span. */
 import { replayTexts } from '../../../i18n/en/replay.ts';
 import type { FollowedRequest, Hop, Span } from '../../../model/trace/followed-request.ts';
 import { count, endMsOf, text } from '../../../model/trace/span-fields.ts';

@@ -1,4 +1,4 @@
-<!-- The lanes and one row for each message. Only the current row is a tab stop. -->
+<!-- The replay's sequence diagram, with a lane for each component and a row for each message. Only the current row is a tab stop. -->
 <script lang="ts">
   import { replayTexts } from '../../../i18n/en/replay.ts';
   import { createTextWidth } from '../map/text-width.ts';

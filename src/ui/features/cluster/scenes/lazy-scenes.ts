@@ -2,7 +2,7 @@
 import type { Component } from 'svelte';
 import type { Scene } from '../../../state/router/route.ts';
 
-/** A scene renders a `<SceneHeadline>` and one `<section>`. The stage's grid places both. */
+/** A scene renders a `<SceneHeadline>` and one `<section>`. The parent's CSS grid positions both. */
 type SceneLoader = () => Promise<{ default: Component }>;
 
 export const LAZY_SCENES: Partial<Record<Scene['show'], SceneLoader>> = {
@@ -14,7 +14,7 @@ export const LAZY_SCENES: Partial<Record<Scene['show'], SceneLoader>> = {
   load: () => import('./load/load-scene.svelte'),
 };
 
-/** Each of these components opens its scene from the map. */
+/** The scene that each control plane component's Details panel links to. */
 export const COMPONENT_SCENES: Readonly<Record<string, Scene['show']>> = {
   'kube-apiserver': 'access',
   'kube-scheduler': 'scheduling',

@@ -1,4 +1,4 @@
-<!-- One lifecycle: what its state means, the diagram, the countdown, the last transitions, and the whole definition as text. -->
+<!-- A live state chart: the current state's meaning, the diagram, the countdown, the last transitions, and all states as text. -->
 <script lang="ts">
   import type { Lifecycle } from '#lab';
   import { chartTexts } from '../../../i18n/en/state-chart.ts';
@@ -11,9 +11,9 @@
   import { causeText, eventText, fullLabel, stateText } from './texts.ts';
 
   const TRANSITIONS_SHOWN = 5;
-  /** The diagram's outer lanes reach this far into the panel's padding on each side. */
+  /** The diagram's side margins, where arrows run, extend this far into the panel's padding. */
   const BLEED_PX = 8;
-  /** The diagram's width in the dock, where the texts are beside it to save height. */
+  /** The diagram's width in a panel of at least `WIDE_PX`, where the texts are beside it to save height. */
   const DIAGRAM_PX = 420;
   const WIDE_PX = 680;
 

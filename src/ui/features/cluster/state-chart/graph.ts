@@ -35,7 +35,7 @@ export interface StateGraph {
   readonly edges: readonly Edge[];
 }
 
-/** A lifecycle records this event for an `after` transition. */
+/** The event name that a lifecycle's history records for a delayed (XState `after`) transition. */
 export const DELAY_EVENT = 'DELAY_ELAPSED';
 
 /** Returns the top-level state that contains a state, or '' for a top-level state. */

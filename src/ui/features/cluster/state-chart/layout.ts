@@ -2,8 +2,8 @@
  * Decides which arrows a chart draws, and lays them out.
  *
  * A process can exit or lose power in almost any state, and drawing all of those transitions at once would bury the main path. So a state
- * that many others lead to gets a mark, and keeps only the arrows from its neighbors. The missing arrows appear while they matter: when
- * they leave the current state, or were just taken.
+ * that many others lead to is marked with an asterisk, and keeps only the arrows from its neighbors. A hidden arrow is still drawn if it
+ * leaves the current state, or was just taken.
  */
 import { DELAY_EVENT, isWithin, parentOf, type Edge, type StateGraph } from './graph.ts';
 import { areNeighbors, distance, placeStates, type Placement } from './placement.ts';
@@ -29,7 +29,7 @@ export interface Layout extends Placement {
  */
 export type Emphasis = 'plain' | 'possible' | 'next' | 'last';
 
-/** A state with transitions from this many states gets a mark instead of all their arrows. */
+/** A state with transitions from this many states is marked with an asterisk, and most of those arrows are hidden. */
 const MANY_SOURCES = 4;
 /** Transitions from one state to this many children of a parent are drawn as one arrow to the frame around those children. */
 const MANY_CHILDREN = 3;

@@ -1,4 +1,4 @@
-/** Looks up the texts of states and transitions. A name that the catalog lacks is shown as it is. */
+/** Looks up the texts of states and transitions. A state or event without a translation is shown by its raw name. */
 import type { Lifecycle, LifecycleTransition } from '#lab';
 import { chartTexts, type StateText } from '../../../i18n/en/state-chart.ts';
 import { parentOf } from './graph.ts';

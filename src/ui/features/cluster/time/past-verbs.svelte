@@ -1,4 +1,4 @@
-<!-- The time bar's buttons while a past moment is shown: return to the present, step through all marks, or restore that moment. -->
+<!-- The time bar's buttons while a past moment is shown: return to the present, step through the recorded moments, or restore one. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { timeTexts } from '../../../i18n/en/time.ts';

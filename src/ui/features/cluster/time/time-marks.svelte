@@ -1,4 +1,4 @@
-<!-- Draws the recorded moments as marks, with labels where they fit. The strip is one tab stop, and arrow keys move between marks. -->
+<!-- The time bar's strip of marks, one per recorded moment, labeled if there's room. It's one tab stop, and arrow keys move within it. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { getViews } from '../../../state/context.ts';
@@ -9,7 +9,7 @@
   import { clockText } from '../../../model/lab-clock.ts';
   import { placeMarks } from './timeline.ts';
 
-  /** The passing of lab time redraws the strip at most this often. */
+  /** The current lab time is rounded up to this interval, so that the strip isn't redrawn on every clock tick. */
   const MOVES_EVERY_MS = 10_000;
   /** The width of a mark's line and the padding around its label. */
   const AROUND_PX = 18;

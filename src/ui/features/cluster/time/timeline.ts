@@ -2,7 +2,7 @@
 
 /** The width of an unlabeled mark, which is large enough to tap. */
 export const MARK_PX = 24;
-/** The shortest lab time that the strip spans. Marks don't drift until this much has passed. */
+/** The shortest lab time that the strip spans. Once more has passed, the scale shrinks and the marks move left. */
 export const SPAN_MIN_MS = 5 * 60_000;
 /** The fraction of a crowded strip that is reserved for the newest marks' labels. */
 const WORDS_SHARE = 0.6;

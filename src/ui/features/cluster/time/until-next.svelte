@@ -1,4 +1,4 @@
-<!-- Lets time run until the next election, fault or event, so that what follows can be taken step by step. -->
+<!-- A menu that runs the clock until the next election, fault or event and then pauses it, so that the user can step from there. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { timeTexts } from '../../../i18n/en/time.ts';

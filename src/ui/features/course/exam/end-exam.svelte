@@ -1,4 +1,4 @@
-<!-- The button that ends the exam, and its question, which lists what is still flagged, untouched or unsaved. -->
+<!-- The button that ends the exam, and its confirmation dialog, which lists the items that are still flagged, unopened or unsaved. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import QuestionDialog from '../../../components/question-dialog.svelte';

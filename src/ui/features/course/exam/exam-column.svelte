@@ -1,4 +1,4 @@
-<!-- An exam's current task, in the lesson column's place. It has no hints and no checks. -->
+<!-- An exam's current task, shown instead of the lesson column. It shows neither hints nor checks. -->
 <script lang="ts">
   import '../styles/learn.css';
   import './exam.css';

@@ -1,4 +1,4 @@
-<!-- One task or question of a finished exam. It unfolds to what was checked and the solution, or to the right answer. -->
+<!-- One task or question of a finished exam. It expands to show a task's checks and solution, or a question's right answer. -->
 <script lang="ts">
   import type { ExamRecord } from '#lessons';
   import { getViews } from '../../../state/context.ts';

@@ -23,7 +23,7 @@ export interface Figure {
 /** The left edges of three machines side by side. */
 const COLUMNS = [0, 34, 68] as const;
 const COLUMN_WIDTH = 32;
-/** Where arrows pass between a machine's boxes and its right edge. */
+/** The horizontal offset, from a machine's left edge, of the vertical arrows that run to the right of its boxes. */
 const LANE = 28.5;
 
 const components = (labels: Labels): Figure => ({

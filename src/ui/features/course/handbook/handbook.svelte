@@ -1,4 +1,4 @@
-<!-- The handbook: a page, all pages, or the results of a search, as the URL's topic says. It doesn't need a cluster. -->
+<!-- The handbook. Depending on the URL, it shows one page, all pages, or search results. It doesn't need a cluster. -->
 <script lang="ts">
   import '../styles/learn.css';
   import './handbook.css';

@@ -1,4 +1,4 @@
-/** Searches the handbook's sections, the glossary, lessons and tasks. It finds the start of a word, and forgives a typo. */
+/** Searches the handbook's sections, the glossary, lessons and tasks. It matches word prefixes, and tolerates typos. */
 import MiniSearch from 'minisearch';
 import { headingOf, type Glossary } from '../../inspect/glossary/glossary.ts';
 import { stringsOf, type Pages } from './pages.ts';

@@ -1,4 +1,4 @@
-<!-- The foot of the Learn home: who wrote the lessons, where progress is saved, how to reset it, and the teachers' tools. -->
+<!-- The footer of the Learn page: who wrote the lessons, where progress is saved, how to reset it, and the teachers' tools. -->
 <script lang="ts">
   import Confirm from '../../../components/confirm.svelte';
   import { getViews } from '../../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- The Learn home: the lesson to continue, the three tracks, and practice and reference. A track or a quiz opens in its place. -->
+<!-- The Learn page: the lesson to continue, the three tracks, and practice and reference. An open track, quiz or review replaces them. -->
 <script lang="ts">
   import '../styles/learn.css';
   import '../styles/path.css';

@@ -1,4 +1,4 @@
-<!-- Practice on the Learn home: the tasks, Find the fault and the mock exam, which are all in the Practice view. -->
+<!-- The Learn page's card with links to the Practice view: to its tasks, "Find the fault" and the mock exams. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { frameTexts } from '../../../i18n/en/frame.ts';

@@ -1,4 +1,4 @@
-<!-- A cell for each core lesson of a track, and how many of them are done. -->
+<!-- A track's progress bar, with one segment per core lesson, and the number of lessons that are done. -->
 <script lang="ts">
   import type { Track } from '#lessons';
   import { homeTexts } from '../../../i18n/en/home.ts';

@@ -1,4 +1,4 @@
-<!-- A track on the Learn home: the learner's progress, and the way to its lessons. -->
+<!-- A track's card on the Learn page: the learner's progress, and links to its lessons. -->
 <script lang="ts">
   import type { Track } from '#lessons';
   import { getViews } from '../../../state/context.ts';

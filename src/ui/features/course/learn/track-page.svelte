@@ -1,4 +1,4 @@
-<!-- One track: the lesson to continue, and all of its lessons. Architecture has them in three parts, and also leads to Compare. -->
+<!-- One track: the lesson to continue, and all of its lessons. The Architecture track has three parts, and a link to Compare. -->
 <script lang="ts">
   import { trackOf, type Track } from '#lessons';
   import { mayCompare } from '../../../state/fork.ts';

@@ -87,7 +87,7 @@ function followTime({ lab, router, parameters, layout }: Views, view: LessonView
     (parameters.embed ? parameters.panels.includes('timeline') : !layout.isShort && takesTime());
 }
 
-/** Divides the height between the scene and the terminal when a step starts. A view that the learner has opened stays large. */
+/** Divides the height between the scene and the terminal when a step starts. If the learner has opened another view, it stays large. */
 function followHeights({ router, layout, terminals }: Views, view: LessonView): void {
   const large = $derived(view.hasTerminal ? stepScene(view.lesson, view.at).large : 'scene');
   if (view.hasTerminal) terminals.resetHeight();

@@ -1,4 +1,4 @@
-<!-- The open lesson, one step at a time, between a header and a footer. On a compact page, they scroll with the text. -->
+<!-- The open lesson, one step at a time, between a header and a footer. On a small screen, both scroll with the text. -->
 <script lang="ts">
   import '../styles/learn.css';
   import { tick } from 'svelte';
@@ -53,7 +53,7 @@
     body?.querySelector<HTMLElement>('[data-menu] button')?.focus({ preventScroll: true });
   }
 
-  /** Skips "Your turn". It ignores the second click of a double click, which was aimed at Continue. */
+  /** Skips "Your turn". It ignores the second click of a double click, which was aimed at the previous step's Continue button. */
   function skip({ detail }: MouseEvent): void {
     if (detail > 1) return;
     body?.querySelector<HTMLElement>('.lesson-title')?.focus({ preventScroll: true });

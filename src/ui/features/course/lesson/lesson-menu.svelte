@@ -16,7 +16,7 @@
 
   async function leave(): Promise<void> {
     router.go('learn');
-    // Let an open comparison unmount first, so that it restores the speed of the cluster that it paused.
+    // Let an open Compare view unmount first, so that it restores the speed of the cluster that it paused.
     await tick();
     await learning.course?.close();
   }

@@ -4,7 +4,10 @@ import type { LargeRegion } from '../../../state/layout.svelte.ts';
 
 type Shown = Exclude<NonNullable<Step['scene']>['show'], 'output'>;
 
-/** `show` is undefined if the lesson names no scene. `at` counts from 0, and "Your turn" comes after the last step. */
+/**
+ * Returns the scene to show for the step with the index `at`, and which pane gets most of the height. `show` is undefined if the lesson
+ * names no scene. "Your turn" has the index after the last step.
+ */
 export function stepScene(lesson: Lesson, at: number): { readonly show: Shown | undefined; readonly large: LargeRegion } {
   const step = stepAt(lesson, at);
   const isAtEnd = at >= lesson.steps.length;

@@ -1,4 +1,4 @@
-<!-- The card of Find the fault, which is a lesson with a different fault in each attempt. -->
+<!-- The Practice view's card for "Find the fault", a lesson with a different fault in each attempt. -->
 <script lang="ts">
   import { FIND_THE_FAULT, latestOf } from '#lessons';
   import { getViews } from '../../../state/context.ts';

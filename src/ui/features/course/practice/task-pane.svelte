@@ -1,4 +1,4 @@
-<!-- The open task in the lesson column's place. -->
+<!-- The open practice or exam task, shown instead of the lesson column. -->
 <script lang="ts">
   import '../styles/learn.css';
   import { getViews } from '../../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- One question: the choices, and after the check the right answer, its explanation and its lesson. -->
+<!-- One quiz question. Once the learner submits a choice, it shows the right answer, its explanation and the lesson that teaches it. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import { homeTexts } from '../../../i18n/en/home.ts';

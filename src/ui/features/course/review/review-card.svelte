@@ -1,4 +1,4 @@
-<!-- Review's card on the Learn home: how many questions are due, or when the next one is. -->
+<!-- The Review card on the Learn page: how many questions are due, or when the next one is. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import { reviewTexts } from '../../../i18n/en/review.ts';

@@ -1,4 +1,4 @@
-<!-- One question of a review. After the check, it shows the explanation and when the question comes back. -->
+<!-- One question of a review. Once the learner submits a choice, it shows the explanation and when the question is due again. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Course } from '#lessons';

@@ -1,4 +1,4 @@
-<!-- The step's checks, which pass by themselves. A failed one offers to check again. -->
+<!-- The step's checks, which update automatically. If a check's `never` condition was met, a button restarts them. -->
 <script lang="ts">
   import { readsGuess, type Step } from '#lessons';
   import { getViews } from '../../../state/context.ts';

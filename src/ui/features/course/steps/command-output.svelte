@@ -1,4 +1,4 @@
-<!-- In a frame without a terminal, this shows a command's whole output with its marks. Tables scroll sideways, and messages wrap. -->
+<!-- A command's output with its highlights, for an embed that has no terminal. Tables scroll sideways, and other lines wrap. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import MarkNumber from '../../../components/mark-number.svelte';

@@ -51,9 +51,9 @@ export class CommandRuns {
   readonly #commands: () => readonly StepCommand[];
   readonly #showOutput: () => void;
   readonly #runs = new SvelteMap<string, Run>();
-  /** The keys of the commands whose Run was clicked, in that order. */
+  /** The keys of the commands that are waiting to run, in the order in which their Run buttons were clicked. */
   #queue = $state.raw<readonly string[]>([]);
-  /** The lab's time when the queue last moved. */
+  /** The lab time since which the first queued command has been waiting. */
   #waitingSinceMs = 0;
   /** The key of the command that began last. */
   latest = $state<string>();
@@ -107,7 +107,7 @@ export class CommandRuns {
     else if (this.isBusy(key)) this.#runs.get(key)?.shell?.interrupt();
   }
 
-  /** Interrupts the running command on Ctrl+C from outside the terminal, where a click on Run leaves the focus. */
+  /** Handles Ctrl+C outside the terminal. After a click on Run, the focus is on that button, so the terminal doesn't get the key. */
   #interrupt(): void {
     const { front } = this.#views.terminals;
     if (this.latest !== undefined && this.isBusy(this.latest)) this.stop(this.latest);
@@ -147,7 +147,7 @@ export class CommandRuns {
     return this.#views.lab.lab?.time.now ?? 0;
   }
 
-  /** Sends a waiting command to the shell, whatever is at its prompt. */
+  /** Sends a queued command to the shell immediately, ignoring any `Obstacle`. */
   runNow(key: string): void {
     const line = this.#commands().find((each) => each.key === key)?.line;
     if (line === undefined) return;

@@ -1,6 +1,6 @@
 <!--
-  On a compact page that shows the terminal instead of the lesson, this explains the current mark above the terminal, with a button to the
-  next one.
+  Explains the selected mark (a numbered highlight in command output), with a button to the next one. It appears above the terminal on a
+  small screen, where the terminal hides the lesson.
 -->
 <script lang="ts">
   import Button from '../../../components/button.svelte';

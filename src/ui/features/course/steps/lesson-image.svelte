@@ -1,4 +1,4 @@
-<!-- An image in a lesson. A course's own images come from its archives. -->
+<!-- An image in a lesson. If it belongs to an author's course, it's read from that course's files. -->
 <script lang="ts">
   import { encodeBase64 } from '#stdlib';
   import { courseFile } from '../../../state/course/course-file.ts';

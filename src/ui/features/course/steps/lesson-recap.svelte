@@ -1,4 +1,4 @@
-<!-- A lesson's recap: three things to remember, the exam's terms and the official docs. It's also used in print. -->
+<!-- A lesson's recap: things to remember, the terms that the CKA exam uses, and links to the docs. It's also used in print. -->
 <script lang="ts">
   import type { Lesson } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';

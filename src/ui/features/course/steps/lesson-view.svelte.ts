@@ -86,7 +86,7 @@ export class LessonView {
     $effect(() => attempt?.setView({ step: this.at, hasSkippedYourTurn: this.hasSkippedYourTurn }));
     $effect(() => void (this.#revealedAt = this.hasResult ? this.at : -1));
     $effect(() => void (this.isPrepared && (this.#passedEarlier = Math.min(this.#passedEarlier, this.now.step))));
-    // After an undo or a restart, reset the chosen step, so that the view doesn't jump ahead to it again.
+    // An undo or a restart can move `at` below `#chosen`. Lower `#chosen` too, or the view would jump ahead once the step passes again.
     $effect(() => void (this.#chosen = this.at));
     $effect(() => void (this.hasSkippedYourTurn &&= this.now.phase !== 'working'));
     $effect(() => {
@@ -222,7 +222,7 @@ export class LessonView {
     return this.needsGuess && this.step?.guess?.hidesRest === true && !this.#views.parameters.readonly;
   }
 
-  /** Whether to show the marks' explanations without output, because commands can't run or a reload has discarded their output. */
+  /** Whether to explain the output's highlights without showing that output, because commands can't run or a reload has discarded it. */
   get showsMarkNotes(): boolean {
     return this.mayRun ? this.isPassed && this.at < this.#passedEarlier : !this.needsGuess;
   }
@@ -257,8 +257,8 @@ export class LessonView {
   }
 
   /**
-   * Whether the lesson's button may be styled as primary. A screen has only one, and a paused or rewound time bar, Compare and the coach
-   * take priority.
+   * Whether a lesson button may be styled as primary. A screen has only one primary button, and those of a paused or rewound time bar,
+   * of Compare and of the coach take priority.
    */
   get mayLead(): boolean {
     const { lab, router } = this.#views;
@@ -287,13 +287,13 @@ export class LessonView {
   }
 
   /**
-   * Explains why a check hasn't passed. While the learner is following the text, it returns nothing until they've done everything that the
-   * step says.
+   * Explains why a check hasn't passed. While the learner is following the step's instructions, it returns undefined until they've done
+   * all of them.
    */
   explain(check: Check): Explanation | undefined {
     void this.#views.lab.nowMs;
     const isDue = this.isOpen && (this.tasksLeft.length === 0 || this.session.coach.isOffText || this.now.advice?.kind === 'mismatch');
-    // Skip the explanation after a `slip` (a slightly wrong command), because the coach already shows the cause.
+    // Skip the explanation after a mistyped command (a `slip`), because the coach already shows the cause.
     return isDue && this.now.advice?.kind !== 'slip' ? this.session.explain(check, activeLanguage()) : undefined;
   }
 
@@ -341,7 +341,7 @@ export class LessonView {
     await this.attempt(() => this.#views.learning.course?.resetStep(step + 1));
   }
 
-  /** Presses the step's button. A compact page shows the scene meanwhile, unless the step is about output. */
+  /** Runs the actions of the step's button. A small screen switches to the scene meanwhile, unless the step is about terminal output. */
   async act(): Promise<void> {
     const { layout, router } = this.#views;
     await this.#uncover();
@@ -412,7 +412,7 @@ export class LessonView {
     if (file && this.#views.workbench.hasTabs) await (await this.#editor()).saveIfDirty(file);
   }
 
-  /** Opens the step's file in the editor. Beside the lesson, it leaves the focus where it is. */
+  /** Opens the step's file in the editor. The editor takes the focus only on a small screen, where it replaces the lesson. */
   async showFile(): Promise<void> {
     const { at, file: path } = this;
     const { layout } = this.#views;

@@ -54,7 +54,7 @@ function selectionOf(target: string, { lab }: Views): Selection | undefined {
   return machine === undefined ? undefined : { kind: 'machine', machine };
 }
 
-/** Goes to the view, or selects the thing on the map. */
+/** Follows a link: opens the view or panel that it names, or selects its machine, component or pod on the map. */
 export function goTo(target: string, views: Views): void {
   const { router } = views;
   const stage = STAGES.find((name) => target === `view/${name}`);
@@ -66,7 +66,7 @@ export function goTo(target: string, views: Views): void {
   if (selection) router.select(selection);
 }
 
-/** Whether `goTo` has somewhere to go. */
+/** Whether a link's target is an existing view, panel or map item. */
 export const leadsSomewhere = (target: string, views: Views): boolean =>
   [...STAGES, ...views.panels.map(({ name }) => name)].some((name) => target === `view/${name}`) ||
   selectionOf(target, views) !== undefined;

@@ -1,4 +1,4 @@
-/** Searches a command's growing output for one mark. It reads each finished line once. */
+/** Searches a running command's output for the text of one mark (a highlight). It's incremental, so each complete line is read once. */
 import { findMark, type Mark, type Template } from '#lessons';
 import { clearsScreen, plainLines, type ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
 import type { MarkMatch } from '../../../state/terminals/terminal-mark.ts';

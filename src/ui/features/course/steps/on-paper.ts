@@ -1,4 +1,4 @@
-/** A Svelte context for rendering lesson text outside an open lesson, as in print or in a task. Unknown values become blanks. */
+/** A Svelte context for rendering lesson text outside an open lesson, as in print or in a task. Unknown `{{ }}` values become blanks. */
 import { getContext, setContext } from 'svelte';
 import type { Template } from '#lessons';
 
@@ -22,5 +22,5 @@ export function putOnPaper(fill?: (template: Template) => string | undefined, is
   });
 }
 
-/** Returns the context that `putOnPaper` set, or undefined inside an open lesson. */
+/** Returns the context that `setStaticText` set, or undefined inside an open lesson. */
 export const getPaper = (): Paper | undefined => getContext(KEY);

@@ -1,4 +1,4 @@
-<!-- How the prediction of step `at` turned out. If the experiment was disturbed, it's neither right nor wrong. -->
+<!-- Shows whether the prediction in step `at` was right. It isn't graded if an unplanned outage or deletion may have affected it. -->
 <script lang="ts">
   import type { Guess } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';

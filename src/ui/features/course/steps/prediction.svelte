@@ -1,4 +1,4 @@
-<!-- The step's question. Once the experiment has begun, the answer can't change and shrinks to one line. -->
+<!-- The step's question. Once the learner has started on the step's commands or button, the answer is locked and shown as one line. -->
 <script lang="ts">
   import { tick } from 'svelte';
   import type { Answer, Guess, Step } from '#lessons';
@@ -40,7 +40,7 @@
     else
       void view.attempt(async () => {
         await session.guess(given);
-        // If no experiment follows, continue right away. A typed answer has already been confirmed with its Submit button.
+        // If nothing is left to do after a typed answer, end the step now, because its Submit button has already confirmed the answer.
         if (!view.isPrediction && !('choices' in guess)) await session.next();
       });
   }

@@ -1,4 +1,4 @@
-<!-- The first solution of a step, as a person would carry it out. It's in the answer key, and follows "Your turn". -->
+<!-- A step's first solution, written as instructions for a person. It's shown in the printed answer key and after "Your turn". -->
 <script lang="ts">
   import { faults } from '#lab/faults';
   import type { Step, Template } from '#lessons';

@@ -35,7 +35,7 @@ interface ShownStep {
 
 export class StepMarks {
   readonly #view: ShownStep;
-  /** The searches of each run, by their mark's number. */
+  /** For each run of a command, the searches in its output, indexed by the mark's number. */
   readonly #searches = new WeakMap<ShellCommand, MarkSearch[]>();
   /** The step's state when each run began. */
   readonly #starts = new WeakMap<ShellCommand, { readonly wasTooEarly: boolean; readonly wasOffPath: boolean }>();
@@ -77,7 +77,8 @@ export class StepMarks {
 
   /**
    * Whether to hide a command's marks because their explanations may be false. That's the case if the command ran too early, or while the
-   * learner wasn't following the step's instructions. A watch that started too early gets its marks if it's still running when it's due.
+   * learner wasn't following the step's instructions. A watch that started too early gets its marks if it's still running once the
+   * earlier commands are done.
    */
   isWithheld(key: string): boolean {
     const view = this.#view;

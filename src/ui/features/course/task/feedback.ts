@@ -1,4 +1,4 @@
-/** Decides what to say about a task's failed checks: the cause of the first one, and those of the author's texts that apply. Pure. */
+/** Chooses the feedback on a task's failed checks: a diagnosis of the first one, and which `missed` texts of the author to show. Pure. */
 import type { Grade, Task } from '#lessons';
 import { diagnoseCheck } from '../../../model/failures/check.ts';
 import type { Diagnosis, Facts } from '../../../model/failures/diagnosis.ts';

@@ -1,4 +1,4 @@
-<!-- A task's model solution, with the lines marked that belong to a failed check, and the reason why it works. An incident's timeline comes first. -->
+<!-- A task's model solution and why it works, after an incident's timeline. Lines that would fix a failed check are highlighted. -->
 <script lang="ts">
   import { shownTimeline, solutionText, type Grade, type Task } from '#lessons';
   import { practiceTexts } from '../../../i18n/en/practice.ts';

@@ -19,7 +19,7 @@
   const isFull = $derived(grade.points === grade.of);
   let element: HTMLElement;
 
-  /** Scrolls the column to a heading. `scrollIntoView` would also scroll a page that embeds the lab. */
+  /** Scrolls the column to a heading. It avoids `scrollIntoView`, which would also scroll a page that embeds the lab. */
   const scrollTo = (heading: HTMLElement | null): void => heading?.closest('.lesson-body')?.scrollTo({ top: heading.offsetTop - 12 });
 
   async function reveal(): Promise<void> {
@@ -35,7 +35,7 @@
     void grade;
     const body = heading.closest<HTMLElement>('.lesson-body')!;
     scrollTo(heading);
-    // Take the focus only from this column or from the body, which gets it when full points remove the Grade button.
+    // Take the focus only if it's in this column or on `<body>`. It falls to `<body>` when a full score removes the Grade button.
     const isFree = document.activeElement === document.body || body.parentElement!.contains(document.activeElement);
     if (document.hasFocus() && isFree) heading.focus({ preventScroll: true });
   }

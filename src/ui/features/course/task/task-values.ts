@@ -3,7 +3,7 @@ import type { Task, Template } from '#lessons';
 import { getViews } from '../../../state/context.ts';
 import { putOnPaper } from '../steps/on-paper.ts';
 
-/** Sets the values for a component and its descendants. They're blanks unless that task is the open one. */
+/** Provides a task's `{{ }}` values to a component and its descendants. They're shown as blanks unless that task is open. */
 export function fillTaskValues(task: () => Task): (template: Template) => string | undefined {
   const { learning } = getViews();
   const fill = (template: Template): string | undefined =>

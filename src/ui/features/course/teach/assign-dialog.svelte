@@ -26,8 +26,8 @@
   const groups = $derived({ ...homeTexts().tracks, ...homeTexts().parts });
   let loading = $state.raw(load());
   /**
-   * Whether this is the hosted site, the only build with a manifest. The single-file build and a SCORM package lack the files to make a
-   * package.
+   * Whether this is the hosted site, the only build with a web app manifest. The single-file build and a SCORM package lack the files to
+   * make a package.
    */
   const isSite = document.querySelector('link[rel=manifest]') !== null;
   const packing = new Task();

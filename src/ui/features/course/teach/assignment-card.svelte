@@ -1,6 +1,6 @@
 <!--
   The lessons and tasks of the URL's assignment or of the author's course, with the student's progress. It's the first card on the Learn
-  home.
+  page.
 -->
 <script lang="ts">
   import { untrack } from 'svelte';

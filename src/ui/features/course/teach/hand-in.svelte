@@ -1,4 +1,4 @@
-<!-- Saves the learner's results as a file. The name goes into the file and is kept nowhere. -->
+<!-- Saves the learner's results as a file for their teacher. The name that they enter is written to that file, and isn't stored. -->
 <script lang="ts">
   import { resultsText } from '#lessons';
   import { getViews } from '../../../state/context.ts';

@@ -1,4 +1,4 @@
-/** Prepares an assignment for a SCORM package, which has to bring the teacher's own files and their images. */
+/** Prepares an assignment for a SCORM package, which must include the teacher's own files and their images. */
 import { isOwnLesson, type Course, type Inline } from '#lessons';
 import { entriesOf } from '../../../state/course/assigned.ts';
 import { courseFile, filePathOf } from '../../../state/course/course-file.ts';

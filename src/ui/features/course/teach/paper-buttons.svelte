@@ -10,8 +10,8 @@
   const course = getViews().learning.course!;
 
   /**
-   * Opens the printable lesson. It's mounted outside the page, which is one screen high and would clip everything after the first printed
-   * sheet.
+   * Opens the printable lesson. It's mounted on `<body>`, because the app's root is one screen high and would clip everything after the
+   * first printed sheet.
    */
   function show(isKey: boolean): void {
     const onclose = (): void => void unmount(paper);

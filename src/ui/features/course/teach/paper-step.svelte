@@ -1,4 +1,4 @@
-<!-- A printed step. A worksheet leaves room to write, and the answer key shows the hints, the solution and the explanation there. -->
+<!-- A printed step. A worksheet leaves room to write. The answer key shows the hints, the solution and the explanation instead. -->
 <script lang="ts">
   import type { Step } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';

@@ -1,6 +1,6 @@
 <!--
-  Explains a request's route, with its curl command and a link to its trace. It collects spans from the start, since they can arrive before
-  the response.
+  Explains a request's route, with its curl command and a link to its trace. It collects curl's spans even while it shows nothing, because
+  a span can arrive before the response.
 -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';

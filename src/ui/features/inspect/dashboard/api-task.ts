@@ -4,7 +4,7 @@ import type { Api } from './api.svelte.ts';
 
 export type Client = Pick<Api, 'read' | 'send'>;
 
-/** Runs `work` as a step that can be undone, with a client that lists each write in `task.requests`. The work may return a sentence about what it did. */
+/** Runs `work` as a step that can be undone. Its client lists each write in `task.requests`, and it may return a summary to display. */
 export function runApiTask(
   task: Task,
   api: Client & Pick<Api, 'undo'>,

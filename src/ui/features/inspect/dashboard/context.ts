@@ -25,7 +25,7 @@ export interface AnyObject extends KubeObject {
 
 export interface DashboardContext {
   readonly api: Api;
-  /** The latest action on this page. */
+  /** The progress and result of the latest action on this page. */
   readonly task: Task;
   /** The table's filter. It's kept while the user views an object of the same kind. */
   readonly filter: { query: string };
@@ -35,9 +35,9 @@ export interface DashboardContext {
   pods(): WatchedList<PodObject>;
   /** Returns a kind's plural name for routes, including for custom resources. */
   pluralOf(kind: string): string;
-  /** Runs a line in a terminal tab of its own. */
+  /** Runs a command in a new terminal tab. */
   openTab(title: string, line: string): void;
-  /** Types a line into the terminal, and shows it. */
+  /** Types a command into the terminal, and shows the terminal. */
   type(line: string): void;
 }
 

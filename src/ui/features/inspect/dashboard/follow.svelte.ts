@@ -6,8 +6,8 @@ import { WatchedList } from '../../../state/lab/watched-list.svelte.ts';
 import { getDashboard } from './context.ts';
 
 /**
- * Watches the current list as the user of `api`. Its first request reads `api.user` reactively, so the watch restarts when the user
- * changes.
+ * Watches the list that `list` returns, as the user of `api`. The watch restarts when that user changes, because the first request reads
+ * `api.user` inside an effect.
  */
 export function follow(list: () => WatchedList<KubeObject> | undefined, api = getDashboard().api): void {
   followList(getViews().lab, list, api.fetch);

@@ -53,7 +53,7 @@
 
   const lists = [...workloads.map(({ list }) => list), events, nodeList];
   const broken = $derived(lists.find(({ problem }) => problem !== ''));
-  /** Whether every list has loaded. Until then, the page must not claim that all workloads are healthy. */
+  /** Whether all workload lists have loaded. Until then, the page must not claim that all workloads are healthy. */
   const isKnown = $derived(workloads.every(({ list }) => list.state === 'watching'));
   for (const list of lists) follow(() => list);
 </script>

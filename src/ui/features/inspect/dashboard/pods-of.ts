@@ -1,10 +1,10 @@
-/** The pods that belong to an object: by owner, selector or node. Pure. */
+/** Finds the pods that belong to an object, by selector, node or namespace, and groups them. Pure. */
 import { selectorFromLabelSelector, selectorFromMap, type LabelSelector } from '#apimachinery';
 import { podStatusLabel, type PodObject } from '../../../model/objects.ts';
 import { withReadiness } from './table-rows.ts';
 import type { ShownObject } from './context.ts';
 
-/** Pods of one version of their owner. */
+/** The pods of one Deployment revision. */
 export interface PodVersion {
   /** The owning ReplicaSet's name, or '' if there's none. */
   readonly owner: string;
@@ -28,7 +28,7 @@ export function podsOf({ resource, namespace, name, object }: ShownObject, pods:
 
 const imagesOf = ({ spec }: PodObject): string => spec.containers.map(({ image }) => image ?? '').join(', ');
 
-/** Groups pods in the order of `sets`, the ReplicaSet names from newest to oldest. Pod ages would be misleading after a rollback. */
+/** Groups pods by ReplicaSet, in the order of `sets` (newest revision first). Sorting by pod age would be misleading after a rollback. */
 export function versionsOf(pods: readonly PodObject[], sets: readonly string[]): readonly PodVersion[] {
   const groups = new Map<string, PodObject[]>();
   for (const pod of pods) {

@@ -50,7 +50,7 @@ export class RowWindow {
       (focused.isConnected ? focused : box)?.focus({ preventScroll: true });
   }
 
-  /** Returns how many positions the first unchanged visible row has moved. */
+  /** Returns how far the first unchanged visible row has moved in the new `rows`, so that scrolling by as much keeps it in place. */
   #shift(rows: readonly TableRow[], top: number): number {
     const anchor = this.#rows.slice(top, top + 4 * AROUND).find((row) => rows.includes(row));
     return anchor ? rows.indexOf(anchor) - this.#rows.indexOf(anchor) : 0;

@@ -55,7 +55,8 @@ export function cellText(column: Column, index: number, { cells, metadata, recei
 }
 
 /**
- * Shows a pod that is being deleted as Terminating. Just before it disappears, kubectl often shows `Error`, although nothing has failed.
+ * Shows a pod that is being deleted as Terminating. The API server's Status cell often says `Error` just before the pod disappears,
+ * although nothing has failed.
  */
 export const withDeletion = (status: string, { metadata }: TableRow): string =>
   metadata.deletionTimestamp && status !== 'Unknown' ? 'Terminating' : status;

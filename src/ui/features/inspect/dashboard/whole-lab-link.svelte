@@ -9,8 +9,8 @@
   const { addressBar, lab, learning } = getViews();
   // `run` is dropped because, in the full lab, it would act on the user's own cluster.
   const DROPPED = { readonly: undefined, embed: undefined, dock: undefined, panels: undefined, start: undefined, run: undefined };
-  // Pin the Kubernetes version, or the new tab's cluster would get the current release. Set `workers` too, because in a URL without any
-  // topology field, the version would also apply to lessons.
+  // Pin the Kubernetes version, or the new tab's cluster would get the current release. Set `workers` too, which limits the version to this
+  // cluster: in a URL without any topology field, it would also apply to lessons.
   const version = $derived(
     lab.spec && !lab.spec.keepsRemoved && !learning.session && { kubernetesVersion: lab.spec.kubernetesVersion, workers: lab.spec.workers },
   );

@@ -1,6 +1,6 @@
 <!--
   The etcd view: the members and their Raft logs, keys, clients, watchers, leases and maintenance.
-  Start with its two data sources: etcdctl.ts for keys, and member-insides.svelte.ts for the members' internal state.
+  Start with its two data sources: etcdctl.ts for keys, and member-inspector.svelte.ts for the members' internal state.
 -->
 <script lang="ts">
   import './etcd-view.css';
@@ -29,7 +29,7 @@
   const areKeysFirst = $derived(memberMachines(lab.machines).length === 1);
   const isStarting = $derived(lab.phase === 'starting' || lab.phase === 'booting');
 
-  // Refresh on each member report, even while paused, and on each lab second, because leases count down.
+  // Refresh whenever a machine reports its state, even while paused. Also refresh every simulated second, because leases count down.
   $effect(() => {
     const names = memberMachines(lab.machineList.reports).flatMap(({ name, state }) =>
       state === 'running' || state === 'frozen' ? name : [],

@@ -2,7 +2,7 @@
 
 export interface KeyBranch {
   readonly name: string;
-  /** The whole path up to here. */
+  /** The full key, or a folder's key prefix. */
   readonly path: string;
   readonly keys: number;
   readonly isKey: boolean;

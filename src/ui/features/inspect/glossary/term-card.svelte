@@ -16,14 +16,14 @@
   const WIDTH_MAX_PX = 360;
   const GAP_PX = 8;
 
-  /** With `isBrief`, the card has only the definition's first sentence, because the rest may answer a prediction. */
+  /** With `isBrief`, the card has only the definition's first sentence, because the rest may give away a lesson question's answer. */
   const { id, cardId, anchor, isBrief }: { id: TermId; cardId: string; anchor: HTMLElement; isBrief: boolean } = $props();
   const { router, parameters } = getViews();
   const definition = $derived(activeGlossary()[id]);
   const topic = $derived(TERMS[id].topic ?? termTopic(id));
   const title = $derived(homeTexts().handbook.title);
 
-  /** The part of the window in which the text is visible. */
+  /** Returns the vertical range of the window that none of the term's ancestors clips. */
   function visibleRange(): { readonly top: number; readonly bottom: number } {
     let [top, bottom] = [0, innerHeight];
     for (let each = anchor.parentElement; each; each = each.parentElement) {

@@ -64,7 +64,7 @@ function textsOf(parts: readonly Inline[], isBold = false): { readonly part: Inl
   });
 }
 
-/** Maps each text that has a term to underline to its pieces. `passages` must be in reading order. */
+/** Splits each text that has a term to underline into pieces, and returns them keyed by that text. `passages` must be in reading order. */
 export function markTerms(passages: readonly (readonly Block[])[], glossary: Glossary): ReadonlyMap<Inline, readonly Piece[]> {
   const forms = formsOf(glossary);
   const seen = new Set<TermId>();

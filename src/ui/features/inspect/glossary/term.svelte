@@ -46,7 +46,7 @@
 
   function closeOnEscape(event: KeyboardEvent): void {
     if (event.key !== 'Escape') return;
-    // Let Escape reach the terminal, because the pointer may rest on a term while the user types in vim.
+    // Consume Escape, except in the terminal, because the pointer may rest on a term while the user types in vim.
     if (!document.activeElement?.closest('.xterm')) event.stopPropagation();
     if (anchor?.contains(document.activeElement)) button.focus();
     close();

@@ -8,7 +8,7 @@ import { fetchFromHost, fetchFromSite, foreseeFailure, type DownloadFailure } fr
 
 /**
  * Whether remote downloads are enabled, which only the Content Security Policy decides. The single-file build and `--no-remote-downloads`
- * leave the host out of it.
+ * leave `RAW_HOST` out of the policy.
  */
 const isRemoteEnabled = (): boolean => document.querySelector(`meta[http-equiv=Content-Security-Policy][content*="${RAW_HOST}"]`) !== null;
 
@@ -28,7 +28,8 @@ export async function findFile(downloads: Downloads, url: string): Promise<Uint8
 /**
  * Asks for permission if needed, and returns undefined if the download may start.
  *
- * A lasting permission applies only if the URL is on the command line itself, because a link or lesson may have planted an alias or script.
+ * A saved permission for a repository applies only if the URL is on the command line itself. A URL from an alias or script needs a prompt,
+ * because a link or lesson may have planted it.
  * In an iframe, which the embedding page can disguise, every file needs its own prompt.
  */
 async function seekPermission(

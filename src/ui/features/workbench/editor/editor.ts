@@ -1,4 +1,7 @@
-/** One CodeMirror editor. It lives in a shadow root, where CodeMirror uses constructed style sheets, which `style-src 'self'` allows. */
+/**
+ * One CodeMirror editor. It's mounted in a shadow root, because CodeMirror then uses constructed style sheets instead of `<style>`
+ * elements, which the Content Security Policy (`style-src 'self'`) forbids.
+ */
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { search, searchKeymap } from '@codemirror/search';
 import { Compartment, EditorState, type Extension, type StateEffect } from '@codemirror/state';
@@ -67,8 +70,8 @@ export class Editor {
     ];
     this.#view = new EditorView({ doc: text, root, parent: root, extensions });
     root.append(this.#keysHint);
-    // F6 calls `focus` on the host element, so forward that to the editor. Giving the host a tabindex would take its shadow tree out of the
-    // tab order.
+    // The page's F6 navigation calls `focus` on the shadow host, so forward that to the editor. Giving the host `tabindex="-1"` instead
+    // would take its shadow tree out of the tab order.
     element.focus = () => this.focus();
     this.#checking.configure(this.#view, settings);
     this.#report();

@@ -17,7 +17,7 @@ function shellToken(stream: StringStream): string | null {
   return null;
 }
 
-/** Indents a new line by the text above it, because half-typed YAML has no reliable syntax tree. */
+/** Computes a new line's indentation from the text of the previous line, because half-typed YAML has no reliable syntax tree. */
 function yamlIndent(context: IndentContext, position: number): number | undefined {
   if (context.simulatedBreak !== position) return undefined;
   const { text } = context.lineAt(position, -1);

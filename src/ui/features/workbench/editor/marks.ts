@@ -38,7 +38,7 @@ function decorate(marks: readonly Mark[], { doc }: EditorState): DecorationSet {
     const line = doc.lineAt(from);
     const end = Math.min(to, line.to);
     if (end > from) ranges.push(Decoration.mark({ class: 'cm-problem' }).range(from, end));
-    // A line shows its first message. F8 reaches the others.
+    // Show only the first message of a line. F8 moves to the other errors.
     if (index > 0 && marks[index - 1]!.from >= line.from) continue;
     ranges.push(Decoration.line({ class: 'cm-problemLine' }).range(line.from));
     ranges.push(Decoration.widget({ widget: new MessageWidget(message), side: 1 }).range(line.to));

@@ -1,4 +1,4 @@
-<!-- Catches files that are dropped anywhere on the page. It's part of the first paint, so everything else loads on first use. -->
+<!-- Catches files that are dropped anywhere on the page. It loads with the page, so it imports the hint and the upload code lazily. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import Lazy from '../../../components/lazy.svelte';
@@ -11,7 +11,7 @@
     const { dataTransfer, type } = event;
     const target = event.target as Partial<Element>;
     folder = '';
-    // File inputs and the class view handle their own drops.
+    // File inputs and elements with `data-takes-files` handle their own drops.
     if (!dataTransfer?.types.includes('Files') || target.closest?.('[type=file], [data-takes-files]')) return;
     event.preventDefault();
     event.stopPropagation();

@@ -1,4 +1,4 @@
-<!-- The home directory as a tree. Tab stops at one row, and the arrow keys move between rows. -->
+<!-- The home directory as a tree. Only one row is in the tab order, and the arrow keys move between rows. -->
 <script lang="ts">
   import { tick, untrack } from 'svelte';
   import type { Lab } from '#lab';

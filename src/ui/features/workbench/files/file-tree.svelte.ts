@@ -44,7 +44,7 @@ export class FileTree {
     this.#lab = lab;
   }
 
-  /** Follows the workstation until the returned function is called. */
+  /** Refreshes the rows whenever the workstation changes, until the returned function is called. */
   follow(): () => void {
     const stops = [
       this.#lab.on('change', ({ machine }) => machine === 'workstation' && void this.refresh()),

@@ -1,4 +1,4 @@
-/** Keeps the unsaved text that vim and nano report to one terminal (src/os/shell/command-marks.ts). */
+/** Backs up the unsaved text of vim and nano, which they send to their terminal in escape sequences (src/os/shell/command-marks.ts). */
 import { decodeBase64Text } from '#stdlib';
 import type { Views } from '../../../state/context.ts';
 import { placeOf } from '../../../state/place.ts';

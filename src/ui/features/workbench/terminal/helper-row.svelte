@@ -1,4 +1,7 @@
-<!-- Keys that a phone's keyboard lacks. Shown on touch screens and in a narrow window, but not in a narrow frame; the focus stays in the terminal. -->
+<!--
+  Buttons for the keys that a phone's keyboard lacks. They're shown on touch screens and in a narrow window, but not just because an iframe
+  is narrow. Pressing one leaves the focus in the terminal.
+-->
 <script lang="ts">
   import { terminalTexts } from '../../../i18n/en/terminal.ts';
   import { HELPER_KEYS } from './keys.ts';

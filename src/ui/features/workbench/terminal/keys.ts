@@ -63,8 +63,8 @@ export const HELPER_KEYS = [
 ] as const;
 
 /**
- * Tells the line editor to set the learner's half-typed text aside for a host page's command. It's sent twice, because a pending Escape or
- * Ctrl+X consumes one.
+ * Tells the shell's line editor to set the learner's half-typed text aside for a host page's command. The sequence is repeated, because a
+ * pending Escape or Ctrl+X prefix would consume the first.
  */
 export const HOST_COMMAND = '\x1b[202~\x1b[202~';
 

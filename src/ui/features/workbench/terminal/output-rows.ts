@@ -6,7 +6,7 @@ import type { IMarker, Terminal } from '@xterm/xterm';
 import type { MarkMatch } from '../../../state/terminals/terminal-mark.ts';
 import { linesOf } from './prompts.ts';
 
-/** The most lines to remember. Beyond that, most have left the scrollback, so the remaining ones are read again. */
+/** The most lines to cache. Above that, most of them have left the scrollback, so the cache is rebuilt from the rows that remain. */
 const LINES_MAX = 12_000;
 
 /** The rows of one line, from `from` up to `to`. */
@@ -47,7 +47,7 @@ export class OutputRows {
   isFinished = false;
   readonly #terminal: Terminal;
   readonly #start: IMarker | undefined;
-  /** The line that had the cursor when the output was last read. Rows are counted back from it, because the scrollback drops old ones. */
+  /** Marks the cursor's line at the last read. Cached rows are located relative to it, because rows shift as the scrollback overflows. */
   #end: IMarker | undefined;
   #lines: (LineRows & { readonly key: string })[] = [];
   readonly #lastByKey = new Map<string, LineRows>();

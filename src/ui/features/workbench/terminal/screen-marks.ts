@@ -1,4 +1,7 @@
-/** Places a lesson's marks on one screen, and scrolls to them. They're drawn over the terminal, so its text never changes. */
+/**
+ * Positions a lesson's marks (numbered highlights on command output) in one terminal, and scrolls to them. They're drawn as an overlay, so
+ * the terminal's text never changes.
+ */
 import type { Terminal } from '@xterm/xterm';
 import { terminalTexts } from '../../../i18n/en/terminal.ts';
 import type { ShellCommand } from '../../../state/terminals/command-tracker.svelte.ts';
@@ -61,8 +64,8 @@ export class ScreenMarks {
   }
 
   /**
-   * Stops keeping a mark in view, and scrolls back to the prompt. If `keys` is Ctrl+C, it keeps following the command, so that a stopped
-   * watch's marks can still be scrolled to.
+   * Stops keeping a mark in view, and scrolls back to the prompt. It also ends automatic scrolling to the latest command's marks, unless
+   * `keys` is Ctrl+C, because that's how the learner ends a watch before reading its marks.
    */
   release(keys = ''): void {
     if (this.#held) this.#terminal.scrollToBottom();

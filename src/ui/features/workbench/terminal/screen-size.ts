@@ -1,6 +1,6 @@
 /**
  * Fits a terminal to its element. If a table needs more columns, the terminal widens until the next command, and the element scrolls
- * sideways. The shell is always told the real width, so line editing and full-screen programs need no special case.
+ * sideways. The shell always gets the terminal's full width, so line editing and full-screen programs need no special case.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
@@ -15,7 +15,7 @@ const PROMPT_MODES = ['\x1b[?2004', '\x1b[?1034'];
 const LOCAL_COMMAND = '\x1b]133;C';
 
 export class ScreenSize {
-  /** The tables of the latest command. */
+  /** Measures the widest table in the latest command's output. */
   tables = new TableWidth();
   readonly #terminal: Terminal;
   readonly #element: HTMLElement;

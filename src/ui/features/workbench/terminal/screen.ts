@@ -38,7 +38,7 @@ export interface Screen {
   write(data: string, onWritten?: (piece: string) => void): Promise<void>;
   /** Tracks what is typed at the prompt. Call it before the keys are sent to the shell. */
   noteKeys(keys: string): void;
-  /** Replaces everything on the screen with the keys that are waiting for its first shell. */
+  /** Clears the screen and echoes the keys that were typed before its first shell has started. */
   preview(keys: string): Promise<void>;
   /** Fits the screen to its element, scrolls to the bottom, and calls `then`. */
   showEnd(then: () => void): void;
@@ -47,7 +47,7 @@ export interface Screen {
   focus(): void;
   setScreenReaderMode(isOn: boolean): void;
   setReadonly(isReadonly: boolean): void;
-  /** The newest lines as plain text, wrapped ones joined. */
+  /** Returns the newest lines as plain text, with wrapped rows joined. */
   transcript(): string[];
   close(): void;
 }
@@ -152,7 +152,7 @@ function attachKeys(terminal: Terminal, program: ProgramState, listener: ScreenL
 
 /**
  * Makes the browser ask before closing the tab if an editor has unsaved text, or if Ctrl is held in the terminal. People press Ctrl+W to
- * erase a word, and the page sees only the Ctrl key. Returns a function that removes the guard.
+ * erase a word, but that closes the tab, and the page gets no event for the W. Returns a function that removes the guard.
  */
 function guardTab(element: HTMLElement, program: ProgramState): () => void {
   const listeners = new AbortController();

@@ -29,7 +29,7 @@
     title: string;
     firstLine?: string;
     copyOf?: number | undefined;
-    /** Whether a panel covers this shell in the dock. */
+    /** Whether a panel, opened from the terminal's bar, covers this shell. */
     isCovered?: boolean;
     onFocus?: () => void;
   }

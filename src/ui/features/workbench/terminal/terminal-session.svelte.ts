@@ -18,10 +18,10 @@ import type { EditorDrafts } from './editor-drafts.ts';
 const TYPED_AHEAD_MAX = 1_000_000;
 /** A shell turns bracketed paste on at each prompt. */
 const PROMPT_START = '\x1b[?2004h';
-/** The options for a compared cluster's shell. It resumes the snapshot's first shell, on an empty screen. */
+/** The options for a shell without a tab, as in the Compare view. It resumes the first saved shell, without its earlier output. */
 const FIRST_SHELL = { tab: { number: 1, title: '' }, showsEarlierOutput: false };
 
-/** Handles the requests of `edit` and `download`. The `command` signal aborts when the requesting command has ended. */
+/** Handles a request that the `edit` or `download` command sends to the page. `command` aborts when that command has ended. */
 type RequestServer = (request: pageRequests.Request, command: AbortSignal) => Promise<pageRequests.Reply>;
 
 export class ShellSession implements Shell {
@@ -176,8 +176,8 @@ export class ShellSession implements Shell {
   }
 
   /**
-   * Handles the learner's own input from the keyboard, the helper row or the transcript. Only commands typed this way may contact another
-   * host.
+   * Handles the learner's own input from the keyboard, the on-screen keys or the transcript. Only commands typed this way may download
+   * files from the real internet.
    */
   type(data: string): void {
     const held = this.isControlHeld;

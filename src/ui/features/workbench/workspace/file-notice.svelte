@@ -1,4 +1,4 @@
-<!-- The line above the editor: a question about unsaved changes, or what the user needs to know about the file. -->
+<!-- The banner above the editor. It asks about unsaved changes, or reports a problem with the file, such as a conflict or a deletion. -->
 <script lang="ts">
   import { getViews } from '../../../state/context.ts';
   import DiffView from '../editor/diff-view.svelte';

@@ -161,7 +161,7 @@ export class OpenFiles {
     if (tab?.isDirty) await tab.save();
   }
 
-  /** Shows a new tab, or one whose file has been opened again. */
+  /** Connects a new or existing tab to its file's source and current content, and shows the tab. */
   attach(tab: Tab, bytes: Uint8Array | undefined, source: FileSource, takesFocus = true): void {
     if (!this.#all.includes(tab)) {
       if (this.tabs.length >= TABS_MAX) this.#makeRoom();
@@ -178,7 +178,7 @@ export class OpenFiles {
     if (takesFocus) this.focused = tab;
   }
 
-  /** Puts the editor above the terminal. */
+  /** Shows the editor in the main view, with the terminal expanded below it. */
   reveal(): void {
     const { router, workbench, terminals } = this.#views;
     if (router.stage === 'files') workbench.showEditor(true);

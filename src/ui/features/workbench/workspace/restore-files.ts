@@ -1,4 +1,4 @@
-/** Writes files to the home directory without replacing any. */
+/** Helpers for restoring files to the home directory without overwriting other files. */
 import type { HomeFile, LabFiles } from '#lab';
 import { isSameData } from '#stdlib';
 import { savingTexts } from '../../../i18n/en/saving.ts';
@@ -19,8 +19,8 @@ export function namesOf(files: readonly { readonly path: string }[]): string {
 }
 
 /**
- * Returns a path that doesn't hold other content, adding a number as in `web-2.yaml` if needed. Paths outside the home directory keep only
- * their file name.
+ * Returns a path that is unused or already holds `bytes`, adding a number as in `web-2.yaml` if needed. Paths outside the home directory
+ * keep only their file name.
  */
 export async function freePath(files: LabFiles, given: string, bytes: Uint8Array, taken: readonly string[] = []): Promise<string> {
   const wanted = /^[/~]|(?:^|\/)\.\.\//.test(given) ? baseName(given) : given;

@@ -1,4 +1,4 @@
-/** Serves the requests of `edit` and `download` in the page's terminals. */
+/** The page's side of the `edit` and `download` shell commands, which open an editor tab or save a file to the user's device. */
 import type { pageRequests } from '#lab';
 import type { Views } from '../../../state/context.ts';
 import { saveFile } from '../../../components/save-file.ts';
@@ -24,7 +24,7 @@ function startEdit(views: Views, { id, machine, path, content }: pageRequests.Ed
   });
 }
 
-/** Saves a download. It asks first unless it follows a key press or a click, because a link can run commands too. */
+/** Saves a file to the device. Without a recent key press or click it asks first, because the command may come from a link's `run`. */
 async function download(name: string, data: Uint8Array): Promise<pageRequests.Reply> {
   const { confirmDownload, save } = workspaceTexts();
   if (!navigator.userActivation?.isActive && !(await ask({ title: confirmDownload(name), answers: [{ id: 'save', label: save }] })))

@@ -1,5 +1,5 @@
 <!--
-  The editor with its tabs. It fills its parent: the Files view, or the stage after `edit` in the terminal.
+  The editor with its tabs. It's part of the Files view, and replaces any other view after the user runs `edit` in the terminal.
   Start with open-files.svelte.ts, which manages the tabs, and tab.svelte.ts, which saves a file and detects conflicts.
 -->
 <script lang="ts">

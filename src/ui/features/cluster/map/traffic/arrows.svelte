@@ -1,4 +1,4 @@
-<!-- Calls as arrows. One that fails is dashed and has a cross; one that a policy refused has a barred circle. -->
+<!-- Draws calls between workloads as arrows. A failing call is dashed, with a cross, or with a barred circle if a policy blocked it. -->
 <script lang="ts">
   import type { Box } from '../link-shapes.ts';
   import type { Edge } from '../../../../state/lab/call-book.ts';

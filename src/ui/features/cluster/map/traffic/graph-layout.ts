@@ -1,4 +1,4 @@
-/** Lays out the call graph in columns, with callers on the left. An edge that skips a column gets its own lane there. */
+/** Lays out the call graph in columns, with callers on the left. An edge that skips a column gets a gap there to pass through. */
 import type { Edge } from '../../../../state/lab/call-book.ts';
 import { nameOf } from '../../../../model/traffic/directory.ts';
 
@@ -18,7 +18,7 @@ const SPACE_PX = { least: 6, most: 26 };
 const SHARE_LEAST = 0.75;
 const SWEEPS = 4;
 
-/** The position of a workload or a passing edge in a column. `y` is its center. */
+/** A position in a column, for a workload (`part`) or for an edge that passes through the column. `y` is its center. */
 interface Slot {
   readonly part?: string;
   readonly column: number;

@@ -4,7 +4,7 @@ import type { Box } from '../link-shapes.ts';
 /** The length of an arrow without a target pod, and also an arc's minimum bend. */
 const STUB_PX = 26;
 
-/** Returns an arc and its mark's position. The arc avoids the labels to the left of the pods. Without `to`, it's a short stub. */
+/** Returns an arc, and the position for its failure icon. It avoids the labels to the left of the pods. Without `to`, it's a short stub. */
 export function arcBetween(from: Box, to: Box | undefined): { readonly path: string; readonly x: number; readonly y: number } {
   const [fromX, fromY] = [from.x + from.width, from.y + from.height / 2];
   if (!to) return { path: `M${fromX} ${fromY}h${STUB_PX}`, x: fromX + STUB_PX + 6, y: fromY };

@@ -51,8 +51,8 @@ function passedStages(span: Span, { stages, changes, review, authorization, isDr
 }
 
 /**
- * Returns the key of a binding whose role is missing. It returns undefined if the user also has a working binding for the namespace, since
- * the broken one may be a leftover.
+ * Returns the key of a binding whose missing role may explain a denial. It returns undefined if the user also has a working binding for the
+ * namespace, since the broken one may be a leftover.
  */
 export function bindingToBlame({ authorization }: AccessRequest): string | undefined {
   const hasRole = authorization?.rules.some(({ isDefault, misses }) => !isDefault && !misses.includes('namespace'));

@@ -31,7 +31,7 @@
 
   const { lab, trace, router, learning } = getViews();
   const texts = $derived(controlPlaneSceneTexts());
-  /** The latest span. It's polled because the span list isn't reactive, which keeps that list cheap while no scene is open. */
+  /** The latest span. It's polled because `trace.spans` isn't reactive, so that adding a span stays cheap. */
   let newest = $state.raw<Span | undefined>(trace.spans.at(-1));
   $effect(() => startTicker(new UpdateScheduler(), () => (newest = trace.spans.at(-1)), LOOK_MS));
   let chosen = $state.raw<ApiCall>();

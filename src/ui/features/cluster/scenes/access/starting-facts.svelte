@@ -1,4 +1,7 @@
-<!-- Before the first request, this shows a client, the API servers and what's behind them. It leaves out the stages, which lessons ask about. -->
+<!--
+  The Access scene before the first request: a client, the API servers, and the namespaces with their pods. It leaves out the stages of a
+  request, because lessons ask the learner to predict them.
+-->
 <script lang="ts">
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { componentOf } from '../../../../model/cluster-summary.ts';

@@ -1,4 +1,4 @@
-<!-- The clients of each priority level, in the same rows as the levels. -->
+<!-- The clients of each API Priority and Fairness level. Its rows line up with those of level-table.svelte. -->
 <script lang="ts">
   import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
   import { activityText, demandOf, type LevelRow } from './level-rows.ts';

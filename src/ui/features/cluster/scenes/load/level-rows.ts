@@ -3,7 +3,7 @@ import type { load } from '#lab';
 import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
 import { addedRates, sumOf, waitMsOf, type ServerRates } from './rates.ts';
 
-/** A shorter wait in a queue isn't worth a warning. */
+/** The mean queueing time from which a priority level counts as congested. */
 export const LONG_WAIT_MS = 100;
 
 const GROUPS = [

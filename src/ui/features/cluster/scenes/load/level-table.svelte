@@ -1,4 +1,4 @@
-<!-- Each priority level's queues, seats and rejections. -->
+<!-- A table of the queues, seats and rejections of each API Priority and Fairness level. -->
 <script lang="ts">
   import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
   import type { LevelRow } from './level-rows.ts';

@@ -12,8 +12,8 @@ const POLL_MS = 1_000;
 const SAMPLES_MAX = 64;
 
 /**
- * Fetches a machine's new samples and appends them to its track. If the machine lacks the last known sample, it has restarted, and a new
- * track begins.
+ * Fetches a machine's new load samples and appends them to its history (`Track`). If the machine no longer has the sample that the fetch
+ * starts from, it has restarted, and a new history begins.
  */
 async function extended(lab: Lab, machine: string, old: Track | undefined): Promise<Track[]> {
   const read = (sinceMs = 0): Promise<management.LoadSample[]> =>
@@ -32,7 +32,7 @@ export class LoadFeed {
   nowMs = $state(0);
   failures = $state.raw<readonly { readonly machine: string; readonly error: unknown }[]>([]);
 
-  /** Starts over, and returns a function that stops polling. */
+  /** Clears the histories and starts polling. Returns a function that stops it. */
   start(view: LabView): () => void {
     let [isStopped, isWaiting] = [false, false];
     this.tracks = undefined;

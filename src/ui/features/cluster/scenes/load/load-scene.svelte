@@ -25,7 +25,7 @@
   const feed = new LoadFeed();
   $effect(() => lab.spec && untrack(() => feed.start(lab)));
   let showsIdle = $state(false);
-  /** A machine's name, or empty for all API servers. */
+  /** The machine whose API server the user picked. It's empty for all API servers, and undefined until the user picks. */
   let picked = $state<string>();
 
   // Read the machines untracked. They change more often than the feed, and each change would redraw the scene.

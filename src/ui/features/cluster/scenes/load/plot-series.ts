@@ -1,4 +1,4 @@
-/** Turns the machines' samples into the four plots and their marker. Pure. */
+/** Turns load samples into the Load scene's four plots, and a marker for the event that likely changed the load. Pure. */
 import { loadSceneTexts } from '../../../../i18n/en/load-scene.ts';
 import { factLabel, isMarked, type Happening } from '../../../../model/happenings.ts';
 import type { Client } from './level-rows.ts';

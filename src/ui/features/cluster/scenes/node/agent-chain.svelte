@@ -1,4 +1,4 @@
-<!-- The kubelet calls containerd through the CRI, and containerd runs the CNI plugin. -->
+<!-- Draws a node's chain of calls: the kubelet calls containerd through the CRI, and containerd runs the CNI plugin. -->
 <script lang="ts">
   import type { MachineInfo, nodeInside } from '#lab';
   import { getViews } from '../../../../state/context.ts';

@@ -1,4 +1,4 @@
-<!-- The inside of one node. It polls the node twice a second while visible, and redraws only when something has changed. -->
+<!-- Draws one node's agents and pods. It polls the node twice a second while visible, and redraws only when something has changed. -->
 <script lang="ts">
   import './node-scene.css';
   import { untrack } from 'svelte';

@@ -1,4 +1,7 @@
-/** Reads what really runs on a node. It uses the management channel, so neither a lesson's checks nor the undo history notice it. */
+/**
+ * Reads what really runs on a node. It inspects the machine directly instead of calling the Kubernetes API, so neither a lesson's checks
+ * nor the undo history notice it.
+ */
 import type { Lab, Lifecycle, nodeInside } from '#lab';
 import type { PodObject } from '../../../../model/objects.ts';
 

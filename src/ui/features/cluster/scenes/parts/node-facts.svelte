@@ -9,7 +9,7 @@
   const ROWS_MAX = 6;
   const DEFAULT_LABEL = /^((beta\.)?kubernetes\.io\/(arch|os|hostname)|node(-role)?\.kubernetes\.io\/(control-plane|exclude-from.*))$/;
 
-  /** The labels with these keys are shown even if every node has them. */
+  /** The labels in `labelKeys` are shown even if they match `DEFAULT_LABEL`, which normally hides them. */
   const { labelKeys = [] }: { labelKeys?: readonly string[] } = $props();
   const { lab } = getViews();
   const texts = $derived(controlPlaneSceneTexts().scheduling);

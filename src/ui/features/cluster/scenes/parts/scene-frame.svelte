@@ -11,7 +11,7 @@
   interface Props {
     texts: { readonly label: string; readonly choose: string };
     headline: string | undefined;
-    /** The subjects to choose from, as [key, label] pairs. */
+    /** The objects or requests (subjects) that the scene can show, as [key, label] pairs. */
     options: readonly (readonly [string, string])[];
     /** The selected subject's key. If it's undefined, the scene follows the latest subject. */
     chosen: string | undefined;

@@ -1,4 +1,4 @@
-<!-- The endpoints that the control plane lists for the Service. One that the node has no rule for yet is marked as new. -->
+<!-- The endpoints in the Service's EndpointSlices. An endpoint is marked as new if kube-proxy has no rule for it on the node yet. -->
 <script lang="ts">
   import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
   import { nameOf } from '../../../../model/traffic/directory.ts';

@@ -6,7 +6,7 @@ import { ignoreFailure } from '#stdlib';
 import type { LabView } from '../../../../state/lab/lab-view.svelte.ts';
 import type { ServicePaths } from './service-paths.ts';
 
-/** Returns the states by `address:port`. Its effect lasts as long as the component that calls it. */
+/** Returns the states by `address:port`. Polling stops when the calling component is destroyed. */
 export function followPorts(view: LabView, found: () => ServicePaths): ReadonlyMap<string, decisions.PortState | undefined> {
   const states = new SvelteMap<string, decisions.PortState | undefined>();
 

@@ -1,4 +1,4 @@
-<!-- The node's rules beside the pods that they point at, one row each. -->
+<!-- kube-proxy's rules for a Service on one node, each in a row with the pod that it routes to. -->
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';

@@ -13,11 +13,11 @@ import { UpdateScheduler } from '../../../../state/updates/update-scheduler.ts';
 import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
 import type { EndpointSlice, KernelRule, Service } from './service-objects.ts';
 
-/** Real milliseconds between two readings of the rules. */
+/** The polling interval for the node's rules, in real time and not lab time. */
 const POLL_MS = 500;
 const FORMER_PODS_MAX = 500;
 
-/** Watches Services and EndpointSlices, and polls one node's rules. Its effects last as long as the component that creates it. */
+/** Watches Services and EndpointSlices, and polls one node's rules. It stops when the component that created it is destroyed. */
 export class ServiceFeed {
   readonly services: WatchedList<Service>;
   readonly slices: WatchedList<EndpointSlice>;

@@ -1,9 +1,9 @@
-/** Says in one sentence what's true of a Service on one node. */
+/** The Service scene's headline: one sentence about how one node routes a Service's traffic. */
 import { serviceSceneTexts } from '../../../../i18n/en/service-scene.ts';
 import { nameOf } from '../../../../model/traffic/directory.ts';
 import { isBroken, type ServiceFacts, type ServicePaths } from './service-paths.ts';
 
-/** Returns the headline. A diagnosis of the Service takes its place, unless the node's rules are out of date. */
+/** Returns the headline. If the Service has a diagnosis and the node's rules are up to date, the scene shows that instead. */
 export function serviceHeadline(
   { key, service, entry, rules, node }: ServiceFacts,
   { paths, rule, staleCount, missingCount }: ServicePaths,

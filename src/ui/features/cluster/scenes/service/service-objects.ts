@@ -64,7 +64,7 @@ export interface Entry {
 export const entryId = ({ kind, address, port, protocol }: Entry): string =>
   `${kind} ${kind === 'NodePort' ? '' : address}:${port}${protocol === 'TCP' ? '' : `/${protocol}`}`;
 
-/** Lists a Service's entries, the outermost first. A headless or ExternalName Service has none. */
+/** Lists a Service's addresses for each port, external ones first and the cluster IP last. A headless or ExternalName Service has none. */
 export function entriesOf({ spec, status }: Service): Entry[] {
   const clusterIp = spec?.clusterIP;
   if (!clusterIp || clusterIp === 'None') return [];

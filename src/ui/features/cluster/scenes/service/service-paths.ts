@@ -26,7 +26,7 @@ export interface Endpoint {
   readonly podName: string | undefined;
   readonly node: string | undefined;
   readonly isReady: boolean;
-  /** Whether this node should have a rule for the endpoint. It's `optional` if that depends on zones. */
+  /** Whether this node should have a rule for the endpoint. It's `optional` if that depends on the endpoint's topology hints. */
   readonly rule: 'wanted' | 'optional' | 'unwanted';
 }
 
@@ -40,7 +40,7 @@ export interface Path {
   readonly portState?: decisions.PortState | undefined;
 }
 
-/** The result of the comparison. Paths with a rule come first. */
+/** The result of comparing a node's rules with a Service's endpoints. In `paths`, those with a rule come first. */
 export interface ServicePaths {
   readonly endpoints: readonly Endpoint[];
   readonly rule: KernelRule | undefined;
@@ -74,7 +74,7 @@ function endpointsOf({ key, service, entry, slices, node }: ServiceFacts): Endpo
   const policy = entry?.kind === 'ClusterIP' ? service?.spec?.internalTrafficPolicy : service?.spec?.externalTrafficPolicy;
   const allowed = listed.filter(({ port, nodeName }) => entry && port !== undefined && (policy !== 'Local' || nodeName === node));
   const ready = allowed.filter(({ isReady }) => isReady);
-  // kube-proxy falls back to terminating pods that still serve.
+  // Without ready endpoints, kube-proxy falls back to terminating pods that are still serving.
   const usable = ready.length > 0 ? ready : allowed.filter(({ conditions }) => conditions?.serving && conditions.terminating);
   const all = listed.map((endpoint): Endpoint => {
     const { addresses, port, targetRef, nodeName, isReady, hints } = endpoint;

@@ -50,7 +50,7 @@
     isHost(machine) && !node ? machine.components.filter((each) => !each.raft && isServing(machine, each.name)) : [],
   );
   const summary = $derived([...addresses, ...running.map((each) => shortName(each.name))].join(', '));
-  /** The notes to show. Below its name, a card has only two rows for notes and pods. */
+  /** The status lines to show, by priority. Below its name, a card has only two rows, which these share with the pods. */
   const notes = $derived(
     [hasTag && 'tag', versioned.length > 0 && 'versions', raft && 'raft', summary && 'summary', !isLine && taints.length > 0 && 'taints']
       .filter(Boolean)

@@ -1,6 +1,6 @@
 /**
- * Chooses the diagnosis for the compact cluster view. It's about the object that the step names, or else the learner's latest problem.
- * Pure.
+ * Chooses the diagnosis for the compact cluster view. It's about the object that the lesson's step names, or else the learner's latest
+ * problem. Pure.
  */
 import { firstProblem, latestProblem, type KindedObject } from '../../../../model/failures/diagnose.ts';
 import type { Diagnosis, Facts, Kind } from '../../../../model/failures/diagnosis.ts';

@@ -1,6 +1,6 @@
 <!--
-  Before the first workload exists, this shows the components and nodes that would run one. It doesn't say who creates what, because lessons
-  ask that.
+  Before the first workload exists, this shows the components and nodes that would run one. It doesn't show which controller creates which
+  object, because lessons ask the learner to predict that.
 -->
 <script lang="ts">
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';

@@ -1,4 +1,4 @@
-/** Arranges workloads and pods by their owner references, and compares each one's desired state with its current state. It's pure. */
+/** Arranges workloads and pods by their owner references, and compares each workload's desired and current state. It's pure. */
 import type { LabelSelector } from '#apimachinery';
 import { podTone, podStatusLabel, type PodObject, type KubeObject, type Condition, hasEnded } from '../../../../model/objects.ts';
 

@@ -1,4 +1,4 @@
-/** Puts the facts about workloads and their pods into short lines. It's pure. */
+/** Formats selectors, labels, custom resource fields and probe failures for the Workloads scene. It's pure. */
 import { formatLabelSelector } from '#apimachinery';
 import { podTone, type EventObject, type PodObject } from '../../../../model/objects.ts';
 import type { CustomObject, Owner } from './owner-tree.ts';

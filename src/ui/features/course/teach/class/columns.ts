@@ -10,7 +10,7 @@ interface Cell {
   readonly isDone?: boolean;
 }
 
-/** One column on screen, which is one column for each unit in the CSV file. */
+/** A column of the table on screen. In the CSV file, it becomes one column for each of its `units`. */
 export interface Column {
   readonly title: string;
   readonly units: readonly string[];
@@ -18,7 +18,7 @@ export interface Column {
   cellOf(student: Student): Cell | undefined;
 }
 
-/** The lab's own lessons or tasks, in their order. */
+/** The lessons or tasks that this lab offers, in display order. */
 type Heads = readonly { readonly id: string; readonly title: string }[];
 
 /**

@@ -1,6 +1,7 @@
 /**
  * Finds the predictions and quiz questions that most students got wrong. A results file has only step numbers and the IDs of choices, so
- * the texts come from the lessons. A lesson may have changed since a student took it, so an answer has to fit the question it's shown with.
+ * the texts come from the lessons. A lesson may have changed since a student took it, so an answer is attributed to a question only if
+ * its rows and choice IDs still match.
  */
 import { lineText, type Guess, type Inline, type Lesson } from '#lessons';
 import { homeTexts } from '../../../../i18n/en/home.ts';
@@ -12,7 +13,7 @@ type Taken = Results['lessons'][number];
 type Outcomes = Taken['steps'][number]['guesses'];
 
 export interface QuestionSources {
-  /** Resolves to undefined for a lesson that isn't the lab's own. */
+  /** Resolves to undefined for a lesson that is neither built in nor part of the author's course. */
   lesson(id: string, seed: number): Promise<Lesson | undefined>;
   readonly quiz: Readonly<Record<string, { readonly ask: string; readonly choices: Readonly<Record<string, string>> }>>;
 }

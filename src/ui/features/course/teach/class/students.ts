@@ -20,7 +20,7 @@ export const percentOf = (points: number, of: number): number => (of > 0 ? Math.
 
 const nameOf = ({ results }: ResultFile): string => results.name.normalize().trim().replaceAll(/\s+/g, ' ');
 
-/** Keeps the entry with the highest rank for each ID. A rank's first number decides, and the next one breaks a tie. */
+/** Keeps the entry with the highest rank for each ID. Ranks are compared number by number, so later numbers only break ties. */
 function bestOf<T>(entries: readonly T[], idOf: (entry: T) => string, rankOf: (entry: T) => readonly number[]): Map<string, T> {
   const compare = (a: T, b: T): number =>
     rankOf(a)

@@ -28,7 +28,7 @@ export interface Action {
   question?(shown: ShownObject): Question;
   /** The equivalent kubectl command. */
   line(shown: ShownObject, input: ActionInput): string;
-  /** Returns a request to send, or sends its own and resolves to a summary. Without `act`, `line` runs in a terminal tab. */
+  /** Returns a request to send, or sends requests itself and resolves to a summary. Without `act`, `line` runs in a terminal tab. */
   act?(shown: ShownObject, input: ActionInput, api: Client): Send | Promise<string>;
   /** The request to display for an action that runs kubectl. */
   request?(shown: ShownObject): string;

@@ -2,7 +2,8 @@
 import type { AnyObject } from '../context.ts';
 
 /**
- * The object whose status stands for each add-on. It's never a per-node agent, so that one dead node doesn't hide the other nodes' data.
+ * Each add-on's main object, whose status is shown as the add-on's. It's never a DaemonSet, so that one dead node can't make the add-on
+ * look unready and hide the other nodes' data.
  */
 export const ADDONS = {
   'metrics-server': { plural: 'deployments', namespace: 'kube-system', name: 'metrics-server' },

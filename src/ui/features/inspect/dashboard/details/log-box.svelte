@@ -7,7 +7,7 @@
 
   interface Props {
     lines: readonly LogLine[];
-    /** The owning object's name, which also names the downloaded file. */
+    /** The name of the object whose logs are shown. It also names the downloaded file. */
     name: string;
     hasPods: boolean;
     isFollowing: boolean;

@@ -1,4 +1,4 @@
-<!-- The pods that belong to an object, by version where there are several, so that a rollout can be watched. -->
+<!-- The pods that belong to an object. A Deployment's pods are grouped by ReplicaSet, so that a rollout can be watched. -->
 <script lang="ts">
   import { getViews } from '../../../../state/context.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';

@@ -18,7 +18,7 @@
 
   /** Logs are shown for this long before and after the selected time. */
   const AROUND_MS = 30_000;
-  /** The logs' start time advances in large steps, because each change restarts the search. */
+  /** The start of the logs' time range is rounded down to a multiple of this, because each change restarts the search. */
   const LOGS_MOVE_MS = 300_000;
   const { minutes }: { minutes: number } = $props();
   const { lab, router } = getViews();

@@ -20,7 +20,7 @@
     isChosen?: boolean;
     onChoose?: () => void;
   }
-  /** A peak is mentioned only if it's more than this many times the current value, and within this factor of the scale's top. */
+  /** A caption names a series' peak only if it exceeds both the current value times this factor, and the scale's top divided by it. */
   const PEAK_TIMES = 3;
   const { title, note, chart, monitor, clock, marks, result, cells, isChosen, onChoose }: Props = $props();
   const texts = $derived(monitoringTexts());

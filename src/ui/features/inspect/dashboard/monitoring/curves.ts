@@ -32,7 +32,7 @@ export function clockOf(nowMs: number, minutes: number): Clock {
   return { fromMs: toMs - minutes * 60_000, toMs, stepMs };
 }
 
-/** The number of the step that is nearest to a time. */
+/** Returns the index of the time axis step that is nearest to `atMs`. */
 export const stepAt = ({ fromMs, stepMs }: Clock, atMs: number): number => Math.round((atMs - fromMs) / stepMs);
 
 /** Converts Prometheus' [seconds, value] pairs to one value per step. NaN and infinities become gaps. */
@@ -67,7 +67,7 @@ export function pathOf(values: Curve['values'], { bottom, top }: Scale): string 
     .join('');
 }
 
-/** A value with its unit, in few digits. */
+/** Formats a rounded value with its unit. `decimal` is the language's decimal separator. */
 export function figureOf(value: number, unit: Unit, decimal: string): string {
   const short = (each: number): string =>
     String(Math.abs(each) >= 10 ? Math.round(each) : Number(each.toPrecision(2))).replace('.', decimal);

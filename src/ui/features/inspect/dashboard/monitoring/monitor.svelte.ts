@@ -6,7 +6,7 @@ import { read, type Reading } from './prometheus.ts';
 /** The request timeout, in lab time. A dead machine never responds. */
 const TIMEOUT_MS = 10_000;
 
-/** A fault or an election, drawn through all charts. */
+/** A fault or an election, drawn as a vertical line in every chart. */
 export interface Mark {
   readonly wallMs: number;
   readonly label: string;

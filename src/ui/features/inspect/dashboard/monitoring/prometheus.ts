@@ -49,7 +49,7 @@ async function queryRange(get: Get, query: string, clock: Clock): Promise<Result
   const range = `start=${clock.fromMs / 1_000}&end=${clock.toMs / 1_000}&step=${clock.stepMs / 1_000}`;
   const response = await get(`${API}/query_range?query=${encodeURIComponent(query)}&${range}`);
   if (!response.ok && response.headers.get('content-type')?.includes('json')) {
-    // Only Prometheus' errors have this field. The API server's Status doesn't.
+    // The `error` field tells a query that Prometheus rejected from a failure of the API server's proxy, whose Status has no such field.
     const { error } = (await response.clone().json()) as { error?: string };
     if (error) return { curves: [], leftOut: 0, error };
   }

@@ -28,8 +28,8 @@ const textOf = (field?: YamlField): string => (field?.value.type === 'scalar' ? 
 const groupOf = (apiVersion: string): string => apiVersion.split('/')[0]!;
 
 /**
- * Reports a kind that the cluster doesn't serve, but only if it looks like a mistake. It may also be a configuration file, a kustomization,
- * or a custom resource whose CRD isn't installed yet.
+ * Reports a kind that the cluster doesn't serve, but only if it looks like a mistake. The document could also be a configuration file, a
+ * kustomization, or a custom resource whose CRD isn't installed yet.
  */
 function kindProblems(object: MapNode, { apiVersion, kind }: KindName, kinds: readonly KindName[]): Problem[] {
   const [versionNode, kindNode] = [fieldOf(object, 'apiVersion')!.value, fieldOf(object, 'kind')!.value];

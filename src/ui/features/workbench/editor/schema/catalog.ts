@@ -41,7 +41,7 @@ export class SchemaCatalog implements Schemas {
   kinds: readonly KindName[] = [];
   readonly #fetch: Lab['fetch'];
   readonly #onChange: () => void;
-  /** The URL of each document by its path. It contains a hash, so it changes when a CRD does. */
+  /** Each OpenAPI document's URL, keyed by a path such as `apis/apps/v1`. The URL contains a hash, so it changes when a CRD does. */
   #urls: Readonly<Record<string, { readonly serverRelativeURL: string }>> | undefined;
   readonly #documents = new Map<string, { readonly url: string; readonly components: Components }>();
   readonly #pending = new Map<string, Promise<void>>();

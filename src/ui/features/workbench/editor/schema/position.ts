@@ -1,4 +1,4 @@
-/** Finds a YAML line's position in its object. It uses only indentation, because the YAML around the cursor is usually half typed. */
+/** Finds the schema that applies to a YAML line. It goes by indentation only, because the YAML around the cursor is usually half typed. */
 import type { Text } from '@codemirror/state';
 import type { KindName, Schemas } from './catalog.ts';
 import type { Schema } from './schema.ts';
@@ -15,11 +15,11 @@ export interface LineParts {
   readonly rest: string;
 }
 
-/** One map on the way from the top of the document to a line. */
+/** One of the nested YAML maps that enclose a line. */
 interface Level {
   /** The map's fields on other lines, with their values. */
   readonly fields: Map<string, string>;
-  /** The field that leads down to the line. */
+  /** The field whose value contains the line. The innermost map has none. */
   readonly key?: string;
   isListItem: boolean;
 }
