@@ -72,7 +72,7 @@ export function exposeMachine(start: (machine: Machine, boot: management.BootMes
         signal: (component: string | undefined, signal: Parameters<MachineControl['signal']>[1]) =>
           nudge(booted().control.signal(component, signal)),
         release: () => nudge(booted().control.release()),
-        changeCertificates: (order: management.CertificateOrder) => nudge(booted().control.changeCertificates(order)),
+        changeCertificates: (order: management.CertificateChange) => nudge(booted().control.changeCertificates(order)),
         awaitCertificateCure: () => nudge(booted().control.awaitCertificateCure()),
       });
       made.attachTime(ports.time, sendWaitingTelemetry);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { CourseError, locateCourse, isFolder, LAB_PATH, respond, watchCourse } from '#authoring';
 import { errorMessage } from '#stdlib';
-import { whyHostRefused } from '../../src/lab/bridge/addresses.ts';
+import { whyHostRefused } from '../../src/lab/bridge/access-checks.ts';
 import { openInBrowser, serveOnPort } from '../lab-command.mjs';
 import { withoutOfflineCopy } from '../site-variants.mjs';
 import { readArguments } from './arguments.mjs';

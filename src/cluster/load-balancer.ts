@@ -10,7 +10,7 @@ import {
   checkPort,
   describeCheck,
   hasPassed,
-  inTurn,
+  pickRoundRobin,
   isRefused,
   recordCheck,
   type Backend,
@@ -83,7 +83,7 @@ async function probeBackend(
 }
 
 /** Lists the backends from `--backend` and `--backends-file`. Those that are already in `before` keep their health state. */
-function backendsNamed(
+function readBackends(
   process: Process,
   given: readonly string[],
   file: string | undefined,
@@ -107,17 +107,17 @@ function backendsNamed(
 
 /** Picks round-robin among the best backends, ranked first by health and then by their last check's result. */
 function choose(backends: readonly BackendState[], turn: number): BackendState | undefined {
-  const worth = ({ isHealthy, finding }: BackendState): number => (isHealthy ? WORST_FIRST.length : 0) + WORST_FIRST.indexOf(finding);
-  const best = Math.max(...backends.map(worth));
-  const equal = backends.filter((backend) => worth(backend) === best);
-  return inTurn(equal, turn);
+  const rankOf = ({ isHealthy, finding }: BackendState): number => (isHealthy ? WORST_FIRST.length : 0) + WORST_FIRST.indexOf(finding);
+  const best = Math.max(...backends.map(rankOf));
+  const equal = backends.filter((backend) => rankOf(backend) === best);
+  return pickRoundRobin(equal, turn);
 }
 
 /**
  * Whether to reset an unhealthy backend's connections, so that clients move to a better one. If no backend is ready, the connections stay
  * until this one counts as gone.
  */
-function endsSessions({ isHealthy, isLeaving, finding, silences }: BackendState, all: readonly BackendState[]): boolean {
+function shouldResetConnections({ isHealthy, isLeaving, finding, silences }: BackendState, all: readonly BackendState[]): boolean {
   if (isHealthy) return false;
   const hasBetter = all.some((other) => other.finding === 'ready');
   return hasBetter ? isLeaving === true || finding === 'silent' : silences === SILENCES_UNTIL_GONE;
@@ -135,13 +135,13 @@ export const loadBalancer: Program = async (process) => {
   const check = flags.get('check') === 'tcp' ? 'tcp' : 'readyz';
   const backendsFile = flags.get('backends-file');
   const saved = process.checkpoint.keep('backends', (): BackendState[] => backends.map(({ checker: _open, ...state }) => state));
-  let backends = backendsNamed(process, flags.list('backend'), backendsFile, saved ?? []);
+  let backends = readBackends(process, flags.list('backend'), backendsFile, saved ?? []);
   let next = 0;
   const publishFacts = (): void => process.telemetry.facts(backendFacts(backends));
   if (backendsFile)
     process.files.watch(backendsFile, () => {
       const before = backends;
-      backends = backendsNamed(process, flags.list('backend'), backendsFile, before);
+      backends = readBackends(process, flags.list('backend'), backendsFile, before);
       for (const gone of before.filter((known) => !backends.includes(known))) {
         gone.checker?.close();
         listener.resetHandedOver(gone.address);
@@ -174,7 +174,7 @@ export const loadBalancer: Program = async (process) => {
     const hasRebooted = backend.finding === 'refused' && Boolean(backend.silences);
     backend.silences = backend.finding === 'silent' ? (backend.silences ?? 0) + 1 : 0;
     if (hasChanged) backend.isLeaving = !isGood && backends.some(({ isHealthy }) => isHealthy);
-    if (hasRebooted || endsSessions(backend, backends)) {
+    if (hasRebooted || shouldResetConnections(backend, backends)) {
       backend.isLeaving = false;
       listener.resetHandedOver(backend.address);
     }

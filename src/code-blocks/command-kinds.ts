@@ -1,12 +1,12 @@
 /** Classifies a command by its text, for example as a watch, an editor or a read-only query. */
 
 /** Only this many characters at the start of a command are examined, which bounds the cost of the patterns. */
-const JUDGED_LENGTH = 500;
+const HEAD_LENGTH = 500;
 
 /** Returns the start of a command, with continuation lines joined, and without here-document text or comments. */
 export const headOf = (command: string): string =>
   command
-    .slice(0, JUDGED_LENGTH)
+    .slice(0, HEAD_LENGTH)
     .replaceAll('\\\n', ' ')
     .replace(/(<<.*)\n[^]*/, '$1')
     .replace(/ # .*/g, '')
@@ -44,7 +44,7 @@ export type CommandKind = (typeof KINDS)[number][0];
 export function kindOfCommand(command: string): CommandKind {
   const head = headOf(command);
   const kind = KINDS.find(([, pattern]) => pattern.test(head))?.[0] ?? 'other';
-  return kind === 'query' && command.length > JUDGED_LENGTH ? 'other' : kind;
+  return kind === 'query' && command.length > HEAD_LENGTH ? 'other' : kind;
 }
 
 export const runsUntilStopped = (command: string): boolean => ['server', 'watch'].includes(kindOfCommand(command));

@@ -15,13 +15,13 @@ type FindStart = (line: string, index: number, previous: Command | undefined) =>
 const PROMPT =
   /^ *(\(\S+\) )?(➜ {2}\S+ (git:\S+ )?(✗ )?|[$❯➜λ] |(\[[^\]]*[@ ~][^\]]*\] ?|[\w.-]*[@:](?!#)\S*?( [~/]\S*?)?|[\w.-]+@\S+ (\S+ )?|(ba)?sh-[\d.]+|~\S*? ?|\/\S* )[$#%] |[\w-]+\$ |\$> |[\w.-]+@[\w.-]+:\S*?[$#]) */;
 /** Matches prompts that can also start a line of output, such as the `>` that `curl -v` prints. */
-const DOUBTFUL_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
+const AMBIGUOUS_PROMPT = /^ *(PS( [^>]*)?>|[A-Z]:\\[^>]*>|[>%$]|[\w-]+( \$|[#>]) ) */;
 const SHELL = /^((ba|z|k)?sh|shell.*|sh-session|console|terminal|cli|command(line)?|execute.*)$/;
 const UNLABELED = /^(|te?xt|plain(text)?|none|default|fallback)$/;
 const PRINTS_TEXT = /\b(env|printenv|cat|logs|echo|help|history)\b[^>]*$/;
 const OPENS_SHELL = /^(ssh|su|sudo (su|-[is]))\b| -(it|ti|i)\b/;
 /** A block with more lines than this and no known program is taken for output, such as that of `env`. */
-const MAX_DOUBTFUL_LINES = 3;
+const MAX_AMBIGUOUS_LINES = 3;
 
 const isLikely = (line: string): boolean => ['known', 'likely'].includes(rate(line) ?? '');
 
@@ -30,7 +30,7 @@ function afterPrompt(whole: string): number | undefined {
   const certain = PROMPT.exec(line)?.[0].length;
   // Don't mistake a path followed by a comment, as in `/bin/sh # a shell`, for a root prompt.
   if (certain && (!/^ *[~/]\S+ #/.test(line) || isLikely(line.slice(certain)))) return certain;
-  const doubtful = DOUBTFUL_PROMPT.exec(line)?.[0].length;
+  const doubtful = AMBIGUOUS_PROMPT.exec(line)?.[0].length;
   return doubtful && !isPowerShell(line) && isLikely(line.slice(doubtful)) ? doubtful : undefined;
 }
 
@@ -117,7 +117,7 @@ function startsWithCommand(lines: readonly string[], commands: readonly Command[
   // If all the commands are single words, the block may be a list of names, so accept only an obvious first command.
   if (commands.every(({ text }) => !/\s/.test(text)) && content.length > commands.length) return /^(ls|pwd|env|\.\/.*)$/.test(first);
   const hasLikely = commands.some(({ line }) => isLikely(lines[line]!) || opensGroup(lines, line));
-  return hasLikely || (commands.length === content.length && commands.length <= MAX_DOUBTFUL_LINES && /^([A-Z_\d]+=|\w+$)/.test(first));
+  return hasLikely || (commands.length === content.length && commands.length <= MAX_AMBIGUOUS_LINES && /^([A-Z_\d]+=|\w+$)/.test(first));
 }
 
 export function findCommands(lines: readonly string[], language: string, isForced: boolean): Command[] {

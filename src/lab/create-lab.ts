@@ -12,7 +12,7 @@ import { INTERNALS } from './api/internals.ts';
 import type { LabOptions } from './api/lab-options.ts';
 import type { Lab } from './api/lab.ts';
 import { Clusters } from './clusters/clusters.ts';
-import { firstState } from './clusters/first-state.ts';
+import { initialState } from './clusters/initial-state.ts';
 import { createClusterParts, type ClusterParts } from './machines/cluster-parts.ts';
 import { subscribeToReports } from './machines/data-centre-reports.ts';
 import { createMachinesApi } from './machines/machines-api.ts';
@@ -111,7 +111,7 @@ function publicApi(parts: ClusterParts, clusters: Clusters): Lab {
  * InvalidSpecError if the spec is invalid.
  */
 export async function createLab(options: LabOptions): Promise<Lab> {
-  const parts = createClusterParts(options, await firstState(options));
+  const parts = createClusterParts(options, await initialState(options));
   const clusters = new Clusters(parts);
   const lab = publicApi(parts, clusters);
   subscribeToReports(parts, lab.machines);

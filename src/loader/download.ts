@@ -1,7 +1,7 @@
 /** Downloads a file from the lab's site. It uses an idle timeout, so a slow link can take as long as it needs. */
 
 /** The idle timeout of each attempt. */
-const SILENCE_LIMITS_MS = [5_000, 10_000, 20_000] as const;
+const IDLE_TIMEOUTS_MS = [5_000, 10_000, 20_000] as const;
 const RETRY_AFTER_MS = 300;
 
 /**
@@ -36,7 +36,7 @@ async function fetchWhole(url: string, init: RequestInit, limitMs: number): Prom
 
 async function fetchUntil(url: string, init: RequestInit, isFinal: (response: Response) => boolean): Promise<Response> {
   let cause: unknown;
-  for (const [attempt, limitMs] of SILENCE_LIMITS_MS.entries()) {
+  for (const [attempt, limitMs] of IDLE_TIMEOUTS_MS.entries()) {
     if (attempt > 0) await new Promise((resolve) => setTimeout(resolve, attempt * RETRY_AFTER_MS));
     try {
       // Bypass the cache on a retry, because it may hold the failure, or make this request wait for the stalled one.

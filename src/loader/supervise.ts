@@ -1,8 +1,8 @@
 /** Adds a timeout to the browser's own loading of modules, style sheets and workers, which reports no progress. */
 
-const PATIENCE_MS = 3_000;
+const DEFAULT_TIMEOUT_MS = 3_000;
 
-export function succeedsWithin(loading: Promise<unknown>, limitMs = PATIENCE_MS): Promise<boolean> {
+export function succeedsWithin(loading: Promise<unknown>, limitMs = DEFAULT_TIMEOUT_MS): Promise<boolean> {
   return new Promise((resolve) => {
     const timer = setTimeout(() => resolve(false), limitMs);
     void Promise.allSettled([loading]).then(([{ status }]) => {

@@ -5,7 +5,7 @@
 import type { Ownership } from '#host/browser';
 import { storedSpec } from '#lab/browser';
 import { mountPage, readParameters, scoped, type PageParameters, type MountedPage } from '#ui';
-import { buildLab, endUnusedWorkers, openAside, openLab } from './open-lab.ts';
+import { buildLab, endUnusedWorkers, openComparisonLabs, openLab } from './open-lab.ts';
 import type { Classroom, Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { claim, valuesIn } from './browser-storage.ts';
@@ -28,7 +28,7 @@ export function showPage(parameters: PageParameters): MountedPage {
   const page: MountedPage = mountPage(
     pageElement(),
     parameters,
-    (specs, from) => openAside(page, specs, from),
+    (specs, from) => openComparisonLabs(page, specs, from),
     storedSpec,
     (database) => valuesIn(scoped(database)),
   );
@@ -45,15 +45,15 @@ async function openClaimed(page: MountedPage, parameters: PageParameters, owners
   let classroom: Classroom | undefined;
   const { isOwner } = ownership;
   const opening = openLab(page, parameters, isOwner, (loaded) => (classroom = loaded));
-  const sayTemporary = (): void => page.notify(({ ownIsElsewhere }) => ownIsElsewhere);
+  const notifyTemporaryCluster = (): void => page.notify(({ ownIsElsewhere }) => ownIsElsewhere);
 
   async function reopen(): Promise<Lab> {
     await ownership.takeIfUnused();
-    if (!ownership.isOwner) sayTemporary();
+    if (!ownership.isOwner) notifyTemporaryCluster();
     return buildLab(page, parameters, ownership.isOwner);
   }
 
-  async function letGo(): Promise<void> {
+  async function handleTakeover(): Promise<void> {
     const lab = await ignoreFailure(opening, 'the page has reported it');
     if (classroom?.giveUpOwn(reopen)) return page.forgetOwnCluster();
     lab?.close();
@@ -64,9 +64,9 @@ async function openClaimed(page: MountedPage, parameters: PageParameters, owners
     offerToTakeOver(show(current), current, ownership, 'moved', show);
   }
 
-  ownership.onTakenOver(letGo, async () => (await classroom?.isOwnUnused()) === true);
+  ownership.onTakenOver(handleTakeover, async () => (await classroom?.isOwnUnused()) === true);
   const { storage } = await opening;
-  if (!isOwner && !classroom?.giveUpOwn(reopen)) sayTemporary();
+  if (!isOwner && !classroom?.giveUpOwn(reopen)) notifyTemporaryCluster();
   if (!ownership.hasLocks && storage === 'indexeddb') page.notify(({ noLocks }) => noLocks);
 }
 
@@ -87,7 +87,7 @@ function offerToTakeOver(
   });
 }
 
-const bringsCluster = ({ task, lesson, exam, readonly }: PageParameters): boolean =>
+const opensLessonTaskOrExam = ({ task, lesson, exam, readonly }: PageParameters): boolean =>
   task !== undefined || lesson !== undefined || (exam && !readonly);
 
 /** Opens an ephemeral cluster directly, and a stored one only after trying to claim it. */
@@ -96,15 +96,15 @@ async function runCluster(page: MountedPage, parameters: PageParameters, show: t
   const ownership = await claim(parameters.cluster);
   // Release the cluster when this page enters the back/forward cache, so that the next page can open it. This page reloads if it returns.
   addEventListener('pagehide', ({ persisted }) => persisted && void ownership.release());
-  if (!bringsCluster(parameters)) await ownership.takeIfUnused();
-  if (ownership.isOwner || bringsCluster(parameters)) await openClaimed(page, parameters, ownership, show);
+  if (!opensLessonTaskOrExam(parameters)) await ownership.takeIfUnused();
+  if (ownership.isOwner || opensLessonTaskOrExam(parameters)) await openClaimed(page, parameters, ownership, show);
   else offerToTakeOver(page, parameters, ownership, 'open', show);
 }
 
 /** Opens the page's cluster. A frame shares one with its sibling frames, unless it needs its own lab for lessons or the bridge. */
 export async function openCluster(page: MountedPage, requested: PageParameters): Promise<void> {
   const { embed, panels, bridge } = requested;
-  if (parent === window || bringsCluster(requested) || bridge || (!embed && panels.includes('lesson')))
+  if (parent === window || opensLessonTaskOrExam(requested) || bridge || (!embed && panels.includes('lesson')))
     return runCluster(page, { ...requested, cluster: await page.chooseCluster() }, showPage);
   const { openInFrame } = await import('./frames/index.ts');
   await openInFrame(page, requested, { showPage, runCluster, endUnusedWorkers });

@@ -2,7 +2,7 @@
 import type { Classroom, Lab, LabFact, LabOptions } from '#lab';
 import type { ClusterSpec } from '#spec';
 import {
-  labParts,
+  loadLabModules,
   makeLab,
   openStore,
   pageWorkers,
@@ -44,7 +44,7 @@ const { pool: workers, startEarly, endUnused, idle, onIdle } = pageWorkers();
 export function prefetchLab(parameters: PageParameters): void {
   const { controlPlanes = 1 } = newClusterSpec(parameters, false);
   const expectsLoadBalancer = controlPlanes > 1 && !parameters.lesson && !parameters.task;
-  void Promise.allSettled([startEarly(expectsLoadBalancer), labParts(), prepared()]);
+  void Promise.allSettled([startEarly(expectsLoadBalancer), loadLabModules(), prepared()]);
 }
 
 /** After the boot, terminates the workers that were started early but not used, as when the page has no lab or a smaller cluster. */
@@ -94,7 +94,7 @@ export async function buildLab(
  * Opens in-memory clusters for a comparison. They share one clock and one start time, so their times match. They always boot, because a
  * prepared cluster would start at a different time.
  */
-export async function openAside(
+export async function openComparisonLabs(
   page: MountedPage,
   specs: readonly Partial<ClusterSpec>[],
   from?: LabOptions['from'],

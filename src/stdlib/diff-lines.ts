@@ -8,7 +8,7 @@ export interface Edit {
 /** The most edits to search for. Beyond that, everything between the common prefix and suffix is reported as replaced. */
 const MAX_EDITS = 4_000;
 
-function withoutEnds(a: readonly string[], b: readonly string[]): { head: number; tail: number } {
+function commonPrefixAndSuffix(a: readonly string[], b: readonly string[]): { head: number; tail: number } {
   let head = 0;
   while (head < a.length && head < b.length && a[head] === b[head]) head++;
   let tail = 0;
@@ -66,7 +66,7 @@ function shortestScript(a: readonly string[], b: readonly string[]): Edit[] {
 
 /** A shortest edit script from `a` to `b`, removals before additions where both are possible. */
 function diffLines(a: readonly string[], b: readonly string[]): Edit[] {
-  const { head, tail } = withoutEnds(a, b);
+  const { head, tail } = commonPrefixAndSuffix(a, b);
   const same = (line: string): Edit => ({ kind: 'same', line });
   return [
     ...a.slice(0, head).map(same),

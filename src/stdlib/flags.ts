@@ -86,7 +86,7 @@ export function limitsHelp(refused: readonly string[], ignored: readonly string[
   return section('Not supported', refused) + section('No effect', ignored);
 }
 
-interface Reading {
+interface ParseState {
   readonly args: readonly string[];
   readonly specs: readonly FlagSpec[];
   readonly options: FlagOptions;
@@ -99,7 +99,7 @@ interface Reading {
 
 const bareOf = (spec: FlagSpec): string | undefined => spec.bare ?? (spec.type === 'bool' ? 'true' : undefined);
 
-function invalidValue({ options }: Reading, spec: FlagSpec, name: string, value: string, error: unknown): FlagError {
+function invalidValue({ options }: ParseState, spec: FlagSpec, name: string, value: string, error: unknown): FlagError {
   if (options.dialect !== 'go') {
     const shown = `${spec.short ? `-${spec.short}, ` : ''}--${spec.name}`;
     return new FlagError(`invalid argument ${quoteGo(value)} for "${shown}" flag: ${errorMessage(error)}`);
@@ -109,25 +109,25 @@ function invalidValue({ options }: Reading, spec: FlagSpec, name: string, value:
   return new FlagError(`invalid value ${quoteGo(value)} for flag -${name}: ${reason}`);
 }
 
-function set(reading: Reading, spec: FlagSpec, value: string, name = spec.name): void {
-  const values = reading.values.get(spec.name) ?? [];
+function set(parseState: ParseState, spec: FlagSpec, value: string, name = spec.name): void {
+  const values = parseState.values.get(spec.name) ?? [];
   try {
     values.push(plainValue(spec.type, value));
   } catch (error) {
-    throw invalidValue(reading, spec, name, value, error);
+    throw invalidValue(parseState, spec, name, value, error);
   }
-  reading.values.set(spec.name, values);
-  reading.entries.push([spec.name, value]);
+  parseState.values.set(spec.name, values);
+  parseState.entries.push([spec.name, value]);
 }
 
-function keepUnknown(reading: Reading, name: string, attached: string | undefined): void {
-  const hasValueWord = reading.args[reading.at]?.startsWith('-') === false;
-  set(reading, { name, type: 'string' }, attached ?? (hasValueWord ? reading.args[reading.at++]! : 'true'));
+function keepUnknown(parseState: ParseState, name: string, attached: string | undefined): void {
+  const hasValueWord = parseState.args[parseState.at]?.startsWith('-') === false;
+  set(parseState, { name, type: 'string' }, attached ?? (hasValueWord ? parseState.args[parseState.at++]! : 'true'));
 }
 
 /** Reads `--name`, `--name=value` or `--name value`; in Go's dialect also with one dash. */
-function readNamed(reading: Reading, word: string): void {
-  const { specs, options } = reading;
+function readNamed(parseState: ParseState, word: string): void {
+  const { specs, options } = parseState;
   const isGo = options.dialect === 'go';
   const body = word.slice(word.startsWith('--') ? 2 : 1);
   if (/^[-=]/.test(body)) throw new FlagError(`bad flag syntax: ${word}`);
@@ -136,12 +136,12 @@ function readNamed(reading: Reading, word: string): void {
   const wanted = options.normalizesUnderscores ? name.replaceAll('_', '-') : name;
   const spec = specs.find((one) => one.name === wanted || (isGo && one.short === wanted));
   const isGroup = options.groupsShorthands && [...word.slice(1)].every((letter) => specs.some(({ short }) => short === letter));
-  if (!spec && isGroup) return readShorthands(reading, word);
-  if (!spec && options.keepsUnknown) return keepUnknown(reading, wanted, attached);
+  if (!spec && isGroup) return readShorthands(parseState, word);
+  if (!spec && options.keepsUnknown) return keepUnknown(parseState, wanted, attached);
   if (!spec) throw new FlagError(isGo ? `flag provided but not defined: -${name}` : `unknown flag: --${name}`);
-  const value = attached ?? bareOf(spec) ?? reading.args[reading.at++];
+  const value = attached ?? bareOf(spec) ?? parseState.args[parseState.at++];
   if (value === undefined) throw new FlagError(`flag needs an argument: ${isGo ? `-${name}` : word}`);
-  set(reading, spec, value, name);
+  set(parseState, spec, value, name);
 }
 
 /** Quotes an unknown shorthand for an error message. Like pflag, it quotes only the first byte, as if that were a character. */
@@ -151,23 +151,23 @@ function quoteShorthand(letters: string): string {
 }
 
 /** Reads `-f`, `-abc`, `-v2`, `-v=2` or `-v 2`. */
-function readShorthands(reading: Reading, word: string): void {
+function readShorthands(parseState: ParseState, word: string): void {
   for (let index = 1; index < word.length; index++) {
-    const spec = reading.specs.find(({ short }) => short === word[index]);
+    const spec = parseState.specs.find(({ short }) => short === word[index]);
     const rest = word.slice(index + 1);
     const afterEquals = rest.length > 1 && rest.startsWith('=') ? rest.slice(1) : undefined;
     const where = (): string => `${quoteShorthand(word.slice(index))} in -${word.slice(index)}`;
-    if (!spec && reading.options.keepsUnknown) return keepUnknown(reading, word[index]!, afterEquals ?? (rest || undefined));
+    if (!spec && parseState.options.keepsUnknown) return keepUnknown(parseState, word[index]!, afterEquals ?? (rest || undefined));
     if (!spec) throw new FlagError(`unknown shorthand flag: ${where()}`);
     const bare = afterEquals === undefined ? bareOf(spec) : undefined;
-    const value = bare ?? afterEquals ?? (rest || reading.args[reading.at++]);
+    const value = bare ?? afterEquals ?? (rest || parseState.args[parseState.at++]);
     if (value === undefined) throw new FlagError(`flag needs an argument: ${where()}`);
-    set(reading, spec, value);
+    set(parseState, spec, value);
     if (bare === undefined) return;
   }
 }
 
-function flagsOf({ specs, values, entries }: Reading, args: readonly string[], dashAt: number): Flags {
+function flagsOf({ specs, values, entries }: ParseState, args: readonly string[], dashAt: number): Flags {
   const specOf = (name: string): FlagSpec | undefined => specs.find((one) => one.name === name);
   const unread = new Set(values.keys());
   const valuesOf = (name: string): readonly string[] | undefined => {
@@ -204,17 +204,17 @@ function flagsOf({ specs, values, entries }: Reading, args: readonly string[], d
  * `--help` is a flag like any other: declare it to accept it. Throws FlagError and nothing else.
  */
 export function parseFlags(argv: readonly string[], specs: readonly FlagSpec[], options: FlagOptions = {}): Flags {
-  const reading: Reading = { args: argv, specs, options, values: new Map(), entries: [], at: 0 };
+  const parseState: ParseState = { args: argv, specs, options, values: new Map(), entries: [], at: 0 };
   const isGo = options.dialect === 'go';
   const args: string[] = [];
-  while (reading.at < argv.length) {
-    const word = argv[reading.at++]!;
-    if (word === '--') return flagsOf(reading, args.concat(argv.slice(reading.at)), args.length);
+  while (parseState.at < argv.length) {
+    const word = argv[parseState.at++]!;
+    if (word === '--') return flagsOf(parseState, args.concat(argv.slice(parseState.at)), args.length);
     if (word.length < 2 || !word.startsWith('-')) {
       args.push(word);
       if (!(options.isInterspersed ?? !isGo)) break;
-    } else if (isGo || word.startsWith('--')) readNamed(reading, word);
-    else readShorthands(reading, word);
+    } else if (isGo || word.startsWith('--')) readNamed(parseState, word);
+    else readShorthands(parseState, word);
   }
-  return flagsOf(reading, args.concat(argv.slice(reading.at)), -1);
+  return flagsOf(parseState, args.concat(argv.slice(parseState.at)), -1);
 }

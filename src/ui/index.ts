@@ -8,14 +8,14 @@ import type { HomeFile, Lab, LabOptions } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { ignoreFailure } from '#stdlib';
 import { PANELS } from './app/shell/panels.ts';
-import type { OpenAside, Views } from './state/context.ts';
+import type { OpenExtraLabs, Views } from './state/context.ts';
 import type { Course, ValueStore } from '#lessons';
 import { loadLesson } from './app/shell/views.ts';
 import Page from './app/page.svelte';
 import { memberMachines } from './model/etcd-reach.ts';
-import { submitByHandInFrame } from './app/shell/submit-by-hand.ts';
+import { enableFormsInSandbox } from './app/shell/sandboxed-forms.ts';
 import { chooseCluster, followShape, type StoredSpec } from './app/shell/requested-cluster.ts';
-import { asCommands, linesToRun, type Joined, type LinesToRun } from './app/shell/lines-to-run.ts';
+import { asCommands, linesToRun, type JoinedCluster, type LinesToRun } from './app/shell/lines-to-run.ts';
 import { keepOffline } from './app/shell/offline.ts';
 import { reloadIfPossible } from './components/reload.ts';
 import { addressTexts } from './i18n/en/address.ts';
@@ -88,7 +88,7 @@ export interface MountedPage {
   /** Returns the map's current drawing, encoded for storage. */
   picture(): string | undefined;
   /** Connects the page to this lab, and applies the URL's `speed`, `paused` and `run`. Saving the offline copy starts after `idle`. */
-  attach(lab: Lab, idle?: Promise<void>, joined?: Joined): void;
+  attach(lab: Lab, idle?: Promise<void>, joined?: JoinedCluster): void;
   /** Lists the stored clusters in Settings. */
   list(stored: LoadStoredClusters): void;
   /** Connects the page to the lab's course, so that it shows the lessons and tasks that open. */
@@ -113,7 +113,7 @@ export interface MountedPage {
 export function mountPage(
   target: HTMLElement,
   requested: PageParameters,
-  openLab?: OpenAside,
+  openLab?: OpenExtraLabs,
   storedSpec?: StoredSpec,
   valuesIn?: (database: string) => ValueStore,
 ): MountedPage {
@@ -134,7 +134,7 @@ export function mountPage(
   const started = untilStart(parameters, startup);
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
   const ends = [addressBar.follow(parameters.embed)];
-  submitByHandInFrame();
+  enableFormsInSandbox();
   target.replaceChildren();
   const views = {
     lab,

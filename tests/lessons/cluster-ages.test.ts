@@ -1,7 +1,7 @@
 /** The other tests play lessons on clusters that are a day old. `EVERY_LESSON=1` plays each one on a new and on an old cluster too. */
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
-import { beginLesson, failOnFinding, leave } from './player.ts';
+import { beginLesson, failOnFinding, closeLearner } from './player.ts';
 import { playThrough } from '../../src/authoring/check/lessons/lesson-trials.ts';
 
 /** The certificates of the prepared clusters have expired by then. */
@@ -12,7 +12,7 @@ const ids = process.env['EVERY_LESSON'] ? (await lessonHeads()).map(({ id }) => 
 /** Resolves to the age of the cluster that the lesson got. Its setup may reset Kubernetes, so the lab is asked. */
 async function play(lesson: Lesson, wallMs?: number): Promise<number> {
   const learner = await beginLesson(lesson, lesson.id, undefined, wallMs);
-  onTestFinished(() => leave(learner));
+  onTestFinished(() => closeLearner(learner));
   const { lab, settle } = learner.student;
   const { state } = await lab.snapshots.read((await settle(lab.snapshots.take())).id);
   const ageMs = lab.time.now - state.createdWallMs;

@@ -1,11 +1,11 @@
 /** The lesson on etcd's leader election, played by a learner who has powered off one node too many. */
 import { lessonOf } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
-import { beginLesson, leave, passedChecks, solveUntil } from './player.ts';
+import { beginLesson, closeLearner, passedChecks, solveUntil } from './player.ts';
 
 it('accepts any write after an election that came too late for the button’s loop', async () => {
   const learner = await beginLesson((await lessonOf('kill-the-etcd-leader'))!);
-  onTestFinished(() => leave(learner));
+  onTestFinished(() => closeLearner(learner));
   const { session, student, settle } = learner;
   await solveUntil(learner, 1);
   const machines = await student.settle(student.lab.machines.list());

@@ -1,14 +1,14 @@
 /** A session follows its cluster back to a snapshot, and forward again. `EVERY_LESSON=1` undoes each step of every lesson. */
 import { lessonHeads, lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
-import { beginLesson, leave, passedChecks, type Learner } from './player.ts';
+import { beginLesson, closeLearner, passedChecks, type Learner } from './player.ts';
 
 /** Lab time in which a check that a restore has disturbed would tick. */
 const LOOK_MS = 6_000;
 
 async function learnerIn(lesson: Lesson): Promise<Learner> {
   const learner = await beginLesson(lesson);
-  onTestFinished(() => leave(learner));
+  onTestFinished(() => closeLearner(learner));
   return learner;
 }
 

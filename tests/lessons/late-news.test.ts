@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 import { lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
-import { beginLesson, leave, solveUntil } from './player.ts';
+import { beginLesson, closeLearner, solveUntil } from './player.ts';
 
 /** The truths of all steps, where spans, logs and Raft's news come in a batch every `everyMs`. */
 async function truthsOf(lesson: Lesson, everyMs: number): Promise<(string | undefined)[]> {
@@ -19,7 +19,7 @@ async function truthsOf(lesson: Lesson, everyMs: number): Promise<(string | unde
       atOnce(name, ['span', 'log', 'raft'].includes(name) ? (news) => void held.push(() => listener(news)) : listener);
     return Object.assign(lab, { on });
   });
-  onTestFinished(() => leave(learner));
+  onTestFinished(() => closeLearner(learner));
   await solveUntil(learner, lesson.steps.length);
   return learner.session.state.passed.map(({ outcomes }) => outcomes[0]?.truth);
 }

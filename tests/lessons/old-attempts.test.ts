@@ -2,7 +2,7 @@
 import { test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { UNVERSIONED } from '#releases';
-import { beginLesson, failOnFinding, leave } from './player.ts';
+import { beginLesson, failOnFinding, closeLearner } from './player.ts';
 import { followStep } from '../../src/authoring/check/lessons/run-buttons.ts';
 
 /** These lessons use a flag, an image or an output that differs between releases. */
@@ -12,5 +12,5 @@ test.each(SENSITIVE)(`the Run buttons of %s work on ${UNVERSIONED}`, async (id) 
   const lesson = (await lessonOf(id))!;
   const learner = await beginLesson({ ...lesson, cluster: { ...lesson.cluster, kubernetesVersion: UNVERSIONED } });
   for (const at of lesson.steps.keys()) await followStep(learner, at, { onFinding: failOnFinding });
-  leave(learner);
+  closeLearner(learner);
 });

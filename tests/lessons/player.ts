@@ -6,7 +6,7 @@ import type { OnFinding } from '../../src/authoring/check/finding.ts';
 import { openLesson, type Learner as Player } from '../../src/authoring/check/lessons/learner.ts';
 import { resumedCluster, type Student } from '../simulation/student.ts';
 
-export { leave, solveUntil } from '../../src/authoring/check/lessons/learner.ts';
+export { closeLearner, solveUntil } from '../../src/authoring/check/lessons/learner.ts';
 
 export interface Learner extends Player {
   readonly student: Student;

@@ -2,20 +2,20 @@
 import { allSteps, commandsIn, lessonOf, marksOf, type Command, type Lesson } from '#lessons';
 import { afterAll, describe, expect, it } from 'vitest';
 import { LessonTrials, playThrough } from '../../src/authoring/check/lessons/lesson-trials.ts';
-import { followText, type Ran } from '../../src/authoring/check/lessons/run-buttons.ts';
+import { followText, type CommandRun } from '../../src/authoring/check/lessons/run-buttons.ts';
 import { isInSample, isSampled } from '../simulation/sample.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
-import { beginLesson, failOnFinding, leave } from './player.ts';
+import { beginLesson, failOnFinding, closeLearner } from './player.ts';
 import { testMistakes } from './mistakes.ts';
 
 /** Returns the commands whose output has a proof line. */
 export const markedCommands = ({ steps }: Lesson): Command[] =>
   steps.flatMap(({ text }) => commandsIn(text)).filter(({ output }) => marksOf(output).length > 0);
 
-export async function followLesson(lesson: Lesson): Promise<Ran[]> {
+export async function followLesson(lesson: Lesson): Promise<CommandRun[]> {
   const learner = await beginLesson(lesson);
-  const runs: Ran[] = [];
-  await followText(learner, { onFinding: failOnFinding, onRan: (ran) => runs.push(ran) }).finally(() => leave(learner));
+  const runs: CommandRun[] = [];
+  await followText(learner, { onFinding: failOnFinding, onRan: (ran) => runs.push(ran) }).finally(() => closeLearner(learner));
   return runs;
 }
 

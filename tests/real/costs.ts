@@ -2,7 +2,7 @@
  * Measures what requests cost a real API server and etcd, and compares that with the lab's tables. Pods give the cost of an object, and
  * large ConfigMaps that of a byte. CPU time depends on the processor, so only a large difference fails.
  */
-import { API_COSTS, MIB } from '../../src/control-plane/apiserver/costs/figures.ts';
+import { API_COSTS, MIB } from '../../src/control-plane/apiserver/costs/constants.ts';
 import { ETCD_COSTS } from '../../src/control-plane/etcd/costs.ts';
 import { CostMeter, per, type Usage } from './cost-meter.ts';
 import type { RealServer } from './real-server.ts';

@@ -4,8 +4,8 @@
  * Other requests, such as the bridge's, pass through.
  */
 import { isTemporaryFailure, succeedsWithin } from '#loader';
-import { dropOtherBuilds, isHashed, isOfBuild, keepBuild, keptFile, openLabs, pathOf } from './kept-builds.ts';
-import { isOnSite, keepImages, keepOwnFile, keptOwnFile, remember, withoutQuery } from './own-files.ts';
+import { dropOtherBuilds, isHashed, isOfBuild, cacheBuild, cachedFile, openLabs, pathOf } from './build-cache.ts';
+import { isOnSite, cacheImages, cacheTeacherFile, cachedTeacherFile, cacheResponse, withoutQuery } from './teacher-files.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 
@@ -18,28 +18,28 @@ const OLDER_BUILDS_MAX = 8;
 const ANSWERS_WITHIN_MS = 2_000;
 
 /** Matches the files that a teacher can change without rebuilding. API paths are excluded, because an object's name may end in `.md`. */
-function isOwnFile(url: string): boolean {
+function isTeacherFile(url: string): boolean {
   const path = pathOf(url);
   if (path.startsWith('downloads/')) return !isOfBuild(path);
   return path === 'embed.json' || (/\.md$/i.test(withoutQuery(url)) && !/^apis?\//.test(path));
 }
 
-const keptOr = (kept: Promise<Response | undefined>, instead: () => Promise<Response>): Promise<Response> =>
+const cachedOr = (kept: Promise<Response | undefined>, instead: () => Promise<Response>): Promise<Response> =>
   kept.then((copy) => copy ?? instead(), instead);
 
 /** Prefers the server's response, and falls back to the cached copy if the server is unreachable, failing or slow. */
-async function newest(fetching: Promise<Response>, kept: () => Promise<Response | undefined>): Promise<Response> {
+async function networkFirst(fetching: Promise<Response>, kept: () => Promise<Response | undefined>): Promise<Response> {
   const isAnswered = (await succeedsWithin(fetching, ANSWERS_WITHIN_MS)) && !isTemporaryFailure(await fetching);
-  return isAnswered ? fetching : keptOr(kept(), () => fetching);
+  return isAnswered ? fetching : cachedOr(kept(), () => fetching);
 }
 
 /** Responds with a teacher's file from the server, or from the cache if the server is slow. A late response still updates the cache. */
-function ownFile(event: FetchEvent): Promise<Response> {
+function respondWithTeacherFile(event: FetchEvent): Promise<Response> {
   const { url } = event.request;
   const fetching = fetch(event.request);
-  event.waitUntil(fetching.then((response) => remember(url, response.clone())).then(() => keepImages(url)));
-  const kept = async (): Promise<Response | undefined> => (await keptOwnFile(url)) ?? keptFile(pathOf(url));
-  const respond = (): Promise<Response> => newest(fetching, kept);
+  event.waitUntil(fetching.then((response) => cacheResponse(url, response.clone())).then(() => cacheImages(url)));
+  const kept = async (): Promise<Response | undefined> => (await cachedTeacherFile(url)) ?? cachedFile(pathOf(url));
+  const respond = (): Promise<Response> => networkFirst(fetching, kept);
   // For embed.json, wait for the server however slow it is, because a cached copy could allow an origin that the teacher has removed.
   return pathOf(url) === 'embed.json' ? fetching.then(respond, respond) : respond();
 }
@@ -48,22 +48,22 @@ function ownFile(event: FetchEvent): Promise<Response> {
  * Handles the message that a lab's page sends at startup, which names one of its scripts and the files that it fetched before this service
  * worker took over. Returns whether that page runs this build.
  */
-async function greet({ script, fetched }: { readonly script: string; readonly fetched: readonly string[] }): Promise<boolean> {
+async function handlePageStart({ script, fetched }: { readonly script: string; readonly fetched: readonly string[] }): Promise<boolean> {
   // Cache the build again if needed, because other pages on the same origin may have cleared the caches.
-  await keepBuild();
-  await Promise.all(fetched.filter(isOwnFile).map(keepOwnFile));
+  await cacheBuild();
+  await Promise.all(fetched.filter(isTeacherFile).map(cacheTeacherFile));
   const isSameBuild = isOfBuild(pathOf(script));
   const labs = await openLabs();
   await dropOtherBuilds(isSameBuild && labs.length === 1 ? 0 : OLDER_BUILDS_MAX);
   return isSameBuild;
 }
 
-self.addEventListener('install', (event) => event.waitUntil(keepBuild().then(() => self.skipWaiting())));
+self.addEventListener('install', (event) => event.waitUntil(cacheBuild().then(() => self.skipWaiting())));
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener('message', (event) => {
   const answer = (message: object): void => event.ports[0]?.postMessage(message);
   event.waitUntil(
-    greet(event.data).then(
+    handlePageStart(event.data).then(
       (isSameBuild) => answer({ isSameBuild }),
       (error: unknown) => answer({ problem: String(error) }),
     ),
@@ -73,8 +73,8 @@ self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !isOnSite(request.url)) return;
   const path = pathOf(request.url);
-  if (isOwnFile(request.url)) event.respondWith(ownFile(event));
-  else if (isHashed(path)) event.respondWith(keptOr(keptFile(path), () => fetch(request)));
-  else if (isOfBuild(path)) event.respondWith(newest(fetch(request, { cache: 'no-cache' }), () => keptFile(path)));
-  else if (request.destination === 'image' && pathOf(request.referrer) === 'index.html') event.respondWith(ownFile(event));
+  if (isTeacherFile(request.url)) event.respondWith(respondWithTeacherFile(event));
+  else if (isHashed(path)) event.respondWith(cachedOr(cachedFile(path), () => fetch(request)));
+  else if (isOfBuild(path)) event.respondWith(networkFirst(fetch(request, { cache: 'no-cache' }), () => cachedFile(path)));
+  else if (request.destination === 'image' && pathOf(request.referrer) === 'index.html') event.respondWith(respondWithTeacherFile(event));
 });

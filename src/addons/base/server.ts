@@ -1,7 +1,7 @@
 /** The add-ons' servers share this code for flags, listening, logging and exiting. */
 import { inClusterConfig, klogTelemetry, restClient, type RestClient } from '#client';
 import {
-  costingCpu,
+  withCpuCost,
   listenHttp,
   withFlags,
   type HttpAnswer,
@@ -30,7 +30,7 @@ export async function listenAt(process: Process, at: string, handler: HttpHandle
   const [, host = '', port] = /^\[?(.*?)\]?:(\d+)$/.exec(at) ?? [];
   if (port === undefined) throw new Error(`listen tcp: address ${at}: missing port in address`);
   const bound = ['', '::', '0.0.0.0'].includes(host) ? {} : { address: host === 'localhost' ? '127.0.0.1' : host };
-  await listenHttp(process.network, Number(port), { ...options, ...bound }, costingCpu(process, handler), (error) =>
+  await listenHttp(process.network, Number(port), { ...options, ...bound }, withCpuCost(process, handler), (error) =>
     logError(process, error),
   );
   klogTelemetry(process).log('info', `Listening on ${at}`);
@@ -47,7 +47,7 @@ export const metricsHandler =
 /**
  * Creates a server program that supports the `known` flags and warns about others. It exits with 0 after SIGTERM, or 1 if `start` fails.
  */
-export const exporter = (known: FlagNames, start: (process: Process, flags: Flags) => Promise<void>): Program =>
+export const serverProgram = (known: FlagNames, start: (process: Process, flags: Flags) => Promise<void>): Program =>
   withFlags(known, { keepsUnknown: true }, async (process, flags) => {
     try {
       await start(process, flags);

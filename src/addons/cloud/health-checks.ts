@@ -3,7 +3,7 @@ import { createHttpClient, NetworkError, type Process } from '#host';
 
 const TIMEOUT_MS = 1_000;
 /** After this many consecutive failed checks, an instance gets no more connections. */
-const FALL = 2;
+const UNHEALTHY_THRESHOLD = 2;
 
 /** Tracks the health of targets, each named `address:port`. */
 interface HealthChecks {
@@ -12,7 +12,7 @@ interface HealthChecks {
   check(targets: ReadonlySet<string>): Promise<unknown>;
 }
 
-async function answers({ network, clock }: Process, target: string): Promise<boolean> {
+async function passesCheck({ network, clock }: Process, target: string): Promise<boolean> {
   const [address = '', port] = target.split(':');
   const client = createHttpClient(network, clock, { address, port: Number(port) });
   try {
@@ -28,11 +28,11 @@ async function answers({ network, clock }: Process, target: string): Promise<boo
 /** Creates the health checker. A target is unhealthy until its first successful check. */
 export function healthChecks(process: Process, onChange: () => void): HealthChecks {
   const failures = process.checkpoint.map<number>('failures');
-  const isHealthy = (target: string): boolean => (failures.get(target) ?? FALL) < FALL;
+  const isHealthy = (target: string): boolean => (failures.get(target) ?? UNHEALTHY_THRESHOLD) < UNHEALTHY_THRESHOLD;
   const checkOne = async (target: string): Promise<void> => {
-    const isGood = await answers(process, target);
+    const isGood = await passesCheck(process, target);
     const was = isHealthy(target);
-    failures.set(target, isGood ? 0 : (failures.get(target) ?? FALL) + 1);
+    failures.set(target, isGood ? 0 : (failures.get(target) ?? UNHEALTHY_THRESHOLD) + 1);
     if (was === isHealthy(target)) return;
     process.telemetry.log(was ? 'warning' : 'info', `target ${target} is ${was ? 'unhealthy' : 'healthy'}`);
     onChange();

@@ -5,12 +5,12 @@
 import { listenHttp, type Process, type Program } from '#host';
 import { CLOUD_PORT, INSTANCES_FILE, type Balancer, type CloudRoute, type Instance } from './cloud-api.ts';
 import { healthChecks } from './health-checks.ts';
-import { orderBalancer, orderRoute, readOrder } from './orders.ts';
+import { validateBalancer, validateRoute, parseRequestBody } from './validation.ts';
 
-const ORDERS_FILE = '/var/lib/lab-cloud/orders.json';
+const RESOURCES_FILE = '/var/lib/lab-cloud/orders.json';
 const CHECK_INTERVAL_MS = 2_000;
 
-interface Orders {
+interface CloudResources {
   readonly routes: readonly CloudRoute[];
   readonly 'load-balancers': readonly Balancer[];
 }
@@ -24,14 +24,14 @@ const json = (value: unknown) => ({
 
 /** Stores the requested routes and load balancers on disk, and applies them to the machine's kernel. */
 class CloudNetwork {
-  orders: Orders = { routes: [], 'load-balancers': [] };
+  resources: CloudResources = { routes: [], 'load-balancers': [] };
   readonly #process: Process;
   readonly #health: ReturnType<typeof healthChecks>;
 
   constructor(process: Process) {
     this.#process = process;
     this.#health = healthChecks(process, () => this.enforce());
-    if (process.files.stat(ORDERS_FILE)) this.orders = JSON.parse(process.files.readText(ORDERS_FILE)) as Orders;
+    if (process.files.stat(RESOURCES_FILE)) this.resources = JSON.parse(process.files.readText(RESOURCES_FILE)) as CloudResources;
   }
 
   instances(names?: readonly string[]): Instance[] {
@@ -45,15 +45,15 @@ class CloudNetwork {
 
   check(): Promise<unknown> {
     const targetsOf = ({ instances, healthPort }: Balancer) => this.instances(instances).map(({ address }) => `${address}:${healthPort}`);
-    return this.#health.check(new Set(this.orders['load-balancers'].flatMap(targetsOf)));
+    return this.#health.check(new Set(this.resources['load-balancers'].flatMap(targetsOf)));
   }
 
   enforce(): void {
     const kernel = this.#process.kernel!;
     kernel.setRoutes(
-      this.orders.routes.flatMap(({ cidr, instance }) => this.instances([instance]).map(({ address }) => ({ cidr, via: address }))),
+      this.resources.routes.flatMap(({ cidr, instance }) => this.instances([instance]).map(({ address }) => ({ cidr, via: address }))),
     );
-    const rules = this.orders['load-balancers'].flatMap((balancer) =>
+    const rules = this.resources['load-balancers'].flatMap((balancer) =>
       balancer.listeners.map(({ protocol, port, instancePort }) => ({
         address: balancer.address,
         port,
@@ -69,12 +69,12 @@ class CloudNetwork {
   }
 
   /** Saves an item, or deletes it if `item` is missing. Resolves once the change is on disk. */
-  async keep(collection: keyof Orders, name: string, item?: CloudRoute | Balancer): Promise<void> {
+  async save(collection: keyof CloudResources, name: string, item?: CloudRoute | Balancer): Promise<void> {
     const { files, telemetry } = this.#process;
-    const others = this.orders[collection].filter((each) => each.name !== name);
-    const orders = { ...this.orders, [collection]: item ? [...others, item] : others };
-    files.write(ORDERS_FILE, JSON.stringify(orders));
-    this.orders = orders;
+    const others = this.resources[collection].filter((each) => each.name !== name);
+    const resources = { ...this.resources, [collection]: item ? [...others, item] : others };
+    files.write(RESOURCES_FILE, JSON.stringify(resources));
+    this.resources = resources;
     this.enforce();
     telemetry.log('info', `${collection}/${name} ${item ? 'set up' : 'deleted'}`);
     await Promise.all([files.sync(), this.check()]);
@@ -85,7 +85,7 @@ async function answer(cloud: CloudNetwork, method: string, path: string, body: s
   const [, collection, name] = /^\/([\w-]+)\/?([\w.-]+)?(\?|$)/.exec(path) ?? [];
   if (collection !== 'instances' && collection !== 'routes' && collection !== 'load-balancers')
     return refusal(404, 'the cloud has /instances, /routes and /load-balancers');
-  const { routes, 'load-balancers': balancers } = cloud.orders;
+  const { routes, 'load-balancers': balancers } = cloud.resources;
   if (method === 'GET') {
     const withHealth = (each: Balancer) => ({ ...each, healthy: cloud.healthy(each).map((instance) => instance.name) });
     const all = collection === 'instances' ? cloud.instances() : collection === 'routes' ? routes : balancers.map(withHealth);
@@ -94,11 +94,13 @@ async function answer(cloud: CloudNetwork, method: string, path: string, body: s
   }
   if (collection === 'instances' || !name || (method !== 'PUT' && method !== 'DELETE'))
     return refusal(405, 'only /routes/NAME and /load-balancers/NAME are changed, by PUT and DELETE');
-  const ordered = () =>
-    collection === 'routes' ? orderRoute(name, readOrder(body), routes) : orderBalancer(name, readOrder(body), balancers);
-  const item = method === 'PUT' ? ordered() : undefined;
+  const validate = () =>
+    collection === 'routes'
+      ? validateRoute(name, parseRequestBody(body), routes)
+      : validateBalancer(name, parseRequestBody(body), balancers);
+  const item = method === 'PUT' ? validate() : undefined;
   if (typeof item === 'string') return refusal(400, item);
-  await cloud.keep(collection, name, item);
+  await cloud.save(collection, name, item);
   return json(item ?? {});
 }
 

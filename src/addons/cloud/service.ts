@@ -25,7 +25,7 @@ const isBalancedTo = (node: Node): boolean =>
   !('node.kubernetes.io/exclude-from-external-load-balancers' in (node.metadata.labels ?? {})) &&
   !hasTaint(node, 'ToBeDeletedByClusterAutoscaler');
 
-function orderOf(service: Service, nodes: readonly Node[]): Balancer {
+function desiredBalancerOf(service: Service, nodes: readonly Node[]): Balancer {
   const spec = service.spec!;
   return {
     name: balancerNameOf(service),
@@ -48,14 +48,14 @@ type Context = ControllerContext<Cloud>;
 const patch = ({ client }: Context, { metadata }: Service, body: object) =>
   client.patch(resources.services, metadata.name, metadata.namespace, 'strategic', body, 'status' in body ? { subresource: 'status' } : {});
 
-async function ensure(context: Context, service: Service, order: Balancer, last: Balancer | undefined): Promise<void> {
+async function ensure(context: Context, service: Service, desired: Balancer, last: Balancer | undefined): Promise<void> {
   const { events, settings: cloud } = context;
-  const isOnlyHosts = deepEqual({ ...last, instances: order.instances }, order);
+  const isOnlyHosts = deepEqual({ ...last, instances: desired.instances }, desired);
   if (!isOnlyHosts) events.event(service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
   if (!hasFinalizer(service)) await patch(context, service, { metadata: { finalizers: [FINALIZER] } });
-  if (order.instances.length === 0)
+  if (desired.instances.length === 0)
     events.event(service, 'Warning', 'UnAvailableLoadBalancer', 'There are no available nodes for LoadBalancer');
-  const ingress = [{ ip: (await cloud.put('load-balancers', order)).address, ipMode: 'VIP' }];
+  const ingress = [{ ip: (await cloud.put('load-balancers', desired)).address, ipMode: 'VIP' }];
   if (!deepEqual(service.status?.loadBalancer?.ingress, ingress)) await patch(context, service, { status: { loadBalancer: { ingress } } });
   if (isOnlyHosts) events.event(service, 'Normal', 'UpdatedLoadBalancer', 'Updated load balancer with new hosts');
   else events.event(service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
@@ -82,31 +82,31 @@ export const serviceController: Controller<Cloud> = {
     const services = informers.informer(resources.services);
     const nodes = informers.informer(resources.nodes);
     /** The last configuration that the cloud accepted, by Service key. */
-    const ordered = new Map<string, Balancer>();
+    const applied = new Map<string, Balancer>();
     return {
       watches: [watchObjects(services), watchObjects(nodes, () => services.lister.list().filter(wantsBalancer).map(objectKey))],
       backOff: { baseDelayMs: 5_000, maxDelayMs: 300_000 },
       async reconcile(key) {
         const service = services.lister.get(key);
-        const last = ordered.get(key);
+        const last = applied.get(key);
         // Delete a leftover load balancer. Its Service was deleted without cleanup, because the finalizer was removed.
         if (last && (!service || last.name !== balancerNameOf(service))) {
           await cloud.delete('load-balancers', last.name);
-          ordered.delete(key);
+          applied.delete(key);
         }
         if (!service) return;
-        const order = wantsBalancer(service) ? orderOf(service, nodes.lister.list()) : undefined;
-        if (order && deepEqual(order, last)) return;
+        const desired = wantsBalancer(service) ? desiredBalancerOf(service, nodes.lister.list()) : undefined;
+        if (desired && deepEqual(desired, last)) return;
         // Clear the cache first, because a failure leaves the cloud's state unknown.
-        ordered.delete(key);
+        applied.delete(key);
         try {
-          if (order) {
-            await ensure(context, service, order, last);
-            ordered.set(key, order);
+          if (desired) {
+            await ensure(context, service, desired, last);
+            applied.set(key, desired);
           } else if (last || (hasFinalizer(service) && !service.spec?.loadBalancerClass)) await cleanUp(context, service);
         } catch (error) {
-          if (!order && isNotFound(error)) return;
-          const why = `failed to ${order ? 'ensure' : 'delete'} load balancer: ${errorMessage(error)}`;
+          if (!desired && isNotFound(error)) return;
+          const why = `failed to ${desired ? 'ensure' : 'delete'} load balancer: ${errorMessage(error)}`;
           events.event(service, 'Warning', 'SyncLoadBalancerFailed', `Error syncing load balancer: ${why}`);
           throw error;
         }

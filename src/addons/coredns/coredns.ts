@@ -13,7 +13,7 @@ import { createQueryCosts, OBJECT_BYTES, resizableMemory } from './costs.ts';
 import { createForwarder, maxConcurrentOf } from './forward.ts';
 import { createLoopDetector } from './loop.ts';
 import { createDnsMetrics, exposeRuntimeMetrics, type DnsMetrics } from './metrics.ts';
-import { withPatterns, type PluginSurroundings } from './plugins.ts';
+import { withPatterns, type PluginContext } from './plugins.ts';
 import { endpointName, type ClusterNames } from './records.ts';
 import { createResponder } from './responder.ts';
 
@@ -85,7 +85,7 @@ function watchNames(process: Process, block: ServerBlock): { names: ClusterNames
 }
 
 /** Gives the plugins access to files and upstream servers. */
-function surroundingsOf(process: Process, names: ClusterNames, metrics: DnsMetrics): PluginSurroundings {
+function pluginContextOf(process: Process, names: ClusterNames, metrics: DnsMetrics): PluginContext {
   const { files } = process;
   return {
     names,
@@ -189,12 +189,12 @@ const serve: FlagProgram = async (process, flags) => {
   const { names, isSynced } = watchNames(process, block);
   const metrics = createDnsMetrics(telemetry.metrics);
   const costs = createQueryCosts(process);
-  const surroundings = surroundingsOf(process, names, metrics);
-  const loops = createLoopDetector(process, surroundings);
+  const context = pluginContextOf(process, names, metrics);
+  const loops = createLoopDetector(process, context);
   exposeRuntimeMetrics(process, () => costs.inFlight());
   await serveHealth(process, isSynced);
   const socket = await network.datagram(block.port);
-  const responder = createResponder(process, { socket, surroundings, metrics, costs, isSynced });
+  const responder = createResponder(process, { socket, context, metrics, costs, isSynced });
   const configure = (blocks: readonly ServerBlock[]): void => {
     responder.configure(blocks);
     loops.probe(blocks);

@@ -16,7 +16,7 @@ export interface ServerBlock {
 }
 
 /** The plugins that the lab implements, plus the remaining ones in kubeadm's default Corefile. */
-const USUAL = 'cache errors forward health hosts kubernetes loadbalance log loop prometheus ready reload rewrite'.split(' ');
+const KNOWN_PLUGINS = 'cache errors forward health hosts kubernetes loadbalance log loop prometheus ready reload rewrite'.split(' ');
 
 /** The remaining plugins of the official CoreDNS build. They're accepted with a warning and have no effect. */
 export const IGNORED_PLUGINS: readonly string[] =
@@ -27,9 +27,9 @@ export const IGNORED_PLUGINS: readonly string[] =
 export const hasPlugin = ({ plugins }: ServerBlock, name: string): boolean => plugins.some((plugin) => plugin.name === name);
 
 /** Normalizes a Corefile name to a query's form: lowercase, without the trailing dot. */
-export const bare = (name: string): string => name.toLowerCase().replace(/(.)\.$/, '$1');
+export const normalizeName = (name: string): string => name.toLowerCase().replace(/(.)\.$/, '$1');
 
-export const isInZone = (name: string, zone: string): boolean => zone === '.' || `.${name}`.endsWith(`.${bare(zone)}`);
+export const isInZone = (name: string, zone: string): boolean => zone === '.' || `.${name}`.endsWith(`.${normalizeName(zone)}`);
 
 /** Parses a plugin's argument as a nonnegative integer, or throws. */
 export function wholeNumber(plugin: string, word: string): number {
@@ -62,7 +62,7 @@ export function parseCorefile(text: string, path: string): ServerBlock[] {
     else if (inPlugin) plugins.at(-1)!.properties.push(tokens);
     else {
       const [name = '', ...args] = tokens;
-      if (!USUAL.includes(name) && !IGNORED_PLUGINS.includes(name))
+      if (!KNOWN_PLUGINS.includes(name) && !IGNORED_PLUGINS.includes(name))
         throw new Error(`${path}:${index + 1} - Error during parsing: Unknown directive '${name}'`);
       plugins.push({ name, args, properties: [] });
       inPlugin = opens;

@@ -2,7 +2,7 @@
 import { DnsError, queryServer, type DnsAnswer, type DnsQuery, type Process } from '#host';
 import { hasPlugin, wholeNumber, type CorefilePlugin, type ServerBlock } from './corefile.ts';
 import type { DnsMetrics } from './metrics.ts';
-import { emptyAnswer, type PluginSurroundings } from './plugins.ts';
+import { emptyAnswer, type PluginContext } from './plugins.ts';
 
 const READ_TIMEOUT_MS = 2_000;
 /** The most upstream messages in flight. It stops a forwarding loop when the loop plugin isn't enabled. */
@@ -22,7 +22,7 @@ export function maxConcurrentOf({ properties }: CorefilePlugin): number {
 /** Returns a log suffix such as ` (50 queries)`, because a batch of queries is logged as one line. */
 export const batchSuffix = ({ count = 1 }: DnsQuery): string => (count > 1 ? ` (${count} queries)` : '');
 
-export function createForwarder(process: Process, metrics: DnsMetrics): PluginSurroundings['forward'] {
+export function createForwarder(process: Process, metrics: DnsMetrics): PluginContext['forward'] {
   const { clock, network, stdout } = process;
   const concurrent = new WeakMap<CorefilePlugin, number>();
   let messages = 0;

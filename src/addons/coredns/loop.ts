@@ -2,7 +2,7 @@
 import { queryServer, type DnsQuery, type Process } from '#host';
 import { ignoreFailure } from '#stdlib';
 import { hasPlugin, type ServerBlock } from './corefile.ts';
-import { upstreamsOf, type PluginSurroundings } from './plugins.ts';
+import { upstreamsOf, type PluginContext } from './plugins.ts';
 
 /** How many times the probe query may arrive before that proves a loop. Even without a loop, it arrives twice if no upstream responds. */
 const ARRIVALS_MAX = 2;
@@ -14,7 +14,7 @@ export interface LoopDetector {
   check(query: DnsQuery, from: { readonly address: string; readonly port: number }): string | undefined;
 }
 
-export function createLoopDetector(process: Process, surroundings: PluginSurroundings): LoopDetector {
+export function createLoopDetector(process: Process, context: PluginContext): LoopDetector {
   const { random } = process;
   const probes = new Map<string, { readonly block: ServerBlock; arrivals: number }>();
   return {
@@ -22,7 +22,7 @@ export function createLoopDetector(process: Process, surroundings: PluginSurroun
       probes.clear();
       for (const block of blocks) {
         const name = `${random.below(2 ** 30)}.${random.below(2 ** 30)}.${block.zone}`.toLowerCase().replace(/\.+$/, '');
-        if (!hasPlugin(block, 'loop') || !upstreamsOf(block, name, surroundings)?.servers.length) continue;
+        if (!hasPlugin(block, 'loop') || !upstreamsOf(block, name, context)?.servers.length) continue;
         probes.set(name, { block, arrivals: 0 });
         void ignoreFailure(queryServer(process, '127.0.0.1', name, 'HINFO'), 'only how often the probe arrives matters');
       }

@@ -1,7 +1,7 @@
 /** Picks the server block for a query, and runs its plugins in CoreDNS's order: rewrite, hosts, kubernetes, forward. */
 import type { DnsAnswer, DnsQuery, DnsRecord, Process } from '#host';
 import { isDottedQuad, loadRegexps, PatternError } from '#stdlib';
-import { bare, isInZone, type CorefilePlugin, type ServerBlock } from './corefile.ts';
+import { normalizeName, isInZone, type CorefilePlugin, type ServerBlock } from './corefile.ts';
 import { answerFor, type ClusterNames } from './records.ts';
 
 /** Where a `forward` line sends queries. */
@@ -11,7 +11,7 @@ interface Upstreams {
   readonly servers: readonly string[];
 }
 
-export interface PluginSurroundings {
+export interface PluginContext {
   readonly names: ClusterNames;
   readonly forward: (upstreams: Upstreams, query: DnsQuery) => Promise<DnsAnswer>;
   /** Returns the name servers in a resolv.conf file that a `forward` line refers to. */
@@ -62,7 +62,7 @@ export function rewritten(block: ServerBlock, name: string): string {
     const rule = nameRuleOf(plugin);
     if (!rule) continue;
     const { kind, from, to } = rule;
-    const [old, fresh] = [bare(from), bare(to)];
+    const [old, fresh] = [normalizeName(from), normalizeName(to)];
     if (kind === 'exact' && name === old) return fresh;
     if (kind === 'suffix' && name.endsWith(old)) return name.slice(0, name.length - old.length) + fresh;
     if (kind === 'prefix' && name.startsWith(old)) return fresh + name.slice(old.length);
@@ -74,13 +74,13 @@ export function rewritten(block: ServerBlock, name: string): string {
 }
 
 /** The hosts plugin. Returns undefined to fall through to the next plugin. */
-function fromHosts(block: ServerBlock, query: DnsQuery, linesOf: PluginSurroundings['linesOf']): DnsAnswer | undefined {
+function fromHosts(block: ServerBlock, query: DnsQuery, linesOf: PluginContext['linesOf']): DnsAnswer | undefined {
   for (const { args, properties } of pluginsOf(block, 'hosts')) {
     const isAddress = (word: string | undefined): boolean => isDottedQuad(word ?? '');
     const file = (args[0] ? linesOf(args[0]) : []).map((line) => line.replace(/#.*/, '').trim().split(/\s+/));
     const entries = [...file, ...properties].filter(([address]) => isAddress(address));
     const ttl = Number(properties.find(([word]) => word === 'ttl')?.[1] ?? HOSTS_TTL);
-    const found = entries.filter(([, ...hosts]) => hosts.some((host) => bare(host) === query.name));
+    const found = entries.filter(([, ...hosts]) => hosts.some((host) => normalizeName(host) === query.name));
     const records = query.type === 'A' ? found.map(([address]): DnsRecord => ({ name: query.name, type: 'A', ttl, data: address! })) : [];
     if (found.length) return { id: query.id, rcode: 'NOERROR', authoritative: true, answers: records };
     if (!properties.some(([word]) => word === 'fallthrough')) return { id: query.id, rcode: 'NXDOMAIN', authoritative: true, answers: [] };
@@ -92,7 +92,7 @@ function fromHosts(block: ServerBlock, query: DnsQuery, linesOf: PluginSurroundi
  * Returns the servers that a block forwards a name to, or undefined if it doesn't forward it. Loopback addresses become 127.0.0.1, because
  * they all reach this server.
  */
-export function upstreamsOf(block: ServerBlock, name: string, { serversOf }: PluginSurroundings): Upstreams | undefined {
+export function upstreamsOf(block: ServerBlock, name: string, { serversOf }: PluginContext): Upstreams | undefined {
   const plugin = pluginsOf(block, 'forward').find(({ args }) => isInZone(name, args[0] ?? '.'));
   if (!plugin) return undefined;
   const servers = plugin.args
@@ -102,21 +102,21 @@ export function upstreamsOf(block: ServerBlock, name: string, { serversOf }: Plu
   return { block, plugin, servers };
 }
 
-async function forwarded(block: ServerBlock, query: DnsQuery, surroundings: PluginSurroundings): Promise<DnsAnswer> {
-  const upstreams = upstreamsOf(block, query.name, surroundings);
+async function forwarded(block: ServerBlock, query: DnsQuery, context: PluginContext): Promise<DnsAnswer> {
+  const upstreams = upstreamsOf(block, query.name, context);
   if (!upstreams) return emptyAnswer(query, 'REFUSED');
   // The lab has no internet access, so without an upstream, external names don't exist.
-  return upstreams.servers.length > 0 ? surroundings.forward(upstreams, query) : emptyAnswer(query, 'NXDOMAIN');
+  return upstreams.servers.length > 0 ? context.forward(upstreams, query) : emptyAnswer(query, 'NXDOMAIN');
 }
 
 /** Returns a block's answer to a query that isn't in its cache. */
-export async function answerBy(block: ServerBlock, query: DnsQuery, surroundings: PluginSurroundings): Promise<DnsAnswer> {
+export async function answerBy(block: ServerBlock, query: DnsQuery, context: PluginContext): Promise<DnsAnswer> {
   const name = rewritten(block, query.name);
   const asked = { ...query, name };
   const answer =
-    fromHosts(block, asked, surroundings.linesOf) ??
-    (pluginsOf(block, 'kubernetes').length ? answerFor(surroundings.names, asked) : undefined) ??
-    (await forwarded(block, asked, surroundings));
+    fromHosts(block, asked, context.linesOf) ??
+    (pluginsOf(block, 'kubernetes').length ? answerFor(context.names, asked) : undefined) ??
+    (await forwarded(block, asked, context));
   if (name === query.name) return answer;
   // Restore the name that the client asked for.
   return { ...answer, answers: answer.answers.map((record) => (record.name === name ? { ...record, name: query.name } : record)) };

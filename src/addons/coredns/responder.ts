@@ -5,11 +5,11 @@ import { hasPlugin, type ServerBlock } from './corefile.ts';
 import type { QueryCosts } from './costs.ts';
 import { batchSuffix } from './forward.ts';
 import { labelsOf, type DnsMetrics } from './metrics.ts';
-import { answerBy, blockFor, emptyAnswer, type PluginSurroundings } from './plugins.ts';
+import { answerBy, blockFor, emptyAnswer, type PluginContext } from './plugins.ts';
 
 interface ResponderParts {
   readonly socket: DatagramSocket;
-  readonly surroundings: PluginSurroundings;
+  readonly context: PluginContext;
   readonly metrics: DnsMetrics;
   readonly costs: QueryCosts;
   readonly isSynced: () => boolean;
@@ -21,15 +21,15 @@ interface Responder {
   respond(datagram: Datagram): Promise<void>;
 }
 
-export function createResponder(process: Process, { socket, surroundings, metrics, costs, isSynced }: ResponderParts): Responder {
+export function createResponder(process: Process, { socket, context, metrics, costs, isSynced }: ResponderParts): Responder {
   const { clock, stdout } = process;
   let blocks: readonly ServerBlock[] = [];
   let caches = new Map<ServerBlock, Cache | undefined>();
   const resolve = async (block: ServerBlock, query: DnsQuery): Promise<DnsAnswer> => {
-    const answer = await answerBy(block, query, surroundings);
+    const answer = await answerBy(block, query, context);
     // Don't cache before the informers have synced, because until then every Service seems to be missing.
     if (hasPlugin(block, 'kubernetes') && !isSynced()) return answer;
-    return caches.get(block)?.put(query, answer, surroundings.names.ttl) ?? answer;
+    return caches.get(block)?.put(query, answer, context.names.ttl) ?? answer;
   };
   return {
     configure(next) {

@@ -5,7 +5,7 @@
  */
 import { eventRecorder, informerFactory, klogTelemetry, startController, watchObjects, type ControllerBody } from '#client';
 import type { Program } from '#host';
-import { clientOf, exporter, listenAt, metricsHandler } from '../base/server.ts';
+import { clientOf, serverProgram, listenAt, metricsHandler } from '../base/server.ts';
 import { exposureCheck } from './exposure.ts';
 import { portOpener } from './ports.ts';
 import { reconcile, type ReconcileContext } from './reconcile.ts';
@@ -16,13 +16,13 @@ const NAME = 'gateway-controller';
 const HEALTH_PORT = 8081;
 /** The work queue's only key. Every change triggers the same reconciliation of the whole cluster. */
 const KEY = 'gateways';
-const GATHER_MS = 200;
+const DEBOUNCE_MS = 200;
 
 function controllerBody(context: ReconcileContext): ControllerBody {
   const { store, namespace } = context;
   const watches = [
-    ...store.inputs.map((informer) => watchObjects(informer, () => [KEY], GATHER_MS)),
-    watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), GATHER_MS),
+    ...store.inputs.map((informer) => watchObjects(informer, () => [KEY], DEBOUNCE_MS)),
+    watchObjects(store.slices, ({ metadata }) => (metadata.namespace === namespace ? [KEY] : []), DEBOUNCE_MS),
   ];
   return {
     // Wait for the store's `synced()` instead of each informer's, because the GRPCRoute informer never syncs if its CRD is missing.
@@ -32,7 +32,7 @@ function controllerBody(context: ReconcileContext): ControllerBody {
   };
 }
 
-export const gatewayController: Program = exporter({ string: 'create-gateway-class' }, async (process, flags) => {
+export const gatewayController: Program = serverProgram({ string: 'create-gateway-class' }, async (process, flags) => {
   const { clock, random, crypto, files, checkpoint } = process;
   const namespace = process.env['POD_NAMESPACE'];
   if (!namespace) throw new Error('the environment variable POD_NAMESPACE is missing');

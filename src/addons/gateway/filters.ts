@@ -1,7 +1,7 @@
 /** Applies an HTTPRoute's header, rewrite and redirect filters. Pure. */
 import type { HeaderPairs } from '#host';
 import type { HeaderModifier, Redirect, Rewrite } from './api.ts';
-import { bare } from './matching.ts';
+import { trimTrailingSlash } from './matching.ts';
 
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443 };
 
@@ -32,7 +32,9 @@ export function modifyHeaders(headers: HeaderPairs, { set = [], add = [], remove
 
 /** The path after a rewrite or a redirect. `prefix` is the path of the match that accepted the request. */
 export function rewritePath(path: string, prefix: string, { replaceFullPath, replacePrefixMatch }: Rewrite['path'] = {}): string {
-  const result = replaceFullPath ?? (replacePrefixMatch === undefined ? path : bare(replacePrefixMatch) + path.slice(bare(prefix).length));
+  const result =
+    replaceFullPath ??
+    (replacePrefixMatch === undefined ? path : trimTrailingSlash(replacePrefixMatch) + path.slice(trimTrailingSlash(prefix).length));
   return result.startsWith('/') ? result : `/${result}`;
 }
 

@@ -25,10 +25,10 @@ export interface Matcher {
 }
 
 /** Strips a prefix's trailing slash, which is insignificant because prefixes match whole path segments. */
-export const bare = (prefix: string): string => prefix.replace(/\/$/, '');
+export const trimTrailingSlash = (prefix: string): string => prefix.replace(/\/$/, '');
 
 function valueTest({ type, value }: Omit<NamedValue, 'name'>): (text: string) => boolean {
-  if (type === 'PathPrefix') return (text) => `${text}/`.startsWith(`${bare(value)}/`);
+  if (type === 'PathPrefix') return (text) => `${text}/`.startsWith(`${trimTrailingSlash(value)}/`);
   if (type !== 'RegularExpression') return (text) => text === value;
   const pattern = compilePattern(value, { dialect: 'go', anchor: 'whole' });
   return (text) => pattern.test(text);
@@ -44,7 +44,7 @@ export function compileMatch({ path = ANY_PATH, method, headers = [], queryParam
   const queryTests = queryParams.map((each) => ({ name: each.name, test: valueTest(each) }));
   return {
     path,
-    rank: [-PATH_TYPES.indexOf(path.type), bare(path.value).length, method ? 1 : 0, headerTests.length, queryTests.length],
+    rank: [-PATH_TYPES.indexOf(path.type), trimTrailingSlash(path.value).length, method ? 1 : 0, headerTests.length, queryTests.length],
     accepts: (request) =>
       acceptsPath(request.path) &&
       (!method || method === request.method) &&

@@ -2,7 +2,7 @@
 import { listenHttp, type Listener, type Process } from '#host';
 import { logError } from '../base/server.ts';
 import { readyEndpoints } from '../proxy/backends.ts';
-import { proxyHandler } from '../proxy/visit.ts';
+import { proxyHandler } from '../proxy/request-context.ts';
 import type { ListenerPlan } from './listeners.ts';
 import { identityFor, respond, type GatewayPort } from './respond.ts';
 import type { ServicePlan } from './services.ts';
@@ -26,7 +26,7 @@ export function portOpener(process: Process, store: Store): OpenPorts {
       endpoints: (target) => readyEndpoints(store.slices.lister, target.service, target.port),
     };
     const isTls = protocol === 'HTTPS';
-    const handler = proxyHandler(process, isTls ? 'https' : 'http', (visit) => respond(visit, gatewayPort));
+    const handler = proxyHandler(process, isTls ? 'https' : 'http', (context) => respond(context, gatewayPort));
     const options = isTls ? { identityFor: (name: string) => identityFor(gatewayPort, name) } : {};
     return listenHttp(process.network, targetPort, options, handler, (error) => logError(process, error));
   };

@@ -5,7 +5,7 @@
  */
 import { informerFactory, klogTelemetry, resources, servingIdentity } from '#client';
 import type { Program } from '#host';
-import { clientOf, exporter, listenAt, metricsHandler } from '../base/server.ts';
+import { clientOf, serverProgram, listenAt, metricsHandler } from '../base/server.ts';
 import { admission } from './admission.ts';
 import { issue } from './certgen.ts';
 import { nginx } from './nginx.ts';
@@ -19,7 +19,7 @@ const FLAGS = {
     validating-webhook validating-webhook-certificate validating-webhook-key`,
 } as const;
 
-export const ingressNginx: Program = exporter(FLAGS, async (process, flags) => {
+export const ingressNginx: Program = serverProgram(FLAGS, async (process, flags) => {
   const { clock, random, crypto, files, env } = process;
   if (!env['POD_NAME'] || !env['POD_NAMESPACE'])
     throw new Error('unable to get POD information (missing POD_NAME or POD_NAMESPACE environment variable');

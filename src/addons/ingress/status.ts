@@ -12,7 +12,7 @@ import { upstreamWarnings } from './admission.ts';
 import { ignoredAnnotations } from './routes.ts';
 import { INGRESSES, type Store } from './store.ts';
 
-const GATHER_MS = 500;
+const DEBOUNCE_MS = 500;
 const RETRY_MS = 10_000;
 
 const shownIn = ({ status }: Ingress | Service): string[] =>
@@ -103,7 +103,7 @@ export function reportStatus(process: Process, flags: Flags, client: RestClient,
   function wake(): void {
     if (isDue) return;
     isDue = true;
-    clock.after(GATHER_MS, () => {
+    clock.after(DEBOUNCE_MS, () => {
       isDue = false;
       sync();
     });

@@ -11,7 +11,7 @@ import { LINKS, Tail, type Position } from './tail.ts';
 
 const STATE_DIRECTORY = '/var/lib/log-agent';
 const STATE = `${STATE_DIRECTORY}/positions.json`;
-const GATHER_MS = 1_000;
+const BATCH_DELAY_MS = 1_000;
 const RETRY_MS = 3_000;
 const TIMEOUT_MS = 10_000;
 
@@ -112,7 +112,7 @@ async function ship(process: Process, flags: Flags): Promise<void> {
       await new Promise<void>((resolve) => (wake = resolve));
       stop();
     }
-    if (!isEnding) await clock.sleep(beganMs === undefined ? RETRY_MS : GATHER_MS);
+    if (!isEnding) await clock.sleep(beganMs === undefined ? RETRY_MS : BATCH_DELAY_MS);
   }
 }
 

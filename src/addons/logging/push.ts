@@ -44,7 +44,7 @@ const isTime = (value: unknown): boolean => typeof value === 'number' && Math.ab
 /** Parses and validates a request body. Throws if it's invalid. */
 export function readPush(body: string): Push {
   const push = JSON.parse(body) as Push;
-  const isSound =
+  const isValid =
     areTexts(push.node) &&
     push.gaps.every(({ node, text, fromMs, toMs }) => areTexts(node, text) && isTime(fromMs) && isTime(toMs)) &&
     push.chunks.every(
@@ -53,6 +53,6 @@ export function readPush(body: string): Push {
         Number.isInteger(first) &&
         lines.every(([timeMs, text]) => isTime(timeMs) && typeof text === 'string'),
     );
-  if (!isSound) throw new Error('a field is missing or of the wrong type');
+  if (!isValid) throw new Error('a field is missing or of the wrong type');
   return push;
 }

@@ -1,6 +1,6 @@
 /** The logging backend, which replaces Loki or Elasticsearch. It accepts pushes and serves searches over HTTP, without authentication. */
 import { badRequest } from '#apimachinery';
-import { costingCpu, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { withCpuCost, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
 import { errorMessage, type Flags } from '#stdlib';
 import { Archive, type Line } from './archive.ts';
 import { bytesOf, runDaemon, log } from '../base/daemon.ts';
@@ -41,7 +41,7 @@ class Store {
   async answer(request: IncomingRequest): Promise<HttpAnswer> {
     const [path, query = ''] = request.path.split(/\?(.*)/s);
     try {
-      if (path === '/push') return this.#take(readPush(await request.text(PUSH_BYTES_MAX)));
+      if (path === '/push') return this.#acceptPush(readPush(await request.text(PUSH_BYTES_MAX)));
       if (path === '/search') {
         const search = readSearch(query, this.process.clock.wallMs());
         return plain(200, this.#results(search, request.signal), search.isJson ? 'application/json' : undefined);
@@ -64,7 +64,7 @@ class Store {
     for (const wake of this.#followers) wake();
   }
 
-  async #take(push: Push): Promise<HttpAnswer> {
+  async #acceptPush(push: Push): Promise<HttpAnswer> {
     const { clock, files } = this.process;
     if (this.#lastSeenMs.has(push.node) || this.#lastSeenMs.size < AGENTS_MAX) this.#lastSeenMs.set(push.node, clock.wallMs());
     this.archive.add(push);
@@ -129,7 +129,7 @@ async function serve(process: Process, flags: Flags): Promise<void> {
     process.network,
     port,
     {},
-    costingCpu(process, (request) => store.answer(request)),
+    withCpuCost(process, (request) => store.answer(request)),
     (error) => void log(process, 'error', errorMessage(error)),
   );
   await log(process, 'info', `Serving on :${port} with ${usageText(archive)}`);

@@ -38,7 +38,7 @@ interface Listener {
 
 const timeAt = (content: string, offset: number): number | undefined => maybeParseTime(content.slice(offset, content.indexOf(' ', offset)));
 const nameOf = (link: string): string => link.replace(/^(.*)_(.*)_(.*)-.*$/, '$2/$1 ($3)');
-const holds = (content: string, { head, offset }: Position): boolean => content.length >= offset && content.startsWith(head);
+const containsPosition = (content: string, { head, offset }: Position): boolean => content.length >= offset && content.startsWith(head);
 
 /** Reads up to one chunk of complete lines, starting at a position. */
 function readChunk({ link, source }: Log, content: string, { offset, count }: Position): [Chunk, Position] {
@@ -75,8 +75,8 @@ export class Tail {
     this.files.watch('/var/log/pods', (path) => {
       for (const log of this.#logs.values()) {
         if (log.path !== path || log.isRemoved) continue;
-        if (this.files.stat(path)) this.#hold(log, path);
-        else if (!this.files.stat(path.slice(0, path.lastIndexOf('/')))) this.#missed(log.link);
+        if (this.files.stat(path)) this.#markUnsent(log, path);
+        else if (!this.files.stat(path.slice(0, path.lastIndexOf('/')))) this.#reportMissed(log.link);
       }
     });
   }
@@ -102,12 +102,12 @@ export class Tail {
         chunks.push(chunk);
         reached.set(log, (position = next));
       }
-      if (!reached.has(log)) this.#settle(log);
+      if (!reached.has(log)) this.#markSent(log);
     }
     const commit = (): void => {
       for (const [log, position] of reached) {
         log.position = position;
-        if (log.content.length === position.offset && holds(log.content, position)) this.#settle(log);
+        if (log.content.length === position.offset && containsPosition(log.content, position)) this.#markSent(log);
         // Move this log to the back of the queue, so a noisy container can't starve the others.
         else if (this.#unsent.delete(log.link)) this.#unsent.add(log.link);
       }
@@ -116,16 +116,16 @@ export class Tail {
     return { chunks, commit };
   }
 
-  #settle({ link, isRemoved }: Log): void {
+  #markSent({ link, isRemoved }: Log): void {
     this.#unsent.delete(link);
     if (isRemoved) this.#logs.delete(link);
   }
 
-  #missed(link: string): void {
+  #reportMissed(link: string): void {
     this.listener.onLoss(`the log of ${nameOf(link)} was removed while the agent was away: what it had not shipped is lost`);
   }
 
-  #hold(log: Log, path: string): void {
+  #markUnsent(log: Log, path: string): void {
     if (!log.isRemoved) log.content = this.files.readText(path);
     this.#unsent.add(log.link);
     this.listener.onChange();
@@ -137,28 +137,28 @@ export class Tail {
     const isLink = this.files.stat(`${LINKS}/${link}`, { follow: false })?.kind === 'symlink';
     const path = isLink ? this.files.readLink(`${LINKS}/${link}`) : '';
     const isRemoved = !isLink || this.files.stat(path)?.kind !== 'file';
-    if (isRemoved && !this.#logs.has(link)) return this.#missed(link);
+    if (isRemoved && !this.#logs.has(link)) return this.#reportMissed(link);
     const source = { namespace, pod, uid: /_([^_/]+)\//.exec(path)?.[1] ?? '', container, node: this.node };
     const log = this.#logs.get(link) ?? { link, path, source, position, content: '', isRemoved };
     log.isRemoved = isRemoved;
     this.#logs.set(link, log);
-    this.#hold(log, path);
+    this.#markUnsent(log, path);
   }
 
   /** Returns the content to read next. After a rotation, the old file is finished first. */
   #contentOf(log: Log, path: string): string {
     const { position } = log;
     const isPlaced = position.offset > 0 || position.head !== '';
-    if (isPlaced && holds(log.content, position)) return log.content;
+    if (isPlaced && containsPosition(log.content, position)) return log.content;
     const rotated = this.files.stat(`${path}.1`) ? this.files.readText(`${path}.1`) : '';
     if (!isPlaced) return position.count > 0 ? log.content : rotated || log.content;
-    if (!holds(rotated, position))
+    if (!containsPosition(rotated, position))
       this.listener.onLoss(
         `the log of ${nameOf(log.link)} was rotated away or cut: what was not shipped is lost`,
         timeAt(position.head, 0),
       );
     else if (rotated.includes('\n', position.offset)) return rotated;
-    const next = holds(rotated, position) ? log.content : rotated || log.content;
+    const next = containsPosition(rotated, position) ? log.content : rotated || log.content;
     log.position = { ...position, head: next.slice(0, HEAD_LENGTH), offset: 0 };
     return next;
   }

@@ -22,13 +22,13 @@ const FLAGS = {
 const plain = (status: number, body: string): HttpAnswer => ({ status, headers: [['content-type', 'text/plain; charset=utf-8']], body });
 
 /** Scrapes one kubelet. Rejects if it's unreachable or returns an error. */
-async function scrapeNode(process: Process, client: RestClient, node: Node, isTrusting: boolean): Promise<NodeScrape> {
+async function scrapeNode(process: Process, client: RestClient, node: Node, skipsTlsVerify: boolean): Promise<NodeScrape> {
   const address = node.status?.addresses?.find(({ type }) => type === 'InternalIP')?.address ?? '';
   const { rootCas = [], token } = client.config;
   const kubelet = createHttpClient(process.network, process.clock, {
     address,
     port: node.status?.daemonEndpoints?.kubeletEndpoint?.Port ?? KUBELET_PORT,
-    ...(isTrusting ? { insecureSkipVerify: true } : { rootCas }),
+    ...(skipsTlsVerify ? { insecureSkipVerify: true } : { rootCas }),
   });
   const url = `https://${address}:${KUBELET_PORT}/metrics/resource`;
   try {
@@ -64,7 +64,7 @@ function keptScrapes({ checkpoint, clock }: Process): Scrapes {
 /** Scrapes all nodes periodically, and keeps the last two results. */
 function watchNodes(process: Process, client: RestClient, flags: Flags): NodeScrapes {
   const scrapes = keptScrapes(process);
-  const isTrusting = flags.on('kubelet-insecure-tls', false);
+  const skipsTlsVerify = flags.on('kubelet-insecure-tls', false);
   const log = (text: string): Promise<void> =>
     process.stderr.write(klogLine('error', process.clock.wallMs(), process.pid, 'scraper.go:149', text));
   const scrape = async (): Promise<void> => {
@@ -76,7 +76,7 @@ function watchNodes(process: Process, client: RestClient, flags: Flags): NodeScr
         items.map(async (node) => {
           const { name } = node.metadata;
           try {
-            const now = await scrapeNode(process, client, node, isTrusting);
+            const now = await scrapeNode(process, client, node, skipsTlsVerify);
             const before = scrapes.get(name)?.now;
             scrapes.set(name, { now, ...(before && { before }) });
           } catch (error) {

@@ -3,11 +3,11 @@
 export interface NodeScrape {
   readonly atMs: number;
   /** Keyed by `namespace/pod/container`. The empty key is the node itself. */
-  readonly figures: ReadonlyMap<string, Figures>;
+  readonly figures: ReadonlyMap<string, Sample>;
 }
 
 /** Cumulative CPU time and current memory. */
-export interface Figures {
+export interface Sample {
   readonly cpuSeconds: number;
   readonly memoryBytes: number;
 }
@@ -26,7 +26,7 @@ const label = (labels: string, name: string): string =>
 
 /** Reads a page of /metrics/resource. */
 export function parseScrape(page: string, atMs: number): NodeScrape {
-  const figures = new Map<string, Figures>();
+  const figures = new Map<string, Sample>();
   for (const line of page.split('\n')) {
     const [, what, name, labels = '', value = '0'] = sample.exec(line) ?? [];
     if (!what) continue;

@@ -1,7 +1,7 @@
 /** Prometheus' HTTP API under /api/v1. */
 import { errorMessage } from '#stdlib';
-import { within, type Config } from './config.ts';
-import { durationMs, fail, own, showNumber, Unsupported, type Labels } from './model.ts';
+import { withErrorPrefix, type Config } from './config.ts';
+import { durationMs, fail, ownValue, showNumber, Unsupported, type Labels } from './model.ts';
 import { evaluate, stepsOf } from './promql/engine.ts';
 import { parseQuery } from './promql/parser.ts';
 import { TYPES, type Expression } from './promql/syntax.ts';
@@ -25,9 +25,9 @@ const MATCHES_MAX = 20;
 class ExecutionError extends Error {}
 
 const parameter = <T>({ params }: QueryContext, name: string, read: (text: string) => T): T =>
-  within(`invalid parameter "${name}"`, () => read(params.get(name) ?? ''));
+  withErrorPrefix(`invalid parameter "${name}"`, () => read(params.get(name) ?? ''));
 
-function momentMs(text: string): number {
+function parseTimeMs(text: string): number {
   const ms = /^\d{4}-.*T.*(Z|[-+]\d\d:\d\d)$/.test(text) ? Date.parse(text) : Math.round(Number(text || NaN) * 1_000);
   return Number.isSafeInteger(ms) ? ms : fail(`cannot parse "${text}" to a valid timestamp`);
 }
@@ -54,7 +54,7 @@ function matrix(found: readonly Samples[]): object {
 }
 
 function instantQuery(context: QueryContext): object {
-  const timeMs = context.params.get('time') ? parameter(context, 'time', momentMs) : context.nowMs;
+  const timeMs = context.params.get('time') ? parameter(context, 'time', parseTimeMs) : context.nowMs;
   const expression = parameter(context, 'query', parseQuery);
   if (expression.kind === 'literal' && expression.type === 't') return { resultType: 'string', result: [timeMs / 1_000, expression.value] };
   const found = execute(context, expression, [timeMs]);
@@ -64,7 +64,7 @@ function instantQuery(context: QueryContext): object {
 }
 
 function rangeQuery(context: QueryContext): object {
-  const [startMs, endMs] = [parameter(context, 'start', momentMs), parameter(context, 'end', momentMs)];
+  const [startMs, endMs] = [parameter(context, 'start', parseTimeMs), parameter(context, 'end', parseTimeMs)];
   if (endMs < startMs) fail('invalid parameter "end": end timestamp must not be before start time');
   const stepMs = parameter(context, 'step', stepMsOf);
   if ((endMs - startMs) / stepMs > POINTS_MAX)
@@ -80,7 +80,7 @@ function rangeQuery(context: QueryContext): object {
 /** Returns the labels of the series that the `match[]` parameters select, or of all series if there are none. */
 function matched({ storage, params }: QueryContext): Labels[] {
   const selectors = params.getAll('match[]').map((text) =>
-    within('invalid parameter "match[]"', () => {
+    withErrorPrefix('invalid parameter "match[]"', () => {
       const expression = parseQuery(text);
       return expression.kind === 'selector' ? expression.matchers : fail('1:1: parse error: expected a series selector');
     }),
@@ -124,8 +124,8 @@ const ENDPOINTS: Readonly<Record<string, (context: QueryContext) => unknown>> = 
 export function answerApi(endpoint: string, context: QueryContext): { status: number; body: string } {
   const label = /^label\/(\w+)\/values$/.exec(endpoint)?.[1];
   const answer = label
-    ? () => [...new Set(matched(context).flatMap((labels) => own(labels, label) ?? []))].sort()
-    : own(ENDPOINTS, endpoint);
+    ? () => [...new Set(matched(context).flatMap((labels) => ownValue(labels, label) ?? []))].sort()
+    : ownValue(ENDPOINTS, endpoint);
   try {
     if (!answer) throw new Unsupported(`/api/v1/${endpoint}`);
     return { status: 200, body: JSON.stringify({ status: 'success', data: answer(context) }) };

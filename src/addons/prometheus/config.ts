@@ -24,7 +24,7 @@ export interface Job {
   readonly honorsLabels: boolean;
   readonly sampleLimit: number;
   readonly authorization: Readonly<Record<'type' | 'credentials' | 'file', string>>;
-  readonly tls: Readonly<Record<'caFile' | 'certFile' | 'keyFile' | 'serverName', string>> & { readonly isTrusting: boolean };
+  readonly tls: Readonly<Record<'caFile' | 'certFile' | 'keyFile' | 'serverName', string>> & { readonly skipsVerify: boolean };
   readonly statics: readonly Labels[];
   readonly discoveries: readonly Discovery[];
   readonly relabel: Relabel;
@@ -44,7 +44,7 @@ const OTHER_SCRAPE_FIELDS =
   /_sd_configs$|_limit$|histogram|proxy|protocol|timestamps|log_file$|^(metric_name_|enable_|extra_)|^(basic_auth|oauth2|follow_redirects|http_headers|keep_dropped_targets|external_labels|rule_query_offset)$/;
 
 /** Runs `act`, and prefixes any error with `context`, like Go's error wrapping. */
-export function within<T>(context: string, act: () => T): T {
+export function withErrorPrefix<T>(context: string, act: () => T): T {
   try {
     return act();
   } catch (error) {
@@ -53,7 +53,7 @@ export function within<T>(context: string, act: () => T): T {
 }
 
 /** Reads a text file, or throws a Go-style `open PATH: …` error. */
-export const readFile = (files: Files, path: string): string => within(`open ${path}`, () => files.readText(path));
+export const readFile = (files: Files, path: string): string => withErrorPrefix(`open ${path}`, () => files.readText(path));
 
 export const resolvePath = (directory: string, path: string): string =>
   path && decodeURI(new URL(encodeURI(path).replace(/\?/g, '*'), `file://${directory.replace(/\/?$/, '/')}`).pathname);
@@ -104,7 +104,7 @@ function readJob(section: Section, globalIntervalMs: number, globalTimeoutMs: nu
       certFile: path(tls, 'cert_file'),
       keyFile: path(tls, 'key_file'),
       serverName: tls.text('server_name'),
-      isTrusting: tls.text('insecure_skip_verify') === 'true',
+      skipsVerify: tls.text('insecure_skip_verify') === 'true',
     },
     statics: section
       .each('static_configs', (group) => group.texts('targets').map((address) => ({ ...group.labels('labels'), __address__: address })))
@@ -147,10 +147,11 @@ export function loadConfig(files: Files, path: string): Config {
     top.refuseOthers('config.plain', /^(alerting|remote_write|remote_read|storage|tracing|runtime|otlp|scrape_config_files)$/);
     return read;
   };
-  const [jobs, patterns, evaluationMs] = within(`parsing YAML file ${path}`, () => readSections(text, ignored, readTop));
+  const [jobs, patterns, evaluationMs] = withErrorPrefix(`parsing YAML file ${path}`, () => readSections(text, ignored, readTop));
   const groups = [...new Set(patterns.flatMap((pattern) => glob(files, resolvePath(directory, pattern))))].flatMap((file) => {
     const rules = readFile(files, file);
-    if (!/^\s*ALERT \w/m.test(rules)) return within(file, () => readSections(rules, ignored, (top) => readGroups(top, file, evaluationMs)));
+    if (!/^\s*ALERT \w/m.test(rules))
+      return withErrorPrefix(file, () => readSections(rules, ignored, (top) => readGroups(top, file, evaluationMs)));
     ignored.add(`${file}: rules in the format of Prometheus 1`);
     return [];
   });

@@ -77,21 +77,21 @@ const serviceTargets = (service: Service): Labels[] =>
 /** Builds a target's labels from an endpoint address and its Service and pod. */
 type EndpointLabeler = (of: KubeObject, service: string | undefined, pod: string | undefined, address: string) => Labels;
 
-const endpointsTargets = (endpoints: Endpoints, behind: EndpointLabeler): Labels[] =>
+const endpointsTargets = (endpoints: Endpoints, labelsFor: EndpointLabeler): Labels[] =>
   (endpoints.subsets ?? []).flatMap(({ addresses = [], notReadyAddresses = [], ports = [] }) =>
     [...addresses, ...notReadyAddresses].flatMap(({ ip, hostname, nodeName, targetRef }, at) =>
       ports.map(({ name, port, protocol }) => ({
-        ...behind(endpoints, endpoints.metadata.name, targetRef?.name, `${ip}:${port}`),
+        ...labelsFor(endpoints, endpoints.metadata.name, targetRef?.name, `${ip}:${port}`),
         ...meta('endpoint', { hostname, node_name: nodeName, ready: at < addresses.length, port_name: name, port_protocol: protocol }),
         ...meta('endpoint_address_target', { kind: targetRef?.kind, name: targetRef?.name }),
       })),
     ),
   );
 
-const sliceTargets = (slice: EndpointSlice, behind: EndpointLabeler): Labels[] =>
+const sliceTargets = (slice: EndpointSlice, labelsFor: EndpointLabeler): Labels[] =>
   (slice.endpoints ?? []).flatMap(({ addresses, conditions, hostname, nodeName, targetRef }) =>
     (slice.ports ?? []).map(({ name, port, protocol }) => ({
-      ...behind(slice, slice.metadata.labels?.['kubernetes.io/service-name'], targetRef?.name, `${addresses[0]}:${port}`),
+      ...labelsFor(slice, slice.metadata.labels?.['kubernetes.io/service-name'], targetRef?.name, `${addresses[0]}:${port}`),
       ...meta('endpointslice', { address_type: slice.addressType, port, port_name: name, port_protocol: protocol }),
       ...meta('endpointslice_endpoint', { hostname, node_name: nodeName }),
       ...meta('endpointslice_endpoint_conditions', { ...conditions }),
@@ -122,7 +122,7 @@ export function discover(factory: InformerFactory, { role, selectors }: Discover
   if (role === 'pod') return each(watch(resources.pods), podTargets);
   if (role === 'service') return each(watch(resources.services), serviceTargets);
   const [pods, services] = [watch(resources.pods), watch(resources.services)];
-  const behind: EndpointLabeler = (of, serviceName, podName, address) => {
+  const labelsFor: EndpointLabeler = (of, serviceName, podName, address) => {
     const [service, pod] = [services.get(`${of.metadata.namespace}/${serviceName}`), pods.get(`${of.metadata.namespace}/${podName}`)];
     return {
       ...objectLabels(role, of),
@@ -132,9 +132,9 @@ export function discover(factory: InformerFactory, { role, selectors }: Discover
     };
   };
   const joined =
-    <T extends KubeObject>(lister: Lister<T>, targetsOf: (object: T, behind: EndpointLabeler) => Labels[]) =>
+    <T extends KubeObject>(lister: Lister<T>, targetsOf: (object: T, labelsFor: EndpointLabeler) => Labels[]) =>
     (): Labels[] =>
-      lister.list().flatMap((object) => targetsOf(object, behind));
+      lister.list().flatMap((object) => targetsOf(object, labelsFor));
   return role === 'endpoints'
     ? joined(watch(resources.endpoints), endpointsTargets)
     : joined(watch(resources.endpointslices), sliceTargets);

@@ -19,7 +19,7 @@ export function fail(message: string): never {
 }
 
 /** Looks up an own property, because a user-supplied name could be `constructor`. */
-export const own = <T>(table: Readonly<Record<string, T>>, name: string): T | undefined =>
+export const ownValue = <T>(table: Readonly<Record<string, T>>, name: string): T | undefined =>
   Object.hasOwn(table, name) ? table[name] : undefined;
 
 /** Returns the nonempty labels that `keeps` accepts, sorted by name. */
@@ -30,7 +30,7 @@ export function pick(labels: Labels, keeps: (name: string) => boolean = () => tr
 }
 
 /** The labels without the metric's name. */
-export function unnamed(labels: Labels): Labels {
+export function withoutMetricName(labels: Labels): Labels {
   const { __name__: name, ...rest } = labels;
   return name ? rest : labels;
 }

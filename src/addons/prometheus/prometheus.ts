@@ -2,7 +2,16 @@
  * The Prometheus 3 server. It scrapes targets, stores samples in memory, evaluates rules and answers queries. It has no web UI.
  * Start with `Server` below, and then read scrape.ts, storage.ts and promql/engine.ts.
  */
-import { costingCpu, createMetrics, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program, type Stop } from '#host';
+import {
+  withCpuCost,
+  createMetrics,
+  listenHttp,
+  type HttpAnswer,
+  type IncomingRequest,
+  type Process,
+  type Program,
+  type Stop,
+} from '#host';
 import { declareFlags, errorMessage, parseFlags, type Flags } from '#stdlib';
 import { answerApi } from './api.ts';
 import { DEFAULT_PATH, loadConfig, resolvePath, type Config } from './config.ts';
@@ -65,10 +74,10 @@ class Server {
     try {
       this.config = loadConfig(process.files, filename);
     } catch (error) {
-      const complaint = `couldn't load configuration (--config.file="${filename}"): ${errorMessage(error)}`;
-      if (this.stopRules) log('ERROR', 'Error reloading config', { err: complaint });
+      const message = `couldn't load configuration (--config.file="${filename}"): ${errorMessage(error)}`;
+      if (this.stopRules) log('ERROR', 'Error reloading config', { err: message });
       else log('ERROR', `Error loading config (--config.file=${filename})`, { file: filename, err: errorMessage(error) });
-      return complaint;
+      return message;
     }
     const { jobs, groups, ignored } = this.config;
     for (const what of ignored) log('WARN', 'Ignored in this lab', { what });
@@ -123,8 +132,8 @@ class Server {
     if (path !== '/-/reload') return plain(404, '404 page not found');
     if (request.method !== 'POST' && request.method !== 'PUT') return plain(405, 'Only POST or PUT requests allowed');
     if (!flags.on('web.enable-lifecycle', false)) return plain(403, 'Lifecycle API is not enabled.');
-    const complaint = this.load();
-    return complaint ? plain(500, `failed to reload config: ${complaint}`) : plain(200, '');
+    const message = this.load();
+    return message ? plain(500, `failed to reload config: ${message}`) : plain(200, '');
   }
 }
 
@@ -153,7 +162,7 @@ export const prometheus: Program = async (process) => {
       process.network,
       port,
       {},
-      costingCpu(process, (request) => server.serve(request)),
+      withCpuCost(process, (request) => server.serve(request)),
       (error) => log('ERROR', 'Error serving a request', { err: errorMessage(error) }),
     );
     process.onSignal('HUP', () => void server.load());

@@ -1,5 +1,5 @@
 /** Relabels targets and series. Every action except `hashmod` is supported. */
-import { entryOf, fail, own, pick, Unsupported, type Labels } from './model.ts';
+import { entryOf, fail, ownValue, pick, Unsupported, type Labels } from './model.ts';
 import { labelPattern, expand } from './label-pattern.ts';
 import type { Section } from './section.ts';
 
@@ -43,9 +43,9 @@ function readStep(section: Section): Relabel {
       return mapped;
     },
   };
-  const act = own(actions, action) ?? fail(`unknown relabel action "${action}"`);
+  const act = ownValue(actions, action) ?? fail(`unknown relabel action "${action}"`);
   if (!target && /replace|case|equal/.test(action)) fail(`relabel configuration for ${action} action requires 'target_label' value`);
-  return (labels) => act(labels, sources.map((name) => own(labels, name) ?? '').join(separator)) || undefined;
+  return (labels) => act(labels, sources.map((name) => ownValue(labels, name) ?? '').join(separator)) || undefined;
 }
 
 /** Combines a job's relabeling steps into one function. */

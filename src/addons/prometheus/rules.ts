@@ -4,7 +4,7 @@
  */
 import type { Clock, Stop } from '#host';
 import { errorMessage } from '#stdlib';
-import { fail, INTERVAL_MIN_MS, pick, showNumber, showTime, unnamed, Unsupported, type Labels, type Log } from './model.ts';
+import { fail, INTERVAL_MIN_MS, pick, showNumber, showTime, withoutMetricName, Unsupported, type Labels, type Log } from './model.ts';
 import { evaluate } from './promql/engine.ts';
 import { parseQuery } from './promql/parser.ts';
 import type { Expression } from './promql/syntax.ts';
@@ -83,7 +83,7 @@ function nextAlerts(rule: Rule, found: readonly Samples[], nowMs: number): Map<s
     const value = series.values[0]!;
     const expanded = (templates: Labels): Labels =>
       Object.fromEntries(Object.entries(templates).map(([name, text]) => [name, expandTemplate(text, series.labels, value)]));
-    const labels = pick({ ...unnamed(series.labels), ...expanded(rule.labels), alertname: rule.name });
+    const labels = pick({ ...withoutMetricName(series.labels), ...expanded(rule.labels), alertname: rule.name });
     const key = JSON.stringify(labels);
     if (alerts.has(key)) fail('vector contains metrics with the same labelset after applying alert labels');
     const activeMs = rule.run.alerts.get(key)?.activeMs ?? nowMs;

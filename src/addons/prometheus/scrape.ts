@@ -1,7 +1,7 @@
 /** One target's scrape loop, which reuses its connection. A series that's missing from a scrape becomes stale immediately. */
 import { createHttpClient, HTTP_REASONS, lookUp, type HttpClient, type Process, type Stop } from '#host';
 import { errorMessage } from '#stdlib';
-import { readFile, within, type Job } from './config.ts';
+import { readFile, withErrorPrefix, type Job } from './config.ts';
 import { pageReader, type PageReader } from './exposition.ts';
 import { fail, INTERVAL_MIN_MS, showTime, type Labels } from './model.ts';
 import type { Appender, Series } from './storage.ts';
@@ -27,7 +27,7 @@ async function connect(process: Process, { tls }: Job, url: URL): Promise<HttpCl
     address,
     port: Number(url.port || 443),
     serverName: tls.serverName || url.hostname,
-    ...(tls.isTrusting
+    ...(tls.skipsVerify
       ? { insecureSkipVerify: true }
       : { rootCas: tls.caFile ? crypto.certificatesFromPem(readFile(files, tls.caFile)) : [] }),
     ...(tls.certFile && {
@@ -82,7 +82,9 @@ export class ScrapeLoop {
     const { job } = this.target;
     const { type, credentials, file } = job.authorization;
     const url = new URL(this.target.url);
-    const token = file ? within('unable to read authorization credentials', () => readFile(this.process.files, file).trim()) : credentials;
+    const token = file
+      ? withErrorPrefix('unable to read authorization credentials', () => readFile(this.process.files, file).trim())
+      : credentials;
     const headers: [string, string][] = [
       ['host', url.host],
       ['user-agent', 'Prometheus/3.5.0'],

@@ -1,7 +1,7 @@
 /** Reads a mapping in a configuration file as strictly as Go's YAML decoder. Fields that are never read are reported as ignored. */
 import { readYamlStrict } from '#stdlib/yaml';
 import { errorMessage } from '#stdlib';
-import { durationMs, fail, own, Unsupported, type Labels } from './model.ts';
+import { durationMs, fail, ownValue, Unsupported, type Labels } from './model.ts';
 
 interface Source {
   readonly text: string;
@@ -40,7 +40,7 @@ export class Section {
 
   private read(name: string): unknown {
     this.unread.delete(name);
-    return own(this.fields, name) ?? undefined;
+    return ownValue(this.fields, name) ?? undefined;
   }
 
   private list(name: string, type: string): unknown[] {

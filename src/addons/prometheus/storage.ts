@@ -2,7 +2,7 @@
  * The time series database, in memory only. Most series in a cluster rarely change, so each target stores its scrape times once, and each
  * series stores only the samples that differ from the previous one.
  */
-import { entryOf, fail, own, pick, STALE, type Labels } from './model.ts';
+import { entryOf, fail, ownValue, pick, STALE, type Labels } from './model.ts';
 
 /** A condition on a label. `equals` is set for `=`. */
 export interface Matcher {
@@ -153,7 +153,7 @@ export class Storage {
     for (const { name, test } of matchers) {
       const verdicts = new Map<string, boolean>();
       found = found.filter(({ labels }) => {
-        const value = own(labels, name) ?? '';
+        const value = ownValue(labels, name) ?? '';
         return entryOf(verdicts, value, () => test(value));
       });
     }

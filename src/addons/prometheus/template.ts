@@ -1,6 +1,6 @@
 /** Templates of alerts: `$labels` and `$value`, through printf and the humanize functions. No conditions, loops or queries. */
 import { errorMessage } from '#stdlib';
-import { own, showNumber, Unsupported, type Labels } from './model.ts';
+import { ownValue, showNumber, Unsupported, type Labels } from './model.ts';
 
 const short = (value: number): string => showNumber(Number(value.toPrecision(4)));
 
@@ -44,7 +44,7 @@ const printf = ([format = '', ...args]: string[]): string =>
 export function expandTemplate(template: string, labels: Labels, value: number): string {
   const operand = (word: string): string => {
     const label = /^(?:\$labels|\.Labels)\.(\w+)$/.exec(word)?.[1];
-    if (label) return own(labels, label) ?? '';
+    if (label) return ownValue(labels, label) ?? '';
     if (word === '$labels')
       return `map[${Object.entries(labels)
         .map((pair) => pair.join(':'))
@@ -55,7 +55,7 @@ export function expandTemplate(template: string, labels: Labels, value: number):
   };
   const command = (piped: string[], text: string): string[] => {
     const [name = '', ...words] = text.match(/"[^"]*"|\S+/g) ?? [];
-    const humanize = own(HUMANIZE, name);
+    const humanize = ownValue(HUMANIZE, name);
     if (!humanize && name !== 'printf') return [operand(name)];
     const args = [...words.map(operand), ...piped];
     return [humanize ? humanize(Number(args[0])) : printf(args)];

@@ -1,7 +1,7 @@
 /** Forwards a request straight to a Service's pods, as real controllers do, without using the cluster IP. It leaves out WebSockets and gRPC. */
 import { createHttpClient, header, HTTP_REASONS, NetworkError, relayBody, type HeaderPairs, type HttpAnswer, type Network } from '#host';
 import type { Endpoint } from './backends.ts';
-import { logAccess, logProblem, ownPage, type Visit } from './visit.ts';
+import { logAccess, logProblem, defaultPage, type RequestContext } from './request-context.ts';
 
 const CONNECT_TIMEOUT_MS = 5_000;
 const READ_TIMEOUT_MS = 60_000;
@@ -28,7 +28,11 @@ export interface Forwarding {
 }
 
 /** Returns the headers to send upstream, including `X-Forwarded-*`. `port` is the port that the client connected to. */
-export function forwardedHeaders({ request: { headers, peer }, scheme, id }: Visit, port: number, upstreamHost?: string): HeaderPairs {
+export function forwardedHeaders(
+  { request: { headers, peer }, scheme, id }: RequestContext,
+  port: number,
+  upstreamHost?: string,
+): HeaderPairs {
   const host = header(headers, 'host') ?? '';
   const claimed = header(headers, 'x-forwarded-for');
   const own = {
@@ -48,10 +52,10 @@ export function forwardedHeaders({ request: { headers, peer }, scheme, id }: Vis
 }
 
 /** Sends a single attempt to one pod. */
-async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: Endpoint): Promise<HttpAnswer | NetworkError> {
+async function requestUpstream(context: RequestContext, forwarding: Forwarding, endpoint: Endpoint): Promise<HttpAnswer | NetworkError> {
   const { path, usesTls = false, timeoutMs = READ_TIMEOUT_MS } = forwarding;
-  const { request, body = '' } = visit;
-  const { network, clock, telemetry } = visit.process;
+  const { request, body = '' } = context;
+  const { network, clock, telemetry } = context.process;
   const dial: Network['dial'] = (address, port, options) => network.dial(address, port, { ...options, timeoutMs: CONNECT_TIMEOUT_MS });
   const client = createHttpClient({ ...network, dial }, clock, { ...endpoint, insecureSkipVerify: usesTls });
   const close = (): void => client.close();
@@ -65,7 +69,7 @@ async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: E
   const span = telemetry.span('call', call, header(request.headers, 'traceparent'));
   const [at, startMs] = [`${endpoint.address}:${endpoint.port}`, clock.monotonicMs()];
   const note = (status: number, answer: string): void => {
-    visit.tries.push({ at, status, ms: clock.monotonicMs() - startMs });
+    context.tries.push({ at, status, ms: clock.monotonicMs() - startMs });
     span.end({ 'call.outcome': status < 500 ? 'ok' : 'failed', 'call.answer': answer });
   };
   try {
@@ -75,7 +79,7 @@ async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: E
     note(status, `${status} ${HTTP_REASONS[status] ?? ''}`);
     const relayed = relayBody(response, (bytes) => {
       close();
-      return logAccess(visit, status, bytes);
+      return logAccess(context, status, bytes);
     });
     return { status, headers: response.headers.filter(([name]) => name !== 'server'), body: relayed };
   } catch (error) {
@@ -83,26 +87,26 @@ async function requestUpstream(visit: Visit, forwarding: Forwarding, endpoint: E
     if (!(error instanceof NetworkError)) throw error;
     note(error.code === 'ETIMEDOUT' ? 504 : 502, error.message);
     if (!request.signal.aborted)
-      await logProblem(visit, `${FAILURES[error.code] ?? 'upstream prematurely closed connection'}, upstream: "${at}"`);
+      await logProblem(context, `${FAILURES[error.code] ?? 'upstream prematurely closed connection'}, upstream: "${at}"`);
     return error;
   }
 }
 
 /** Tries the pods in turn, starting at the index `first`. `endpoint` is the pod that responded, if one did. */
 export async function forward(
-  visit: Visit,
+  context: RequestContext,
   forwarding: Forwarding,
   endpoints: readonly Endpoint[],
   first: number,
 ): Promise<{ answer: HttpAnswer; endpoint?: Endpoint }> {
-  const { request } = visit;
+  const { request } = context;
   for (let tried = 0; tried < (forwarding.triesMax ?? TRIES_MAX); tried++) {
     const endpoint = endpoints[(first + tried) % endpoints.length]!;
-    const answer = await requestUpstream(visit, forwarding, endpoint);
+    const answer = await requestUpstream(context, forwarding, endpoint);
     if (!(answer instanceof NetworkError)) return { answer, endpoint };
     if (request.signal.aborted) return { answer: { status: 499, headers: [], body: '' } };
     // Don't retry a POST or PATCH that may have reached the pod, because it isn't idempotent.
     if (['POST', 'PATCH'].includes(request.method) && !['ECONNREFUSED', 'EHOSTUNREACH'].includes(answer.code)) break;
   }
-  return { answer: ownPage(visit.tries.at(-1)!.status) };
+  return { answer: defaultPage(context.tries.at(-1)!.status) };
 }

@@ -47,7 +47,7 @@ async function serveNode(process: Process, name: string, port: number): Promise<
   if (files.stat(socket)) files.remove(socket);
 }
 
-async function control(process: Process, name: string, role: string | undefined): Promise<void> {
+async function runSidecar(process: Process, name: string, role: string | undefined): Promise<void> {
   const controller = [provisioner, resizer, snapshotter].find((each) => each.name === `external-${role}`);
   if (!controller) throw new Error('--role must be node, provisioner, resizer or snapshotter');
   const { clock, random, crypto, files } = process;
@@ -77,5 +77,5 @@ export const csiDriver: Program = (process) =>
   runDaemon(process, { string: 'drivername role', int: 'port' }, (_process, flags) => {
     const [name, role] = [flags.get('drivername'), flags.get('role')];
     if (!name) throw new Error('--drivername is required');
-    return role === 'node' ? serveNode(process, name, flags.number('port', 29_653)) : control(process, name, role);
+    return role === 'node' ? serveNode(process, name, flags.number('port', 29_653)) : runSidecar(process, name, role);
   });

@@ -20,7 +20,7 @@ import {
   type Process,
   type Program,
 } from '#host';
-import { exporter } from '../base/server.ts';
+import { serverProgram } from '../base/server.ts';
 
 const EXPORTS = '/exports';
 /** The server's state file. It's stored next to the data, so that one disk sync covers both, and it's hidden from clients. */
@@ -60,7 +60,7 @@ class FileServer {
     const files = (this.#files = rootedAt(process.files, EXPORTS));
     this.#state = files.stat(STATE) ? (JSON.parse(files.readText(STATE)) as State) : { quotas: {}, batches: [] };
     this.#epoch = `${process.hostname}/${process.clock.wallMs()}`;
-    files.watch('/', (path) => this.#note(path));
+    files.watch('/', (path) => this.#recordChange(path));
   }
 
   async exchange(request: NfsRequest): Promise<NfsReply> {
@@ -73,7 +73,7 @@ class FileServer {
       for (const change of batch.changes.filter(({ path }) => isShown(path))) {
         applyNfsEntry(files, change);
         // Record the path as changed even if the write had no effect, so that the reply corrects the client's copy.
-        this.#note(cleanPath(root + change.path));
+        this.#recordChange(cleanPath(root + change.path));
       }
       this.#state.batches = [...batches.filter(([client]) => client !== batch.client).slice(1 - CLIENTS_MAX), [batch.client, batch.number]];
     }
@@ -136,7 +136,7 @@ class FileServer {
     return this.#files.sync();
   }
 
-  #note(path: string): void {
+  #recordChange(path: string): void {
     if (path === STATE) return;
     if (this.#changed.size >= HISTORY_MAX) {
       this.#changed.clear();
@@ -157,7 +157,7 @@ class FileServer {
   }
 }
 
-export const fileServer: Program = exporter({}, async (process) => {
+export const fileServer: Program = serverProgram({}, async (process) => {
   const server = new FileServer(process);
   await process.network.listen(NFS_PORT, {}, (connection) =>
     serveRpc(connection, {

@@ -33,7 +33,7 @@ export interface FolderCourse extends AuthorCourse {
   readonly homeSources: ReadonlySet<string>;
 }
 
-const leavesByLink = (folder: string, path: string): boolean =>
+const escapesViaSymlink = (folder: string, path: string): boolean =>
   pathInside(folder, path) !== undefined && pathInside(realPath(folder), realPath(path)) === undefined;
 const sorted = (files: Map<string, Uint8Array>): CourseFiles =>
   Object.fromEntries([...files].sort(([one], [other]) => (one < other ? -1 : 1)));
@@ -42,7 +42,7 @@ function filesFolderOf(folder: string, file: CourseFile, option: string | undefi
   const named = option ?? file.files.folder;
   // `--files` may also be relative to the working directory, because that's how a shell completes it.
   const path = option !== undefined && !isFolder(resolve(folder, named)) ? resolve(named) : resolve(folder, named);
-  const problem = leavesByLink(folder, path) ? "is a link out of the course's folder" : isFolder(path) ? undefined : "isn't a folder";
+  const problem = escapesViaSymlink(folder, path) ? "is a link out of the course's folder" : isFolder(path) ? undefined : "isn't a folder";
   if (!problem) return realPath(path);
   const message = `"${named}" ${problem}`;
   throw new CourseError(option === undefined ? [...file.problems, file.problemAt(named, message)] : `--files: ${message}.`);
@@ -52,7 +52,7 @@ function outputFolderOf(out: string, sources: readonly string[]): string {
   const real = realPath(resolve(out));
   if (sources.some((source) => pathInside(real, source) !== undefined))
     throw new CourseError(`--out: "${out}" contains the course. Name a folder for the output alone, such as docs/lab.`);
-  if (sources.some((source) => leavesByLink(source, resolve(out))))
+  if (sources.some((source) => escapesViaSymlink(source, resolve(out))))
     throw new CourseError(`--out: "${out}" follows a link out of the course's folder. To write there, name ${real}.`);
   return real;
 }

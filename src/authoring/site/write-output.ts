@@ -54,7 +54,7 @@ function obstacleAt(out: string, path: string): string | undefined {
   return undefined;
 }
 
-function writeWhole(out: string, path: string, content: Buffer | string): void {
+function writeAtomically(out: string, path: string, content: Buffer | string): void {
   const [target, partial] = [join(out, path), join(out, PARTIAL_FILE)];
   if (existsSync(target) && readFileSync(target).equals(Buffer.from(content))) return;
   mkdirSync(dirname(target), { recursive: true });
@@ -91,12 +91,12 @@ export function writeOutput(out: string, outputs: Readonly<Record<string, SiteFi
   }
 
   rmSync(join(out, PARTIAL_FILE), { force: true });
-  writeWhole(out, BUILD_RECORD, recordText([...before, ...made]));
-  for (const { path, content } of files) writeWhole(out, path, content);
+  writeAtomically(out, BUILD_RECORD, recordText([...before, ...made]));
+  for (const { path, content } of files) writeAtomically(out, path, content);
   const current = new Set(files.map(({ path }) => path));
   for (const [format, path] of before)
     if (format in outputs && !current.has(path) && !conflictAt(path)) rmSync(join(out, path), { force: true });
-  writeWhole(out, BUILD_RECORD, recordText([...before.filter(([format]) => !(format in outputs)), ...made]));
+  writeAtomically(out, BUILD_RECORD, recordText([...before.filter(([format]) => !(format in outputs)), ...made]));
 }
 
 /**

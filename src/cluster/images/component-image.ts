@@ -10,14 +10,14 @@ import { keepingStartFiles } from '../machines/start-files.ts';
 import { kubernetesCommand } from './control-plane-programs.ts';
 
 /** An image's size and its container's baseline resource usage. */
-interface Weight {
+interface Footprint {
   readonly sizeBytes: number;
   readonly cpuMillis: number;
   readonly memoryBytes: number;
 }
 
 /** Describes the image of a cluster component. `path` is the program's location in the image. */
-export interface ComponentImage extends Weight {
+export interface ComponentImage extends Footprint {
   readonly repository: string;
   readonly version: string;
   readonly program: Program;
@@ -54,7 +54,7 @@ export const releaseEnvironment = (software: string): Record<string, string> => 
 /** One of Kubernetes' own images: tagged with the cluster's version, its program under /usr/local/bin. */
 export const kubernetesImage = (
   version: string,
-  { program, ...rest }: ComponentManual & Weight & { readonly program: Program },
+  { program, ...rest }: ComponentManual & Footprint & { readonly program: Program },
 ): CatalogImage => ({
   ...componentImage({
     repository: `registry.k8s.io/${rest.name}`,

@@ -6,7 +6,7 @@ import {
   completeKernelParameters,
   provideMachineFiles,
   provision,
-  writePlan,
+  writeHostsAndBackends,
   type PlannedCluster,
   type Provisioning,
 } from '#provisioning';
@@ -95,7 +95,7 @@ export interface MachineKind {
   readonly runtime?: RuntimeFactory;
   /** The names of the machine's preinstalled tools. The default is `TOOL_NAMES`. */
   readonly tools?: readonly string[];
-  offers?(init: Process, cluster: PlannedCluster): Promise<Partial<Workstation>>;
+  extraCalls?(init: Process, cluster: PlannedCluster): Promise<Partial<Workstation>>;
 }
 
 /** The processes that can be restarted without losing any work. */
@@ -114,7 +114,7 @@ function planFollower({ files }: Machine, init: Process, boot: management.BootMe
   let planned: string = init.checkpoint.keep('plan', () => planned) ?? textOf(boot.provisioning);
   const follow = (provisioning: object): void => {
     // Rewrite the files only if a name or address changed, so that powering a machine on or off doesn't undo a user's edits to /etc/hosts.
-    if (textOf(provisioning) !== planned) writePlan(files, boot.role, machinesOf(provisioning));
+    if (textOf(provisioning) !== planned) writeHostsAndBackends(files, boot.role, machinesOf(provisioning));
     planned = textOf(provisioning);
   };
   follow(boot.provisioning);
@@ -148,7 +148,7 @@ export async function bootMachine(kind: MachineKind, machine: Machine, boot: man
   resumeComponents(init);
   followRetiredRole(machine, init, boot);
   return {
-    ...(await kind.offers?.(init, cluster)),
+    ...(await kind.extraCalls?.(init, cluster)),
     ...certificateControl({ machine, init, systemd, signersWith: cluster.signersWith }),
     signal: (component, signal) => Promise.resolve(signalComponent(machine, systemd, component, signal)),
     async planChanged(provisioning) {

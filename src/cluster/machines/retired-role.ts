@@ -11,8 +11,8 @@ const SETTLE_MS = 1_000;
 const KUBERNETES = '/etc/kubernetes';
 const KUBELET_CONF = `${KUBERNETES}/kubelet.conf`;
 const BINARIES = ['/usr/bin', '/usr/local/bin'];
-const OF_NODE = ['kubelet', 'containerd', 'kube-proxy', 'node-network', 'coredns'];
-const OTHER_JOBS = ['etcd', 'kube-apiserver', 'haproxy', 'keepalived'];
+const NODE_COMPONENTS = ['kubelet', 'containerd', 'kube-proxy', 'node-network', 'coredns'];
+const SERVER_COMPONENTS = ['etcd', 'kube-apiserver', 'haproxy', 'keepalived'];
 
 interface Role {
   readonly program: string;
@@ -51,9 +51,9 @@ export function followRetiredRole({ files, recorder }: Machine, init: Process, b
     isPending = false;
     const all = recorder.components();
     const own = all.find(({ name }) => name === program);
-    const hasOtherJob = all.some(({ name, state }) => OTHER_JOBS.includes(name) && !['exited', 'removed'].includes(state));
-    const isRetired = !setup.some(exists) && (hasOtherJob || exists(KUBELET_CONF) || !binaries.some(exists));
-    const retired = isRetired ? [...components, ...(exists(KUBELET_CONF) ? [] : OF_NODE)] : undefined;
+    const isRepurposed = all.some(({ name, state }) => SERVER_COMPONENTS.includes(name) && !['exited', 'removed'].includes(state));
+    const isRetired = !setup.some(exists) && (isRepurposed || exists(KUBELET_CONF) || !binaries.some(exists));
+    const retired = isRetired ? [...components, ...(exists(KUBELET_CONF) ? [] : NODE_COMPONENTS)] : undefined;
     if (JSON.stringify(retired) !== JSON.stringify(own?.facts.retired)) recorder.publishState(program, own?.state ?? 'absent', { retired });
   }
   function checkSoon(): void {
@@ -64,7 +64,7 @@ export function followRetiredRole({ files, recorder }: Machine, init: Process, b
   for (const top of ['/etc', '/usr'])
     init.files.watch(top, (changed) => void (paths.some((path) => path.startsWith(changed)) && checkSoon()));
   init.kernel!.onComponentEvent(({ type }, { component }) => {
-    if ((type === 'started' || type === 'exited') && OTHER_JOBS.includes(component) && !setup.some(exists)) checkSoon();
+    if ((type === 'started' || type === 'exited') && SERVER_COMPONENTS.includes(component) && !setup.some(exists)) checkSoon();
   });
   check();
 }

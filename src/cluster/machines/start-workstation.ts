@@ -13,7 +13,7 @@ export const startWorkstation = (machine: Machine, boot: management.BootMessage)
     {
       units: () => [],
       tools: [...workstationPrograms(() => Promise.reject(new Error('only the names are used'))).keys()],
-      offers: (init, cluster) =>
+      extraCalls: (init, cluster) =>
         createWorkstation(
           machine,
           init,

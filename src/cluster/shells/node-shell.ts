@@ -14,7 +14,7 @@ import { asInstalledKubectl } from './installed-kubectl.ts';
 import { nodeHint } from './missing-commands.ts';
 
 /** The tools with which an administrator examines a machine. Each run of one is recorded as a span. */
-const EXAMINING =
+const TRACED_TOOLS =
   `systemctl journalctl crictl kubeadm openssl iptables iptables-save ipvsadm nft ps ss df ls cat less head tail grep vi nano edit
   sysctl swapon free hostname hostnamectl ip ifconfig`.split(/\s+/);
 const TRACED_LENGTH_MAX = 200;
@@ -50,7 +50,7 @@ export function nodePrograms(node: NodeServices, table: Programs): Programs {
   programs.set('kubeadm', kubeadmWith(node.services, { kubeletVersion: (files) => installedVersion(files, 'kubelet') }));
   programs.set('kubectl', kubectlWithPlugins(programs));
   programs.set('k', asInstalledKubectl(kubectlWithPlugins(programs)));
-  for (const [name, program] of programs) if (EXAMINING.includes(name)) programs.set(name, traced(program));
+  for (const [name, program] of programs) if (TRACED_TOOLS.includes(name)) programs.set(name, traced(program));
   programs.set('ssh', ssh);
   programs.set('sudo', sudo(programs));
   for (const name of ['sh', 'bash'])

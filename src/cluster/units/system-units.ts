@@ -3,7 +3,7 @@ import type { Program } from '#host';
 import { loadListedModules, sshd } from '#node-tools';
 import { applySysctlFiles, executableText } from '#shell';
 import { asSystemProcess, AT_BOOT, labService, RELOAD, type LabUnit } from './lab-unit.ts';
-import { withLastingLogins } from './lasting-logins.ts';
+import { withPersistentSessions } from './persistent-ssh-sessions.ts';
 
 /** How long systemd-hostnamed runs. The real service exits once it has been idle for this long. */
 const HOSTNAMED_IDLE_MS = 30_000;
@@ -27,7 +27,7 @@ const setupUnit = (name: string, description: string, apply: typeof applySysctlF
   );
 
 export const systemUnits = (): LabUnit[] => [
-  labService('ssh', asSystemProcess(withLastingLogins(sshd(loginShell))), {
+  labService('ssh', asSystemProcess(withPersistentSessions(sshd(loginShell))), {
     description: 'OpenBSD Secure Shell server',
     path: '/usr/sbin/sshd',
     service: [RELOAD, 'KillMode=process', 'Restart=always', 'RestartSec=1'],

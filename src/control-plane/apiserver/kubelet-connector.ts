@@ -5,9 +5,9 @@ import { createHttpClient, type Certificate, type HttpClient, type Identity, typ
 import type { KubeletConnector } from './core.ts';
 
 /** The most kubelet connections to keep open, which is more than any cluster has nodes. */
-const KEPT_MAX = 64;
+const CONNECTIONS_MAX = 64;
 /** The timeout for a kubelet's response headers. */
-const ANSWER_MS = 30_000;
+const RESPONSE_TIMEOUT_MS = 30_000;
 
 /** Creates the kubelet client. As in real clusters, it only verifies a kubelet's certificate with --kubelet-certificate-authority. */
 export function createKubeletConnector(
@@ -20,7 +20,7 @@ export function createKubeletConnector(
     const key = `${address}:${port}`;
     const kept = clients.get(key);
     if (kept) return kept;
-    if (clients.size >= KEPT_MAX) {
+    if (clients.size >= CONNECTIONS_MAX) {
       for (const client of clients.values()) client.close();
       clients.clear();
     }
@@ -34,7 +34,7 @@ export function createKubeletConnector(
     return client;
   };
   return {
-    request: (address, port, request, signal) => clientOf(address, port).request(request, { timeoutMs: ANSWER_MS, signal }),
+    request: (address, port, request, signal) => clientOf(address, port).request(request, { timeoutMs: RESPONSE_TIMEOUT_MS, signal }),
   };
 }
 

@@ -11,17 +11,17 @@ const PODS_MAX = 6_000;
 export const POD_LIMIT_TEXT = `exceeded the lab's limit of ${PODS_MAX} pods per cluster: scale down or delete pods to make room`;
 
 /** Settles a pod's reserved slot after the write. Pass the write's revision, or nothing to free the slot if the pod wasn't stored. */
-export type PodPlace = (revision?: number) => void;
+export type SettlePodSlot = (revision?: number) => void;
 
 export interface PodLimit {
   /** Reserves a slot for this storage key, or returns undefined if the cluster is full. */
-  take(key: string): PodPlace | undefined;
+  take(key: string): SettlePodSlot | undefined;
 }
 
 /**
  * Whether creating this object counts against the pod limit. Mirror pods don't, so that the control plane stays visible in a full cluster.
  */
-export function needsPodPlace({ kind, object, user }: AdmissionAttributes): boolean {
+export function needsPodSlot({ kind, object, user }: AdmissionAttributes): boolean {
   if (kind.group !== '' || kind.plural !== 'pods') return false;
   return !(object?.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined && user.groups.includes('system:nodes'));
 }

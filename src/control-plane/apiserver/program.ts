@@ -12,7 +12,7 @@ import {
   type Program,
 } from '#host';
 import { errorMessage, FlagError } from '#stdlib';
-import { admissionFor, idleAdmission } from './admission/index.ts';
+import { admissionFor, unimplementedAdmissionPlugins } from './admission/index.ts';
 import { followClientAuthorities } from './authentication/client-authorities.ts';
 import { startCompaction } from './compaction.ts';
 import type { ApiServerConfig } from './config.ts';
@@ -25,7 +25,7 @@ import { createApiServer, type ApiServer } from './server.ts';
 import { followServingCertificate } from './serving-certificate.ts';
 import { etcdConnection } from './store/etcd-connection.ts';
 import { endpointUrls, reachEtcd } from './store/etcd-dial.ts';
-import { withRevisionWatch } from './store/revision-watch.ts';
+import { withRestoreDetection } from './store/restore-detection.ts';
 
 /** How long the server keeps listening after it has left the `kubernetes` Service, so that clients can see the EndpointSlice change. */
 const SHUTDOWN_GRACE_MS = 1_000;
@@ -55,7 +55,8 @@ function logAdmission(log: Log, config: ApiServerConfig): void {
     `Loaded ${names.length} ${kind} admission controller(s) successfully in the following order: ${names.join(',')}.`;
   log('info', loaded('mutating', mutating), 'plugins.go:157');
   log('info', loaded('validating', validating), 'plugins.go:160');
-  for (const name of idleAdmission(config)) log('warning', `admission plugin ${name} has no effect in this lab`, 'plugins.go:160');
+  for (const name of unimplementedAdmissionPlugins(config))
+    log('warning', `admission plugin ${name} has no effect in this lab`, 'plugins.go:160');
 }
 
 function makeServer(
@@ -78,7 +79,7 @@ function makeServer(
     ...(rootCas.length && { rootCas }),
   });
   const encrypted = withEncryption(etcdConnection(client), () => settings.encryption?.value ?? []);
-  const etcd = withRevisionWatch(encrypted, (seen, now) =>
+  const etcd = withRestoreDetection(encrypted, (seen, now) =>
     onFatal(
       `etcd is at revision ${now} and was at ${seen}: its data were restored from a snapshot, and the watch caches are of another past`,
     ),
@@ -202,10 +203,10 @@ async function serve(process: Process, settings: ServerSettings, log: Log): Prom
     log('error', `apiserver panic'd on a request: ${errorMessage(error)}`),
   );
   log('info', `Serving securely on [::]:${config.securePort}`);
-  const asked = new Promise<'asked'>((resolve) => process.onSignal('TERM', () => resolve('asked')));
+  const terminated = new Promise<'asked'>((resolve) => process.onSignal('TERM', () => resolve('asked')));
   isListening = true;
   if (!isResumed) void start();
-  const ended = await Promise.race([asked, failed]);
+  const ended = await Promise.race([terminated, failed]);
   if (ended === 'failed') return FATAL_EXIT_CODE;
   log('info', 'Received shutdown signal, shutting down gracefully');
   await server.stop();

@@ -14,7 +14,7 @@ import {
 import { LazyBody, type BodyChunk, type HttpAnswer } from '#host';
 import { writeYaml } from '#stdlib/yaml';
 import type { Exchange, ObjectReply } from './core.ts';
-import { ROW_BYTES } from './costs/figures.ts';
+import { ROW_BYTES } from './costs/constants.ts';
 import type { OutputMedia } from './media-types.ts';
 import type { EventRenderer } from './registry/watch.ts';
 import { listJson, type ListResult } from './registry/list.ts';

@@ -5,7 +5,7 @@
  */
 import { header, type HeaderPairs, type HttpAnswer } from '#host';
 import { errorMessage } from '#stdlib';
-import { maySpeakForLab } from './authentication/bridge.ts';
+import { maySendLabHeaders } from './authentication/bridge.ts';
 import type { User } from './authentication/user.ts';
 import type { Core } from './core.ts';
 import { withTimeout } from './limits.ts';
@@ -42,7 +42,7 @@ export function withRevision({ caches }: Core, sent: HeaderPairs, info: RequestI
 export async function reachFloor(core: Core, floor: number, sender: User): Promise<number> {
   const { etcd, store, clock, log } = core;
   try {
-    if (!maySpeakForLab(core, sender)) return (await withTimeout(clock, SKIP_TIMEOUT_MS, store.currentRevision())) < floor ? 0 : floor;
+    if (!maySendLabHeaders(core, sender)) return (await withTimeout(clock, SKIP_TIMEOUT_MS, store.currentRevision())) < floor ? 0 : floor;
     await withTimeout(clock, SKIP_TIMEOUT_MS, etcd.txn({ compare: [], success: [], failure: [], skipToRevision: floor }));
   } catch (error) {
     log('warning', `The lab couldn't raise etcd's revision after a restore: ${errorMessage(error)}`);

@@ -10,7 +10,7 @@ import { decodeBase64Text } from '#stdlib';
 import { KUBELET_CLIENT, kubeletClientError } from './certificatesigningrequest-signing/plan.ts';
 import type { ManagerController } from './manager/settings.ts';
 
-const isOpen = ({ spec, status }: CertificateSigningRequest): boolean =>
+const awaitsApproval = ({ spec, status }: CertificateSigningRequest): boolean =>
   spec.signerName === KUBELET_CLIENT &&
   !status?.certificate &&
   !status?.conditions?.some(({ type }) => type === 'Approved' || type === 'Denied');
@@ -53,10 +53,10 @@ export const certificateApproving: ManagerController = defineController({
       await client.update(resources.certificatesigningrequests, { ...csr, status }, { subresource: 'approval' });
     };
     return {
-      watches: [watchObjects(requests, (csr) => (isOpen(csr) ? [csr.metadata.name] : []))],
+      watches: [watchObjects(requests, (csr) => (awaitsApproval(csr) ? [csr.metadata.name] : []))],
       async reconcile(name) {
         const csr = requests.lister.get(name);
-        if (!csr || !isOpen(csr)) return undefined;
+        if (!csr || !awaitsApproval(csr)) return undefined;
         const tried: string[] = [];
         try {
           for (const { subresource, message } of approvals(csr, crypto.certificateRequestFromPem(decodeBase64Text(csr.spec.request)))) {

@@ -5,16 +5,16 @@ import { defineController, resources, watchObjects } from '#client';
 import type { ManagerController } from './manager/settings.ts';
 
 const PERIOD_MS = 3_600_000;
-const ANSWERED_MS = 3_600_000;
-const PENDING_MS = 24 * 3_600_000;
+const RESOLVED_TTL_MS = 3_600_000;
+const PENDING_TTL_MS = 24 * 3_600_000;
 
 export function isOutdated({ metadata, status }: CertificateSigningRequest, nowMs: number): boolean {
   const conditions = status?.conditions ?? [];
   const isOlder = (time: unknown, ms: number): boolean => nowMs - (maybeParseTime(time as string | undefined) ?? nowMs) > ms;
-  if (conditions.length === 0) return isOlder(metadata.creationTimestamp, PENDING_MS);
+  if (conditions.length === 0) return isOlder(metadata.creationTimestamp, PENDING_TTL_MS);
   return conditions.some(
     ({ type, lastUpdateTime }) =>
-      (type === 'Denied' || type === 'Failed' || (type === 'Approved' && status?.certificate)) && isOlder(lastUpdateTime, ANSWERED_MS),
+      (type === 'Denied' || type === 'Failed' || (type === 'Approved' && status?.certificate)) && isOlder(lastUpdateTime, RESOLVED_TTL_MS),
   );
 }
 

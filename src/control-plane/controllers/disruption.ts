@@ -22,7 +22,7 @@ const selects = ({ spec }: PodDisruptionBudget, pod: Pod): boolean =>
   Boolean(spec?.selector) && selectorFromLabelSelector(spec?.selector as LabelSelector).matches(pod.metadata.labels);
 
 /** Updates budget statuses, and clears stale DisruptionTarget conditions. */
-class Counting {
+class DisruptionReconciler {
   private readonly owners;
 
   constructor(
@@ -37,7 +37,7 @@ class Counting {
   }
 
   /** Whether a budget depends on this owner's replica count. */
-  countsOn(budget: PodDisruptionBudget, owner: KubeObject): boolean {
+  dependsOnScaleOf(budget: PodDisruptionBudget, owner: KubeObject): boolean {
     return needsScale(budget) && this.podsOf(budget).some((pod) => topOwner(this.owners, pod)?.uid === owner.metadata.uid);
   }
 
@@ -102,7 +102,7 @@ export const disruptionController: ManagerController = defineController({
     const { informers, clock } = context;
     const budgets = informers.informer(resources.poddisruptionbudgets);
     const pods = informers.informer(resources.pods);
-    const counting = new Counting(context, pods);
+    const reconciler = new DisruptionReconciler(context, pods);
     const concerned = (pod: Pod): string[] => {
       const found = budgets.lister.inNamespace(pod.metadata.namespace ?? '').filter((budget) => selects(budget, pod));
       const stale = untilStaleMs(pod, clock.wallMs()) === undefined ? [] : [`${POD}${objectKey(pod)}`];
@@ -114,7 +114,7 @@ export const disruptionController: ManagerController = defineController({
         ? []
         : budgets.lister
             .inNamespace(owner.metadata.namespace ?? '')
-            .filter((budget) => counting.countsOn(budget, owner))
+            .filter((budget) => reconciler.dependsOnScaleOf(budget, owner))
             .map(objectKey);
     return {
       watches: [
@@ -128,8 +128,8 @@ export const disruptionController: ManagerController = defineController({
       async reconcile(key) {
         const budget = key.startsWith(POD) ? undefined : budgets.lister.get(key);
         try {
-          if (key.startsWith(POD)) return await counting.clearStale(key.slice(POD.length));
-          return budget && (await counting.count(budget));
+          if (key.startsWith(POD)) return await reconciler.clearStale(key.slice(POD.length));
+          return budget && (await reconciler.count(budget));
         } catch (error) {
           if (isNotFound(error)) return undefined;
           if (isConflict(error)) return { requeueAfterMs: 20 };

@@ -189,13 +189,13 @@ export const endpointSliceController: ManagerController = defineController({
     );
     const nodeOf = (name: string): Node | undefined => nodes.lister.get(name);
     /** The message of each Service's last Event about topology aware hints, so that the Event isn't repeated. */
-    const said = new Map<string, string>();
+    const lastHintsMessages = new Map<string, string>();
     const hintsFor = (key: string, service: Service, own: readonly Pod[]): Hints => {
       const endpoints = own.map((pod) => endpointOf(pod, service, nodeOf(pod.spec?.nodeName ?? '')));
       const hints = planHints(service, endpoints, nodes.lister.list(), settings.release);
       const message = `${hints.whyNone ?? 'Topology Aware Hints has been enabled'}, addressType: IPv4`;
-      if (!isTopologyAware(service) || said.get(key) === message) return hints;
-      said.set(key, message);
+      if (!isTopologyAware(service) || lastHintsMessages.get(key) === message) return hints;
+      lastHintsMessages.set(key, message);
       if (hints.whyNone) events.event(service, 'Warning', 'TopologyAwareHintsDisabled', message);
       else events.event(service, 'Normal', 'TopologyAwareHintsEnabled', message);
       return hints;
@@ -238,7 +238,7 @@ export const endpointSliceController: ManagerController = defineController({
         const service = services.lister.get(key);
         // For a deleted Service, only forget the local state. The garbage collector removes its slices.
         if (!service) triggerTimes.forget(key);
-        if (!service || !isTopologyAware(service)) said.delete(key);
+        if (!service || !isTopologyAware(service)) lastHintsMessages.delete(key);
         if (!service || service.metadata.deletionTimestamp || !hasSelector(service)) return undefined;
         const namespace = service.metadata.namespace ?? '';
         const own = podsOf(service, pods.lister.inNamespace(namespace));

@@ -6,7 +6,7 @@ import type { HorizontalPodAutoscaler } from '#api';
 import { defineController, resources, watchObjects } from '#client';
 import type { ManagerController } from './manager/settings.ts';
 import type { Selectors } from './horizontal-pod-autoscaler/sync.ts';
-import type { Memory } from './horizontal-pod-autoscaler/pace.ts';
+import type { ScalingHistory } from './horizontal-pod-autoscaler/pace.ts';
 
 const loadSync = () => import('./horizontal-pod-autoscaler/sync.ts');
 /** The default of --horizontal-pod-autoscaler-sync-period. */
@@ -21,11 +21,11 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
     const autoscalers = informers.informer(resources.horizontalpodautoscalers);
     /** Each autoscaler's next sync time. As with the real rate-limited queue, even the first sync waits a full period. */
     const dueMs = new Map<string, number>();
-    const memories = new Map<string, Memory>();
+    const histories = new Map<string, ScalingHistory>();
     const selectors: Selectors = new Map();
-    const memoryOf = ({ metadata: { uid = '' } }: HorizontalPodAutoscaler): Memory => {
-      const known = memories.get(uid) ?? { recommendations: [], changes: [] };
-      memories.set(uid, known);
+    const historyOf = ({ metadata: { uid = '' } }: HorizontalPodAutoscaler): ScalingHistory => {
+      const known = histories.get(uid) ?? { recommendations: [], changes: [] };
+      histories.set(uid, known);
       return known;
     };
     return {
@@ -35,7 +35,7 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
         const autoscaler = autoscalers.lister.get(key);
         if (!autoscaler?.spec || autoscaler.metadata.deletionTimestamp) {
           const known = new Set(autoscalers.lister.list().map(({ metadata }) => metadata.uid));
-          for (const byUid of [memories, selectors]) for (const uid of byUid.keys()) if (!known.has(uid)) byUid.delete(uid);
+          for (const byUid of [histories, selectors]) for (const uid of byUid.keys()) if (!known.has(uid)) byUid.delete(uid);
           return void dueMs.delete(key);
         }
         const waitMs = (dueMs.get(key) ?? clock.monotonicMs() + SYNC_MS) - clock.monotonicMs();
@@ -44,7 +44,7 @@ export const horizontalPodAutoscalerController: ManagerController = defineContro
           return { requeueAfterMs: waitMs };
         }
         dueMs.set(key, clock.monotonicMs() + SYNC_MS);
-        await syncAutoscaler(context, autoscaler, memoryOf(autoscaler), selectors);
+        await syncAutoscaler(context, autoscaler, historyOf(autoscaler), selectors);
         return { requeueAfterMs: SYNC_MS };
       },
     };

@@ -12,7 +12,7 @@ import {
   observeNode,
   planTaints,
   readyStatusOf,
-  silentConditions,
+  unknownConditions,
   zoneChangeLines,
   zoneOf,
   zoneStateOf,
@@ -94,14 +94,14 @@ class NodeMonitor {
     this.health.set(name, seen);
     const hasReported = cached.status?.conditions?.some(({ type }) => type === 'Ready');
     const graceMs = hasReported ? settings.nodeMonitorGracePeriodMs : settings.nodeStartupGracePeriodMs;
-    const node = clock.monotonicMs() - seen.probedMs > graceMs ? await this.silence(cached) : cached;
+    const node = clock.monotonicMs() - seen.probedMs > graceMs ? await this.markUnknown(cached) : cached;
     await this.noticeTransition(node);
     return node;
   }
 
-  private async silence(node: Node): Promise<Node> {
+  private async markUnknown(node: Node): Promise<Node> {
     const { client, clock } = this.context;
-    const conditions = silentConditions(node, formatTime(clock.wallMs()));
+    const conditions = unknownConditions(node, formatTime(clock.wallMs()));
     if (conditions === node.status?.conditions) return node;
     return client.updateStatus(resources.nodes, { ...node, status: { ...node.status, conditions: [...conditions] } });
   }

@@ -10,7 +10,7 @@ import {
   boundStatus,
   claimWithVolume,
   classOf,
-  isFor,
+  isReservedFor,
   PROVISIONER_ANNOTATIONS,
   reservedVolume,
   SELECTED_NODE,
@@ -84,7 +84,7 @@ async function syncNamedVolume(
     const what = claim.spec?.volumeName ? 'its' : 'reference to';
     return wasBound(claim) ? lose('ClaimLost', `Bound claim has lost ${what} PersistentVolume. Data on the volume is lost!`) : undefined;
   }
-  if (isFor(volume, claim)) return bind(client, volume, claim);
+  if (isReservedFor(volume, claim)) return bind(client, volume, claim);
   const { name } = volume.metadata;
   if (volume.spec?.claimRef)
     return wasBound(claim)
@@ -105,7 +105,11 @@ function watchVolumes(volumes: Informer<PersistentVolume>, claims: Informer<Pers
         for (const claim of claims.lister.list()) {
           const isFree = !volume.spec?.claimRef && !volume.metadata.deletionTimestamp;
           const isNamed = claim.spec?.volumeName === volume.metadata.name;
-          if (isNamed || isFor(volume, claim) || (isFree && claim.status?.phase === 'Pending' && classOf(claim) === classOf(volume)))
+          if (
+            isNamed ||
+            isReservedFor(volume, claim) ||
+            (isFree && claim.status?.phase === 'Pending' && classOf(claim) === classOf(volume))
+          )
             queue.add(objectKey(claim));
         }
       };
@@ -226,7 +230,7 @@ export const persistentVolumeBinder: ManagerController = defineController({
       }
       const storageClass = classes.lister.get(classOf(claim));
       const isDelayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
-      const reserved = all.find((volume) => isFor(volume, claim));
+      const reserved = all.find((volume) => isReservedFor(volume, claim));
       const found = isDelayed ? reserved : volumeFor(claim, all);
       if (found) {
         await bind(client, found, claim);

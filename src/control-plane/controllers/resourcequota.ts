@@ -19,7 +19,7 @@ const POLL_MS = 10_000;
  */
 const SETTLE_MS = 1_000;
 /** The resources that are counted through informers, which other controllers run anyway. */
-const followed = [
+const WATCHED_RESOURCES = [
   resources.pods,
   resources.services,
   resources.persistentvolumeclaims,
@@ -49,7 +49,7 @@ function resourceOf(name: string): Counted {
   if (name === 'requests.storage' || name.includes('.storageclass.storage.k8s.io/')) return { group: '', plural: 'persistentvolumeclaims' };
   if (name.endsWith('.deviceclass.resource.k8s.io/devices')) return resources.resourceclaims;
   const [first] = name.split('.');
-  return { group: '', plural: followed.find((each) => each.group === '' && each.plural === first)?.plural ?? 'pods' };
+  return { group: '', plural: WATCHED_RESOURCES.find((each) => each.group === '' && each.plural === first)?.plural ?? 'pods' };
 }
 
 /** Lists a namespace's objects from the API server, bypassing the informers. Returns an empty list if the resource isn't served. */
@@ -115,7 +115,7 @@ export const resourceQuotaController: ManagerController = defineController({
   build(context) {
     const { client, informers } = context;
     const quotas = informers.informer(resources.resourcequotas);
-    const caches = followed.map((resource) => ({
+    const caches = WATCHED_RESOURCES.map((resource) => ({
       resource,
       informer: informers.informer(resource as typeof resources.pods) as Informer<KubeObject>,
     }));

@@ -34,7 +34,7 @@ export const taintEvictionController: ManagerController = defineController({
     );
     /** When each pod was first seen on a node with a NoExecute taint. */
     const since = checkpoint.map<{ uid: string | undefined; ms: number }>('since');
-    const taintsOver = (pod: Pod | undefined) =>
+    const noExecuteTaintsOf = (pod: Pod | undefined) =>
       (nodes.lister.get(pod?.spec?.nodeName ?? '')?.spec?.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
     const evict = async (pod: Pod): Promise<void> => {
       const { name, namespace, uid } = pod.metadata;
@@ -63,7 +63,7 @@ export const taintEvictionController: ManagerController = defineController({
     };
     return {
       watches: [
-        watchObjects(pods, (pod) => (taintsOver(pod).length > 0 || since.has(objectKey(pod)) ? [objectKey(pod)] : [])),
+        watchObjects(pods, (pod) => (noExecuteTaintsOf(pod).length > 0 || since.has(objectKey(pod)) ? [objectKey(pod)] : [])),
         watchObjects(nodes, (node, old) =>
           JSON.stringify(node.spec?.taints) === JSON.stringify(old?.spec?.taints) && old
             ? []
@@ -72,7 +72,7 @@ export const taintEvictionController: ManagerController = defineController({
       ],
       async reconcile(key) {
         const pod = pods.lister.get(key);
-        const allowedMs = pod && tolerationMs(pod, taintsOver(pod));
+        const allowedMs = pod && tolerationMs(pod, noExecuteTaintsOf(pod));
         const first = since.get(key);
         if (!pod || pod.metadata.deletionTimestamp || allowedMs === undefined) {
           since.delete(key);

@@ -6,9 +6,9 @@ import { setFinalizer } from './persistentvolume-protection/finalizer.ts';
 
 const FINALIZER = 'kubernetes.io/vac-protection';
 
-type User = PersistentVolume | PersistentVolumeClaim;
+type VolumeOrClaim = PersistentVolume | PersistentVolumeClaim;
 
-function classesOf(user: User | undefined): string[] {
+function classesOf(user: VolumeOrClaim | undefined): string[] {
   const status = user?.status as PersistentVolumeClaim['status'];
   const target = status?.modifyVolumeStatus?.targetVolumeAttributesClassName;
   return [user?.spec?.volumeAttributesClassName, status?.currentVolumeAttributesClassName, target].flatMap((name) => name || []);
@@ -22,7 +22,7 @@ export const attributesClassProtection: ManagerController = defineController({
     const classes = informers.informer(resources.volumeattributesclasses);
     const volumes = informers.informer(resources.persistentvolumes);
     const claims = informers.informer(resources.persistentvolumeclaims);
-    const concerned = (user: User, old?: User): string[] => [user, old].flatMap(classesOf);
+    const concerned = (user: VolumeOrClaim, old?: VolumeOrClaim): string[] => [user, old].flatMap(classesOf);
     const isUsed = (name: string): boolean => [...volumes.lister.list(), ...claims.lister.list()].flatMap(classesOf).includes(name);
     return {
       watches: [watchObjects(classes), watchObjects(volumes, concerned), watchObjects(claims, concerned)],

@@ -58,7 +58,7 @@ export interface EtcdConfig {
 }
 
 /** The flags that have an effect in the lab. */
-const READ = [
+const IMPLEMENTED_FLAGS = [
   'name',
   'data-dir',
   'wal-dir',
@@ -186,6 +186,6 @@ export function configOf(flags: Flags, release: Release): EtcdConfig {
     watchProgressNotifyMs: flags.durationMs(givenName(flags, 'watch-progress-notify-interval'), 600_000),
     autoCompaction: autoCompaction(flags),
     warnings: flagWarnings(flags, release),
-    ignoredFlags: [...flags.names.filter((given) => !READ.includes(given)), ...ignoredGates],
+    ignoredFlags: [...flags.names.filter((given) => !IMPLEMENTED_FLAGS.includes(given)), ...ignoredGates],
   };
 }

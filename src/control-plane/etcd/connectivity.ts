@@ -6,7 +6,7 @@ import { raftIdOf, type Membership } from './membership.ts';
 import type { Transport } from './peer-transport.ts';
 
 /** The parts of a member that these checks read. */
-export interface Connected {
+export interface ConnectivityState {
   readonly state: { readonly membership: Membership };
   readonly settings: { readonly memberId: string; readonly electionMs: number };
   readonly transport: Pick<Transport, 'activeSinceMs'>;
@@ -19,11 +19,11 @@ const STABLE_MS = 5_000;
 const isMajority = (count: number, total: number): boolean => 2 * count > total;
 
 /** Returns when the current connection to a peer was opened, or Infinity if there is none. For the member itself, it returns -Infinity. */
-function connectedAtMs({ settings, transport }: Connected, peer: RaftId): number {
+function connectedAtMs({ settings, transport }: ConnectivityState, peer: RaftId): number {
   return peer === raftIdOf(settings.memberId) ? -Infinity : (transport.activeSinceMs(peer) ?? Infinity);
 }
 
-function countConnected(member: Connected, peers: readonly RaftId[], sinceMs: number): number {
+function countConnected(member: ConnectivityState, peers: readonly RaftId[], sinceMs: number): number {
   return peers.filter((peer) => connectedAtMs(member, peer) <= sinceMs).length;
 }
 
@@ -31,7 +31,7 @@ const raftIdsOf = (members: readonly etcd.Member[]): RaftId[] => members.map(({ 
 
 /** Chooses the error for a timed-out proposal made at `sinceMs`: a leader election, a lost connection, or just a timeout. */
 export function timeoutCause(
-  member: Connected,
+  member: ConnectivityState,
   sinceMs: number,
   leaderElectedMs: number,
 ): 'timeout' | 'timeoutLeaderFail' | 'timeoutConnectionLost' {
@@ -47,7 +47,12 @@ export function timeoutCause(
 }
 
 /** Implements `--strict-reconfig-check`. Throws `notEnoughStarted` or `unhealthy` if the change could cost the cluster its quorum. */
-export function checkKeepsQuorum(member: Connected, change: 'add' | 'promote' | 'remove', target: etcd.Member, nowMs: number): void {
+export function checkKeepsQuorum(
+  member: ConnectivityState,
+  change: 'add' | 'promote' | 'remove',
+  target: etcd.Member,
+  nowMs: number,
+): void {
   const before = member.state.membership.voters();
   const after = before.filter(({ id }) => id !== target.id);
   if (change === 'promote' || (change === 'add' && !target.isLearner)) after.push(target);

@@ -138,7 +138,7 @@ const inPlace = (store: OpenStore, durability: Durability): DataDirectory => ({
   store,
 });
 
-export interface KeptStore {
+export interface CheckpointedStore {
   readonly name: string;
   readonly isBacked: boolean;
 }
@@ -147,7 +147,7 @@ export interface KeptStore {
 export async function reopenDataDirectory(
   process: Process,
   paths: DataPaths,
-  { name, isBacked }: KeptStore,
+  { name, isBacked }: CheckpointedStore,
   durability: Durability,
 ): Promise<DataDirectory | undefined> {
   const store = process.disk.openStore(name);

@@ -8,7 +8,7 @@ import { raftIdOf } from './membership.ts';
 import type { HeaderAt } from './mvcc/apply-kv.ts';
 import type { StoreEvent } from './mvcc/version.ts';
 import { decodeChange, decodeRequest, type ChangeContext, type LogRequest } from './requests.ts';
-import { decodeState, encodeState, encodeStateAtLeisure } from './state-image.ts';
+import { decodeState, encodeState, encodeStateInChunks } from './state-image.ts';
 import { StateMachine } from './state-machine.ts';
 
 export interface ApplyListener {
@@ -42,9 +42,9 @@ export class EntryApplier {
   }
 
   /** Like `snapshot`, but awaits `pause` between chunks so that other tasks can run. */
-  async snapshotAtLeisure(rest: () => Promise<void>): Promise<Snapshot> {
+  async snapshotInChunks(pause: () => Promise<void>): Promise<Snapshot> {
     const { appliedIndex: index, appliedTerm: term, state } = this;
-    return { index, term, conf: state.membership.configuration(), data: await encodeStateAtLeisure(state, rest) };
+    return { index, term, conf: state.membership.configuration(), data: await encodeStateInChunks(state, pause) };
   }
 
   /** Replaces the state with a snapshot's. Throws SnapshotCorruptError. */

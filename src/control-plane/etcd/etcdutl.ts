@@ -40,7 +40,7 @@ function read({ files, cwd }: Process, path: string, call: 'open' | 'stat' = 'op
 }
 
 /** Runs `act`, and replaces a SnapshotCorruptError with the command's own message. */
-function named<Result>(message: string, act: () => Result): Result {
+function withCorruptionMessage<Result>(message: string, act: () => Result): Result {
   try {
     return act();
   } catch (error) {
@@ -78,7 +78,7 @@ async function restore(process: Process, flags: Flags, path: string): Promise<nu
   await log(process, 'snapshot/v3_snapshot.go:265', 'restoring snapshot', { ...described, 'initial-memory-map-size': 0 });
   const checksHash = !flags.on('skip-hash-check', false);
   if (checksHash && !hasHash(text)) throw new UsageError('snapshot missing hash but --skip-hash-check=false', 1);
-  const state = named(checksHash ? 'snap: crc mismatch' : 'invalid database', () => stateInFile(text, checksHash));
+  const state = withCorruptionMessage(checksHash ? 'snap: crc mismatch' : 'invalid database', () => stateInFile(text, checksHash));
   const { clusterId, members, revision } = await restoreSnapshot(
     state,
     {
@@ -172,7 +172,7 @@ async function defrag(process: Process, flags: Flags): Promise<number> {
 function hashKv(process: Process, flags: Flags): Omit<etcd.HashKvResponse, 'header'> {
   const paths = flags.args.slice(1);
   if (paths.length !== 1) throw new UsageError(`accepts 1 arg(s), received ${paths.length}`, 1);
-  const { store } = named('invalid database', () => stateInFile(read(process, paths[0]!)));
+  const { store } = withCorruptionMessage('invalid database', () => stateInFile(read(process, paths[0]!)));
   const revision = flags.number('rev');
   return { hash: store.hashAt(revision), hashRevision: revision > 0 ? revision : store.revision, compactRevision: store.compactRevision };
 }
@@ -200,10 +200,12 @@ async function run(process: Process, printerOf: PrinterOf): Promise<number> {
   const release = releaseOf(process);
   const commands = commandsOf(release);
   const format = flags.get('write-out') ?? 'simple';
-  const asked = (flags.args[0] === 'help' ? flags.args.slice(1) : flags.args).slice(0, flags.args[0] === 'snapshot' ? 2 : 1).join(' ');
-  const isIncomplete = asked === '' || asked === 'snapshot';
-  if ((isIncomplete || flags.on('help', false) || flags.args[0] === 'help') && (asked === '' || commands[asked])) {
-    await process.stdout.write(helpOf(commands, asked));
+  const commandName = (flags.args[0] === 'help' ? flags.args.slice(1) : flags.args)
+    .slice(0, flags.args[0] === 'snapshot' ? 2 : 1)
+    .join(' ');
+  const isIncomplete = commandName === '' || commandName === 'snapshot';
+  if ((isIncomplete || flags.on('help', false) || flags.args[0] === 'help') && (commandName === '' || commands[commandName])) {
+    await process.stdout.write(helpOf(commands, commandName));
     return 0;
   }
   const [group, verb, path] = flags.args;
@@ -225,7 +227,7 @@ async function run(process: Process, printerOf: PrinterOf): Promise<number> {
   if (path === undefined || flags.args.length > 3) throw new UsageError(`snapshot ${verb} requires exactly one argument`);
   if (verb === 'restore') return restore(process, flags, path);
   const text = read(process, path, 'stat');
-  const status = named('invalid database', () => snapshotStatus(text, release));
+  const status = withCorruptionMessage('invalid database', () => snapshotStatus(text, release));
   await process.stdout.write(printerOf(format, false, release).databaseStatus(status));
   return 0;
 }

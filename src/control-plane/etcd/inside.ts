@@ -2,7 +2,7 @@
 import type { etcd, etcdInside } from '#contracts';
 import type { Entry } from '#raft';
 import { decodeChange, decodeRequest } from './requests.ts';
-import type { ClientRegister } from './server/client-register.ts';
+import type { ClientTracker } from './server/client-tracker.ts';
 import type { WatchServer } from './server/watch.ts';
 import type { StartedMember } from './start-member.ts';
 
@@ -12,7 +12,7 @@ const REQUEST_LETTERS_MAX = 300;
 
 interface InsideParts extends StartedMember {
   readonly watch: WatchServer;
-  readonly register: ClientRegister;
+  readonly register: ClientTracker;
   readonly snapshotCount: number;
 }
 

@@ -17,7 +17,7 @@ interface Round {
   retryMs: number;
 }
 
-export type ReadTrouble = 'retry' | 'timeout' | 'leaderChanged';
+export type ReadIndexProblem = 'retry' | 'timeout' | 'leaderChanged';
 
 /** How long to wait before resending a ReadIndex request, because the request or its response may have been lost. */
 export const RETRY_MS = 500;
@@ -39,7 +39,7 @@ export class LinearizableReads {
     prefix: string,
     timeoutMs: number,
     requestReadIndex: (ctx: string) => void,
-    private readonly onTrouble: (trouble: ReadTrouble, round: number) => void,
+    private readonly onProblem: (problem: ReadIndexProblem, round: number) => void,
   ) {
     this.#prefix = prefix;
     this.#timeoutMs = timeoutMs;
@@ -100,7 +100,7 @@ export class LinearizableReads {
     if (round.deadlineMs <= nowMs) return this.#endRound('timeout', nowMs);
     if (round.retryMs > nowMs) return;
     round.retryMs = nowMs + RETRY_MS;
-    this.onTrouble('retry', this.#rounds);
+    this.onProblem('retry', this.#rounds);
     this.#requestReadIndex(round.ctx);
   }
 
@@ -112,7 +112,7 @@ export class LinearizableReads {
   }
 
   #endRound(error: 'leaderChanged' | 'timeout', nowMs: number): void {
-    if (this.#round) this.onTrouble(error, this.#rounds);
+    if (this.#round) this.onProblem(error, this.#rounds);
     const readers = this.#round?.readers ?? [];
     this.#round = undefined;
     for (const reader of readers) reader.reject(etcdError(error));

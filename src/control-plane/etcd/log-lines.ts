@@ -16,10 +16,10 @@ export function logLine(
 }
 
 /** Wraps a process so that its telemetry log is also written as text, according to `--log-level` and `--log-outputs`. */
-export function withLogLines(process: Process, leastLevel = 'info', outputs: readonly string[] = []): Process {
+export function withLogLines(process: Process, minLevel = 'info', outputs: readonly string[] = []): Process {
   const { telemetry, clock, files, cwd } = process;
   const levels: readonly string[] = Object.values(LEVELS);
-  if (!levels.includes(leastLevel)) throw new Error(`unrecognized level: "${leastLevel}"`);
+  if (!levels.includes(minLevel)) throw new Error(`unrecognized level: "${minLevel}"`);
   const writers = (outputs.length > 0 ? outputs : ['default']).map((output): ((line: string) => Promise<void>) => {
     if (['default', 'stderr', 'stdout', 'systemd/journal'].includes(output))
       return (line) => process[output === 'stdout' ? output : 'stderr'].write(line);
@@ -28,13 +28,13 @@ export function withLogLines(process: Process, leastLevel = 'info', outputs: rea
     return async (line) => files.append(path, line);
   });
   const lost = telemetry.metrics.counter('component_log_lines_lost_total', 'Log lines that nobody took because standard error was closed.');
-  const told: Telemetry = {
+  const loggingTelemetry: Telemetry = {
     ...telemetry,
     log(level, message, attributes) {
       telemetry.log(level, message, attributes);
-      if (levels.indexOf(LEVELS[level]) < levels.indexOf(leastLevel)) return;
+      if (levels.indexOf(LEVELS[level]) < levels.indexOf(minLevel)) return;
       for (const write of writers) write(logLine(level, clock.wallMs(), message, attributes)).catch(() => lost.add());
     },
   };
-  return { ...process, telemetry: told };
+  return { ...process, telemetry: loggingTelemetry };
 }

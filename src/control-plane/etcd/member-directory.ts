@@ -2,7 +2,7 @@
 import { parentOf, type DialOptions, type Process } from '#host';
 import { bootstrap, type Bootstrap } from './bootstrap.ts';
 import type { EtcdConfig } from './config.ts';
-import { dataPathsOf, openDataDirectory, reopenDataDirectory, type DataDirectory, type KeptStore } from './data-directory.ts';
+import { dataPathsOf, openDataDirectory, reopenDataDirectory, type DataDirectory, type CheckpointedStore } from './data-directory.ts';
 import { forceNewCluster } from './force-new-cluster.ts';
 import type { EtcdMember } from './member.ts';
 import { decodeChange } from './requests.ts';
@@ -17,7 +17,7 @@ export async function recoverMember(
   dialOptions: DialOptions,
 ): Promise<{ directory: DataDirectory; start: Bootstrap; onRunning: (member: EtcdMember) => void }> {
   const [paths, durability] = [dataPathsOf(process.cwd, config), config.isFsyncOff ? 'relaxed' : 'strict'] as const;
-  let kept: KeptStore | undefined = process.checkpoint.keep('store', (): KeptStore | undefined => kept);
+  let kept: CheckpointedStore | undefined = process.checkpoint.keep('store', (): CheckpointedStore | undefined => kept);
   const reopened = kept ? await reopenDataDirectory(process, paths, kept, durability) : undefined;
   const directory = reopened ?? (await openDataDirectory(process, paths, durability));
   const parts = { ...process, dialOptions };

@@ -34,7 +34,7 @@ import { raftIdOf } from './membership.ts';
 import { setIdentityMetrics } from './metrics.ts';
 import { Callers } from './server/callers.ts';
 import type { ClusterSettings } from './server/cluster.ts';
-import { ClientRegister } from './server/client-register.ts';
+import { ClientTracker } from './server/client-tracker.ts';
 import { clientService } from './server/client-service.ts';
 import { serveHealth } from './server/health.ts';
 import { revokeExpired } from './server/lease.ts';
@@ -104,7 +104,7 @@ async function listenAll(
 }
 
 /** Queues client connections until the member is ready to serve them. */
-function waitingRoom(): { accept(connection: Connection): void; open(serve: (connection: Connection) => void): void } {
+function createConnectionQueue(): { accept(connection: Connection): void; open(serve: (connection: Connection) => void): void } {
   let waiting: Connection[] = [];
   let serveNow: ((connection: Connection) => void) | undefined;
   return {
@@ -126,16 +126,16 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   const dialOptions: DialOptions = peerTls.isSelfSigned
     ? { insecureSkipVerify: true }
     : { ...(peerTls.identity && { identity: peerTls.identity }), rootCas: peerTls.trustedCas ?? [] };
-  const begun = deferred<RpcService>();
-  const peerPort = peerServiceFrom(begun);
-  const clients = waitingRoom();
-  const register = new ClientRegister();
+  const startedPeerService = deferred<RpcService>();
+  const peerPort = peerServiceFrom(startedPeerService);
+  const clients = createConnectionQueue();
+  const register = new ClientTracker();
   const listeners = [
     ...(await listenAll(process, config.listenPeerUrls, peerTls, config.peerTls.clientCertAuth, (connection) =>
       serveRpc(connection, peerPort),
     )),
     ...(await listenAll(process, config.listenClientUrls, clientTls, config.clientTls.clientCertAuth, (connection) => {
-      register.note(connection);
+      register.track(connection);
       clients.accept(connection);
     })),
   ];
@@ -156,7 +156,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   const callers = new Callers(member, config.clientTls.clientCertAuth);
   const onFault = (error: unknown): void => telemetry.log('error', 'failed to serve a request', { error: errorMessage(error) });
   const health: HttpHandler = (request) => serveHealth(member, request);
-  begun.resolve(peerService(member, settings));
+  startedPeerService.resolve(peerService(member, settings));
   for (const url of config.listenMetricsUrls) {
     const { port, isTls } = urlTarget(url);
     listeners.push(

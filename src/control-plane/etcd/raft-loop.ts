@@ -172,7 +172,7 @@ export class RaftLoop {
   async #saveOwn(): Promise<void> {
     const { raft, applier, snapshots, wal, catchUpEntries } = this.#parts;
     const rest = (): Promise<void> => this.#parts.yield();
-    const snapshot = await applier.snapshotAtLeisure(rest);
+    const snapshot = await applier.snapshotInChunks(rest);
     await saveSnapshot(snapshots, snapshot, false, rest);
     this.#parts.snapshotSaved(snapshot.index);
     await wal.compactTo(snapshot.index + 1);

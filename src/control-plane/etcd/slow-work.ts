@@ -1,7 +1,7 @@
 /** etcd's log warnings about slow operations. */
 import type { Attributes, Counter, Process } from '#host';
 import { formatDuration } from '#stdlib';
-import { RETRY_MS, type ReadTrouble } from './linearizable-reads.ts';
+import { RETRY_MS, type ReadIndexProblem } from './linearizable-reads.ts';
 import type { MemberCore } from './member-core.ts';
 
 /** The shortest interval between two warnings of the same kind. They're limited because the log is on the same slow disk. */
@@ -59,7 +59,7 @@ export function heartbeatWarning(member: MemberCore): (gapMs: number) => void {
 }
 
 /** Returns a function that counts and logs the linearizable reads that the leader hasn't confirmed. */
-export function readIndexWarning(member: MemberCore): (trouble: ReadTrouble, round: number) => void {
+export function readIndexWarning(member: MemberCore): (trouble: ReadIndexProblem, round: number) => void {
   const warnOfRetry = limitedWarning(member, 'waiting for ReadIndex response took too long, retrying');
   const warnOfTimeout = limitedWarning(member, 'timed out waiting for read index response (local node might have slow network)');
   return (trouble, round) => {

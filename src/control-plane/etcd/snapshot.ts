@@ -33,7 +33,7 @@ export function chunksOf(text: string, size: number = CHUNK_CHARACTERS): string[
 }
 
 /** Durably replaces the previous snapshot. It awaits `pause` between chunks so that other tasks can run. */
-export async function saveSnapshot(records: Records, snapshot: Snapshot, isReceived: boolean, rest: () => Promise<void>): Promise<void> {
+export async function saveSnapshot(records: Records, snapshot: Snapshot, isReceived: boolean, pause: () => Promise<void>): Promise<void> {
   const { index, term, data } = snapshot;
   // Add the empty fields of a joint configuration, because earlier releases of the lab expect them when they open this snapshot.
   const conf = { ...snapshot.conf, outgoing: [], learnersNext: [], autoLeave: false };
@@ -42,7 +42,7 @@ export async function saveSnapshot(records: Records, snapshot: Snapshot, isRecei
   for (const [at, chunk] of chunks.entries()) {
     hash = hashText(chunk, hash);
     await records.put({ [chunkKey(index, at)]: chunk });
-    await rest();
+    await pause();
   }
   const own = new Set(chunks.map((_, at) => chunkKey(index, at)));
   const changes: Record<string, string | undefined> = {

@@ -61,7 +61,7 @@ function createMember(process: MemberEnvironment, config: EtcdConfig, { identity
 }
 
 function createRaft({ random }: MemberEnvironment, config: EtcdConfig, start: Bootstrap, member: EtcdMember, roles: MemberLifecycle): Raft {
-  const chance = random.fork('raft');
+  const raftRandom = random.fork('raft');
   const id = raftIdOf(start.identity.memberId);
   const { index = 0, term = 0, conf = { voters: [], learners: [] } } = start.snapshot ?? {};
   roles.recovered(start.isLearner || conf.learners.includes(id));
@@ -71,7 +71,7 @@ function createRaft({ random }: MemberEnvironment, config: EtcdConfig, start: Bo
       electionTicks: Math.floor(config.electionMs / config.heartbeatMs),
       heartbeatTicks: 1,
       checkQuorum: true,
-      random: () => chance.next(),
+      random: () => raftRandom.next(),
       maxAppendLength: MESSAGE_BYTES_MAX,
       maxAppendsInFlight: INFLIGHT_MAX,
       roles,
@@ -115,10 +115,10 @@ function adjustTicks(process: MemberEnvironment, config: EtcdConfig, member: Etc
   if (!config.initialElectionTickAdvance) return;
   const deadlineMs = process.clock.monotonicMs() + PEER_SILENCE_MS;
   const stop = process.clock.every(PEER_CHECK_MS, () => {
-    const isHeard = member.transport.activeCount > 1;
-    if (!isHeard && process.clock.monotonicMs() < deadlineMs) return;
+    const hasActivePeers = member.transport.activeCount > 1;
+    if (!hasActivePeers && process.clock.monotonicMs() < deadlineMs) return;
     stop();
-    if (!isHeard) return;
+    if (!hasActivePeers) return;
     for (let tick = 0; tick < ticks - 2; tick++) member.raft.tick();
     member.loop.wake();
   });
@@ -202,7 +202,7 @@ export interface MemberOrigin {
  * The WAL only records a commit index together with later entries. Without this, a resumed member that has no quorum would never apply its
  * last committed entries.
  */
-function withKeptCommit({ checkpoint }: MemberEnvironment, start: Bootstrap, view: () => Raft | undefined): Bootstrap {
+function withCheckpointedCommit({ checkpoint }: MemberEnvironment, start: Bootstrap, view: () => Raft | undefined): Bootstrap {
   const saved = checkpoint?.keep('commit', (): { index: number; term: number } | undefined => {
     const now = view();
     return now ? { index: now.commit, term: now.termAt(now.commit) ?? 0 } : saved;
@@ -220,7 +220,7 @@ export async function runMember(
 ): Promise<StartedMember> {
   const { telemetry } = process;
   let isAttached = false;
-  const start = withKeptCommit(process, found, (): Raft | undefined => (isAttached ? raft : undefined));
+  const start = withCheckpointedCommit(process, found, (): Raft | undefined => (isAttached ? raft : undefined));
   const member = createMember(process, config, start, lifecycle);
   const wal = new Wal(directory.log, start.identity, start.base);
   // Write the first record even if it has no entries, because it identifies the member that this disk belongs to.

@@ -68,11 +68,11 @@ function piecesOf(state: StateMachine): Generator<string> {
 export const encodeState = (state: StateMachine): string => [...piecesOf(state)].join('');
 
 /** Like `encodeState`, but awaits `pause` between chunks so that other tasks can run. */
-export async function encodeStateAtLeisure(state: StateMachine, rest: () => Promise<void>): Promise<string> {
+export async function encodeStateInChunks(state: StateMachine, pause: () => Promise<void>): Promise<string> {
   const pieces: string[] = [];
   for (const piece of piecesOf(state)) {
     pieces.push(piece);
-    await rest();
+    await pause();
   }
   return pieces.join('');
 }

@@ -50,7 +50,7 @@ export class StateMachine {
   hasAlarm(alarm: etcd.AlarmMember['alarm']): boolean {
     // A fast path, because this runs for every request.
     if (this.#alarms.size === 0) return false;
-    return this.alarms().some((standing) => standing.alarm === alarm);
+    return this.alarms().some((active) => active.alarm === alarm);
   }
 
   setAlarm(memberId: string, alarm: etcd.AlarmMember['alarm'], isActive: boolean): void {
@@ -98,7 +98,7 @@ export class StateMachine {
     }
     if ('alarm' in request) {
       const { memberId, alarm, action } = request.alarm;
-      const wasActive = this.alarms().some((standing) => standing.memberId === memberId && standing.alarm === alarm);
+      const wasActive = this.alarms().some((active) => active.memberId === memberId && active.alarm === alarm);
       this.setAlarm(memberId, alarm, action === 'ACTIVATE');
       return { header: headerAt(this.store.revision), alarms: wasActive || action === 'ACTIVATE' ? [{ memberId, alarm }] : [] };
     }

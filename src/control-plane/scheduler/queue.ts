@@ -41,7 +41,7 @@ export interface SchedulingQueue {
    */
   addUnschedulable(queued: QueuedPod, rejectedBy: ReadonlySet<string>): void;
   /** Requeues the unschedulable pods that this event might help. */
-  moveOn(event: ClusterEvent): void;
+  handleEvent(event: ClusterEvent): void;
   /** The pod keys in each subqueue, for inspection. */
   readonly waiting: { active: string[]; backoff: string[]; unschedulable: string[] };
   close(): void;
@@ -217,7 +217,7 @@ class PodQueue implements SchedulingQueue {
     this.report();
   }
 
-  moveOn(event: ClusterEvent): void {
+  handleEvent(event: ClusterEvent): void {
     if (this.inFlight.size > 0) this.events.push(event);
     if (this.events.length > MAX_IN_FLIGHT_EVENTS) {
       this.droppedEvents += this.events.length;

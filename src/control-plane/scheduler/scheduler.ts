@@ -45,7 +45,7 @@ function watchPods(
   const isAssigned = (pod: Pod): boolean => Boolean(pod.spec?.nodeName);
   const assign = (pod: Pod): void => {
     cache.setPod(pod);
-    queue.moveOn({ resource: 'AssignedPod', action: 'Add', object: pod });
+    queue.handleEvent({ resource: 'AssignedPod', action: 'Add', object: pod });
   };
   const added = (pod: Pod): void => {
     nominator.note(pod);
@@ -56,7 +56,7 @@ function watchPods(
     nominator.forget(pod);
     if (!isAssigned(pod)) return queue.remove(pod);
     cache.removePod(pod);
-    queue.moveOn({ resource: 'AssignedPod', action: 'Delete', object: pod });
+    queue.handleEvent({ resource: 'AssignedPod', action: 'Delete', object: pod });
   };
   informers.informer(resources.pods).addHandler({
     added: (pod) => added(podKnownTo(release, pod)),
@@ -79,9 +79,9 @@ function watchPods(
         }
         cache.setPod(pod);
         // A finished pod frees its resources, like a deleted one.
-        if (isTerminal(pod) && !isTerminal(old)) queue.moveOn({ resource: 'AssignedPod', action: 'Delete', old, object: pod });
+        if (isTerminal(pod) && !isTerminal(old)) queue.handleEvent({ resource: 'AssignedPod', action: 'Delete', old, object: pod });
         else if (!deepEqual(pod.metadata.labels, old.metadata.labels) || !deepEqual(pod.spec, old.spec))
-          queue.moveOn({ resource: 'AssignedPod', action: 'Update', old, object: pod });
+          queue.handleEvent({ resource: 'AssignedPod', action: 'Update', old, object: pod });
         return;
       }
       if (!isOurs(pod) || pod.metadata.deletionTimestamp) return queue.remove(pod);
@@ -104,15 +104,15 @@ function watchNodes(informers: InformerFactory, cache: SchedulerCache, queue: Sc
   informers.informer(resources.nodes).addHandler({
     added(node) {
       cache.setNode(node);
-      queue.moveOn({ resource: 'Node', action: 'Add', object: node });
+      queue.handleEvent({ resource: 'Node', action: 'Add', object: node });
     },
     updated(node, old) {
       cache.setNode(node);
-      if (changedForScheduling(node, old)) queue.moveOn({ resource: 'Node', action: 'Update', old, object: node });
+      if (changedForScheduling(node, old)) queue.handleEvent({ resource: 'Node', action: 'Update', old, object: node });
     },
     deleted(node) {
       cache.removeNode(node.metadata.name);
-      queue.moveOn({ resource: 'Node', action: 'Delete', object: node });
+      queue.handleEvent({ resource: 'Node', action: 'Delete', object: node });
     },
   });
 }
@@ -162,7 +162,7 @@ export async function startScheduler(options: SchedulerOptions, signal: AbortSig
     interestsOf: (plugin) => firstProfile().interestsOf(plugin),
     onDepth: (name, count) => depth.set(count, name),
   });
-  const storage = storageOf(informers, clock, (event) => queue.moveOn(event));
+  const storage = storageOf(informers, clock, (event) => queue.handleEvent(event));
   for (const { schedulerName, plugins: registry } of profiles) {
     const events = seriesEventRecorder({
       client: options.eventClient ?? client,

@@ -142,7 +142,7 @@ async function bindingCycle(scheduler: SchedulerState, state: CycleState, queued
   if (failed) {
     profile.unreserve(state, queued.pod, nodeName);
     cache.forget(assumed);
-    queue.moveOn({ resource: 'AssignedPod', action: 'Delete', object: assumed });
+    queue.handleEvent({ resource: 'AssignedPod', action: 'Delete', object: assumed });
     metrics.attempts.add(1, 'error', profile.schedulerName);
     return handleFailure(
       scheduler,

@@ -25,7 +25,7 @@ export function seenNodes(pod: Pod, nodes: readonly NodeInfo[]): Pick<decisions.
     ...fieldsNamed('topologyKey', [affinity, topologySpreadConstraints]),
   ];
   const sums = podSums(pod);
-  const describe = ({ node, allocatable, requested, nonZeroRequested }: NodeInfo): decisions.SeenNode => ({
+  const describe = ({ node, allocatable, requested, nonZeroRequested }: NodeInfo): decisions.NodeSnapshot => ({
     taints: node.spec?.taints,
     labels: Object.fromEntries(keys.map((key) => [key, node.metadata.labels?.[key]])),
     allocatable: amountsOf(allocatable),

@@ -10,7 +10,7 @@ export interface Storage {
   readonly volumes: Lister<PersistentVolume>;
   readonly classes: Lister<StorageClass>;
   /** Checks `isDone` now and whenever a claim changes. Resolves to true once it holds, or to false after `timeoutMs`. */
-  untilClaims(isDone: () => boolean, timeoutMs: number): Promise<boolean>;
+  waitForClaims(isDone: () => boolean, timeoutMs: number): Promise<boolean>;
 }
 
 type StorageResource = 'PersistentVolumeClaim' | 'PersistentVolume' | 'StorageClass';
@@ -41,7 +41,7 @@ export function storageOf(informers: InformerFactory, clock: Clock, onEvent: (ev
     claims: claims.lister,
     volumes: volumes.lister,
     classes: classes.lister,
-    untilClaims: (isDone, timeoutMs) =>
+    waitForClaims: (isDone, timeoutMs) =>
       new Promise((resolve) => {
         if (isDone()) return resolve(true);
         const end = (result: boolean): void => {

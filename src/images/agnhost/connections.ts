@@ -121,10 +121,12 @@ export const portForwardTester: Program = async (process) => {
   });
   await process.stdout.write('Accepted client connection\n');
   if (expected !== '') {
-    const heard = await connection.receive();
-    const said = heard instanceof Uint8Array ? new TextDecoder().decode(heard) : String(heard);
-    if (said !== expected)
-      return process.stdout.write(`Expected to read ${expected.length} bytes from client, but got ${said.length} instead\n`).then(() => 3);
+    const received = await connection.receive();
+    const receivedText = received instanceof Uint8Array ? new TextDecoder().decode(received) : String(received);
+    if (receivedText !== expected)
+      return process.stdout
+        .write(`Expected to read ${expected.length} bytes from client, but got ${receivedText.length} instead\n`)
+        .then(() => 3);
     await process.stdout.write('Received expected client data\n');
   }
   for (let sent = 0; sent < chunks!; sent++) {

@@ -64,17 +64,17 @@ export const guestbook: FlagProgram = async (process, flags) => {
     store[key] = value;
     const request = `set?${new URLSearchParams({ key, value }).toString()}`;
     for (const replica of replicas) {
-      const told = await sendRequest(
+      const response = await sendRequest(
         replica,
         backendPort,
         request,
         (reason) => `encountered error while propagating to replica '${replica}': ${reason}`,
       );
-      if (told.status !== 200) return told;
+      if (response.status !== 200) return response;
     }
     return json({ message: 'Updated' });
   };
-  const told = untilTerminated(process);
+  const terminated = untilTerminated(process);
   const listener = await listenOn(process, flags.number('http-port', 80), async (request) => {
     const { path, query } = targetOf(request.path);
     const [key, value] = [query.get('key') ?? '', query.get('value') ?? ''];
@@ -102,6 +102,6 @@ export const guestbook: FlagProgram = async (process, flags) => {
   if (!listener) return 1;
   const primary = flags.get('replicaof');
   if (primary !== undefined && !(await register(process, primary, backendPort, store))) return 1;
-  await told;
+  await terminated;
   return 0;
 };

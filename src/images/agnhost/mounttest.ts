@@ -3,7 +3,7 @@ import type { Files, FlagProgram } from '#host';
 import { errorMessage, type FlagNames } from '#stdlib';
 
 const CONTENT = 'mount-tester new file\n';
-const LOOK_AGAIN_MS = 2_000;
+const RETRY_MS = 2_000;
 /** The magic numbers from Linux's statfs. */
 const TMPFS_MAGIC = 16914836;
 const EXT4_MAGIC = 61267;
@@ -86,7 +86,7 @@ export const mounttest: FlagProgram = async ({ files, stdout, clock }, flags) =>
   if (watched !== undefined) {
     const endMs = clock.monotonicMs() + flags.number('retry_time', 180) * 1000;
     const isBreaking = flags.on('break_on_expected_content', true);
-    for (; clock.monotonicMs() < endMs; await clock.sleep(LOOK_AGAIN_MS)) {
+    for (; clock.monotonicMs() < endMs; await clock.sleep(RETRY_MS)) {
       if (!files.stat(watched)) {
         await print(`Error reading file ${watched}: ${missing(watched, 'open')}, retrying`);
         continue;

@@ -17,7 +17,7 @@ import { errorMessage, tryParseDuration } from '#stdlib';
 import { goLog } from '../base/go-log.ts';
 import { json, listenOn, targetOf, text, untilTerminated } from '../base/http-server.ts';
 
-interface Surroundings {
+interface ServerContext {
   readonly process: Process;
   readonly shell: Program;
   /** Ends the program with a code, after a delay. */
@@ -27,7 +27,7 @@ interface Surroundings {
 }
 
 /** Runs a command line in the image's shell, and responds with its combined stdout and stderr. */
-async function runShell({ process, shell }: Surroundings, line: string): Promise<HttpAnswer> {
+async function runShell({ process, shell }: ServerContext, line: string): Promise<HttpAnswer> {
   const pipe = createPipe();
   const reading = readAll(pipe.reader);
   const child = process.spawn(shell, { name: 'sh', argv: ['-c', line], stdout: pipe.writer, stderr: pipe.writer });
@@ -61,7 +61,7 @@ async function dialUdp({ network, clock }: Process, host: string, port: number, 
 }
 
 /** /dial?request=hostname&protocol=http&host=H&port=P&tries=N calls another netexec and returns its responses. */
-async function dial({ process }: Surroundings, query: URLSearchParams): Promise<HttpAnswer> {
+async function dial({ process }: ServerContext, query: URLSearchParams): Promise<HttpAnswer> {
   const [host, port, tries] = [query.get('host') ?? '', Number(query.get('port') ?? 0), Number(query.get('tries') ?? 1)];
   const wanted = query.get('request') ?? '';
   if (wanted === '') return text('request parameter not specified. <nil>\n', 400);
@@ -79,16 +79,16 @@ async function dial({ process }: Surroundings, query: URLSearchParams): Promise<
   return json({ ...(responses.length && { responses }), ...(errors.length && { errors }) });
 }
 
-type Endpoint = (surroundings: Surroundings, request: IncomingRequest, query: URLSearchParams) => HttpAnswer | Promise<HttpAnswer>;
+type Endpoint = (context: ServerContext, request: IncomingRequest, query: URLSearchParams) => HttpAnswer | Promise<HttpAnswer>;
 
 const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
   '/': ({ process }) =>
     text(
       `NOW: ${new Date(process.clock.wallMs()).toISOString().replace('T', ' ').replace('Z', '000000')} +0000 UTC m=+${process.clock.monotonicMs() / 1000}`,
     ),
-  '/clientip': (_surroundings, { peer }) => text(`${peer.address}:${peer.port}`),
-  '/dial': (surroundings, _request, query) => dial(surroundings, query),
-  '/echo': (_surroundings, _request, query) => {
+  '/clientip': (_context, { peer }) => text(`${peer.address}:${peer.port}`),
+  '/dial': (context, _request, query) => dial(context, query),
+  '/echo': (_context, _request, query) => {
     const code = Number(query.get('code') || 200);
     return text(query.get('msg') ?? '', code);
   },
@@ -98,7 +98,7 @@ const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     const value = process.env[name];
     return value === undefined ? text(`environment variable "${name}" is not set\n`, 500) : text(value);
   },
-  '/exit': (surroundings, _request, query) => {
+  '/exit': (context, _request, query) => {
     for (const name of ['timeout', 'wait']) {
       const given = query.get(name) ?? '';
       if (given !== '' && tryParseDuration(given) === undefined)
@@ -106,27 +106,27 @@ const ENDPOINTS: Readonly<Record<string, Endpoint>> = {
     }
     const code = query.get('code') || '0';
     if (!/^\d+$/.test(code)) return text(`argument 'code' must be an integer [0-127] or empty, got ${JSON.stringify(code)}\n`);
-    surroundings.exit(Number(code), tryParseDuration(query.get('wait') ?? '') ?? 0);
+    context.exit(Number(code), tryParseDuration(query.get('wait') ?? '') ?? 0);
     return text('');
   },
   '/healthz': ({ isShuttingDown }) => (isShuttingDown ? text('', 503) : text('')),
   '/readyz': ({ isShuttingDown }) => (isShuttingDown ? text('', 503) : text('')),
   '/serverport': ({ httpPort }) => text(String(httpPort)),
-  '/header': (_surroundings, { headers }, query) => text(header(headers, (query.get('key') ?? '').toLowerCase()) ?? ''),
+  '/header': (_context, { headers }, query) => text(header(headers, (query.get('key') ?? '').toLowerCase()) ?? ''),
   '/hostname': ({ process }) => text(process.hostname),
-  '/redirect': (_surroundings, _request, query) => text('', Number(query.get('code') || 302), [['location', query.get('location') ?? '/']]),
-  '/shell': (surroundings, _request, query) => runShell(surroundings, query.get('cmd') ?? query.get('shellCommand') ?? ''),
-  '/shutdown': (surroundings) => {
-    surroundings.exit(0, 0);
+  '/redirect': (_context, _request, query) => text('', Number(query.get('code') || 302), [['location', query.get('location') ?? '/']]),
+  '/shell': (context, _request, query) => runShell(context, query.get('cmd') ?? query.get('shellCommand') ?? ''),
+  '/shutdown': (context) => {
+    context.exit(0, 0);
     return text('');
   },
 };
 
-async function answer(surroundings: Surroundings, request: IncomingRequest, override: string | undefined): Promise<HttpAnswer> {
-  const { process } = surroundings;
+async function answer(context: ServerContext, request: IncomingRequest, override: string | undefined): Promise<HttpAnswer> {
+  const { process } = context;
   const { path, query } = targetOf(override ?? request.path);
   await goLog(process, `GET ${request.path}`);
-  return (ENDPOINTS[path.toLowerCase()] ?? ENDPOINTS['/']!)(surroundings, request, query);
+  return (ENDPOINTS[path.toLowerCase()] ?? ENDPOINTS['/']!)(context, request, query);
 }
 
 /** Serves netexec's UDP commands: `hostname`, `echo TEXT` and `clientip`. */
@@ -135,7 +135,7 @@ async function serveUdp({ network, hostname, env }: Process, port: number): Prom
   for (;;) {
     const { from, payload } = await socket.receive();
     const [word, ...rest] = String(payload).trim().split(' ');
-    const said =
+    const reply =
       word?.toLowerCase() === 'hostname'
         ? hostname
         : word === 'echo'
@@ -145,7 +145,7 @@ async function serveUdp({ network, hostname, env }: Process, port: number): Prom
             : word === 'clientip'
               ? `${from.address}:${from.port}`
               : undefined;
-    if (said !== undefined) socket.send(from.address, from.port, said);
+    if (reply !== undefined) socket.send(from.address, from.port, reply);
   }
 }
 
@@ -160,7 +160,7 @@ export const netexec =
     const delayMs = flags.number('delay-shutdown', 0) * 1000;
     let end: (code: number) => void = () => undefined;
     const ended = new Promise<number>((resolve) => (end = resolve));
-    const surroundings: Surroundings = {
+    const context: ServerContext = {
       process,
       shell,
       exit: (code, afterMs) => void clock.after(afterMs, () => end(code)),
@@ -168,10 +168,10 @@ export const netexec =
       isShuttingDown: false,
     };
     const terminated = untilTerminated(process).then(() => {
-      surroundings.isShuttingDown = true;
+      context.isShuttingDown = true;
       return clock.sleep(delayMs).then(() => end(0));
     });
-    const listener = await listenOn(process, httpPort, (request) => answer(surroundings, request, override));
+    const listener = await listenOn(process, httpPort, (request) => answer(context, request, override));
     if (!listener) return 1;
     await goLog(process, `Started HTTP server on port ${httpPort}`);
     if (udpPort !== -1) {

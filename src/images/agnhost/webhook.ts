@@ -2,7 +2,7 @@
  * agnhost webhook, an HTTPS admission webhook with a different behavior on each path. Attach, sidecar and conversion webhooks aren't
  * supported.
  */
-import { costingCpu, listenHttp, NetworkError, type FlagProgram, type HttpAnswer, type Process } from '#host';
+import { withCpuCost, listenHttp, NetworkError, type FlagProgram, type HttpAnswer, type Process } from '#host';
 import { encodeBase64 } from '#stdlib';
 import { json, targetOf, text, untilTerminated } from '../base/http-server.ts';
 
@@ -89,7 +89,7 @@ export const webhook: FlagProgram = async (process, flags) => {
   try {
     const handler = async (request: Parameters<Parameters<typeof listenHttp>[3]>[0]): Promise<HttpAnswer> =>
       answer(process, request.path, await request.text());
-    const listener = await listenHttp(network, port, { identity }, costingCpu(process, handler), (error) =>
+    const listener = await listenHttp(network, port, { identity }, withCpuCost(process, handler), (error) =>
       telemetry.log('error', String(error)),
     );
     await terminated;

@@ -1,6 +1,6 @@
 /** Helpers for the images' small HTTP servers, which serve one handler on one port until SIGTERM or SIGINT. */
 import {
-  costingCpu,
+  withCpuCost,
   header,
   listenHttp,
   NetworkError,
@@ -61,7 +61,7 @@ export async function listenOn(process: Process, port: number, handler: HttpHand
       process.network,
       port,
       address === undefined || address === '' || address === '0.0.0.0' ? {} : { address },
-      costingCpu(process, async (request) => withDate(process, await handler(request))),
+      withCpuCost(process, async (request) => withDate(process, await handler(request))),
       (error) => process.telemetry.log('error', String(error)),
     );
   } catch (error) {

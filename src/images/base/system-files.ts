@@ -102,9 +102,9 @@ function debian(isUbuntu: boolean, version: string): FilesByPath {
 }
 
 /** The distribution versions that application images are built on. */
-const ALPINE_BELOW = '3.22.2';
-const DEBIAN_BELOW = '12.12';
-const UBUNTU_BELOW = '24.04';
+const DEFAULT_ALPINE_VERSION = '3.22.2';
+const DEFAULT_DEBIAN_VERSION = '12.12';
+const DEFAULT_UBUNTU_VERSION = '24.04';
 
 /** Returns the base distribution's files by path. The image's own files override them. */
 export function systemFiles({ image, release }: ResolvedImage): FilesByPath {
@@ -112,9 +112,9 @@ export function systemFiles({ image, release }: ResolvedImage): FilesByPath {
   const programs = executablesOf(image.programs);
   // For a distribution's own image, the tag determines the version.
   const own = /\/(alpine|debian|ubuntu)$/.test(repository) ? (release.software ?? release.version) : undefined;
-  if (Object.hasOwn(programs, '/sbin/apk') || Object.hasOwn(programs, '/usr/bin/apk')) return alpine(own ?? ALPINE_BELOW);
+  if (Object.hasOwn(programs, '/sbin/apk') || Object.hasOwn(programs, '/usr/bin/apk')) return alpine(own ?? DEFAULT_ALPINE_VERSION);
   if (Object.hasOwn(programs, '/bin/busybox')) return BUSYBOX;
   if (!Object.hasOwn(programs, '/usr/bin/apt')) return directories('dev etc proc root sys tmp var/run');
   const isUbuntu = Object.hasOwn(programs, '/usr/bin/free');
-  return debian(isUbuntu, own ?? (isUbuntu ? UBUNTU_BELOW : DEBIAN_BELOW));
+  return debian(isUbuntu, own ?? (isUbuntu ? DEFAULT_UBUNTU_VERSION : DEFAULT_DEBIAN_VERSION));
 }

@@ -7,9 +7,9 @@ import type { OptionSpec } from '#shell';
 import { DATABASES } from '../facts/databases.ts';
 import { optionNames, partsOfUri, readCommandLine } from './command-line.ts';
 import { openStore } from './data-directory.ts';
-import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
+import { printError, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
 import { named } from './tokens.ts';
-import { clientOf, isUnreachable, Refusal, serve, unknown } from './wire.ts';
+import { clientOf, isUnreachable, DatabaseError, serve, unsupported } from './wire.ts';
 
 /** RabbitMQ's ports: AMQP, and Erlang's distribution port, which rabbitmqctl connects to. */
 const [AMQP_PORT, DISTRIBUTION_PORT] = DATABASES['library/rabbitmq'].ports;
@@ -21,10 +21,10 @@ const rabbitTool: Program = async (process) => {
   const flags = readCommandLine(process, { values: 'ntp', long: { node: 'n', timeout: 't' }, allowUnknown: true });
   const host = flags.value('n')?.split('@')[1];
   const answer = await clientOf<string, string>(process, 'rabbitmq', host ?? '127.0.0.1', DISTRIBUTION_PORT).once(flags.operands[0] ?? '');
-  if (!(answer instanceof Refusal)) return print(process, answer);
+  if (!(answer instanceof DatabaseError)) return print(process, answer);
   return isUnreachable(answer)
-    ? complain(process, `Error: unable to perform an operation on node 'rabbit@${host ?? process.hostname}'.`, 69)
-    : complain(process, answer.message, 64);
+    ? printError(process, `Error: unable to perform an operation on node 'rabbit@${host ?? process.hostname}'.`, 69)
+    : printError(process, answer.message, 64);
 };
 
 export const rabbitmq = ({ version = '4.1.4' }: Edition): Software => ({
@@ -58,7 +58,7 @@ export const rabbitmq = ({ version = '4.1.4' }: Edition): Software => ({
       answers.get(verb) ??
       (SETUP_VERB.test(verb)
         ? `SIMULATED: ${verb} has no effect in the lab.`
-        : Promise.reject(unknown(verb, [...answers.keys()].join(', '))));
+        : Promise.reject(unsupported(verb, [...answers.keys()].join(', '))));
     const hello = (text: string): string => (text.startsWith('AMQP') ? `\x01\0\0RabbitMQ ${version}\0PLAIN AMQPLAIN` : 'AMQP\0\0\t\x01');
     for (const each of [port, DISTRIBUTION_PORT]) await serve(process, each, { name: 'rabbitmq', hello, answer });
     for (const line of [
@@ -83,12 +83,12 @@ function topicCommand(topics: { name: string; partitions: number }[], argv: read
     { ...TOPIC_FLAGS, allowUnknown: !argv.some((word) => /^--(create|delete)$/.test(word)) },
   );
   if (TOPIC_ACTIONS.filter((action) => flags.has(action)).length > 1)
-    throw new Refusal('usage', 'Command must include exactly one action: --list, --describe, --create, --alter or --delete');
-  if (flags.has('delete') && flags.operands.length > 0) throw unknown(flags.operands.join(' '), 'one topic, after --topic');
+    throw new DatabaseError('usage', 'Command must include exactly one action: --list, --describe, --create, --alter or --delete');
+  if (flags.has('delete') && flags.operands.length > 0) throw unsupported(flags.operands.join(' '), 'one topic, after --topic');
   const name = flags.value('topic');
   const found = named(topics, name);
   const fail = (text: string): never => {
-    throw new Refusal('topic', `Error while executing topic command : ${text}`);
+    throw new DatabaseError('topic', `Error while executing topic command : ${text}`);
   };
   if (flags.has('list')) return topics.map((topic) => topic.name).sort();
   if (flags.has('create') && name) {
@@ -101,7 +101,7 @@ function topicCommand(topics: { name: string; partitions: number }[], argv: read
     return (found ? [found] : topics).map(
       (topic) => `Topic: ${topic.name}\tPartitionCount: ${topic.partitions}\tReplicationFactor: 1\tConfigs: `,
     );
-  if (!found || !flags.has('delete')) throw unknown(argv.join(' '), '--list, and --create, --describe and --delete with --topic');
+  if (!found || !flags.has('delete')) throw unsupported(argv.join(' '), '--list, and --create, --describe and --delete with --topic');
   topics.splice(topics.indexOf(found), 1);
   return [];
 }
@@ -114,8 +114,8 @@ const kafkaTool: Program = async (process) => {
   const answer = await clientOf<readonly string[], string[]>(process, 'kafka', host, Number(port)).once(
     isForTopics ? process.argv : ['--list'],
   );
-  if (!(answer instanceof Refusal)) return print(process, ...(isForTopics ? answer : [`${host}:${port} -> (ApiVersions(18): 0)`]));
-  return complain(
+  if (!(answer instanceof DatabaseError)) return print(process, ...(isForTopics ? answer : [`${host}:${port} -> (ApiVersions(18): 0)`]));
+  return printError(
     process,
     isUnreachable(answer) ? `Connection to node -1 (${host}:${port}) could not be established. Node may not be available.` : answer.message,
   );

@@ -5,7 +5,7 @@ import { redisCli } from '../redis/cli.ts';
 import { redisServer } from '../redis/server.ts';
 import { readCommandLine } from './command-line.ts';
 import {
-  complain,
+  printError,
   dataDirectoryOf,
   ENTRY_SCRIPTS,
   installed,
@@ -21,7 +21,7 @@ const MEMCACHED_FLAGS = { values: 'p', long: { port: 'p' }, allowUnknown: true }
 const ITEMS_MAX = 1_000;
 const PENDING_MAX_BYTES = 65_536;
 
-function memcachedTalk({ clock }: Process, version: string): (connection: Connection) => Promise<void> {
+function memcachedHandler({ clock }: Process, version: string): (connection: Connection) => Promise<void> {
   const items = new Map<string, { readonly text: string; readonly untilMs: number }>();
   const answer = ([verb, ...words]: string[], value: string): string => {
     const [key = '', flags, seconds, bytes] = words;
@@ -60,7 +60,7 @@ export const memcached = (edition: Edition): Software => ({
     accept(
       process,
       Number(readCommandLine(process, MEMCACHED_FLAGS).value('p')) || mainPortOf(edition),
-      memcachedTalk(process, edition.version ?? '1.6.39'),
+      memcachedHandler(process, edition.version ?? '1.6.39'),
     ).then(() => undefined),
 });
 
@@ -79,8 +79,8 @@ export function redis(edition: Edition): Software {
     start(process) {
       const variable = (name: string): string | undefined =>
         publisher === 'bitnami' ? setting(process, `REDIS_${name}`, `VALKEY_${name}`) : undefined;
-      const demand = missingVariable(process, edition.facts);
-      if (demand) return complain(process, demand);
+      const missingError = missingVariable(process, edition.facts);
+      if (missingError) return printError(process, missingError);
       const master = variable('MASTER_HOST') ?? builtIn;
       const settings = {
         dir: directory,

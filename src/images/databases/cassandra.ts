@@ -6,8 +6,8 @@ import { FileError, type Process, type Program } from '#host';
 import { DATABASES } from '../facts/databases.ts';
 import { readCommandLine } from './command-line.ts';
 import { openStore } from './data-directory.ts';
-import { complain, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
-import { clientOf, isUnreachable, Refusal, serve, unknown } from './wire.ts';
+import { printError, ENTRY_SCRIPTS, installed, plainTime, print, setting, WRITABLE, type Edition, type Software } from './software.ts';
+import { clientOf, isUnreachable, DatabaseError, serve, unsupported } from './wire.ts';
 
 /** A node in the Cassandra ring. Its ID is stored on its volume, so if an ID appears with two addresses, the later start wins. */
 interface Member {
@@ -41,8 +41,8 @@ const nodetool: Program = async (process) => {
   const flags = readCommandLine(process, { values: 'hpu', long: { host: 'h', port: 'p' }, allowUnknown: true });
   const host = flags.value('h') ?? '127.0.0.1';
   const answer = await request(process, flags.operands[0] ?? '', host);
-  if (!(answer instanceof Refusal)) return print(process, ...answer);
-  return complain(
+  if (!(answer instanceof DatabaseError)) return print(process, ...answer);
+  return printError(
     process,
     isUnreachable(answer)
       ? `nodetool: Failed to connect to '${host}:${JMX_PORT}' - ConnectException: '${answer.message}'.`
@@ -50,16 +50,16 @@ const nodetool: Program = async (process) => {
   );
 };
 
-const readyProbe: Program = async (process) => ((await request(process, 'version', undefined, CQL_PORT)) instanceof Refusal ? 1 : 0);
+const readyProbe: Program = async (process) => ((await request(process, 'version', undefined, CQL_PORT)) instanceof DatabaseError ? 1 : 0);
 
 const cqlsh: Program = async (process) => {
   const flags = readCommandLine(process, { values: 'eupfk', long: { execute: 'e' }, allowUnknown: true });
   const statement = flags.value('e') ?? 'cqlsh';
   const [, what] = /^desc(?:ribe)? (cluster|keyspaces);?$/.exec(statement.toLowerCase()) ?? [];
-  if (!what) throw unknown(statement, 'no CQL but -e "describe cluster" and -e "describe keyspaces"');
+  if (!what) throw unsupported(statement, 'no CQL but -e "describe cluster" and -e "describe keyspaces"');
   const answer = await request(process, `describe${what}`, flags.operands[0], CQL_PORT);
-  return answer instanceof Refusal
-    ? complain(process, `Connection error: ('Unable to connect to any servers', '${answer.message}')`)
+  return answer instanceof DatabaseError
+    ? printError(process, `Connection error: ('Unable to connect to any servers', '${answer.message}')`)
     : print(process, ...answer);
 };
 
@@ -83,7 +83,7 @@ async function start(process: Process, version: string, directory: string): Prom
   /** Exchanges member lists with a host, and returns its node ID if it responds. */
   const gossip = async (host: string): Promise<string | undefined> => {
     const answer = await clientOf<Member[], Member[]>(process, 'gossip', host, GOSSIP_PORT, GOSSIP_TIMEOUT_MS).once(mergeMembers([]));
-    if (answer instanceof Refusal) return undefined;
+    if (answer instanceof DatabaseError) return undefined;
     mergeMembers(answer);
     return answer[0]?.id;
   };
@@ -98,7 +98,7 @@ async function start(process: Process, version: string, directory: string): Prom
       for (const stop of stops.splice(0)) stop();
       return [];
     }
-    if (verb !== 'status') throw unknown(verb, 'status, info, version, describecluster and drain');
+    if (verb !== 'status') throw unsupported(verb, 'status, info, version, describecluster and drain');
     const share = `${(100 / members.size).toFixed(1)}%`.padEnd(18);
     const lines = mergeMembers([]).map(
       async (each) =>

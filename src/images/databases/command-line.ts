@@ -2,7 +2,7 @@
 import type { Process } from '#host';
 import { promptedLines, readOptions, readPassword, resolvePath, UsageError, type GivenOptions, type OptionSpec } from '#shell';
 import { withDashes } from '#stdlib';
-import { Refusal } from './wire.ts';
+import { DatabaseError } from './wire.ts';
 
 export const optionNames = (list: string): string[] => list.trim().split(/\s+/);
 
@@ -11,7 +11,7 @@ export function readCommandLine({ name, argv }: Pick<Process, 'name' | 'argv'>, 
   try {
     return readOptions(argv, spec);
   } catch (error) {
-    throw error instanceof UsageError ? new Refusal('usage', `${name}: ${error.message}`) : error;
+    throw error instanceof UsageError ? new DatabaseError('usage', `${name}: ${error.message}`) : error;
   }
 }
 
@@ -39,7 +39,7 @@ export function partsOfUri(uri: string): Record<'user' | 'password' | 'host' | '
 /** Reads a script file named on the command line. Throws DatabaseError if it's missing. */
 export function scriptAt({ files, cwd }: Process, name: string): string {
   const path = resolvePath(cwd, name);
-  if (files.stat(path)?.kind !== 'file') throw new Refusal('file', `${name}: No such file or directory`);
+  if (files.stat(path)?.kind !== 'file') throw new DatabaseError('file', `${name}: No such file or directory`);
   return files.readText(path);
 }
 
@@ -51,7 +51,7 @@ export async function promptPassword(process: Process, prompt: string): Promise<
 }
 
 /** A client's callbacks for the statement loop. */
-export interface Dialogue {
+export interface StatementHandler {
   /** The output of `help`. */
   readonly help?: string;
   prompt(isContinued: boolean): string;
@@ -62,27 +62,27 @@ export interface Dialogue {
 }
 
 /** Runs the statements of a script, or else of standard input, with prompts on a terminal. */
-export async function converse(process: Process, dialogue: Dialogue, script?: string): Promise<void> {
+export async function runStatementLoop(process: Process, handler: StatementHandler, script?: string): Promise<void> {
   let [pending, count, first] = ['', 0, 1];
-  for await (const line of script?.split('\n') ?? promptedLines(process, () => dialogue.prompt(pending !== ''))) {
+  for await (const line of script?.split('\n') ?? promptedLines(process, () => handler.prompt(pending !== ''))) {
     if (line === undefined) {
       pending = '';
       continue;
     }
     count++;
-    if (dialogue.help && !pending && /^\s*(help(\(\))?|\\[h?])[\s;]*$/i.test(line)) {
-      await process.stdout.write(`${dialogue.help}\n`);
+    if (handler.help && !pending && /^\s*(help(\(\))?|\\[h?])[\s;]*$/i.test(line)) {
+      await process.stdout.write(`${handler.help}\n`);
       continue;
     }
     if (!pending) first = count;
     if (pending || !/^\s*(--|#|\/\/)/.test(line)) pending = `${pending}${line}\n`.trimStart();
     while (pending) {
       if (/^(exit|quit|\\q)(\(\))?\s*[;\n]/i.test(pending)) return;
-      const length = dialogue.lengthOfFirst(pending);
+      const length = handler.lengthOfFirst(pending);
       if (!length) break;
-      if (!(await dialogue.run(pending.slice(0, length).trim(), first))) return;
+      if (!(await handler.run(pending.slice(0, length).trim(), first))) return;
       [pending, first] = [pending.slice(length).trimStart(), count];
     }
   }
-  if (pending) await dialogue.run(pending.trim(), first);
+  if (pending) await handler.run(pending.trim(), first);
 }

@@ -3,8 +3,8 @@ import { FileError, type Process } from '#host';
 import { resolvePath } from '#shell';
 import type { Executables } from '#containerd/oci';
 import { userland } from '../base/userland.ts';
-import { complain, print, textOf } from './software.ts';
-import { Refusal } from './wire.ts';
+import { printError, print, textOf } from './software.ts';
+import { DatabaseError } from './wire.ts';
 
 const DATA_MAX_BYTES = 1024 ** 2;
 const SCRIPTS = '/docker-entrypoint-initdb.d';
@@ -28,10 +28,10 @@ export async function openStore<Data>(process: Process, given: string, name: str
     if (!files.stat(directory)) files.makeDirectory(directory, { recursive: true });
     files.write(path, text);
   } catch (error) {
-    if (!(error instanceof FileError)) throw new Refusal('file', `${path} is corrupt: ${String(error)}`);
+    if (!(error instanceof FileError)) throw new DatabaseError('file', `${path} is corrupt: ${String(error)}`);
     // Fall back to memory. Real images declare a volume here, which is writable even with a read-only root file system.
     isKept = false;
-    await complain(process, `SIMULATED: ${directory}: ${error.message}. The data stays in memory and ends with the container.`);
+    await printError(process, `SIMULATED: ${directory}: ${error.message}. The data stays in memory and ends with the container.`);
   }
   return {
     isNew: !found,
@@ -40,11 +40,12 @@ export async function openStore<Data>(process: Process, given: string, name: str
       const result = work(data);
       const changed = JSON.stringify(data);
       if (changed === text) return result;
-      if (changed.length > DATA_MAX_BYTES) throw new Refusal('unknown', 'SIMULATED: a server of the lab holds at most 1 MiB of data.');
+      if (changed.length > DATA_MAX_BYTES)
+        throw new DatabaseError('unknown', 'SIMULATED: a server of the lab holds at most 1 MiB of data.');
       try {
         if (isKept) files.write(path, changed);
       } catch (error) {
-        throw error instanceof FileError ? new Refusal('file', `could not write to file "${path}": ${error.message}`) : error;
+        throw error instanceof FileError ? new DatabaseError('file', `could not write to file "${path}": ${error.message}`) : error;
       }
       text = changed;
       await files.sync();

@@ -11,9 +11,9 @@ import type { MongoRequest } from './mongo-client.ts';
 import { mongo } from './mongo.ts';
 import { mysql } from './mysql.ts';
 import { postgres } from './postgres.ts';
-import { complain, type Edition, type Software } from './software.ts';
+import { printError, type Edition, type Software } from './software.ts';
 import type { SqlRequest } from './sql-server.ts';
-import { clientOf, nextMessage, Refusal, refusalOf, textIn } from './wire.ts';
+import { clientOf, nextMessage, DatabaseError, databaseErrorOf, textIn } from './wire.ts';
 import { zookeeper } from './zookeeper.ts';
 
 export type { Software };
@@ -36,13 +36,13 @@ const KNOWN: readonly (readonly [RegExp, (edition: Edition) => Software, officia
 const NO_FACTS: ImageFacts = { source: 'unconfirmed', memoryMiB: 0 };
 
 /** Matches applications that only use a database, such as gb-frontend-php-redis or ui-for-kafka. */
-const USES_IT = /\b(php|node(js)?|flask|django|python|spring|app|api|frontend|backend|for|with|exporter|operator)\b[^/]*$/;
+const CLIENT_APPLICATION = /\b(php|node(js)?|flask|django|python|spring|app|api|frontend|backend|for|with|exporter|operator)\b[^/]*$/;
 
 /** Wraps a program so that an uncaught DatabaseError prints its message and exits with an error. */
-const reportingRefusals =
+const reportingErrors =
   <Code>(program: (process: Process) => Promise<Code>) =>
   (process: Process): Promise<Code | number> =>
-    program(process).catch((error: unknown) => complain(process, refusalOf(error).message));
+    program(process).catch((error: unknown) => printError(process, databaseErrorOf(error).message));
 
 /**
  * Returns the simulated server for a repository such as `docker.io/library/mysql`, if there is one. `tag` may also be the resolved version.
@@ -50,7 +50,7 @@ const reportingRefusals =
 export function softwareOf(repository: string, tag: string, own: ImageFacts | undefined): Software | undefined {
   const name = repository.replace(/(-server|(?<!catalogue|user|accounts|ledger)-db|-\d+(-\w+)?)$/, '');
   const [, make, official = '', bitnami] = KNOWN.find(([names]) => names.test(name)) ?? [];
-  if (!make || USES_IT.test(name)) return undefined;
+  if (!make || CLIENT_APPLICATION.test(name)) return undefined;
   const publisher = /\blibrary\//.test(name) ? 'official' : /\bbitnami\w*\//.test(name) ? 'bitnami' : 'other';
   const usual = imageFactsOf(publisher === 'bitnami' && bitnami ? `bitnami/${bitnami}` : official) ?? NO_FACTS;
   const facts = own ?? (publisher === 'other' ? { ...usual, requires: [] } : usual);
@@ -58,8 +58,8 @@ export function softwareOf(repository: string, tag: string, own: ImageFacts | un
   return {
     ...software,
     user: facts.account,
-    start: reportingRefusals((process) => software.start(process)),
-    tools: () => Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, reportingRefusals(tool)])),
+    start: reportingErrors((process) => software.start(process)),
+    tools: () => Object.fromEntries<Program>(Object.entries(software.tools()).map(([path, tool]) => [path, reportingErrors(tool)])),
   };
 }
 
@@ -73,7 +73,7 @@ export const databaseClient =
   };
 
 /** By port: the protocol's name, the client's first message, and a pattern for the response. Its capture group is shown to the user. */
-const HELLOS: Readonly<Record<number, readonly [name: string, hello: string, answer: RegExp]>> = {
+const HANDSHAKES: Readonly<Record<number, readonly [name: string, hello: string, answer: RegExp]>> = {
   2181: ['ZooKeeper', 'ruok', /^(imok)/],
   3306: ['MySQL', '', /\n(\d[\w.-]*)/],
   5432: ['PostgreSQL', '\0\0\0\b\x04\xd2\x16/', /^N$/],
@@ -89,8 +89,8 @@ const HELLOS: Readonly<Record<number, readonly [name: string, hello: string, ans
  * Performs the handshake for a well-known port, and summarizes the response. Rejects with NetworkError. For other ports it returns
  * undefined, and the caller tries HTTP.
  */
-export function greet(process: Process, address: string, port: number, timeoutMs: number): Promise<string> | undefined {
-  const known = HELLOS[port];
+export function handshake(process: Process, address: string, port: number, timeoutMs: number): Promise<string> | undefined {
+  const known = HANDSHAKES[port];
   if (!known) return undefined;
   const [name, hello, answer] = known;
   return process.network.dial(address, port, { timeoutMs }).then(async (connection) => {
@@ -120,12 +120,12 @@ export async function logIn(
   port: number,
   login: Login,
   timeoutMs: number,
-): Promise<Refusal | undefined> {
+): Promise<DatabaseError | undefined> {
   const { protocol, user, password, database } = login;
   const request: SqlRequest | MongoRequest =
     protocol === 'mysql'
       ? { user, password, database }
       : { login: [user, password], database: 'admin', collection: undefined, method: 'ping', args: [] };
   const answer = await clientOf<typeof request, unknown>(process, protocol, address, port, timeoutMs).once(request);
-  return answer instanceof Refusal ? answer : undefined;
+  return answer instanceof DatabaseError ? answer : undefined;
 }

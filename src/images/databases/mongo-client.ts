@@ -1,11 +1,11 @@
 /** The mongosh and mongo clients. A statement must be a chain of calls with literal arguments. It's parsed, and never run as JavaScript. */
 import type { Process, Program } from '#host';
 import type { OptionSpec } from '#shell';
-import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
-import { MONGO_KNOWS, projected, sorted, valueAt, type Json } from './mongo-collection.ts';
-import { complain, isoTime, print } from './software.ts';
+import { promptPassword, runStatementLoop, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
+import { MONGO_SUPPORTED, projected, sorted, valueAt, type Json } from './mongo-collection.ts';
+import { printError, isoTime, print } from './software.ts';
 import { Tokens, unescaped } from './tokens.ts';
-import { clientOf, isUnreachable, Refusal, refusalOf, unknown } from './wire.ts';
+import { clientOf, isUnreachable, DatabaseError, databaseErrorOf, unsupported } from './wire.ts';
 
 /** A method call on a database or collection, with the caller's credentials. */
 export interface MongoRequest {
@@ -103,9 +103,9 @@ function readChain(tokens: Tokens, shell: Shell): () => Promise<Json> {
     const stray = links.find(
       ({ name, args }) => args && !['count', 'pretty', 'toArray', ...(isCursor ? ['sort', 'skip', 'limit'] : [])].includes(name),
     );
-    if (stray) throw unknown(stray.name, MONGO_KNOWS);
+    if (stray) throw unsupported(stray.name, MONGO_SUPPORTED);
     const ignored = method.args[ARGUMENT_COUNTS.get(method.name) ?? method.args.length];
-    if (ignored) await complain(shell.process, `SIMULATED: the lab ignores the options ${JSON.stringify(ignored)} of ${method.name}.`);
+    if (ignored) await printError(shell.process, `SIMULATED: the lab ignores the options ${JSON.stringify(ignored)} of ${method.name}.`);
     let value = await shell.call(method.name, method.args, database, collection);
     if (method.name === 'auth') shell.login = method.args;
     if (method.name === 'find') {
@@ -142,7 +142,7 @@ function readValue(tokens: Tokens, shell: Shell): () => Promise<Json> {
 async function evaluate(statement: string, shell: Shell): Promise<Json | undefined> {
   const [, used] = /^use[ (]+['"]?([\w-]+)['") ;]*(?:$|\n|\/\/)/.exec(statement) ?? [];
   if (used) return `switched to db ${(shell.database = used)}`;
-  const tokens = new Tokens(statement, tokenPattern(), MONGO_KNOWS);
+  const tokens = new Tokens(statement, tokenPattern(), MONGO_SUPPORTED);
   if (!tokens.peek()) return undefined;
   if (tokens.take('show dbs', 'show databases')) return shell.call('showDatabases');
   if (tokens.take('show collections', 'show tables')) return ((await shell.call('getCollectionNames')) as string[]).join('\n');
@@ -170,10 +170,10 @@ function lengthOfFirst(text: string): number {
 export const mongosh: Program = async (process) => {
   const flags = readCommandLine({ name: process.name, argv: withEmptyPassword(process.argv) }, OPTIONS);
   if (flags.has('h')) return print(process, `$ ${process.name} [options] [db address] [file names (ending in .js)]`, ABOUT);
-  if (flags.has('version')) return print(process, `${process.env['MONGO_VERSION']}`).then(() => complain(process, ABOUT, 0));
+  if (flags.has('version')) return print(process, `${process.env['MONGO_VERSION']}`).then(() => printError(process, ABOUT, 0));
   await reportIgnored(process, flags, HONORED);
   const [given = '', extra] = flags.operands.filter((word) => !word.endsWith('.js'));
-  if (extra !== undefined) throw unknown(extra, 'one address, and files that end in .js');
+  if (extra !== undefined) throw unsupported(extra, 'one address, and files that end in .js');
   const uri = partsOfUri(/[:/.]/.test(given) ? given : `${flags.value('host') ?? ''}/${given}`);
   const [host, port] = [uri.host ?? '127.0.0.1', Number(uri.port ?? flags.value('port')) || 27017];
   const user = flags.value('u') ?? uri.user;
@@ -183,15 +183,15 @@ export const mongosh: Program = async (process) => {
     database: uri.database ?? 'test',
     login: user ? [user, flags.value('p') || uri.password || (await promptPassword(process, 'Enter password: '))] : [],
     async call(method, args = [], database, collection) {
-      if (flags.has('nodb')) throw new Refusal('usage', 'MongoshInvalidInputError: [SHAPI-10004] No connected database');
+      if (flags.has('nodb')) throw new DatabaseError('usage', 'MongoshInvalidInputError: [SHAPI-10004] No connected database');
       const answer = await client.call({ login: shell.login, database: database ?? shell.database, collection, method, args });
-      if (!(answer instanceof Refusal)) return answer;
+      if (!(answer instanceof DatabaseError)) return answer;
       const { kind, message } = answer;
-      const way =
+      const cause =
         kind === 'name'
           ? `getaddrinfo ENOTFOUND ${host}`
           : `connect ${kind === 'refused' ? 'ECONNREFUSED' : kind === 'lost' ? 'ECONNRESET' : 'ETIMEDOUT'} ${host}:${port}`;
-      throw new Refusal(kind, isUnreachable(answer) ? `MongoNetworkError: ${way}` : `MongoServerError: ${message}`);
+      throw new DatabaseError(kind, isUnreachable(answer) ? `MongoNetworkError: ${cause}` : `MongoServerError: ${message}`);
     },
   };
   const version = flags.has('nodb') ? '' : shown(await shell.call('version'));
@@ -212,11 +212,11 @@ export const mongosh: Program = async (process) => {
       if (!scripts.length) await showLast();
     } catch (error) {
       if (scripts.length) throw error;
-      await complain(process, refusalOf(error).message);
+      await printError(process, databaseErrorOf(error).message);
     }
     return shell.exitCode === undefined;
   };
-  await converse(
+  await runStatementLoop(
     process,
     { help: ABOUT, prompt: (isContinued) => (isContinued ? '... ' : `${shell.database}> `), lengthOfFirst, run },
     scripts.length ? scripts.join('\n') : undefined,

@@ -1,5 +1,5 @@
 /** A MongoDB collection: filtering, sorting, and the methods that read and change it. Indexes and aggregation aren't simulated. */
-import { Refusal, unknown } from './wire.ts';
+import { DatabaseError, unsupported } from './wire.ts';
 
 /** A value in a document. An ObjectId is stored as `{ $oid }`, and a date as `{ $date }`. */
 export type Json = string | number | boolean | null | Json[] | Document;
@@ -7,7 +7,7 @@ export interface Document {
   [field: string]: Json;
 }
 
-export const MONGO_KNOWS =
+export const MONGO_SUPPORTED =
   'show dbs, show collections, use, db.createUser, ping and hello; of a collection insertOne, insertMany, find with sort, skip and limit, findOne, countDocuments, updateOne and updateMany with $set and $inc, deleteOne, deleteMany and drop; and no other JavaScript';
 
 /** Returns the value if it's a document, and otherwise an empty document. */
@@ -33,7 +33,7 @@ function holds(value: Json, operator: string, wanted: Json): boolean {
   if (operator === '$eq') return [value, ...(Array.isArray(value) ? value : [])].some((each) => compare(each, wanted) === 0);
   if (operator === '$ne') return !holds(value, '$eq', wanted);
   if (operator === '$in' && Array.isArray(wanted)) return wanted.some((each) => holds(value, '$eq', each));
-  if (!/^\$[gl]te?$/.test(operator)) throw unknown(operator, '$eq, $ne, $in, $gt, $gte, $lt, $lte, $and and $or');
+  if (!/^\$[gl]te?$/.test(operator)) throw unsupported(operator, '$eq, $ne, $in, $gt, $gte, $lt, $lte, $and and $or');
   const order = compare(value, wanted);
   return kindOf(value) === kindOf(wanted) && operator.includes(order < 0 ? 'l' : order > 0 ? 'g' : 'e');
 }
@@ -41,13 +41,13 @@ function holds(value: Json, operator: string, wanted: Json): boolean {
 const matches = (document: Document, filter: Json | undefined): boolean =>
   Object.entries(fieldsOf(filter)).every(([path, wanted]) => {
     if (Array.isArray(wanted) && ['$or', '$and'].includes(path) && (wanted.length === 0 || wanted.some((each) => each !== fieldsOf(each))))
-      throw new Refusal('server', `${path} must be a nonempty array of objects`);
+      throw new DatabaseError('server', `${path} must be a nonempty array of objects`);
     if (Array.isArray(wanted) && path === '$or') return wanted.some((each) => matches(document, each));
     if (Array.isArray(wanted) && path === '$and') return wanted.every((each) => matches(document, each));
-    if (path.startsWith('$')) throw unknown(path, '$and and $or');
+    if (path.startsWith('$')) throw unsupported(path, '$and and $or');
     const tests = Object.entries(fieldsOf(wanted)).filter(([name]) => /^\$(?!oid|date)/.test(name));
     const stray = tests.length ? Object.keys(fieldsOf(wanted)).find((name) => !name.startsWith('$')) : undefined;
-    if (stray !== undefined) throw new Refusal('server', `unknown operator: ${stray}`);
+    if (stray !== undefined) throw new DatabaseError('server', `unknown operator: ${stray}`);
     const value = valueAt(document, path);
     return tests.length ? tests.every(([operator, operand]) => holds(value, operator, operand)) : holds(value, '$eq', wanted);
   });
@@ -73,11 +73,11 @@ const withValue = (document: Json, [name = '', ...rest]: string[], value: Json):
 
 function updated(document: Document, change: Json | undefined): Document {
   for (const [operator, fields] of Object.entries(fieldsOf(change))) {
-    if (operator !== '$set' && operator !== '$inc') throw unknown(operator, '$set and $inc');
+    if (operator !== '$set' && operator !== '$inc') throw unsupported(operator, '$set and $inc');
     for (const [path, value] of Object.entries(fieldsOf(fields))) {
       const before = valueAt(document, path) ?? 0;
       if (operator === '$inc' && (typeof before !== 'number' || typeof value !== 'number'))
-        throw new Refusal('server', 'Cannot apply $inc to a value of non-numeric type');
+        throw new DatabaseError('server', 'Cannot apply $inc to a value of non-numeric type');
       document = withValue(document, path.split('.'), operator === '$set' ? value : Number(before) + Number(value));
     }
   }
@@ -94,10 +94,10 @@ export function callCollection(
   const { documents } = collection;
   if (/^insert(One|Many)?$/.test(method)) {
     const ids = (Array.isArray(first) ? first : [first]).map((given) => {
-      if (given !== fieldsOf(given)) throw new Refusal('server', 'a document to insert must be an object');
+      if (given !== fieldsOf(given)) throw new DatabaseError('server', 'a document to insert must be an object');
       const id = valueAt(given, '_id');
       if (id !== null && documents.some((each) => matches(each, { _id: id })))
-        throw new Refusal(
+        throw new DatabaseError(
           'server',
           `E11000 duplicate key error collection: ${collection.name} index: _id_ dup key: { _id: ${JSON.stringify(id)} }`,
         );
@@ -113,13 +113,14 @@ export function callCollection(
   if (method === 'find') return found;
   if (method === 'findOne') return found[0] ? projected(found[0], second) : null;
   if (method === 'count' || method === 'countDocuments') return found.length;
-  if (!/^(delete|update)(One|Many)$/.test(method) || options) throw unknown(options ? JSON.stringify(options) : method, MONGO_KNOWS);
-  if (first !== fieldsOf(first)) throw new Refusal('server', `${method} needs a filter; {} matches all`);
+  if (!/^(delete|update)(One|Many)$/.test(method) || options)
+    throw unsupported(options ? JSON.stringify(options) : method, MONGO_SUPPORTED);
+  if (first !== fieldsOf(first)) throw new DatabaseError('server', `${method} needs a filter; {} matches all`);
   const chosen = new Set(found);
   if (method.startsWith('delete')) {
     const isHarmless =
       second === fieldsOf(second) && Object.keys(second).every((name) => ['writeConcern', 'w', 'comment', 'hint'].includes(name));
-    if (second !== undefined && !isHarmless) throw unknown(JSON.stringify(second), 'writeConcern, comment and hint');
+    if (second !== undefined && !isHarmless) throw unsupported(JSON.stringify(second), 'writeConcern, comment and hint');
     collection.documents = documents.filter((each) => !chosen.has(each));
     return { acknowledged: true, deletedCount: found.length };
   }

@@ -6,7 +6,7 @@ import { readHints, startsDirectly } from '../stand-in/hints.ts';
 import { readServerFlags } from './command-line.ts';
 import { openStore, runInitScripts } from './data-directory.ts';
 import { mongosh, type MongoRequest } from './mongo-client.ts';
-import { callCollection, fieldsOf, MONGO_KNOWS, valueAt, type Document, type Json } from './mongo-collection.ts';
+import { callCollection, fieldsOf, MONGO_SUPPORTED, valueAt, type Document, type Json } from './mongo-collection.ts';
 import {
   dataDirectoryOf,
   ENTRY_SCRIPTS,
@@ -20,7 +20,7 @@ import {
   type Software,
 } from './software.ts';
 import { named } from './tokens.ts';
-import { Refusal, serve, unknown } from './wire.ts';
+import { DatabaseError, serve, unsupported } from './wire.ts';
 
 interface Data {
   /** The users, as pairs of name and password. */
@@ -34,7 +34,8 @@ const tools = () => installed({ 'mongosh mongo': mongosh });
 
 function callDatabase(process: Process, data: Data, { database, collection, method, args }: MongoRequest): Json {
   const within = (name: string) => data.collections.filter((each) => each.name.startsWith(`${name}.`));
-  if (collection === '' || database === '') throw new Refusal('server', `Invalid namespace specified '${database}.${collection ?? ''}'`);
+  if (collection === '' || database === '')
+    throw new DatabaseError('server', `Invalid namespace specified '${database}.${collection ?? ''}'`);
   const [first] = args;
   const short = method === 'createCollection' && typeof first === 'string' ? first : collection;
   if (short) {
@@ -47,7 +48,8 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
         Math.floor(process.clock.wallMs() / 1000).toString(16) +
         Array.from(process.random.bytes(16), (byte) => (byte % 16).toString(16)).join(''),
     });
-    if (method === 'drop' && first !== undefined && first !== fieldsOf(first)) throw unknown(JSON.stringify(first), 'drop without a name');
+    if (method === 'drop' && first !== undefined && first !== fieldsOf(first))
+      throw unsupported(JSON.stringify(first), 'drop without a name');
     if (method !== 'drop') return callCollection(found, method, args, newId);
     data.collections = data.collections.filter((each) => each !== found);
     return true;
@@ -66,11 +68,11 @@ function callDatabase(process: Process, data: Data, { database, collection, meth
       .join('\n');
   }
   if (method === 'dropDatabase' && first !== undefined && first !== fieldsOf(first) && first !== method)
-    throw unknown(JSON.stringify(first), 'dropDatabase without a name');
+    throw unsupported(JSON.stringify(first), 'dropDatabase without a name');
   if (method === 'dropDatabase') data.collections = data.collections.filter((each) => !own.includes(each));
-  else if (method !== 'createUser') throw unknown(method, MONGO_KNOWS);
+  else if (method !== 'createUser') throw unsupported(method, MONGO_SUPPORTED);
   else if (data.users.some(([name]) => name === valueAt(first, 'user')))
-    throw new Refusal('server', `User ${JSON.stringify(valueAt(first, 'user'))} already exists`);
+    throw new DatabaseError('server', `User ${JSON.stringify(valueAt(first, 'user'))} already exists`);
   else data.users.push([valueAt(first, 'user'), valueAt(first, 'pwd')]);
   return { ok: 1 };
 }
@@ -103,7 +105,7 @@ async function start(process: Process, edition: Edition, version: string, direct
   const user = bitnami('ROOT_PASSWORD') ? (bitnami('ROOT_USER') ?? 'root') : setting(process, 'MONGO_INITDB_ROOT_USERNAME');
   const store = await openStore(process, flags.value('dbpath') ?? directory, 'mongo', (): Data => {
     if (!user !== !password)
-      throw new Refusal(
+      throw new DatabaseError(
         'demand',
         "error: missing 'MONGO_INITDB_ROOT_USERNAME' or 'MONGO_INITDB_ROOT_PASSWORD'\n       both must be specified for a user to be created",
       );
@@ -115,7 +117,7 @@ async function start(process: Process, edition: Edition, version: string, direct
       collections: [],
     };
   });
-  let isGuarded = false;
+  let requiresAuth = false;
   const answer = (request: MongoRequest, from: string): Promise<Json> =>
     store.transact((data): Json => {
       const [first] = request.args;
@@ -126,13 +128,13 @@ async function start(process: Process, edition: Edition, version: string, direct
         : request.method;
       const login = method === 'auth' ? request.args : request.login;
       if (login.length && !data.users.some(([name, secret]) => name === login[0] && secret === login[1]))
-        throw new Refusal('server', 'Authentication failed.');
+        throw new DatabaseError('server', 'Authentication failed.');
       if (method === 'ping' || method === 'auth') return { ok: 1 };
       if (method === 'version') return version;
       if (/^(hello|ismaster)$/i.test(method)) return HELLO;
       // MongoDB's localhost exception lets a local client create the first user.
-      if (isGuarded && !login.length && (data.users.length || from !== '127.0.0.1'))
-        throw new Refusal('server', `Command ${method.replace(/One|Many/, '').replace('show', 'list')} requires authentication`);
+      if (requiresAuth && !login.length && (data.users.length || from !== '127.0.0.1'))
+        throw new DatabaseError('server', `Command ${method.replace(/One|Many/, '').replace('show', 'list')} requires authentication`);
       return callDatabase(process, data, { ...request, method, database: request.method === 'adminCommand' ? 'admin' : request.database });
     });
   const hello = (text: string): string =>
@@ -146,7 +148,7 @@ async function start(process: Process, edition: Edition, version: string, direct
     await runInitScripts(process, tools(), '.js', shell + ' ${MONGO_INITDB_DATABASE:-$MONGODB_DATABASE}', {});
     temporary.close();
   }
-  isGuarded = flags.has('auth') || password !== undefined;
+  requiresAuth = flags.has('auth') || password !== undefined;
   const port = Number(flags.value('port') ?? bitnami('PORT_NUMBER')) || mainPortOf(edition);
   await serve(process, port, protocol, await bindAddress(process, edition, version));
   const line = (c: string, id: number, msg: string, attr: Json): string =>

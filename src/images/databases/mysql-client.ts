@@ -1,12 +1,12 @@
 /** mysql, mysqladmin and MariaDB's healthcheck.sh. The server's Unix socket is simulated by a file that holds its loopback port. */
 import type { Process, Program } from '#host';
 import type { GivenOptions, OptionSpec } from '#shell';
-import { promptPassword, converse, optionNames, readCommandLine, reportIgnored } from './command-line.ts';
-import { complain, print, textOf } from './software.ts';
+import { promptPassword, runStatementLoop, optionNames, readCommandLine, reportIgnored } from './command-line.ts';
+import { printError, print, textOf } from './software.ts';
 import { lengthOfStatement } from './sql-expression.ts';
 import { gridOf, type SqlRequest } from './sql-server.ts';
 import type { Outcome } from './sql-table.ts';
-import { clientOf, isUnreachable, Refusal, unknown } from './wire.ts';
+import { clientOf, isUnreachable, DatabaseError, unsupported } from './wire.ts';
 
 export const MYSQL_SOCKET = '/var/run/mysqld/mysqld.sock';
 
@@ -62,7 +62,7 @@ async function logIn(process: Process, flags: GivenOptions, hasDatabase: boolean
   const port = Number(flags.value('P') ?? (host === 'localhost' && textOf(process, MYSQL_SOCKET))) || 3306;
   const given = flags.value('p');
   if (given && !env['MARIADB_VERSION'])
-    await complain(process, `${process.name}: [Warning] Using a password on the command line interface can be insecure.`);
+    await printError(process, `${process.name}: [Warning] Using a password on the command line interface can be insecure.`);
   const session: SqlRequest = {
     user: flags.value('u') ?? 'root',
     password: given === '' ? await promptPassword(process, 'Enter password: ') : (given ?? env['MYSQL_PWD'] ?? ''),
@@ -70,7 +70,7 @@ async function logIn(process: Process, flags: GivenOptions, hasDatabase: boolean
     state: { safeUpdates: flags.has('U') },
   };
   const client = clientOf<SqlRequest, Outcome>(process, 'mysql', host, port);
-  const errorOf = ({ kind, message }: Refusal): readonly [code: string, text: string] => {
+  const errorOf = ({ kind, message }: DatabaseError): readonly [code: string, text: string] => {
     if (kind === 'name') return ['2005 (HY000)', `Unknown MySQL server host '${host}' (-2)`];
     if (kind === 'lost') return ['2013 (HY000)', 'Lost connection to MySQL server during query'];
     if (kind !== 'refused' && kind !== 'timeout')
@@ -110,17 +110,17 @@ export const mysqlClient: Program = async (process) => {
   const flags = readMysqlOptions(process, false);
   const usage = `Usage: ${process.name} [OPTIONS] [database]`;
   if (flags.last('?', 'I')) return print(process, usage, ABOUT);
-  if (flags.operands.length > 1) return complain(process, usage);
+  if (flags.operands.length > 1) return printError(process, usage);
   const { session, query, errorOf } = await logIn(process, flags, true);
   const mariadb = process.env['MARIADB_VERSION'];
   if (flags.has('V'))
     return print(process, `${process.name}  Ver ${mariadb ?? process.env['MYSQL_VERSION']} for Linux on x86_64 (simulated)`).then(() =>
-      complain(process, ABOUT, 0),
+      printError(process, ABOUT, 0),
     );
   await reportIgnored(process, flags, HONORED);
   for (const statement of ['', ...flags.values('init-command')]) {
     const entry = await query(statement);
-    if (entry instanceof Refusal) return complain(process, `ERROR ${errorOf(entry).join(': ')}`);
+    if (entry instanceof DatabaseError) return printError(process, `ERROR ${errorOf(entry).join(': ')}`);
     session.state = entry.state ?? {};
   }
   const script = flags.value('e');
@@ -129,13 +129,13 @@ export const mysqlClient: Program = async (process) => {
   let code = 0;
   const run = async (statement: string, line: number): Promise<boolean> => {
     const outcome = await query(statement.replace(/\\G$/, ''));
-    if (outcome instanceof Refusal) {
-      code = await complain(process, `ERROR ${errorOf(outcome).join(isInteractive ? ': ' : ` at line ${line}: `)}`);
+    if (outcome instanceof DatabaseError) {
+      code = await printError(process, `ERROR ${errorOf(outcome).join(isInteractive ? ': ' : ` at line ${line}: `)}`);
       return isInteractive || flags.has('f');
     }
     session.database = outcome.database ?? session.database;
     session.state = outcome.state ?? {};
-    if (outcome.warning) await complain(process, outcome.warning);
+    if (outcome.warning) await printError(process, outcome.warning);
     const lines = rowLines(outcome, statement.endsWith('\\G') || flags.has('E') ? 'vertical' : form, !flags.has('N'));
     if (isInteractive) lines.push(summaryOf(outcome));
     if (lines.length) await print(process, lines.join('\n'));
@@ -144,7 +144,7 @@ export const mysqlClient: Program = async (process) => {
   const prompt = (isContinued: boolean): string =>
     isContinued ? '    -> ' : mariadb ? `MariaDB [${session.database ?? '(none)'}]> ` : 'mysql> ';
   if (isInteractive) await print(process, `Welcome to the ${mariadb ? 'MariaDB' : 'MySQL'} monitor.  Commands end with ;.`, '');
-  await converse(process, { help: ABOUT, prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, false) }, script);
+  await runStatementLoop(process, { help: ABOUT, prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, false) }, script);
   return isInteractive ? print(process, 'Bye') : code;
 };
 
@@ -154,15 +154,15 @@ export const mysqlAdmin: Program = async (process) => {
   const flags = readMysqlOptions(process, true);
   const { host, query, errorOf } = await logIn(process, flags, false);
   const [verb = ''] = flags.operands;
-  if (verb !== 'ping' && verb !== 'status') throw unknown(verb, 'ping and status');
+  if (verb !== 'ping' && verb !== 'status') throw unsupported(verb, 'ping and status');
   const outcome = await query('show status');
-  if (!(outcome instanceof Refusal)) return print(process, verb === 'ping' ? 'mysqld is alive' : `Uptime: ${outcome.rows?.[0]?.[1]}`);
-  if (!flags.has('s')) await complain(process, `${process.name}: connect to server at '${host}' failed\nerror: '${errorOf(outcome)[1]}'`);
+  if (!(outcome instanceof DatabaseError)) return print(process, verb === 'ping' ? 'mysqld is alive' : `Uptime: ${outcome.rows?.[0]?.[1]}`);
+  if (!flags.has('s')) await printError(process, `${process.name}: connect to server at '${host}' failed\nerror: '${errorOf(outcome)[1]}'`);
   return verb === 'ping' && !isUnreachable(outcome) ? 0 : 1;
 };
 
 /** healthcheck.sh ignores its arguments, and only checks that the server responds. */
 export const healthcheck: Program = async (process) => {
   const outcome = await (await logIn(process, readMysqlOptions({ ...process, argv: ['-hlocalhost'] }, false), false)).query('');
-  return outcome instanceof Refusal && isUnreachable(outcome) ? complain(process, 'healthcheck connect failed') : 0;
+  return outcome instanceof DatabaseError && isUnreachable(outcome) ? printError(process, 'healthcheck connect failed') : 0;
 };

@@ -5,7 +5,7 @@ import { readServerFlags } from './command-line.ts';
 import { openStore, runInitScripts } from './data-directory.ts';
 import { healthcheck, MYSQL_SOCKET, mysqlAdmin, mysqlClient } from './mysql-client.ts';
 import {
-  complain,
+  printError,
   dataDirectoryOf,
   ENTRY_SCRIPTS,
   installed,
@@ -20,7 +20,7 @@ import {
   type Software,
 } from './software.ts';
 import { sqlAnswers, type SqlData, type SqlRequest } from './sql-server.ts';
-import { Refusal, serve } from './wire.ts';
+import { DatabaseError, serve } from './wire.ts';
 
 const NO_REPLICATION = "SIMULATED: the lab's MySQL has no replication, so this server holds only what clients write to it directly.";
 /** The error codes for an unknown database and an unknown table. */
@@ -35,7 +35,7 @@ const entryLine = (process: Process, level: string, text: string): string =>
 const variable = (process: Process, name: string): string | undefined =>
   setting(process, ...(process.env['MARIADB_VERSION'] ? [`MARIADB_${name}`] : []), `MYSQL_${name}`);
 
-function demandOf(process: Process, { publisher, facts }: Edition, isMaria: boolean): string | undefined {
+function environmentError(process: Process, { publisher, facts }: Edition, isMaria: boolean): string | undefined {
   if (publisher === 'official' && !isMaria && variable(process, 'USER') === 'root')
     return entryLine(
       process,
@@ -62,7 +62,9 @@ function isReplica(process: Process): boolean {
 
 /** Rethrows an error on a replica. If it's about missing data, it adds that the lab doesn't simulate replication. */
 function explainMissingData(error: unknown): never {
-  throw error instanceof Refusal && MISSING_DATA.test(error.kind) ? new Refusal(error.kind, `${error.message}\n${NO_REPLICATION}`) : error;
+  throw error instanceof DatabaseError && MISSING_DATA.test(error.kind)
+    ? new DatabaseError(error.kind, `${error.message}\n${NO_REPLICATION}`)
+    : error;
 }
 
 async function start(process: Process, edition: Edition, version: string, directory: string): Promise<undefined> {
@@ -77,8 +79,8 @@ async function start(process: Process, edition: Edition, version: string, direct
     : (variable(process, 'ROOT_PASSWORD') ?? variable(process, 'MASTER_ROOT_PASSWORD') ?? '');
   const own = database ? [database] : [];
   const store = await openStore(process, optionOf(process, 'datadir') ?? directory, 'mysql', (): SqlData => {
-    const demand = demandOf(process, edition, isMaria);
-    if (demand) throw new Refusal('demand', demand);
+    const problem = environmentError(process, edition, isMaria);
+    if (problem) throw new DatabaseError('demand', problem);
     return {
       users: [{ name: 'root', password: secret, grants: ['*'] }, ...(user && password ? [{ name: user, password, grants: own }] : [])],
       databases: [...new Set(['information_schema', 'mysql', 'performance_schema', 'sys', ...own])].map((name) => ({
@@ -94,7 +96,7 @@ async function start(process: Process, edition: Edition, version: string, direct
     if (port !== mainPortOf(edition)) process.files.write(MYSQL_SOCKET, String(port));
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    await complain(process, `Could not create unix socket ${MYSQL_SOCKET}: ${error.message}`);
+    await printError(process, `Could not create unix socket ${MYSQL_SOCKET}: ${error.message}`);
   }
   const facts = {
     version,

@@ -1,12 +1,12 @@
 /** psql, pg_isready, createdb and dropdb. They use the loopback address instead of a Unix socket. */
 import type { Process, Program } from '#host';
 import { createConfirm, type GivenOptions, type OptionSpec } from '#shell';
-import { promptPassword, converse, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
-import { complain, print, textOf } from './software.ts';
+import { promptPassword, runStatementLoop, optionNames, partsOfUri, readCommandLine, reportIgnored, scriptAt } from './command-line.ts';
+import { printError, print, textOf } from './software.ts';
 import { lengthOfStatement } from './sql-expression.ts';
 import { gridOf, type SqlRequest } from './sql-server.ts';
 import type { Outcome } from './sql-table.ts';
-import { clientOf, isUnreachable, Refusal, unknown } from './wire.ts';
+import { clientOf, isUnreachable, DatabaseError, unsupported } from './wire.ts';
 
 const CONNECTION = { host: 'h', port: 'p', username: 'U', 'no-password': 'w', password: 'W', version: 'V', help: '?' } as const;
 
@@ -81,11 +81,11 @@ function targetOf(process: Process, flags: GivenOptions, timeoutMs?: number) {
 /** Logs in, and returns the error message if that fails. */
 async function logIn(process: Process, { flags, host, port, session, query }: ReturnType<typeof targetOf>): Promise<string | undefined> {
   let entry = await query('');
-  if (entry instanceof Refusal && entry.kind === 'password' && !session.password && process.terminal && !flags.has('w')) {
+  if (entry instanceof DatabaseError && entry.kind === 'password' && !session.password && process.terminal && !flags.has('w')) {
     session.password = await promptPassword(process, `Password for user ${session.user}: `);
     entry = await query('');
   }
-  if (!(entry instanceof Refusal)) return undefined;
+  if (!(entry instanceof DatabaseError)) return undefined;
   if (entry.kind === 'name') return `could not translate host name "${host}" to address: ${entry.message}`;
   const failed = `connection to server ${host.startsWith('/') ? `on socket "${host}/.s.PGSQL.${port}"` : `at "${host}", port ${port}`} failed:`;
   if (isUnreachable(entry)) return `${failed} ${entry.message}\n\tIs the server running on that host and accepting TCP/IP connections?`;
@@ -116,11 +116,11 @@ export const psql: Program = async (process) => {
   if (flags.has('?')) return print(process, 'Usage:', '  psql [OPTION]... [DBNAME [USERNAME]]', ABOUT);
   const target = targetOf(process, flags);
   const { session, query } = target;
-  if (flags.has('V')) return print(process, `psql (PostgreSQL) ${process.env['PG_VERSION']}`).then(() => complain(process, ABOUT, 0));
+  if (flags.has('V')) return print(process, `psql (PostgreSQL) ${process.env['PG_VERSION']}`).then(() => printError(process, ABOUT, 0));
   await reportIgnored(process, flags, HONORED);
   if (flags.has('l')) session.database = 'postgres';
   const problem = await logIn(process, target);
-  if (problem) return complain(process, `${process.name}: error: ${problem}`, 2);
+  if (problem) return printError(process, `${process.name}: error: ${problem}`, 2);
   const commands = flags.has('l') ? ['\\l'] : flags.values('c');
   const scripts = [...commands, ...flags.values('f').map((name) => (name === '-' ? undefined : scriptAt(process, name)))];
   const stopsOnError = flags.values('v').some((each) => /^ON_ERROR_STOP=(1|on|true|yes)/i.test(each));
@@ -130,20 +130,22 @@ export const psql: Program = async (process) => {
   let hasFailed = false;
   const run = async (statement: string): Promise<boolean> => {
     const outcome = await query(statement);
-    if (outcome instanceof Refusal) {
+    if (outcome instanceof DatabaseError) {
       code = await (isUnreachable(outcome)
-        ? complain(process, 'server closed the connection unexpectedly', 2)
-        : complain(process, `ERROR:  ${outcome.message}`, failureCode));
+        ? printError(process, 'server closed the connection unexpectedly', 2)
+        : printError(process, `ERROR:  ${outcome.message}`, failureCode));
       if (code === 0 && (scripts.length > 0 || !process.stdin.terminal) && GUARDING_COMMAND.test(statement)) code = 2;
       hasFailed = code !== 0;
       return !hasFailed;
     }
     session.state = outcome.state ?? {};
     session.database = outcome.database ?? session.database;
-    if (outcome.warning) await complain(process, outcome.warning);
-    const said = outcome.database ? `You are now connected to database "${outcome.database}" as user "${session.user}".` : outcome.tag;
+    if (outcome.warning) await printError(process, outcome.warning);
+    const statusLine = outcome.database
+      ? `You are now connected to database "${outcome.database}" as user "${session.user}".`
+      : outcome.tag;
     const lines = outcome.rows ? tableOf(outcome, flags.has('t'), flags.has('A') ? (flags.value('F') ?? '|') : undefined) : [];
-    if (said && !flags.has('q')) lines.push(said);
+    if (statusLine && !flags.has('q')) lines.push(statusLine);
     if (lines.length) await print(process, lines.join('\n'));
     return true;
   };
@@ -151,7 +153,7 @@ export const psql: Program = async (process) => {
   if (!scripts.length && process.stdin.terminal) await print(process, `psql (${process.env['PG_VERSION']})`, 'Type "help" for help.', '');
   const control = async (statement: string): Promise<void> => {
     const outcome = await query(statement);
-    if (outcome instanceof Refusal) code = await complain(process, `ERROR:  ${outcome.message}`, code || 1);
+    if (outcome instanceof DatabaseError) code = await printError(process, `ERROR:  ${outcome.message}`, code || 1);
     else session.state = outcome.state ?? {};
   };
   if (flags.has('1')) await control('begin');
@@ -160,7 +162,7 @@ export const psql: Program = async (process) => {
     const isImplicit = at < commands.length && isImplicitTransaction(script!, session);
     hasFailed = false;
     if (isImplicit) await control('begin');
-    await converse(process, { help: ABOUT, prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
+    await runStatementLoop(process, { help: ABOUT, prompt, run, lengthOfFirst: (text) => lengthOfStatement(text, true) }, script);
     if (isImplicit) await control(hasFailed ? 'rollback' : 'commit');
     if (hasFailed && (stopsOnError || code === 2)) break;
   }
@@ -177,9 +179,9 @@ export const databaseTool =
     if (flags.has('V')) return print(process, `${process.name} (PostgreSQL) ${process.env['PG_VERSION']}`);
     // Find any extra operand. createdb accepts a second one, which is a comment.
     const [name, extra] = [flags.operands[0], flags.operands[verb === 'create' ? 2 : 1]];
-    if (!name) return complain(process, `${process.name}: error: missing required argument database name`);
-    if (extra !== undefined) return complain(process, `${process.name}: error: too many command-line arguments (first is "${extra}")`);
-    if (name.includes('"')) throw unknown(name, 'names without double quotes');
+    if (!name) return printError(process, `${process.name}: error: missing required argument database name`);
+    if (extra !== undefined) return printError(process, `${process.name}: error: too many command-line arguments (first is "${extra}")`);
+    if (name.includes('"')) throw unsupported(name, 'names without double quotes');
     if (flags.has('i') && !(await createConfirm(process)(`Database "${name}" will be permanently removed.\nAre you sure? (y/n) `)))
       return 0;
     await reportIgnored(process, flags, 'U f h i p w if-exists');
@@ -194,7 +196,7 @@ export const pgIsReady: Program = async (process) => {
   const flags = readCommandLine(process, { values: 'Udhpt', long, allowUnknown: true });
   const { host, port, query } = targetOf(process, flags, READY_TIMEOUT_MS);
   const entry = await query('');
-  const isSilent = entry instanceof Refusal && isUnreachable(entry);
+  const isSilent = entry instanceof DatabaseError && isUnreachable(entry);
   if (!flags.has('q')) await print(process, `${host}:${port} - ${isSilent ? 'no response' : 'accepting connections'}`);
   return isSilent ? 2 : 0;
 };

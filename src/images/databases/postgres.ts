@@ -16,7 +16,7 @@ import {
   type Software,
 } from './software.ts';
 import { sqlAnswers, type SqlData } from './sql-server.ts';
-import { Refusal, serve } from './wire.ts';
+import { DatabaseError, serve } from './wire.ts';
 
 const tools = () =>
   installed({ psql, pg_isready: pgIsReady, createdb: databaseTool('create'), dropdb: databaseTool('drop') }, [
@@ -33,8 +33,8 @@ async function start(process: Process, edition: Edition, version: string, direct
   const store = await openStore(process, process.env['PGDATA'] ?? directory, 'postgres', (): SqlData => {
     const password = variable('PASSWORD') ?? '';
     const isTrusting = variable('HOST_AUTH_METHOD') === 'trust';
-    const demand = missingVariable(process, edition.facts);
-    if (demand && !password && !isTrusting) throw new Refusal('demand', demand);
+    const missingError = missingVariable(process, edition.facts);
+    if (missingError && !password && !isTrusting) throw new DatabaseError('demand', missingError);
     const others =
       publisher === 'official' || user === 'postgres'
         ? []

@@ -73,7 +73,7 @@ export const print = (process: Process, ...lines: readonly string[]): Promise<nu
   process.stdout.write(lines.map((line) => `${line}\n`).join('')).then(() => 0);
 
 /** Writes a line to standard error, and returns `code` as the exit code. */
-export const complain = (process: Process, line: string, code = 1): Promise<number> => process.stderr.write(`${line}\n`).then(() => code);
+export const printError = (process: Process, line: string, code = 1): Promise<number> => process.stderr.write(`${line}\n`).then(() => code);
 
 /** Returns the directory in which an edition keeps its data. */
 export const dataDirectoryOf = ({ facts }: Edition): string => Object.keys(facts.directories ?? {})[0]!;

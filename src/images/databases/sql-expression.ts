@@ -1,7 +1,7 @@
 /** SQL tokens and expressions for MySQL and PostgreSQL. Subqueries, casts and date arithmetic aren't supported. */
 import { compileGlob, PatternError } from '#stdlib';
 import { unescaped, type Tokens } from './tokens.ts';
-import { Refusal } from './wire.ts';
+import { DatabaseError } from './wire.ts';
 
 export type Value = string | number | boolean | null;
 export type Row = Value[];
@@ -36,7 +36,7 @@ export function lengthOfStatement(text: string, isPostgres: boolean): number {
 
 /** Throws the current dialect's error. `code` is MySQL's error number and SQLSTATE. */
 export function refuse({ isPostgres }: Scope, code: string, mysql: string, postgres: string): never {
-  throw new Refusal(code, isPostgres ? postgres : mysql);
+  throw new DatabaseError(code, isPostgres ? postgres : mysql);
 }
 
 /** Consumes the next identifier or quoted string, and returns it without quotes. */
@@ -62,7 +62,7 @@ export function isTrue({ isPostgres }: Pick<Scope, 'isPostgres'>, value: Value, 
   if (value === null || typeof value === 'boolean') return value === true;
   if (!isPostgres) return Boolean(parseFloat(String(value)));
   if (typeof value === 'string' && /^(t|true|y|yes|on|1|f|false|n|no|off|0)$/i.test(value)) return /^(t|y|on|1)/i.test(value);
-  throw new Refusal('type', `argument of ${clause} must be type boolean, not type ${typeof value === 'number' ? 'integer' : 'text'}`);
+  throw new DatabaseError('type', `argument of ${clause} must be type boolean, not type ${typeof value === 'number' ? 'integer' : 'text'}`);
 }
 
 /** Converts a value to a number. PostgreSQL rejects a nonnumeric string, and MySQL uses its leading digits. */
@@ -70,7 +70,8 @@ function numberOf({ isPostgres }: Scope, value: Value, other: Value): number {
   if (typeof value !== 'string') return Number(value);
   if (!isPostgres) return parseFloat(value) || 0;
   if (typeof other === 'boolean') return Number(isTrue({ isPostgres }, value, '='));
-  if (value.trim() === '' || Number.isNaN(Number(value))) throw new Refusal('type', `invalid input syntax for type integer: "${value}"`);
+  if (value.trim() === '' || Number.isNaN(Number(value)))
+    throw new DatabaseError('type', `invalid input syntax for type integer: "${value}"`);
   return Number(value);
 }
 
@@ -137,7 +138,7 @@ function readOperand(scope: Scope): Expression {
     return inner;
   }
   if (tokens.take('not', '-')) {
-    const inner = readExpression(scope, word === '-' ? SIGNS.length : COMPARISONS);
+    const inner = readExpression(scope, word === '-' ? OPERATORS.length : COMPARISONS);
     return (row, rows) => operate(scope, word === '-' ? '-' : '=', 0, inner(row, rows));
   }
   if (/^[\d.]*\d$/.test(word)) return constant(Number(tokens.next()));
@@ -152,7 +153,7 @@ function readOperand(scope: Scope): Expression {
 }
 
 /** Operators, from the lowest precedence to the highest. */
-const SIGNS = [
+const OPERATORS = [
   ['or'],
   ['and'],
   ['=', '!=', '<>', '<', '>', '<=', '>=', 'like', 'ilike', 'not like', 'is null', 'is not null', 'in ('],
@@ -164,7 +165,7 @@ const COMPARISONS = 2;
 /** Reads an expression over the scope's columns. */
 export function readExpression(scope: Scope, level = 0): Expression {
   const { tokens } = scope;
-  const signs = SIGNS[level];
+  const signs = OPERATORS[level];
   if (!signs) return tokens.nested(() => readOperand(scope));
   let whole = readExpression(scope, level + 1);
   for (;;) {

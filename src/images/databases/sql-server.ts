@@ -6,7 +6,7 @@ import { isLike, readName, refuse, sqlTokenPattern, type Row, type Scope, type V
 import { Sessions } from './sql-session.ts';
 import { insert, readDefinition, remove, select, update, type Outcome, type SessionState, type Table } from './sql-table.ts';
 import { named, Tokens } from './tokens.ts';
-import { Refusal, unknown } from './wire.ts';
+import { DatabaseError, unsupported } from './wire.ts';
 
 /** A server's stored data. `grants` lists the databases that a MySQL user can access. `*` allows all of them, and managing users. */
 export interface SqlData {
@@ -32,26 +32,27 @@ interface Session extends Scope {
   readonly state: SessionState;
 }
 
-const KNOWN =
+const SUPPORTED_SQL =
   'CREATE and DROP of databases, tables and users, GRANT, INSERT, UPDATE, DELETE, and SELECT from one table with WHERE, GROUP BY, ORDER BY and LIMIT';
 
 const mayUse = ({ user, isPostgres }: Session, name: string): boolean =>
   isPostgres || name.endsWith('_schema') || user.grants.includes('*') || user.grants.includes(name);
 
-function demandGrant(session: Session, name: string): void {
-  if (!mayUse(session, name)) throw new Refusal('1044 (42000)', `Access denied for user '${session.user.name}'@'%' to database '${name}'`);
+function requireGrant(session: Session, name: string): void {
+  if (!mayUse(session, name))
+    throw new DatabaseError('1044 (42000)', `Access denied for user '${session.user.name}'@'%' to database '${name}'`);
 }
 
 function databaseOf(session: Session, name = session.database): SqlData['databases'][number] {
-  if (!name) throw new Refusal('1046 (3D000)', 'No database selected');
-  demandGrant(session, name);
+  if (!name) throw new DatabaseError('1046 (3D000)', 'No database selected');
+  requireGrant(session, name);
   return (
     named(session.data.databases, name) ??
     refuse(session, '1049 (42000)', `Unknown database '${name}'`, `database "${name}" does not exist`)
   );
 }
 
-function readPlace(session: Session) {
+function readTableName(session: Session) {
   const [from, first] = [session.tokens.at, readName(session)];
   if (!session.tokens.take('.')) return { database: databaseOf(session), name: first };
   if (session.isPostgres ? first !== 'public' : first.endsWith('_schema')) session.tokens.fail(from);
@@ -67,9 +68,9 @@ function systemTable({ data }: Session, database: string, name: string): Table |
 }
 
 function readTable(session: Session, isReading = false): Table {
-  const { database, name } = readPlace(session);
+  const { database, name } = readTableName(session);
   const table = named(database.tables, name) ?? (isReading ? systemTable(session, database.name, name) : undefined);
-  if (!table && name.startsWith('pg_')) throw unknown(name, KNOWN);
+  if (!table && name.startsWith('pg_')) throw unsupported(name, SUPPORTED_SQL);
   if (!table) refuse(session, '1146 (42S02)', `Table '${database.name}.${name}' doesn't exist`, `relation "${name}" does not exist`);
   session.columns = table.columns;
   return table;
@@ -78,7 +79,7 @@ function readTable(session: Session, isReading = false): Table {
 function changeDatabase(session: Session, verb: string, isLenient: boolean): void {
   const { data, tokens, user } = session;
   const name = readName(session);
-  demandGrant(session, name);
+  requireGrant(session, name);
   const found = named(data.databases, name);
   if (verb === 'drop') {
     if (!isLenient) databaseOf(session, name);
@@ -99,7 +100,7 @@ function changeDatabase(session: Session, verb: string, isLenient: boolean): voi
 
 function changeTable(session: Session, verb: string, isLenient: boolean): void {
   const { tokens } = session;
-  const { database, name } = readPlace(session);
+  const { database, name } = readTableName(session);
   const found = named(database.tables, name);
   if (verb === 'drop') {
     if (!found && !isLenient) refuse(session, '1051 (42S02)', `Unknown table '${database.name}.${name}'`, `table "${name}" does not exist`);
@@ -232,7 +233,7 @@ function readChangedTable(session: Session): Table {
     if (isInWhere && keyNames.includes(word)) return table;
     isInWhere ||= word === 'where';
   }
-  throw new Refusal(
+  throw new DatabaseError(
     '1175 (HY000)',
     'You are using safe update mode and you tried to update a table without a WHERE that uses a KEY column.',
   );
@@ -285,10 +286,13 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
       const user = named(data.users, name);
       if (!user || !(isTrusted || (user.password === password && (password || !isPostgres)))) {
         if (!isPostgres)
-          throw new Refusal('1045 (28000)', `Access denied for user '${name}'@'${host}' (using password: ${password ? 'YES' : 'NO'})`);
+          throw new DatabaseError(
+            '1045 (28000)',
+            `Access denied for user '${name}'@'${host}' (using password: ${password ? 'YES' : 'NO'})`,
+          );
         throw isTrusted
-          ? new Refusal('role', `role "${name}" does not exist`)
-          : new Refusal('password', `password authentication failed for user "${name}"`);
+          ? new DatabaseError('role', `role "${name}" does not exist`)
+          : new DatabaseError('password', `password authentication failed for user "${name}"`);
       }
       const now = plainTime(process).slice(0, 19);
       const facts = new Map<string, Value>(
@@ -303,7 +307,7 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
           uptime: Math.floor((process.clock.monotonicMs() - startedMs) / 1000),
         }),
       );
-      const tokens = new Tokens(sql, sqlTokenPattern(isPostgres), KNOWN);
+      const tokens = new Tokens(sql, sqlTokenPattern(isPostgres), SUPPORTED_SQL);
       const session: Session = { tokens, isPostgres, facts, data, user, database, state, columns: [], isAggregate: false };
       if (database && !sql) databaseOf(session);
       const outcome = execute(session);
@@ -311,13 +315,13 @@ export function sqlAnswers(process: Process, store: Store<SqlData>, isPostgres: 
     };
   return async (request: SqlRequest, from: string): Promise<Outcome> => {
     const { sql = '', state = {} } = request;
-    const tokens = new Tokens(sql, sqlTokenPattern(isPostgres), KNOWN);
+    const tokens = new Tokens(sql, sqlTokenPattern(isPostgres), SUPPORTED_SQL);
     // Look for a `/*!` comment in an UPDATE or DELETE. MySQL executes its content, which could be the WHERE clause, so it can't be skipped.
     const executable =
       isPostgres || !/^(delete|update)$/i.test(tokens.peek())
         ? undefined
         : sql.match(sqlTokenPattern(false))?.find((word) => /^\/\*M?!/.test(word));
-    if (executable) throw unknown(executable, KNOWN);
+    if (executable) throw unsupported(executable, SUPPORTED_SQL);
     return sessions.run(tokens, state, workOf(request, sql, from), workOf({ ...request, database: undefined }, '', from));
   };
 }

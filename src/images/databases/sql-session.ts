@@ -6,7 +6,7 @@ import type { Random } from '#host';
 import type { Store } from './data-directory.ts';
 import type { Outcome, SessionState } from './sql-table.ts';
 import type { Tokens } from './tokens.ts';
-import { Refusal } from './wire.ts';
+import { DatabaseError } from './wire.ts';
 
 /** The most open transactions. Beyond that, the oldest is rolled back, because clients that disconnect leave theirs open. */
 const OPEN_TRANSACTIONS_MAX = 16;
@@ -26,7 +26,7 @@ interface Transaction<Data> {
   /** Whether a statement in the transaction has failed. PostgreSQL then rolls back instead of committing. */
   isAborted: boolean;
   /** Whether a statement was one that the lab doesn't support. That may cause later errors, so they don't abort the transaction. */
-  hasGaps: boolean;
+  hasUnsupported: boolean;
 }
 
 /** The statements before which MySQL implicitly commits the open transaction. */
@@ -80,20 +80,20 @@ export class Sessions<Data> {
     const outcome = await this.store.transact((data) => {
       const before = state.readOnly ? JSON.stringify(data) : undefined;
       const result = work(data);
-      if (before !== undefined && before !== JSON.stringify(data)) throw this.readOnlyRefusal(result);
+      if (before !== undefined && before !== JSON.stringify(data)) throw this.readOnlyError(result);
       return result;
     });
     return { ...outcome, state };
   }
 
-  private readOnlyRefusal({ tag = '' }: Outcome): Refusal {
+  private readOnlyError({ tag = '' }: Outcome): DatabaseError {
     const postgres = `cannot execute ${tag.replace(/( \d+)+$/, '')} in a read-only transaction`;
-    return new Refusal('1792 (25006)', this.isPostgres ? postgres : 'Cannot execute statement in a READ ONLY transaction.');
+    return new DatabaseError('1792 (25006)', this.isPostgres ? postgres : 'Cannot execute statement in a READ ONLY transaction.');
   }
 
   private find({ transaction }: SessionState): Transaction<Data> {
     const found = transaction === undefined ? undefined : this.open.get(transaction);
-    if (!found) throw new Refusal('1402 (XA100)', 'the transaction is no longer open; end it with ROLLBACK');
+    if (!found) throw new DatabaseError('1402 (XA100)', 'the transaction is no longer open; end it with ROLLBACK');
     return found;
   }
 
@@ -102,7 +102,7 @@ export class Sessions<Data> {
     if (this.open.size >= OPEN_TRANSACTIONS_MAX) this.open.delete(this.open.keys().next().value!);
     state.transaction = this.random.below(ID_RANGE);
     const isReadOnly = state.readOnly === true;
-    this.open.set(state.transaction, { draft, changes: [], savepoints: new Map(), isReadOnly, isAborted: false, hasGaps: false });
+    this.open.set(state.transaction, { draft, changes: [], savepoints: new Map(), isReadOnly, isAborted: false, hasUnsupported: false });
   }
 
   /** Ends the open transaction, if there is one. Returns whether it was committed. */
@@ -118,21 +118,21 @@ export class Sessions<Data> {
 
   private runInside(transaction: Transaction<Data>, work: Work<Data>): Outcome {
     if (transaction.isAborted)
-      throw new Refusal('aborted', 'current transaction is aborted, commands ignored until end of transaction block');
+      throw new DatabaseError('aborted', 'current transaction is aborted, commands ignored until end of transaction block');
     try {
       const data = JSON.parse(transaction.draft) as Data;
       const outcome = work(data);
       const draft = JSON.stringify(data);
       if (draft === transaction.draft) return outcome;
-      if (transaction.isReadOnly) throw this.readOnlyRefusal(outcome);
+      if (transaction.isReadOnly) throw this.readOnlyError(outcome);
       if (draft.length > DRAFT_MAX_BYTES || transaction.changes.length >= CHANGES_MAX)
-        throw new Refusal('unknown', `SIMULATED: a transaction of the lab holds at most 1 MiB of data and ${CHANGES_MAX} changes.`);
+        throw new DatabaseError('unknown', `SIMULATED: a transaction of the lab holds at most 1 MiB of data and ${CHANGES_MAX} changes.`);
       transaction.draft = draft;
       transaction.changes.push(work);
       return outcome;
     } catch (error) {
-      transaction.hasGaps ||= error instanceof Refusal && error.kind === 'unknown';
-      transaction.isAborted = this.isPostgres && !transaction.hasGaps;
+      transaction.hasUnsupported ||= error instanceof DatabaseError && error.kind === 'unknown';
+      transaction.isAborted = this.isPostgres && !transaction.hasUnsupported;
       throw error;
     }
   }
@@ -165,7 +165,7 @@ export class Sessions<Data> {
     if (verb === 'savepoint') savepoints.set(name, { draft: transaction.draft, changeCount: changes.length });
     const found = savepoints.get(name);
     if (!found)
-      throw new Refusal('1305 (42000)', this.isPostgres ? `savepoint "${name}" does not exist` : `SAVEPOINT ${name} does not exist`);
+      throw new DatabaseError('1305 (42000)', this.isPostgres ? `savepoint "${name}" does not exist` : `SAVEPOINT ${name} does not exist`);
     if (verb === 'release') savepoints.delete(name);
     if (verb === 'rollback') {
       Object.assign(transaction, { draft: found.draft, isAborted: false });

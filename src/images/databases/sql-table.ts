@@ -111,7 +111,7 @@ function scaleOf(type: string): number | null {
 }
 
 /** Coerces a value to its column's type, or throws DatabaseError. */
-function fitted(scope: Scope, table: Table, { name, type, isRequired }: Column, value: Value): Value {
+function coerce(scope: Scope, table: Table, { name, type, isRequired }: Column, value: Value): Value {
   if (value === null)
     return isRequired
       ? refuse(
@@ -184,7 +184,7 @@ export function insert(scope: Scope, table: Table): Outcome {
           value ??= ++column.serial;
           if (!isPostgres) column.serial = Math.max(column.serial, Number(value));
         }
-        return fitted(scope, table, column, value ?? null);
+        return coerce(scope, table, column, value ?? null);
       }),
     );
   });
@@ -209,7 +209,7 @@ export function update(scope: Scope, table: Table): Outcome {
   let count = 0;
   for (const row of rows) {
     const before = [...row];
-    for (const { at, of } of changes) row[at] = fitted(scope, table, table.columns[at]!, of(scope.isPostgres ? before : row, []));
+    for (const { at, of } of changes) row[at] = coerce(scope, table, table.columns[at]!, of(scope.isPostgres ? before : row, []));
     if (row.some((value, at) => value !== before[at])) count++;
   }
   checkKeys(scope, table);

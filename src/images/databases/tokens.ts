@@ -1,5 +1,5 @@
 /** A token stream for the SQL and mongosh parsers. */
-import { unknown } from './wire.ts';
+import { unsupported } from './wire.ts';
 
 const DEPTH_MAX = 100;
 
@@ -66,7 +66,7 @@ export class Tokens {
   }
 
   fail(from = this.at): never {
-    throw unknown(this.text.slice(this.words[from]?.index ?? 0), this.known);
+    throw unsupported(this.text.slice(this.words[from]?.index ?? 0), this.known);
   }
 }
 

@@ -5,7 +5,7 @@
 import { DnsError, lookUp, NetworkError, type Connection, type Listener, type Message, type Process } from '#host';
 
 /** A failed request. Network failures have the kind `name`, `refused`, `timeout` or `lost`, and servers define other kinds. */
-export class Refusal extends Error {
+export class DatabaseError extends Error {
   constructor(
     readonly kind: string,
     message = '',
@@ -15,19 +15,19 @@ export class Refusal extends Error {
 }
 
 /** Converts a caught network error or DatabaseError to a DatabaseError, and rethrows anything else. */
-export function refusalOf(error: unknown): Refusal {
-  if (error instanceof Refusal) return error;
-  if (error instanceof DnsError) return new Refusal('name', 'Name or service not known');
+export function databaseErrorOf(error: unknown): DatabaseError {
+  if (error instanceof DatabaseError) return error;
+  if (error instanceof DnsError) return new DatabaseError('name', 'Name or service not known');
   if (!(error instanceof NetworkError)) throw error;
-  if (error.code === 'ECONNREFUSED') return new Refusal('refused', 'Connection refused');
+  if (error.code === 'ECONNREFUSED') return new DatabaseError('refused', 'Connection refused');
   return error.code === 'ETIMEDOUT' || error.code === 'EHOSTUNREACH'
-    ? new Refusal('timeout', 'Connection timed out')
-    : new Refusal('lost', 'Connection reset by peer');
+    ? new DatabaseError('timeout', 'Connection timed out')
+    : new DatabaseError('lost', 'Connection reset by peer');
 }
 
 /** The error for a feature that the lab doesn't support. */
-export const unknown = (what: string, known: string): Refusal =>
-  new Refusal('unknown', `SIMULATED: the lab does not know "${what.trim().replace(/\s+/g, ' ').slice(0, 60)}". It knows ${known}.`);
+export const unsupported = (what: string, known: string): DatabaseError =>
+  new DatabaseError('unknown', `SIMULATED: the lab does not know "${what.trim().replace(/\s+/g, ' ').slice(0, 60)}". It knows ${known}.`);
 
 /** The server side of a protocol. */
 export interface Protocol<Request> {
@@ -72,24 +72,24 @@ function fieldsIn(message: Message): { to?: string; request?: unknown; answer?: 
 export function accept(
   process: Process,
   port: number,
-  talk: (connection: Connection) => Promise<void>,
+  handle: (connection: Connection) => Promise<void>,
   address?: string,
 ): Promise<Listener> {
   return process.network
     .listen(port, address ? { address } : {}, (connection) => {
-      void talk(connection)
+      void handle(connection)
         .catch((error: unknown) => {
           if (!(error instanceof NetworkError)) process.telemetry.log('error', String(error));
         })
         .then(() => connection.close());
     })
     .catch((error: unknown) => {
-      throw error instanceof NetworkError ? new Refusal('bind', `could not bind to port ${port}: ${error.message}`) : error;
+      throw error instanceof NetworkError ? new DatabaseError('bind', `could not bind to port ${port}: ${error.message}`) : error;
     });
 }
 
 export function serve<Request>(process: Process, port: number, protocol: Protocol<Request>, address?: string): Promise<Listener> {
-  const talk = async (connection: Connection): Promise<void> => {
+  const handle = async (connection: Connection): Promise<void> => {
     if (protocol.banner) await connection.send(protocol.banner);
     for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
       await process.spendCpu(REQUEST_CPU_MS);
@@ -99,12 +99,12 @@ export function serve<Request>(process: Process, port: number, protocol: Protoco
       try {
         await connection.send(frameOf({ answer: await protocol.answer(fields.request as Request, connection.peer.address) }));
       } catch (error) {
-        const { kind, message: reason } = refusalOf(error);
+        const { kind, message: reason } = databaseErrorOf(error);
         await connection.send(frameOf({ kind, reason }));
       }
     }
   };
-  return accept(process, port, talk, address);
+  return accept(process, port, handle, address);
 }
 
 /** Reads the next message. Rejects with NetworkError, including on a close or a timeout. */
@@ -128,7 +128,7 @@ export function clientOf<Request, Answer>(process: Process, to: string, host: st
     connection?.close();
     connection = undefined;
   };
-  const call = async (request: Request): Promise<Answer | Refusal> => {
+  const call = async (request: Request): Promise<Answer | DatabaseError> => {
     try {
       connection ??= await process.network.dial((await lookUp(process, host))[0]!, port, { timeoutMs });
       const { sql, method } = request as { readonly sql?: string; readonly method?: string };
@@ -138,14 +138,14 @@ export function clientOf<Request, Answer>(process: Process, to: string, host: st
       const fields =
         fieldsIn(await nextMessage(process, connection, timeoutMs)) ?? fieldsIn(await nextMessage(process, connection, timeoutMs));
       const { answer, kind = 'lost', reason } = fields ?? {};
-      return answer === undefined ? new Refusal(kind, reason) : (answer as Answer);
+      return answer === undefined ? new DatabaseError(kind, reason) : (answer as Answer);
     } catch (error) {
       close();
-      return refusalOf(error);
+      return databaseErrorOf(error);
     }
   };
   return { call, close, once: (request: Request) => call(request).finally(close) };
 }
 
 /** Whether the error means that no server responded. */
-export const isUnreachable = ({ kind }: Refusal): boolean => ['name', 'refused', 'timeout', 'lost'].includes(kind);
+export const isUnreachable = ({ kind }: DatabaseError): boolean => ['name', 'refused', 'timeout', 'lost'].includes(kind);

@@ -5,10 +5,10 @@
 import { FileError, type Process, type Program } from '#host';
 import { untilTerminated } from '../base/http-server.ts';
 import { DATABASES } from '../facts/databases.ts';
-import { converse, partsOfUri, readServerFlags } from './command-line.ts';
+import { runStatementLoop, partsOfUri, readServerFlags } from './command-line.ts';
 import { openStore } from './data-directory.ts';
 import {
-  complain,
+  printError,
   ENTRY_SCRIPTS,
   installed,
   plainTime,
@@ -19,7 +19,7 @@ import {
   type Edition,
   type Software,
 } from './software.ts';
-import { clientOf, isUnreachable, Refusal, serve, unknown } from './wire.ts';
+import { clientOf, isUnreachable, DatabaseError, serve, unsupported } from './wire.ts';
 
 /** Znodes by path. Null data is a tombstone, so that a server that missed a deletion doesn't restore the znode. */
 type Tree = Record<string, { readonly data: string | null; readonly zxid: number }>;
@@ -40,14 +40,14 @@ function merge(tree: Tree, other: Tree): Tree {
 function command(tree: Tree, args: readonly string[]): string[] {
   const [verb = '', path = '', data = ''] = args;
   if (!['create', 'get', 'set', 'ls', 'delete'].includes(verb) || path.startsWith('-'))
-    throw unknown(args.join(' '), 'create, get, set, ls and delete, without flags');
+    throw unsupported(args.join(' '), 'create, get, set, ls and delete, without flags');
   // Reject a wrong number of arguments. In ZooKeeper, an extra one is the znode's expected version, which the lab doesn't support.
   if (args.length > (verb === 'delete' ? 2 : verb === 'set' ? 3 : Infinity) || (verb === 'set' && args.length < 3))
-    throw unknown(args.join(' '), 'set PATH DATA and delete PATH');
-  if (!path.startsWith('/')) throw new Refusal('path', 'Path must start with / character');
+    throw unsupported(args.join(' '), 'set PATH DATA and delete PATH');
+  if (!path.startsWith('/')) throw new DatabaseError('path', 'Path must start with / character');
   const parentOf = (each: string): string => each.slice(0, each.lastIndexOf('/')) || '/';
   const exists = (each: string): boolean => each === '/' || typeof tree[each]?.data === 'string';
-  if (!exists(verb === 'create' ? parentOf(path) : path)) throw new Refusal('node', `Node does not exist: ${path}`);
+  if (!exists(verb === 'create' ? parentOf(path) : path)) throw new DatabaseError('node', `Node does not exist: ${path}`);
   const children = Object.keys(tree).filter((each) => each !== path && exists(each) && parentOf(each) === path);
   if (verb === 'get') return [tree[path]?.data ?? ''];
   if (verb === 'ls')
@@ -57,8 +57,8 @@ function command(tree: Tree, args: readonly string[]): string[] {
         .sort()
         .join(', ')}]`,
     ];
-  if (verb === 'create' && exists(path)) throw new Refusal('node', `Node already exists: ${path}`);
-  if (verb === 'delete' && children.length) throw new Refusal('node', `Node not empty: ${path}`);
+  if (verb === 'create' && exists(path)) throw new DatabaseError('node', `Node already exists: ${path}`);
+  if (verb === 'delete' && children.length) throw new DatabaseError('node', `Node not empty: ${path}`);
   tree[path] = { data: verb === 'delete' ? null : data, zxid: Object.values(tree).reduce((last, { zxid }) => Math.max(last, zxid), 0) + 1 };
   return verb === 'create' ? [`Created ${path}`] : [];
 }
@@ -105,7 +105,7 @@ async function start(process: Process, version: string, usual: string): Promise<
         at + 1 === id ? own : clientOf<Tree, Tree>(process, 'quorum', host, QUORUM_PORT, PEER_TIMEOUT_MS).once(own),
       ),
     );
-    const trees = answers.filter((each): each is Tree => !(each instanceof Refusal));
+    const trees = answers.filter((each): each is Tree => !(each instanceof DatabaseError));
     for (const tree of trees) await mergeTree(tree);
     return trees.length * 2 <= servers.length ? undefined : trees.at(-1) === own ? 'leader' : 'follower';
   };
@@ -118,7 +118,7 @@ async function start(process: Process, version: string, usual: string): Promise<
   const answer = async (args: string | string[]): Promise<string[]> => {
     if (typeof args === 'string') return (await hello(args)).split('\n');
     const lines = (await exchange()) && (await store.transact((tree) => command(tree, args)));
-    if (!lines || !(await exchange())) throw new Refusal('lost', NOT_SERVING);
+    if (!lines || !(await exchange())) throw new DatabaseError('lost', NOT_SERVING);
     return lines;
   };
   await serve(process, QUORUM_PORT, { name: 'quorum', hello: () => '', answer: mergeTree });
@@ -128,24 +128,25 @@ async function start(process: Process, version: string, usual: string): Promise<
   return undefined;
 }
 
-function sendCommand(process: Process, args: string | readonly string[], server = ''): Promise<string[] | Refusal> {
+function sendCommand(process: Process, args: string | readonly string[], server = ''): Promise<string[] | DatabaseError> {
   const { host = 'localhost', port = /clientPort=(\d+)/.exec(textOf(process, `${HOME}/conf/zoo.cfg`))?.[1] } = partsOfUri(server);
   return clientOf<typeof args, string[]>(process, 'zookeeper', host, Number(port) || CLIENT_PORT).once(args);
 }
 
-const ready: Program = async (process) => ((await sendCommand(process, 'ruok', `:${process.argv[0] ?? ''}`)) instanceof Refusal ? 1 : 0);
+const ready: Program = async (process) =>
+  (await sendCommand(process, 'ruok', `:${process.argv[0] ?? ''}`)) instanceof DatabaseError ? 1 : 0;
 
 const zkCli: Program = async (process) => {
   const [server = 'localhost:2181', ...given] = process.argv[0] === '-server' ? process.argv.slice(1) : ['localhost:2181', ...process.argv];
   const run = async (args: readonly string[]): Promise<number> => {
     const answer = await sendCommand(process, args, server);
-    if (!(answer instanceof Refusal)) return print(process, ...answer);
-    return complain(process, isUnreachable(answer) ? `KeeperErrorCode = ConnectionLoss for ${args[1] ?? '/'}` : answer.message);
+    if (!(answer instanceof DatabaseError)) return print(process, ...answer);
+    return printError(process, isUnreachable(answer) ? `KeeperErrorCode = ConnectionLoss for ${args[1] ?? '/'}` : answer.message);
   };
   await print(process, `Connecting to ${server}`);
   if (given.length) return run(given);
   let count = 0;
-  await converse(process, {
+  await runStatementLoop(process, {
     prompt: () => `[zk: ${server} ${count++}] `,
     lengthOfFirst: (text) => text.length,
     run: (line) => run([...line.matchAll(/(["'])(.*?)\1|\S+/g)].map((found) => found[2] ?? found[0])).then(() => true),
@@ -160,10 +161,10 @@ export function zookeeper({ publisher, version = '3.9.3' }: Edition): Software {
       return start(process, version, directory)
         .then(() => untilTerminated(process))
         .then(() => 0);
-    if (process.argv[0] !== 'status') throw unknown(process.argv.join(' '), 'status and start-foreground');
+    if (process.argv[0] !== 'status') throw unsupported(process.argv.join(' '), 'status and start-foreground');
     const answer = await sendCommand(process, 'srvr');
-    return answer instanceof Refusal || !answer[1]
-      ? complain(process, 'Error contacting service. It is probably not running.')
+    return answer instanceof DatabaseError || !answer[1]
+      ? printError(process, 'Error contacting service. It is probably not running.')
       : print(process, answer[1]);
   };
   const programs = { 'zkServer.sh': zkServer, 'zkCli.sh': zkCli, 'zkOk.sh': ready, 'zookeeper-ready': ready };

@@ -88,7 +88,7 @@ function signalMaster(process: Process, configuration: Configuration, signal: Ca
 }
 
 /** Wraps a stream so that writes resolve at once. The daemon outlives its parent process, whose streams then never settle a write. */
-const outliving = (writer: ByteWriter): ByteWriter => ({
+const nonBlocking = (writer: ByteWriter): ByteWriter => ({
   ...writer,
   write(chunk) {
     void writer.write(chunk);
@@ -119,7 +119,7 @@ function serve(process: Process, origin: Origin, configuration: Configuration, r
         { name: 'nginx', argv, title },
       );
     void process
-      .spawn(detached, { name: 'nginx', argv, stdout: outliving(process.stdout), stderr: outliving(process.stderr) })
+      .spawn(detached, { name: 'nginx', argv, stdout: nonBlocking(process.stdout), stderr: nonBlocking(process.stderr) })
       .exit.then(({ code }) => resolve(code));
   });
 }

@@ -39,7 +39,7 @@ export function attempt<Result>(operation: () => Result): Result | FileError {
 }
 
 /** Runs a file operation, and throws a ConfigurationError if it fails. `call` describes it for the message, as in `mkdir() "/tmp/x"`. */
-export function demand<Result>(call: string, operation: () => Result): Result {
+export function orConfigurationError<Result>(call: string, operation: () => Result): Result {
   const result = attempt(operation);
   if (result instanceof FileError) throw new ConfigurationError(`${call} failed ${systemError(result)}`);
   return result;

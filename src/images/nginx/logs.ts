@@ -2,7 +2,7 @@
 import { FileError, header, type Process } from '#host';
 import { goLogTime } from '#stdlib';
 import { LOG_LEVELS } from './arguments.ts';
-import { attempt, demand, systemError } from './errors.ts';
+import { attempt, orConfigurationError, systemError } from './errors.ts';
 import type { Exchange, Log, Logs } from './exchange.ts';
 import type { Configuration } from './model.ts';
 import type { Scope } from './scope.ts';
@@ -17,7 +17,7 @@ const COMBINED = '$remote_addr - $remote_user [$time_local] "$request" $status $
 export function openLog(process: Process, prefix: string, name: string): Log {
   const { files } = process;
   const path = name === 'stderr' ? '/dev/stderr' : pathIn(prefix, name);
-  return demand(`open() "${path}"`, (): Log => {
+  return orConfigurationError(`open() "${path}"`, (): Log => {
     const target = files.stat(path, { follow: false })?.kind === 'symlink' ? files.readLink(path) : path;
     if (/^\/(dev\/stdout|(dev|proc\/(self|1))\/fd\/1)$/.test(target)) return (text) => process.stdout.write(text);
     if (/^\/(dev\/stderr|(dev|proc\/(self|1))\/fd\/2)$/.test(target)) return (text) => process.stderr.write(text);

@@ -3,7 +3,7 @@
  * only to show in `ps`.
  */
 import {
-  costingCpu,
+  withCpuCost,
   filesOf,
   isCapable,
   listenHttp,
@@ -114,7 +114,7 @@ export async function startMaster(
   let instance = prepare(process, configuration);
   let workers: Child[] = [];
   const handlerOf = ({ number }: Port): HttpHandler =>
-    costingCpu(process, (request) => {
+    withCpuCost(process, (request) => {
       const port = instance.configuration.ports.get(number);
       if (!port) return Promise.reject(new NetworkError('ECONNRESET', 'EOF', 'eof'));
       // Without workers, the request hangs, as in the real nginx: the port is open, but nothing reads from it.

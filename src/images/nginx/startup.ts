@@ -1,6 +1,6 @@
 /** Sets up the workers' user, the temporary directories and the pid file. */
 import { FileError, type Credentials, type Files, type Process } from '#host';
-import { attempt, ConfigurationError, demand } from './errors.ts';
+import { attempt, ConfigurationError, orConfigurationError } from './errors.ts';
 import type { Configuration } from './model.ts';
 import { pathIn } from './syntax.ts';
 
@@ -43,13 +43,13 @@ export function createTemporaryPaths(
   for (const [name, byDefault] of Object.entries(TEMPORARY_PATHS)) {
     const given = directives.filter((directive) => directive.name === name).map(({ args }) => pathIn(prefix, args[0]!));
     for (const path of given.length > 0 ? given : [byDefault]) {
-      const stat = demand(`mkdir() "${path}"`, () => {
+      const stat = orConfigurationError(`mkdir() "${path}"`, () => {
         const existing = files.stat(path);
         if (!existing) files.makeDirectory(path, { mode: 0o700 });
         return existing ?? credentials;
       });
       if (credentials.uid === 0 && stat.uid !== uid)
-        demand(`chown("${path}", ${uid})`, () => files.changeOwner(path, { uid, gid: stat.gid }));
+        orConfigurationError(`chown("${path}", ${uid})`, () => files.changeOwner(path, { uid, gid: stat.gid }));
     }
   }
 }
@@ -64,7 +64,7 @@ function pidPaths({ main, prefix }: Configuration): readonly [string, string] {
 export function writePidFile({ files, pid }: Process, configuration: Configuration, isTest: boolean): void {
   const [path, alias] = pidPaths(configuration);
   const write = (target: string): void => (isTest ? files.append(target, '') : files.write(target, `${pid}\n`));
-  demand(`open() "${path}"`, () => {
+  orConfigurationError(`open() "${path}"`, () => {
     const failure = attempt(() => write(path));
     if (failure instanceof FileError && attempt(() => write(alias)) instanceof FileError) throw failure;
   });
@@ -73,7 +73,7 @@ export function writePidFile({ files, pid }: Process, configuration: Configurati
 /** Returns the pid of the master. Throws ConfigurationError. */
 export function readPidFile({ files }: Process, configuration: Configuration): number {
   const [path, alias] = pidPaths(configuration);
-  const text = (textOf(files, alias) || demand(`open() "${path}"`, () => files.readText(path))).trim();
+  const text = (textOf(files, alias) || orConfigurationError(`open() "${path}"`, () => files.readText(path))).trim();
   if (!/^\d+$/.test(text)) throw new ConfigurationError(`invalid PID number "${text}" in "${path}"`);
   return Number(text);
 }

@@ -132,9 +132,9 @@ export async function resolveUpstreams(process: Process, directives: readonly Di
 
 /** Picks the next backend by smooth weighted round-robin. It skips those that were tried or that failed recently. */
 export function pickBackend(backends: readonly Backend[], tried: ReadonlySet<Backend>, nowMs: number): Backend | undefined {
-  const isResting = ({ maxFails, fails, failedAtMs, failTimeoutMs }: Backend): boolean =>
+  const hasFailedRecently = ({ maxFails, fails, failedAtMs, failTimeoutMs }: Backend): boolean =>
     backends.length > 1 && maxFails > 0 && fails >= maxFails && nowMs - failedAtMs <= failTimeoutMs;
-  const usable = backends.filter((backend) => !tried.has(backend) && !isResting(backend));
+  const usable = backends.filter((backend) => !tried.has(backend) && !hasFailedRecently(backend));
   const candidates = usable.some(({ isBackup }) => !isBackup) ? usable.filter(({ isBackup }) => !isBackup) : usable;
   let best: Backend | undefined;
   for (const backend of candidates) {

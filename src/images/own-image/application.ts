@@ -32,7 +32,7 @@ function handler(process: Process, settings: Settings, hasFailed: () => boolean)
 }
 
 /** Runs the application's timeline: startup, then any configured failure. Resolves to an exit code only if it exits on its own. */
-async function live(process: Process, settings: Settings): Promise<number> {
+async function runTimeline(process: Process, settings: Settings): Promise<number> {
   const { clock } = process;
   const cpuMillis = Number.parseInt(settings.cpu);
   let memoryBytes: number = process.checkpoint.keep('memory', () => memoryBytes) ?? quantityBytes(settings.memory);
@@ -71,7 +71,7 @@ export const application: Program = async (process) => {
     .split(/[\s,]+/)
     .find((name) => name && !(name.startsWith('/') ? process.files.stat(name) : process.env[name]));
   if (missing) return goLog(process, `fatal: ${missing} is missing`).then(() => 1);
-  if (settings.failure !== 'ignore-term') return Promise.race([untilTerminated(process).then(() => 0), live(process, settings)]);
+  if (settings.failure !== 'ignore-term') return Promise.race([untilTerminated(process).then(() => 0), runTimeline(process, settings)]);
   process.onSignal('TERM', () => void goLog(process, 'ignoring SIGTERM'));
-  return live(process, settings);
+  return runTimeline(process, settings);
 };

@@ -5,16 +5,16 @@
 import type { ImageDefinition } from '#containerd/oci';
 import { tryParseDuration } from '#stdlib';
 
-type Form = readonly [words: string, fits: (value: string) => boolean];
+type ValueRule = readonly [words: string, fits: (value: string) => boolean];
 
 const FAILURES: readonly string[] = ['none', 'crash', 'hang', 'errors', 'leak', 'ignore-term'];
 
-const between = (least: number, most: number): Form => [
+const between = (least: number, most: number): ValueRule => [
   `a number from ${least} to ${most}`,
   (value) => /^\d+$/.test(value) && Number(value) >= least && Number(value) <= most,
 ];
-const TEXT: Form = ['text', () => true];
-const DURATION: Form = ['a duration such as 20s', (value) => (tryParseDuration(value) ?? -1) >= 0];
+const TEXT: ValueRule = ['text', () => true];
+const DURATION: ValueRule = ['a duration such as 20s', (value) => (tryParseDuration(value) ?? -1) >= 0];
 
 /** The ConfigMap's keys, each with its default and its validation rule. */
 const KEYS = {
@@ -30,7 +30,7 @@ const KEYS = {
   failAfter: ['0s', DURATION],
   exitCode: ['1', between(0, 255)],
   errorPercent: ['100', between(0, 100)],
-} satisfies Record<string, readonly [string, Form]>;
+} satisfies Record<string, readonly [string, ValueRule]>;
 
 /** An image definition with the defaults filled in for missing keys. */
 export type Settings = Readonly<Record<keyof typeof KEYS, string>>;

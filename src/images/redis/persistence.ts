@@ -14,7 +14,7 @@ export interface Persistence {
   watch(clock: Clock, onSave: (text: string) => void): Stop;
 }
 
-const LOOK_EVERY_MS = 10_000;
+const SAVE_CHECK_INTERVAL_MS = 10_000;
 
 export function createPersistence(files: Files, state: () => ServerState, nowMs: () => number): Persistence {
   const setting = (name: string): string => state().config.get(name) ?? '';
@@ -58,7 +58,7 @@ export function createPersistence(files: Files, state: () => ServerState, nowMs:
       files.append(logPath(), encodeCommand(words));
     },
     watch: (clock, onSave) =>
-      clock.every(LOOK_EVERY_MS, () => {
+      clock.every(SAVE_CHECK_INTERVAL_MS, () => {
         const point = duePoint();
         if (!point) return;
         onSave(`${point[0]} changes in ${point[1]} seconds. Saving...`);

@@ -83,7 +83,7 @@ async function follow(process: Process, server: ServerState, log: Log): Promise<
       await log('S', '* MASTER <-> REPLICA sync started');
       const secret = server.config.get('masterauth');
       await connection.send((secret ? encodeCommand(['AUTH', secret]) : '') + encodeCommand(['SYNC']));
-      await takeFromMaster(connection, server, process, log);
+      await receiveFromMaster(connection, server, process, log);
       await log('S', '* Connection with master lost.');
     } catch (error) {
       await log('S', `# Error condition on socket for SYNC: ${errorMessage(error)}`);
@@ -93,7 +93,7 @@ async function follow(process: Process, server: ServerState, log: Log): Promise<
   }
 }
 
-async function takeFromMaster(connection: Connection, server: ServerState, process: Process, log: Log): Promise<void> {
+async function receiveFromMaster(connection: Connection, server: ServerState, process: Process, log: Log): Promise<void> {
   const reader = respReader({ inline: false });
   const nowMs = (): number => process.clock.wallMs();
   const context = { db: server.db, server: { ...server, master: undefined }, nowMs };

@@ -28,7 +28,7 @@ const unknownCommand = (name: string, args: readonly string[]): Reply => ({
 });
 
 /** Returns the error reply for an unknown command or a wrong number of arguments, or undefined if there is none. */
-function findMistake([name = '', ...args]: readonly string[]): Reply | undefined {
+function findCommandError([name = '', ...args]: readonly string[]): Reply | undefined {
   const lower = name.toLowerCase();
   if (!Object.hasOwn(commands, lower)) return unknownCommand(name, args);
   const { arity } = commands[lower]!;
@@ -38,8 +38,8 @@ function findMistake([name = '', ...args]: readonly string[]): Reply | undefined
 
 /** Runs a command from the `commands` table, and passes it to `onWrite` if it's a write. */
 export function execute(context: CommandContext, words: readonly string[], onWrite: SessionParts['onWrite']): Reply {
-  const mistake = findMistake(words);
-  if (mistake) return mistake;
+  const errorReply = findCommandError(words);
+  if (errorReply) return errorReply;
   const [name = '', ...args] = words;
   const command = commands[name.toLowerCase()]!;
   if (command.isWrite && context.server.master) return { error: "READONLY You can't write against a read only replica." };
@@ -107,7 +107,7 @@ function subscriptions(server: ServerState, self: Subscriber) {
   };
 }
 
-function findShutdownMistake(args: readonly string[]): Reply | undefined {
+function findShutdownError(args: readonly string[]): Reply | undefined {
   if (args.length === 1 && args[0]!.toUpperCase() === 'ABORT') return { error: 'ERR No shutdown in progress.' };
   return args.every((word) => /^(nosave|save|now|force)$/i.test(word)) ? undefined : { error: 'ERR syntax error' };
 }
@@ -163,14 +163,14 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
       server.replicas.set(self, address);
       return server.db.dump();
     },
-    shutdown: (args) => findShutdownMistake(args) ?? void server.shutDown(),
+    shutdown: (args) => findShutdownError(args) ?? void server.shutDown(),
   };
   /** Handles a command after MULTI. EXEC and DISCARD end the transaction, and any other command is queued. */
   const inTransaction = (name: string, words: readonly string[]): Reply => {
     const queued = queue!;
     if (name === 'exec') {
       queue = undefined;
-      if (queued.some((waiting) => findMistake(waiting) && !Object.hasOwn(own, waiting[0]!.toLowerCase())))
+      if (queued.some((waiting) => findCommandError(waiting) && !Object.hasOwn(own, waiting[0]!.toLowerCase())))
         return { error: 'EXECABORT Transaction discarded because of previous errors.' };
       return queued.map((waiting) => execute(context, waiting, onWrite));
     }
@@ -180,7 +180,7 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
     }
     if (name === 'multi') return { error: 'ERR MULTI calls can not be nested' };
     queued.push(words);
-    return (Object.hasOwn(own, name) ? undefined : findMistake(words)) ?? { simple: 'QUEUED' };
+    return (Object.hasOwn(own, name) ? undefined : findCommandError(words)) ?? { simple: 'QUEUED' };
   };
   return {
     run(words) {

@@ -15,7 +15,7 @@ import {
   type Network,
   type Process,
 } from '#host';
-import { greet, logIn } from '../databases/index.ts';
+import { handshake, logIn } from '../databases/index.ts';
 import { isUnreachable } from '../databases/wire.ts';
 import type { NamedService } from './named-services.ts';
 
@@ -122,7 +122,7 @@ async function request(process: Process, dependency: Dependency, chain: Chain, t
     if (refusal) return { ok: false, answer: refusal.message || 'Connection reset by peer' };
     return { ok: true, answer: `logged in as ${named.login.user}` };
   }
-  const hello = dependency.triesHttp || named.scheme.startsWith('http') ? undefined : greet(process, address, port, timeoutMs);
+  const hello = dependency.triesHttp || named.scheme.startsWith('http') ? undefined : handshake(process, address, port, timeoutMs);
   if (hello) return { ok: true, answer: await hello };
   if (/^(https?|grpc|dns|ws|)$/.test(named.scheme)) return requestHttp(process, dependency, address, chain);
   await process.network.dial(address, port);
@@ -146,7 +146,7 @@ export async function call(process: Process, dependency: Dependency, chain: Chai
     if (isOver) connection.close();
     return connection;
   };
-  const said = await new Promise<CallResult>((resolve, reject) => {
+  const result = await new Promise<CallResult>((resolve, reject) => {
     const stop = process.clock.after(timeoutMs, () => {
       resolve({ ok: false, answer: hasAddress ? 'i/o timeout' : `lookup ${host}: i/o timeout` });
     });
@@ -160,15 +160,15 @@ export async function call(process: Process, dependency: Dependency, chain: Chai
   });
   isOver = true;
   connection?.close();
-  if (!said.ok && connection && !dependency.hasAnswered && !dependency.isDenied) dependency.triesHttp = !dependency.triesHttp;
+  if (!result.ok && connection && !dependency.hasAnswered && !dependency.isDenied) dependency.triesHttp = !dependency.triesHttp;
   if (isGuess && !dependency.resolved) return undefined;
-  if (!said.ok && dependency.resolved) dependency.resolved.untilMs = 0;
+  if (!result.ok && dependency.resolved) dependency.resolved.untilMs = 0;
   const { port } = dependency;
   span.end({
     'server.port': port,
     ...(connection && { 'network.peer.address': connection.peer.backend ?? connection.peer.address }),
-    'call.outcome': said.ok ? 'ok' : 'failed',
-    'call.answer': said.answer,
+    'call.outcome': result.ok ? 'ok' : 'failed',
+    'call.answer': result.answer,
   });
-  return { service: port ? `${host}:${port}` : host, ...said };
+  return { service: port ? `${host}:${port}` : host, ...result };
 }

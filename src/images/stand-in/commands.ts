@@ -14,7 +14,7 @@ import { grpcHealthProbe } from './grpc-health-probe.ts';
 import { configFiles, MAIN_VARIABLE, readHints, type Hints, mentions, scriptsOf } from './hints.ts';
 import { isPrompt, prompt } from './interpreters.ts';
 import { refusedPort } from './ports.ts';
-import { serve, type Original } from './server.ts';
+import { serve, type ReplacedImage } from './server.ts';
 
 /** The entrypoint of every generic replacement image. */
 export const SERVER_PATH = '/simulated-server';
@@ -27,7 +27,7 @@ const VERB = /^(sync|watch|test|join|host|route|install|mount|top|diff|httpd)$/;
 const PREPARATION = /\b(migrat\w*|install|ci|build|init|setup|wait|collectstatic|seed|update|upgrade|version|envsubst|chown)\b/;
 
 /** Whether a command is a setup step instead of the server, such as `npm install`, `manage.py migrate` or a database's helper tool. */
-function isPreparation({ name, argv, pid }: Process, { software }: Original, { command }: Hints): boolean {
+function isPreparation({ name, argv, pid }: Process, { software }: ReplacedImage, { command }: Hints): boolean {
   if (pid === 1 || WRAPPER.test(name) || argv.includes('--') || software?.commands.includes(name)) return false;
   const lastLine =
     command
@@ -35,8 +35,8 @@ function isPreparation({ name, argv, pid }: Process, { software }: Original, { c
       .trim()
       .split(/&&|[;\n]/)
       .findLast((line) => line.trim()) ?? '';
-  const sign = software && !/run|start|server/.test(name) ? name : PREPARATION.exec([name, ...argv.slice(0, 3)].join(' '))?.[0];
-  return sign !== undefined && !lastLine.includes(sign);
+  const keyword = software && !/run|start|server/.test(name) ? name : PREPARATION.exec([name, ...argv.slice(0, 3)].join(' '))?.[0];
+  return keyword !== undefined && !lastLine.includes(keyword);
 }
 
 /**
@@ -53,7 +53,12 @@ function wrapped(process: Process, programs: Image['programs']): Promise<number>
 }
 
 /** Imitates a well-known image's init program or entrypoint script, for a command that isn't one of the lab's tools. */
-function launch(process: Process, original: Original, facts: ImageFacts, programs: () => Image['programs']): Promise<number> | undefined {
+function launch(
+  process: Process,
+  original: ReplacedImage,
+  facts: ImageFacts,
+  programs: () => Image['programs'],
+): Promise<number> | undefined {
   const { name, files, cwd } = process;
   const words = INIT.test(name) ? process.argv.slice(process.argv.indexOf('--') + 1) : process.argv;
   const [word, ...argv] = words;
@@ -83,7 +88,7 @@ export const missingInShell =
 
 /** Creates the program that runs as the image's entrypoint, and for every command that `programs` lacks. */
 export const unknownCommand =
-  (original: Original, programs: () => Image['programs']): Program =>
+  (original: ReplacedImage, programs: () => Image['programs']): Program =>
   async (process) => {
     const { name, files, stderr } = process;
     if (/^grpc.health.probe/.test(name)) return grpcHealthProbe(process);

@@ -18,9 +18,9 @@ const CALL_CPU_MS = 1;
 
 export interface Dependencies {
   /** Calls all dependencies. If a limit is reached, it returns their previous results instead. */
-  round(chain: Chain): Promise<Outcome[]>;
+  callAll(chain: Chain): Promise<Outcome[]>;
   /** Calls the dependencies that are failing or idle, with no budget for downstream calls. */
-  keepInTouch(): Promise<unknown>;
+  poll(): Promise<unknown>;
   last(): Outcome[];
   /** Whether a dependency that used to work is failing. Circular dependencies don't count, or neither side would become ready again. */
   isAnyLost(): boolean;
@@ -30,7 +30,7 @@ export interface Dependencies {
   reaches(): string[];
 }
 
-type Watched = Dependency & { calledMs: number; complainedMs: number; loggedOk?: boolean };
+type Watched = Dependency & { calledMs: number; failureLoggedMs: number; loggedOk?: boolean };
 
 /** Creates an application's dependency tracker. Its ID is a hash of the image and the service hosts, so all replicas share it. */
 export function createDependencies(
@@ -47,7 +47,7 @@ export function createDependencies(
     reaches: [],
     hasAnswered: false,
     calledMs: -Infinity,
-    complainedMs: -Infinity,
+    failureLoggedMs: -Infinity,
   }));
   let [second, rounds] = [0, 0];
   const last = (): Outcome[] => all.flatMap((dependency) => dependency.last ?? []);
@@ -64,9 +64,9 @@ export function createDependencies(
       return undefined;
     }
     dependency.last = { service, ok, answer };
-    if (dependency.loggedOk !== ok && (ok || nowMs - dependency.complainedMs >= LOG_PAUSE_MS)) {
+    if (dependency.loggedOk !== ok && (ok || nowMs - dependency.failureLoggedMs >= LOG_PAUSE_MS)) {
       dependency.loggedOk = ok;
-      if (!ok) dependency.complainedMs = nowMs;
+      if (!ok) dependency.failureLoggedMs = nowMs;
       await log(
         ok ? `INFO ${service} answers${dependency.hasAnswered ? ' again' : ''}: ${answer}` : `ERROR call to ${service} failed: ${answer}`,
       );
@@ -76,7 +76,7 @@ export function createDependencies(
   };
   return {
     last,
-    async round({ traceparent, via, budget }) {
+    async callAll({ traceparent, via, budget }) {
       const known = all.filter(({ named, resolved }) => resolved ?? !named.isGuess);
       const now = Math.floor(clock.monotonicMs() / 1_000);
       if (now !== second) [second, rounds] = [now, 0];
@@ -84,7 +84,7 @@ export function createDependencies(
       const chain = { traceparent, via: [...via, own], budget: Math.floor(budget / known.length) - 1 };
       return (await Promise.all(known.map((dependency) => callOne(dependency, chain)))).filter((outcome) => outcome !== undefined);
     },
-    keepInTouch: () =>
+    poll: () =>
       Promise.all(
         all
           .filter(({ last, calledMs }) => last?.ok === false || clock.monotonicMs() - calledMs >= QUIET_MS)

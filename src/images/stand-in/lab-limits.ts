@@ -30,7 +30,7 @@ const MISSING_COMMANDS: readonly (readonly [images: RegExp, commands: string])[]
 const QUOTE_CHARACTERS_MAX = 200;
 
 /** Finds a message in which one of the lab's programs reports an unsupported feature. The generic server's startup notices don't count. */
-function ownComplaint({ text }: Failure): string | undefined {
+function reportedLimit({ text }: Failure): string | undefined {
   const line = text
     .split('\n')
     .findLast(
@@ -76,7 +76,7 @@ function generatedSecret({ pod: { spec }, text }: Failure): string | undefined {
     : undefined;
 }
 
-const CHECKS = [internetAccess, ownComplaint, missingCommand, missingNodeFeature, generatedSecret];
+const CHECKS = [internetAccess, reportedLimit, missingCommand, missingNodeFeature, generatedSecret];
 
 /** Explains the limit of the lab that may have caused a failure. Returns undefined for a failure that a real cluster would have too. */
 export function labLimitOf(pod: Pod, container: string | undefined, text: string): string | undefined {

@@ -1,5 +1,5 @@
 /** Finds service addresses in a container's environment, arguments and configuration files. */
-import { isBeyondLab } from '#shell';
+import { isInternetHost } from '#shell';
 import type { Login } from '../databases/index.ts';
 import type { BuiltInService } from './demos.ts';
 
@@ -109,14 +109,14 @@ function servicesIn(settings: readonly Setting[], { env, builtIn }: Settings, is
         .map(Number)
         .find((number) => number > 0 && number < 65_536);
       const isSure = isBare ? host === inner || /.(HOST|HOSTNAME|ADDR)$/.test(key) : namesHost || scheme !== '';
-      const isGuess = isFile || !isSure || OPTIONAL_KEY.test(key) || isBeyondLab(host);
+      const isGuess = isFile || !isSure || OPTIONAL_KEY.test(key) || isInternetHost(host);
       return { host, port: port ?? 0, scheme, path: (scheme.startsWith('http') && path.split('?')[0]) || '/', isGuess };
     });
   });
 }
 
 /** Whether a host may be in the cluster. That includes names such as `api.dev`, which look public but may be SERVICE.NAMESPACE. */
-const isInCluster = (host: string): boolean => !isBeyondLab(host) || /^[^.]+\.(?!(com|org|net|io|edu|gov)$)[^.]+$/.test(host);
+const isInCluster = (host: string): boolean => !isInternetHost(host) || /^[^.]+\.(?!(com|org|net|io|edu|gov)$)[^.]+$/.test(host);
 
 /** Returns the services without duplicates, with guesses last. Port 0 means unknown. */
 export function namedServices(settings: Settings): NamedService[] {

@@ -66,7 +66,7 @@ export function pageHandler(
     const calls =
       isCheck && !isDeep && !needsServices
         ? dependencies.last()
-        : await dependencies.round({ traceparent: header(headers, 'traceparent'), via, budget });
+        : await dependencies.callAll({ traceparent: header(headers, 'traceparent'), via, budget });
     const failing = failuresOf(calls);
     if (!isCheck) await traffic.served(via.length ? undefined : `${method} ${path}`, failing);
     const mayFail = isCheck && READY_PATH.test(route) && !hints.vitalChecks.includes(route.slice(1));

@@ -1,6 +1,6 @@
 /** Chooses and opens the generic server's ports. Each serves HTTP or gRPC health checks, depending on the client's first message. */
 import {
-  costingCpu,
+  withCpuCost,
   NetworkError,
   serveHttp,
   serveRpc,
@@ -78,7 +78,7 @@ function selfSigned({ crypto, clock, hostname }: Process): Identity {
   return { key, chain: [crypto.issueCertificate(template, key.publicKey, key)] };
 }
 
-function serveEither(process: Process, connection: Connection, handler: HttpHandler): void {
+function serveHttpOrGrpc(process: Process, connection: Connection, handler: HttpHandler): void {
   const check = async (): Promise<{ status: string }> => {
     await process.spendCpu(HEALTH_CHECK_CPU_MS);
     return { status: 'SERVING' };
@@ -88,7 +88,7 @@ function serveEither(process: Process, connection: Connection, handler: HttpHand
     const peeked: Connection = { ...connection, consume: (consumer) => connection.consume((take = consumer)) };
     const isRpc = (first as { data?: { kind?: string } }).data?.kind !== undefined;
     if (isRpc) serveRpc(peeked, { unary: { 'grpc.health.v1.Health/Check': check } });
-    else serveHttp(peeked, costingCpu(process, handler), (error) => process.telemetry.log('error', String(error)));
+    else serveHttp(peeked, withCpuCost(process, handler), (error) => process.telemetry.log('error', String(error)));
     take?.(first);
   });
 }
@@ -105,7 +105,7 @@ export async function listenWhereFree(
   for (const port of ports) {
     try {
       const options = hints.tlsPorts.includes(port) ? { identity: selfSigned(process) } : { acceptsOtherPorts };
-      await process.network.listen(port, options, (connection) => serveEither(process, connection, handler));
+      await process.network.listen(port, options, (connection) => serveHttpOrGrpc(process, connection, handler));
       bound.push(port);
     } catch (error) {
       if (!(error instanceof NetworkError)) throw error;

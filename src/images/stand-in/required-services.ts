@@ -1,6 +1,6 @@
 /** The services without which a well-known application fails, and how it logs in to them. */
 import type { Process } from '#host';
-import { isBeyondLab } from '#shell';
+import { isInternetHost } from '#shell';
 import type { Login } from '../databases/index.ts';
 import { setting } from '../databases/software.ts';
 import type { ImageFacts } from '../facts/index.ts';
@@ -25,7 +25,7 @@ function loginOf(process: Process, facts: ImageFacts): Login | undefined {
 export function markRequired(process: Process, facts: ImageFacts | undefined, services: readonly NamedService[]): NamedService[] {
   const hosts = Object.entries(process.env).flatMap(([name, value]) => (facts?.services?.variables.test(name) ? value.split(':', 1) : []));
   return services.map((service) =>
-    facts && hosts.includes(service.host) && !isBeyondLab(service.host)
+    facts && hosts.includes(service.host) && !isInternetHost(service.host)
       ? { ...service, isGuess: false, isRequired: true, login: loginOf(process, facts) }
       : service,
   );
@@ -44,7 +44,7 @@ export async function waitForRequired(
   dependencies: Dependencies,
 ): Promise<Outcome | undefined> {
   for (let attempt = 1; ; attempt++) {
-    await dependencies.keepInTouch();
+    await dependencies.poll();
     const failure = requiredFailure(services, dependencies.last());
     if (!failure || attempt === ATTEMPTS_MAX || dependencies.isAnyDenied()) return failure;
     await clock.sleep(RETRY_MS);

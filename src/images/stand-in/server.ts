@@ -22,7 +22,7 @@ import { markRequired, waitForRequired } from './required-services.ts';
 import { createTraffic, type Traffic } from './traffic.ts';
 
 /** The real image that the generic server replaces. */
-export interface Original {
+export interface ReplacedImage {
   readonly repository: string;
   readonly tag: string;
   /** The software version that the tag resolves to. */
@@ -35,8 +35,8 @@ export interface Original {
 
 const DEFAULT_PORTS = [80, 8080] as const;
 /** The wait before opening default ports, so that the pod's other containers can bind them first. */
-const NEIGHBOURS_FIRST_MS = 5_000;
-const TOUCH_MS = 5_000;
+const DEFAULT_PORTS_DELAY_MS = 5_000;
+const POLL_INTERVAL_MS = 5_000;
 const LOAD_GENERATOR =
   /(^|[\s/_-])((load|traffic)[-_]?(gen|test)|rs-load|locust|k6\b|vegeta|jmeter|gatling|siege|artillery|vote-bot|virtual-customer)/;
 const USERS_KEY = /^(LOCUST_|NUM_|K6_)?(USERS|CLIENTS|VUS|U)$/;
@@ -46,7 +46,7 @@ const USERS = { usual: 10, max: 100, thinkMs: 20_000 } as const;
 const INTERPRETER = /^(php|python3?|flask|node|npm|npx|yarn|ruby|bundle|java)$/;
 
 /** Returns the image's facts if this process is the image's own server. Their ports and requirements don't apply to other programs. */
-function serverFacts({ name }: Process, { facts }: Original): ImageFacts | undefined {
+function serverFacts({ name }: Process, { facts }: ReplacedImage): ImageFacts | undefined {
   if (!facts?.ports) return facts;
   const isDefault = [...(facts.entrypoint ?? []), ...(facts.cmd ?? [])].includes(name);
   return isListed(facts, name) && (isDefault || !INTERPRETER.test(name)) ? facts : undefined;
@@ -61,7 +61,7 @@ function loadPauseMs({ env, argv }: Process): number {
 /** Sends one request of a simulated load generator, and records its result. The generator doesn't wait for it before sending the next. */
 async function sendRequest({ clock }: Process, dependencies: Dependencies, traffic: Traffic): Promise<void> {
   const startMs = clock.monotonicMs();
-  const calls = await dependencies.round({ traceparent: undefined, via: [], budget: CALLS_PER_REQUEST_MAX });
+  const calls = await dependencies.callAll({ traceparent: undefined, via: [], budget: CALLS_PER_REQUEST_MAX });
   await traffic.served(undefined, failuresOf(calls), clock.monotonicMs() - startMs);
 }
 
@@ -83,7 +83,7 @@ async function servicesOf(process: Process, repository: string, facts: ImageFact
  */
 async function warnOfForeignPrograms(
   { installation, name, stderr }: Process,
-  { facts }: Original,
+  { facts }: ReplacedImage,
   { checkedPrograms: programs }: Hints,
 ): Promise<void> {
   const commands = installation.toleratesMistakes ? new Set([name, ...(programs ?? [])]) : [];
@@ -91,7 +91,7 @@ async function warnOfForeignPrograms(
 }
 
 /** Serves until SIGTERM or SIGINT. In an init container or a Job, it calls its services once and exits with 0. */
-export async function serve(process: Process, original: Original, hints: Hints): Promise<number> {
+export async function serve(process: Process, original: ReplacedImage, hints: Hints): Promise<number> {
   const { repository, tag, ports: usual, software } = original;
   const facts = serverFacts(process, original);
   const { clock, network, stdout } = process;
@@ -106,7 +106,7 @@ export async function serve(process: Process, original: Original, hints: Hints):
   );
   await warnOfForeignPrograms(process, original, hints);
   if (hints.isOneShot) {
-    await dependencies.keepInTouch();
+    await dependencies.poll();
     await print(`${process.name} counts as done; none of its work was carried out`);
     return 0;
   }
@@ -119,9 +119,9 @@ export async function serve(process: Process, original: Original, hints: Hints):
   if (lost) return process.stderr.write(`${facts?.services?.error}: ${lost.service}: ${lost.answer}\n`).then(() => 1);
   const terminated = untilTerminated(process);
   // Start the background calls before `software.start`, because for Redis it doesn't return until Redis exits.
-  if (services.length) clock.every(TOUCH_MS, () => void dependencies.keepInTouch());
-  const refusal = await software?.start(process);
-  if (refusal !== undefined) return refusal;
+  if (services.length) clock.every(POLL_INTERVAL_MS, () => void dependencies.poll());
+  const exitCode = await software?.start(process);
+  if (exitCode !== undefined) return exitCode;
   const traffic = createTraffic(process, hints.memoryLimitBytes, log);
   const handler = pageHandler(process, image, hints, dependencies, traffic, { services, facts });
   const listen = async (wanted: readonly number[], acceptsOtherPorts = false): Promise<void> => {
@@ -139,9 +139,9 @@ export async function serve(process: Process, original: Original, hints: Hints):
   // With no known port, guess the common ones. If the pod has other containers, wait for them to start and take only the free ports.
   // Don't accept connections on all ports then, or a closed port of another container would look open.
   else if (hints.isAlone) await listen(DEFAULT_PORTS, hints.isInCourse);
-  else clock.after(NEIGHBOURS_FIRST_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
+  else clock.after(DEFAULT_PORTS_DELAY_MS, () => void listen(DEFAULT_PORTS.filter(isFree)));
   if (services.length) {
-    void dependencies.keepInTouch();
+    void dependencies.poll();
     const pauseMs = LOAD_GENERATOR.test(`${repository} ${hints.name} ${process.name}`) ? loadPauseMs(process) : Infinity;
     if (pauseMs < Infinity) {
       await print(

@@ -37,31 +37,31 @@ export function createTraffic(process: Process, memoryLimitBytes: number, log: (
   const total = process.telemetry.metrics.counter('http_requests_total', 'Requests, by whether all services behind them answered.', [
     'outcome',
   ]);
-  const culprits = new Set<string>();
+  const failedServices = new Set<string>();
   let [held, requests, lines, unlogged, failed] = [0, 0, 0, 0, 0];
   const latenciesMs: number[] = [];
-  const turn = (): void => {
+  const startNextPeriod = (): void => {
     [held, requests, lines] = [requests, 0, 0];
     process.declareUsage({ cpuMillis: 0, memoryBytes: Math.min(roomBytes, held * REQUEST_BYTES) });
-    if (held > 0) clock.after(PERIOD_MS, turn);
+    if (held > 0) clock.after(PERIOD_MS, startNextPeriod);
   };
-  const summarise = (): void => {
+  const summarize = (): void => {
     void log(
-      `${failed ? 'WARN' : 'INFO'} requests in the last minute: ${unlogged}${failed ? `, ${failed} without ${[...culprits].join(', ')}` : ''}${latencyText(latenciesMs.splice(0))}`,
+      `${failed ? 'WARN' : 'INFO'} requests in the last minute: ${unlogged}${failed ? `, ${failed} without ${[...failedServices].join(', ')}` : ''}${latencyText(latenciesMs.splice(0))}`,
     );
     [unlogged, failed] = [0, 0];
-    culprits.clear();
+    failedServices.clear();
   };
   return {
     async served(line, failing, latencyMs) {
       await process.spendCpu(REQUEST_CPU_MS);
       total.add(1, failing.length ? 'degraded' : 'ok');
-      if (held + requests++ === 0) clock.after(PERIOD_MS, turn);
+      if (held + requests++ === 0) clock.after(PERIOD_MS, startNextPeriod);
       if (line !== undefined && lines++ < LINES_PER_PERIOD_MAX) return process.stdout.write(`${line}\n`);
-      if (unlogged++ === 0) clock.after(SUMMARY_MS, summarise);
+      if (unlogged++ === 0) clock.after(SUMMARY_MS, summarize);
       if (latencyMs !== undefined) latenciesMs.push(latencyMs);
       if (failing.length) failed++;
-      for (const service of failing) culprits.add(service);
+      for (const service of failing) failedServices.add(service);
     },
   };
 }

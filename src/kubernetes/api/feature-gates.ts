@@ -27,7 +27,7 @@ function dropImageVolumes(spec: types.PodSpec, containers: readonly Pick<types.C
   }
 }
 
-function dropOfPodSpec(spec: types.PodSpec | undefined, drop: Drop): void {
+function dropFromPodSpec(spec: types.PodSpec | undefined, drop: Drop): void {
   if (!spec) return;
   drop('PodLevelResources', spec, 'resources');
   drop('DynamicResourceAllocation', spec, 'resourceClaims');
@@ -51,14 +51,14 @@ function dropOfPodSpec(spec: types.PodSpec | undefined, drop: Drop): void {
   dropImageVolumes(spec, containers, drop);
 }
 
-function dropOfWorkload({ spec, status }: types.ReplicaSet, drop: Drop): void {
-  dropOfPodSpec(spec?.template?.spec, drop);
+function dropFromWorkload({ spec, status }: types.ReplicaSet, drop: Drop): void {
+  dropFromPodSpec(spec?.template?.spec, drop);
   drop('DeploymentReplicaSetTerminatingReplicas', status, 'terminatingReplicas');
 }
 
 const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> = {
   Pod({ spec, status = {} }: types.Pod, drop) {
-    dropOfPodSpec(spec, drop);
+    dropFromPodSpec(spec, drop);
     for (const field of ['extendedResourceClaimStatus', 'resources', 'allocatedResources'] as const) drop(OFF, status, field);
     drop(OFF, status, 'nodeAllocatableResourceClaimStatuses');
     drop('DynamicResourceAllocation', status, 'resourceClaimStatuses');
@@ -72,15 +72,15 @@ const dropByKind: Readonly<Record<string, (object: never, drop: Drop) => void>> 
   DeviceClass: dropDisabledDeviceFields,
   ResourceClaim: dropDisabledDeviceFields,
   ResourceClaimTemplate: dropDisabledDeviceFields,
-  PodTemplate: ({ template }: types.PodTemplate, drop) => dropOfPodSpec(template?.spec, drop),
-  ReplicationController: dropOfWorkload,
-  ReplicaSet: dropOfWorkload,
-  Deployment: dropOfWorkload,
-  DaemonSet: dropOfWorkload,
-  Job: dropOfWorkload,
-  CronJob: ({ spec }: types.CronJob, drop) => dropOfPodSpec(spec?.jobTemplate.spec?.template.spec, drop),
+  PodTemplate: ({ template }: types.PodTemplate, drop) => dropFromPodSpec(template?.spec, drop),
+  ReplicationController: dropFromWorkload,
+  ReplicaSet: dropFromWorkload,
+  Deployment: dropFromWorkload,
+  DaemonSet: dropFromWorkload,
+  Job: dropFromWorkload,
+  CronJob: ({ spec }: types.CronJob, drop) => dropFromPodSpec(spec?.jobTemplate.spec?.template.spec, drop),
   StatefulSet({ spec }: types.StatefulSet, drop) {
-    dropOfPodSpec(spec?.template.spec, drop);
+    dropFromPodSpec(spec?.template.spec, drop);
     drop(OFF, spec?.updateStrategy?.rollingUpdate, 'maxUnavailable');
   },
   PersistentVolumeClaim({ spec, status }: types.PersistentVolumeClaim, drop) {
@@ -132,7 +132,7 @@ function gatesUsedBy(kindName: string, object: KubeObject): Set<Change> {
 
 /** Drops the disabled fields of a pod's or a template's spec, in place. */
 export function dropDisabledPodFields(spec: types.PodSpec | undefined, release: Release): void {
-  dropOfPodSpec(spec, dropUnless(release.has));
+  dropFromPodSpec(spec, dropUnless(release.has));
 }
 
 /** Drops the disabled fields of an object of a built-in kind, in place. */

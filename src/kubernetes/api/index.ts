@@ -19,7 +19,7 @@ export { addUsage, isInScope, missingAmounts, usageOf, usageUnder, type Usage } 
 export { nextTime, parseSchedule, type Schedule } from './batch/schedule.ts';
 export { isDefaultClass } from './storage/storageclass.ts';
 export { withDisruptionAllowed, type DisruptionStatus } from './policy/disruptions.ts';
-export { dropOfOtherReleases } from './schema/other-releases.ts';
+export { dropFieldsOfOtherReleases } from './schema/other-releases.ts';
 export { hasSchema, schemaNamed } from './schema/compile.ts';
 export { patchSchemaOf } from './schema/patch-schema.ts';
 export { conversionError } from './schema/unstructured.ts';

@@ -7,7 +7,7 @@ import type { Kind, Strategy, StrategyContext, Subresource } from './kind.ts';
 import { errorsOfChange, keepStoredTemplate } from './stored-objects.ts';
 import { dropDisabledFields } from './feature-gates.ts';
 import { validateChangedMetadata, validateNewMetadata } from './metadata-rules.ts';
-import { withoutLaterRefusals } from './later-refusals.ts';
+import { checkWithLegacyFallback } from './legacy-validation-fallback.ts';
 import { rewordFor } from './error-wording.ts';
 
 /** The longest usable `generateName` prefix. It leaves room for the random suffix within 63 characters. */
@@ -35,7 +35,7 @@ export function beforeCreate<T extends KubeObject>(kind: Kind<T>, object: T, con
   if (kind.strategy.tracksGeneration) metadata.generation = 1;
   // Keep an unprepared copy for the fallback's retries. Preparing isn't idempotent: each run adds a pod's matchLabelKeys to its selectors.
   const original = context.release.keepsRemoved ? deepCopy(object) : object;
-  return withoutLaterRefusals(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
+  return checkWithLegacyFallback(object, context, (each, eachContext) => checkNew(kind, each, eachContext), original);
 }
 
 function checkNew<T extends KubeObject>(kind: Kind<T>, object: T, context: StrategyContext): FieldError[] {
@@ -68,7 +68,7 @@ export function beforeUpdate<T extends KubeObject>(
   context: StrategyContext,
   subresource?: Subresource<T>,
 ): FieldError[] {
-  return withoutLaterRefusals(object, context, (each, eachContext) => checkUpdate(kind, each, old, eachContext, subresource));
+  return checkWithLegacyFallback(object, context, (each, eachContext) => checkUpdate(kind, each, old, eachContext, subresource));
 }
 
 function checkUpdate<T extends KubeObject>(
@@ -79,21 +79,21 @@ function checkUpdate<T extends KubeObject>(
   subresource?: Subresource<T>,
 ): FieldError[] {
   const { metadata } = object;
-  const kept = old.metadata;
-  metadata.name ||= kept.name;
-  if (!metadata.namespace && kept.namespace) metadata.namespace = kept.namespace;
-  metadata.uid ||= kept.uid;
-  metadata.creationTimestamp ||= kept.creationTimestamp;
+  const oldMetadata = old.metadata;
+  metadata.name ||= oldMetadata.name;
+  if (!metadata.namespace && oldMetadata.namespace) metadata.namespace = oldMetadata.namespace;
+  metadata.uid ||= oldMetadata.uid;
+  metadata.creationTimestamp ||= oldMetadata.creationTimestamp;
   delete metadata.selfLink;
-  for (const key of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'generation'] as const) putBack(metadata, kept, key);
-  if (kept.generateName && !metadata.generateName) metadata.generateName = kept.generateName;
+  for (const key of ['deletionTimestamp', 'deletionGracePeriodSeconds', 'generation'] as const) restoreField(metadata, oldMetadata, key);
+  if (oldMetadata.generateName && !metadata.generateName) metadata.generateName = oldMetadata.generateName;
   const { strategy } = subresource ?? {};
   if (!kind.ownSchema) dropDisabledFields(kind.kind, object, context.release, old);
   if (!subresource && kind.group === 'apps') keepStoredTemplate(object, old);
   if (strategy) strategy.prepareForUpdate(object, old, context);
   else kind.strategy.prepareForUpdate?.(object, old, context);
   if (kind.strategy.tracksGeneration && changesDesiredState(kind, object, old, subresource)) {
-    object.metadata.generation = (kept.generation ?? 0) + 1;
+    object.metadata.generation = (oldMetadata.generation ?? 0) + 1;
   }
   object.metadata = inMetaOrder(object.metadata);
   const validatorOf =
@@ -112,9 +112,9 @@ function checkUpdate<T extends KubeObject>(
   return rewordFor(context.release, errors);
 }
 
-function putBack<K extends keyof ObjectMeta>(metadata: ObjectMeta, kept: ObjectMeta, key: K): void {
-  if (kept[key] === undefined) delete metadata[key];
-  else metadata[key] = kept[key];
+function restoreField<K extends keyof ObjectMeta>(metadata: ObjectMeta, oldMetadata: ObjectMeta, key: K): void {
+  if (oldMetadata[key] === undefined) delete metadata[key];
+  else metadata[key] = oldMetadata[key];
 }
 
 /** The order in which Kubernetes writes an object's metadata. */

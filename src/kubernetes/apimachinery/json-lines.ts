@@ -28,7 +28,7 @@ export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>, par
  * half of a pod's JSON, and an update that omits them leaves them unchanged on the server. The two search strings can't match inside a
  * JSON string, where their quotes would be escaped.
  */
-export function parseTrimmed(text: string): unknown {
+export function parseWithoutManagedFields(text: string): unknown {
   const start = text.indexOf(',"managedFields":[{');
   const end = text.indexOf('},"spec":');
   return parseJson(start >= 0 && end > start && text.indexOf('}]},"', start) === end - 2 ? text.slice(0, start) + text.slice(end) : text);

@@ -4,19 +4,19 @@ import { NESTING_MAX } from '#stdlib';
 import { parseJsonStrict } from './strict.ts';
 
 /** An integer with this many digits or more may lose precision as a JavaScript number. */
-const LONG = 16;
+const UNSAFE_DIGIT_COUNT = 16;
 
 const isDigit = (code: number): boolean => code >= 48 && code <= 57;
 
 /** Whether the text may contain a number of 16 or more digits. Checking every 16th character is enough to hit such a run. */
 function mayHoldLongNumber(text: string): boolean {
-  for (let at = LONG - 1; at < text.length; at += LONG) {
+  for (let at = UNSAFE_DIGIT_COUNT - 1; at < text.length; at += UNSAFE_DIGIT_COUNT) {
     if (!isDigit(text.charCodeAt(at))) continue;
     let start = at;
     while (isDigit(text.charCodeAt(start - 1))) start--;
     while (isDigit(text.charCodeAt(at + 1))) at++;
     // Skip digits that are clearly inside a string, such as a hash.
-    if (at - start + 1 >= LONG && !/["/a-z]/.test(text.charAt(start - 1))) return true;
+    if (at - start + 1 >= UNSAFE_DIGIT_COUNT && !/["/a-z]/.test(text.charAt(start - 1))) return true;
   }
   return false;
 }

@@ -41,6 +41,6 @@ export function updateLastApplied(object: KubeObject, applied: KubeObject): void
   if (!annotations?.[lastAppliedAnnotation]) return;
   const { managedFields, annotations: given, ...metadata } = applied.metadata;
   const { [lastAppliedAnnotation]: old, ...kept } = given ?? {};
-  const noted = { ...applied, metadata: given ? { ...metadata, annotations: kept } : metadata };
-  object.metadata.annotations = { ...annotations, [lastAppliedAnnotation]: `${formatJson(sorted(noted))}\n` };
+  const appliedConfiguration = { ...applied, metadata: given ? { ...metadata, annotations: kept } : metadata };
+  object.metadata.annotations = { ...annotations, [lastAppliedAnnotation]: `${formatJson(sorted(appliedConfiguration))}\n` };
 }

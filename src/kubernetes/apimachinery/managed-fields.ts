@@ -229,9 +229,9 @@ export function applyConfiguration(
   if (!mine) owners.push((mine = newOwner(write, 'Apply')));
   const hadSameSet = equalSets(mine.set, wanted);
   changeSet(mine, wanted);
-  const held = owners.map((owner) => owner.set).reduce(unionOf, emptySet());
+  const ownedByAnyManager = owners.map((owner) => owner.set).reduce(unionOf, emptySet());
   const merged = live ? mergeTyped(before, applied, schema) : mergeTyped({}, applied, schema);
-  const object = withoutAbandoned(merged, last, unionOf(held, systemOwned), schema) as KubeObject;
+  const object = withoutAbandoned(merged, last, unionOf(ownedByAnyManager, systemOwned), schema) as KubeObject;
   const comparison = compareTyped(before, object, schema);
   // Fields that kubectl applied client-side don't conflict with its server-side apply.
   const own = write.manager === 'kubectl' && live ? fieldsOfLastApplied(live, schema) : undefined;

@@ -21,24 +21,24 @@ const DELETION_FINALIZERS = ['orphan', 'foregroundDeletion'];
 const OPERATOR_TAKES_VALUES = new Map(Object.entries({ In: true, NotIn: true, Exists: false, DoesNotExist: false }));
 
 /** Nested lists of errors. A rule that passes contributes `false` or `undefined`. */
-type Findings = FieldError | false | undefined | Findings[];
+type NestedErrors = FieldError | false | undefined | NestedErrors[];
 /** One rule for each field. `Context` is what the rules need to know besides the field's value. */
-type Rules<T, Context = void> = { readonly [Key in keyof T]?: (value: T[Key], at: FieldPath, context: Context, key: Key) => Findings };
+type Rules<T, Context = void> = { readonly [Key in keyof T]?: (value: T[Key], at: FieldPath, context: Context, key: Key) => NestedErrors };
 type Pairs = Readonly<Record<string, string>>;
 type Expression = NonNullable<LabelSelector['matchExpressions']>[number];
 type Owner = NonNullable<ObjectMeta['ownerReferences']>[number];
 type NameFormat = (name: string, isPrefix: boolean) => string[];
 
-function flatten(findings: Findings, errors: FieldError[] = []): FieldError[] {
-  if (Array.isArray(findings)) for (const inner of findings) flatten(inner, errors);
-  else if (findings) errors.push(findings);
+function flatten(nestedErrors: NestedErrors, errors: FieldError[] = []): FieldError[] {
+  if (Array.isArray(nestedErrors)) for (const inner of nestedErrors) flatten(inner, errors);
+  else if (nestedErrors) errors.push(nestedErrors);
   return errors;
 }
 
-const check = <T, Context>(rules: Rules<T, Context>, object: T, at: FieldPath, context: Context): Findings =>
+const check = <T, Context>(rules: Rules<T, Context>, object: T, at: FieldPath, context: Context): NestedErrors =>
   (Object.keys(rules) as (keyof T & string)[]).map((key) => rules[key]!(object[key], at.child(key), context, key));
 
-const malformed = (text: string, at: FieldPath, format: (text: string) => string[]): Findings =>
+const malformed = (text: string, at: FieldPath, format: (text: string) => string[]): NestedErrors =>
   format(text).map((message) => invalid(at, text, message));
 
 export const validateLabels = (labels: Pairs | undefined, at: FieldPath): FieldError[] =>
@@ -77,13 +77,14 @@ const SELECTOR: Rules<LabelSelector> = {
     ]),
 };
 
-const filled = (text: string, at: FieldPath, _: void, key: string): Findings => !text && invalid(at, '', `${key} must not be empty`);
+const requireNonEmpty = (text: string, at: FieldPath, _: void, key: string): NestedErrors =>
+  !text && invalid(at, '', `${key} must not be empty`);
 
 const OWNER: Rules<Owner> = {
   apiVersion: (text, at) => !/^([^/]*\/)?[^/]+$/.test(text ?? '') && invalid(at, text ?? '', 'version must not be empty'),
-  kind: filled,
-  name: filled,
-  uid: filled,
+  kind: requireNonEmpty,
+  name: requireNonEmpty,
+  uid: requireNonEmpty,
 };
 
 const ON_EVERY_WRITE: Rules<ObjectMeta> = {
@@ -121,7 +122,7 @@ const ON_CREATE: Rules<ObjectMeta, { readonly isNamespaced: boolean; readonly na
   },
 };
 
-const unchanged = (value: unknown, at: FieldPath, old: ObjectMeta, key: keyof ObjectMeta): Findings =>
+const unchanged = (value: unknown, at: FieldPath, old: ObjectMeta, key: keyof ObjectMeta): NestedErrors =>
   !deepEqual(value ?? '', old[key] ?? '') && invalid(at, value ?? '', immutableFieldMessage);
 
 const ON_UPDATE: Rules<ObjectMeta, ObjectMeta> = {

@@ -31,7 +31,7 @@ const parts: readonly (readonly [string, RegExp, number?, string?])[] = [
 const microseconds = /^[.,]\d{6}/;
 
 /** Returns the error that Go's time.Parse gives for an invalid time. */
-function whyNotTime(text: string, isMicro: boolean): string {
+function timeParseMessage(text: string, isMicro: boolean): string {
   const layout = `2006-01-02T15:04:05${isMicro ? '.000000' : ''}Z07:00`;
   const refusal = (detail: string): string => `parsing time ${quoteGo(text)}${detail}`;
   const cannot = (rest: string, part: string): string =>
@@ -55,7 +55,7 @@ function whyNotTime(text: string, isMicro: boolean): string {
 /** Parses an RFC 3339 time into epoch milliseconds. Throws with Go's message. */
 export function parseTime(text: string): number {
   const ms = maybeParseTime(text);
-  if (ms === undefined) throw new Error(whyNotTime(text, false));
+  if (ms === undefined) throw new Error(timeParseMessage(text, false));
   return ms;
 }
 
@@ -71,7 +71,7 @@ export function canonicalTime(text: string): string {
 export function canonicalMicroTime(text: string): string {
   const fraction = rfc3339.exec(text)?.[2] ?? '';
   const ms = maybeParseTime(text);
-  if (ms === undefined || !microseconds.test(fraction)) throw new Error(whyNotTime(text, true));
+  if (ms === undefined || !microseconds.test(fraction)) throw new Error(timeParseMessage(text, true));
   return `${formatTime(ms).slice(0, -1)}.${fraction.slice(1, 7)}Z`;
 }
 

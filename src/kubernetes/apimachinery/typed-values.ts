@@ -173,11 +173,11 @@ function mergeLists(live: readonly unknown[], config: readonly unknown[], schema
  * Returns a copy without the fields that the manager applied last time and that no manager owns now. A struct's field is removed whole,
  * including its defaults, once nothing in it is owned. A map or list that loses its last item becomes null.
  */
-export function withoutAbandoned(value: unknown, last: FieldSet, held: FieldSet | undefined, schema: FieldSchema): unknown {
+export function withoutAbandoned(value: unknown, last: FieldSet, ownedByAnyManager: FieldSet | undefined, schema: FieldSchema): unknown {
   if (!last.children.size || !hasChildren(value, schema)) return value;
   const left = Object.entries(value as object).flatMap(([name, item]: [string, unknown]) => {
     const element = Array.isArray(value) ? elementOf(item, schema) : `f:${name}`;
-    const [mine, others] = [last.children.get(element), held?.children.get(element)];
+    const [mine, others] = [last.children.get(element), ownedByAnyManager?.children.get(element)];
     if (!mine) return [[name, item] as const];
     const isAbandoned = schema.fields.has(name) ? !others || isEmptySet(others) : mine.isMember && !others?.isMember;
     return isAbandoned ? [] : [[name, withoutAbandoned(item, mine, others, schema.items ?? schema.field(name) ?? untypedSchema)] as const];

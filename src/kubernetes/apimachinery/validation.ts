@@ -10,11 +10,11 @@ function format(...rules: Rule[]): (text: string) => string[] {
   return (text) => rules.map((rule) => rule(text)).filter((message) => message !== false);
 }
 
-const needs =
+const mustMatch =
   (pattern: RegExp, message: string): Rule =>
   (text) =>
     !pattern.test(text) && message;
-const bans =
+const mustNotMatch =
   (pattern: RegExp, message: string): Rule =>
   (text) =>
     pattern.test(text) && message;
@@ -28,8 +28,8 @@ const whole = (pattern: string): RegExp => new RegExp(`^(?:${pattern})$`);
  * Builds a rule that the whole text must match `pattern`. Its message is `explanation` followed by the pattern. The explanations below have
  * two spaces before each "or", as the real API server's do.
  */
-const spelled = (pattern: string, explanation: string, quoted = pattern): Rule =>
-  needs(whole(pattern), `${explanation}, regex used for validation is '${quoted}')`);
+const regexRule = (pattern: string, explanation: string, quoted = pattern): Rule =>
+  mustMatch(whole(pattern), `${explanation}, regex used for validation is '${quoted}')`);
 
 const LABEL = '[a-z0-9]([-a-z0-9]*[a-z0-9])?';
 const DOMAIN = `${LABEL}(\\.${LABEL})*`;
@@ -39,24 +39,24 @@ const LOWER_CASE = 'must consist of lower case alphanumeric characters';
 const ANY_CASE = "consist of alphanumeric characters, '-', '_' or '.'";
 const BOTH_ENDS = 'and must start and end with an alphanumeric character';
 
-const notEmpty = bans(/^$/, 'must be non-empty');
-const oneWord = spelled(WORD, `must ${ANY_CASE}, ${BOTH_ENDS} (e.g. 'MyName',  or 'my.name',  or '123-abc'`);
+const notEmpty = mustNotMatch(/^$/, 'must be non-empty');
+const namePartRule = regexRule(WORD, `must ${ANY_CASE}, ${BOTH_ENDS} (e.g. 'MyName',  or 'my.name',  or '123-abc'`);
 
 export const isDns1123Label = format(
   atMost(63),
-  bans(whole(`${LABEL}(\\.${LABEL})+`), 'must not contain dots'),
+  mustNotMatch(whole(`${LABEL}(\\.${LABEL})+`), 'must not contain dots'),
   // Match DOMAIN instead of LABEL, so that a name with dots gets only the more specific message above.
-  spelled(DOMAIN, `a lowercase RFC 1123 label ${LOWER_CASE} or '-', ${BOTH_ENDS} (e.g. 'my-name',  or '123-abc'`, LABEL),
+  regexRule(DOMAIN, `a lowercase RFC 1123 label ${LOWER_CASE} or '-', ${BOTH_ENDS} (e.g. 'my-name',  or '123-abc'`, LABEL),
 );
 
 export const isDns1123Subdomain = format(
   atMost(253),
-  spelled(DOMAIN, `a lowercase RFC 1123 subdomain ${LOWER_CASE}, '-' or '.', ${BOTH_ENDS} (e.g. 'example.com'`),
+  regexRule(DOMAIN, `a lowercase RFC 1123 subdomain ${LOWER_CASE}, '-' or '.', ${BOTH_ENDS} (e.g. 'example.com'`),
 );
 
 export const isDns1035Label = format(
   atMost(63),
-  spelled(
+  regexRule(
     '[a-z]([-a-z0-9]*[a-z0-9])?',
     `a DNS-1035 label ${LOWER_CASE} or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123'`,
   ),
@@ -64,7 +64,7 @@ export const isDns1035Label = format(
 
 export const isWildcardDns1123Subdomain = format(
   atMost(253),
-  spelled(
+  regexRule(
     `\\*\\.${DOMAIN}`,
     `a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which ${LOWER_CASE}, '-' or '.' and end with an alphanumeric character (e.g. '*.example.com'`,
   ),
@@ -72,54 +72,57 @@ export const isWildcardDns1123Subdomain = format(
 
 export const isValidLabelValue = format(
   atMost(63),
-  spelled(`(${WORD})?`, `a valid label must be an empty string or ${ANY_CASE}, ${BOTH_ENDS} (e.g. 'MyValue',  or 'my_value',  or '12345'`),
+  regexRule(
+    `(${WORD})?`,
+    `a valid label must be an empty string or ${ANY_CASE}, ${BOTH_ENDS} (e.g. 'MyValue',  or 'my_value',  or '12345'`,
+  ),
 );
 
 export const isRelaxedEnvVarName = format(
   notEmpty,
-  bans(/[^ -~]|=/, "a valid environment variable name must consist only of printable ASCII characters other than '='"),
+  mustNotMatch(/[^ -~]|=/, "a valid environment variable name must consist only of printable ASCII characters other than '='"),
 );
 
 /** Checks a key in a ConfigMap or a Secret. */
 export const isConfigMapKey = format(
   atMost(253),
-  spelled('[-._a-zA-Z0-9]+', `a valid config key must ${ANY_CASE} (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name'`),
+  regexRule('[-._a-zA-Z0-9]+', `a valid config key must ${ANY_CASE} (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name'`),
   (text) => /^\.\.?$/.test(text) && `must not be '${text}'`,
-  bans(/^\.\../s, "must not start with '..'"),
+  mustNotMatch(/^\.\../s, "must not start with '..'"),
 );
 
 export const isValidPortName = format(
   atMost(15),
-  needs(/^[-a-z0-9]+$/, 'must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)'),
-  needs(/[a-z]/, 'must contain at least one letter (a-z)'),
-  bans(/--/, 'must not contain consecutive hyphens'),
-  bans(/^-|-$/, 'must not begin or end with a hyphen'),
+  mustMatch(/^[-a-z0-9]+$/, 'must contain only alpha-numeric characters (a-z, 0-9), and hyphens (-)'),
+  mustMatch(/[a-z]/, 'must contain at least one letter (a-z)'),
+  mustNotMatch(/--/, 'must not contain consecutive hyphens'),
+  mustNotMatch(/^-|-$/, 'must not begin or end with a hyphen'),
 );
 
 export const isPathSegmentName = format(
   (text) => /^\.\.?$/.test(text) && `may not be '${text}'`,
-  bans(/\//, "may not contain '/'"),
-  bans(/%/, "may not contain '%'"),
+  mustNotMatch(/\//, "may not contain '/'"),
+  mustNotMatch(/%/, "may not contain '%'"),
 );
 
 export const isHttpHeaderName = format(
-  spelled('[-A-Za-z0-9]+', "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name'"),
+  regexRule('[-A-Za-z0-9]+', "a valid HTTP header must consist of alphanumeric characters or '-' (e.g. 'X-Header-Name'"),
 );
 
 export const isValidPercent = format(
-  spelled('[0-9]+%', "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%'"),
+  regexRule('[0-9]+%', "a valid percent string must be a numeric string followed by an ending '%' (e.g. '1%',  or '93%'"),
 );
 
 const KEY_SYNTAX = /^(?:(?<prefix>[^/]*)\/)?(?<name>[^/]*)$/;
 const KEY_PARTS = Object.entries({
   prefix: (text: string) => (text ? isDns1123Subdomain : format(notEmpty))(text),
-  name: format(notEmpty, atMost(63), oneWord),
+  name: format(notEmpty, atMost(63), namePartRule),
 });
 
 /** Checks a key such as `app` or `example.com/tier`, as labels, annotations and resources have. */
 export function isQualifiedName(text: string): string[] {
   const found = KEY_SYNTAX.exec(text)?.groups;
-  if (!found) return [`a qualified name ${oneWord(text)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
+  if (!found) return [`a qualified name ${namePartRule(text)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`];
   const messages: string[] = [];
   for (const [part, check] of KEY_PARTS)
     if (found[part] !== undefined) for (const message of check(found[part])) messages.push(`${part} part ${message}`);

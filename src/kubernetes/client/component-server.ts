@@ -24,12 +24,12 @@ import { isFrontProxy, proxiedUser, type FrontProxyRules } from './front-proxy.t
 import type { RestClient } from './rest-client.ts';
 
 /** The trusted front proxies and client CAs. */
-interface Trust {
+interface TrustedCas {
   readonly clientCas?: readonly Certificate[];
   readonly frontProxy?: FrontProxyRules & { readonly cas: readonly Certificate[] };
 }
 
-export interface ComponentServerOptions extends Trust {
+export interface ComponentServerOptions extends TrustedCas {
   readonly network: Network;
   readonly telemetry: Telemetry;
   readonly port: number;
@@ -70,7 +70,7 @@ function health(path: string, checks: Readonly<Record<string, () => string | und
   return plain(200, verbose ? `${lines.join('\n')}\n${name} check passed\n` : 'ok');
 }
 
-interface Reviewed {
+interface AuthenticatedUser {
   readonly user: string;
   readonly groups: readonly string[];
   readonly extra?: Readonly<Record<string, readonly string[]>> | undefined;
@@ -79,8 +79,8 @@ interface Reviewed {
 async function authenticate(
   request: IncomingRequest,
   reviewer: RestClient,
-  { frontProxy, clientCas = [] }: Trust,
-): Promise<Reviewed | undefined> {
+  { frontProxy, clientCas = [] }: TrustedCas,
+): Promise<AuthenticatedUser | undefined> {
   const certificate = request.peer.certificate;
   if (certificate && frontProxy && isFrontProxy(certificate, frontProxy.cas, clientCas)) {
     const proxied = proxiedUser(certificate, frontProxy, request.headers);
@@ -99,7 +99,7 @@ async function authenticate(
   return { user: review.status.user?.username ?? '', groups: review.status.user?.groups ?? [] };
 }
 
-interface Known extends Trust {
+interface DelegatedAuthOptions extends TrustedCas {
   readonly resourceAttributes?: Readonly<Record<'verb' | 'group' | 'resource' | 'namespace' | 'name', string>> | undefined;
 }
 
@@ -108,10 +108,10 @@ export async function delegatedRefusal(
   request: IncomingRequest,
   path: string,
   reviewer: RestClient,
-  known: Known = {},
+  authOptions: DelegatedAuthOptions = {},
 ): Promise<HttpAnswer | undefined> {
-  const { resourceAttributes } = known;
-  const user = await authenticate(request, reviewer, known);
+  const { resourceAttributes } = authOptions;
+  const user = await authenticate(request, reviewer, authOptions);
   const refuse = (code: number, reason: 'Unauthorized' | 'Forbidden', message: string): HttpAnswer => ({
     status: code,
     headers: [['content-type', 'application/json']],

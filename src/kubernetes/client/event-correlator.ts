@@ -61,7 +61,7 @@ const tallyKey = (event: Event): string =>
     : keyOf(event, event.involvedObject.fieldPath, event.type, event.reason, event.message);
 
 /** Updates an entry and returns the new value. If the map is full, the least recently updated entry is evicted. */
-function renew<T>(map: Map<string, T>, key: string, next: (previous: T | undefined) => T): T {
+function updateLruEntry<T>(map: Map<string, T>, key: string, next: (previous: T | undefined) => T): T {
   const value = next(map.get(key));
   map.delete(key);
   if (map.set(key, value).size > ENTRIES_MAX) map.delete(map.keys().next().value!);
@@ -91,21 +91,25 @@ function repeatOf(event: Event, { count, firstTimestamp, name, resourceVersion }
 export function eventCorrelator(clock: Clock, checkpoint?: Checkpoint): EventCorrelator {
   const tallies = checkpoint?.map<Tally>('known') ?? new Map<string, Tally>();
   const streaks = new Map<string, Streak>();
-  const allowances = new Map<string, TokenBucket>();
+  const rateLimiters = new Map<string, TokenBucket>();
   const restored = new Set(tallies.keys());
   const quietUntilMs = clock.monotonicMs() + RESUME_QUIET_MS;
   return {
     correlate(reported) {
       const nowMs = clock.monotonicMs();
-      const { messages } = renew(streaks, streakKey(reported), (streak) => extendedStreak(streak, reported, nowMs));
+      const { messages } = updateLruEntry(streaks, streakKey(reported), (streak) => extendedStreak(streak, reported, nowMs));
       const event = messages.length < MESSAGES_TO_COMBINE ? reported : { ...reported, message: COMBINED_PREFIX + (reported.message ?? '') };
       const key = tallyKey(event);
       if (nowMs < quietUntilMs && restored.has(key)) return { action: 'drop' };
       const isRepeat = tallies.has(key);
       // An event over the rate limit still counts, so the next one that's sent has the true total.
-      const tally = renew(tallies, key, (previous) => raisedTally(previous, event));
-      const allowance = renew(allowances, keyOf(event, event.type), (bucket) => bucket ?? tokenBucket(1 / REFILL_SECONDS, BURST));
-      if (!allowance.maybeTake(nowMs)) return { action: 'drop' };
+      const tally = updateLruEntry(tallies, key, (previous) => raisedTally(previous, event));
+      const rateLimiter = updateLruEntry(
+        rateLimiters,
+        keyOf(event, event.type),
+        (bucket) => bucket ?? tokenBucket(1 / REFILL_SECONDS, BURST),
+      );
+      if (!rateLimiter.maybeTake(nowMs)) return { action: 'drop' };
       return isRepeat ? repeatOf(event, tally) : { action: 'create', event };
     },
     written(event) {

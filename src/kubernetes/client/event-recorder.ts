@@ -154,8 +154,8 @@ function truncatedNote(note: string): string {
 export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventRecorder {
   const { client, clock, component } = options;
   const send = eventSender(clock, options.telemetry);
-  const known = options.checkpoint?.map<Series>(`series/${component}`) ?? new Map<string, Series>();
-  const resumed = new Set([...known.values()].map(({ event }) => `${event.regarding?.uid} ${event.note}`));
+  const seriesByKey = options.checkpoint?.map<Series>(`series/${component}`) ?? new Map<string, Series>();
+  const resumed = new Set([...seriesByKey.values()].map(({ event }) => `${event.regarding?.uid} ${event.note}`));
   const quietUntilMs = clock.monotonicMs() + RESUME_QUIET_MS;
   let serial = 0;
   return {
@@ -176,11 +176,11 @@ export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventR
         related?.metadata.name,
         text,
       ].join('\n');
-      const repeated = known.get(key);
+      const repeated = seriesByKey.get(key);
       if (repeated && clock.monotonicMs() - repeated.lastMs < SERIES_FINISH_MS) {
         const count = (repeated.event.series?.count ?? 1) + 1;
         const patch = { series: { count, lastObservedTime: formatMicroTime(now) } };
-        known.set(key, { event: { ...repeated.event, ...patch }, lastMs: clock.monotonicMs() });
+        seriesByKey.set(key, { event: { ...repeated.event, ...patch }, lastMs: clock.monotonicMs() });
         const { name, namespace } = repeated.event.metadata;
         return send(name, () => client.patch(resources.eventsV1, name, namespace, 'strategic', patch));
       }
@@ -198,9 +198,9 @@ export function seriesEventRecorder(options: EventRecorderOptions): SeriesEventR
         note: text,
         type,
       };
-      known.delete(key);
-      known.set(key, { event, lastMs: clock.monotonicMs() });
-      if (known.size > MAX_SERIES) known.delete(known.keys().next().value!);
+      seriesByKey.delete(key);
+      seriesByKey.set(key, { event, lastMs: clock.monotonicMs() });
+      if (seriesByKey.size > MAX_SERIES) seriesByKey.delete(seriesByKey.keys().next().value!);
       send(event.metadata.name, () => createSeriesEvent(client, event));
     },
   };

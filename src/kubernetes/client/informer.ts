@@ -134,13 +134,13 @@ export interface InformerFactory {
 
 export function informerFactory(options: Omit<InformerOptions, keyof InformerScope>): InformerFactory {
   const informers = new Map<string, RunnableInformer<KubeObject>>();
-  const ends = new Map<string, () => void>();
+  const stopByKey = new Map<string, () => void>();
   let running: SignalTree | undefined;
   const keyOf = ({ group, version, plural }: Resource<KubeObject>, scope: InformerScope = {}): string =>
     [group, version, plural, scope.namespace, scope.labelSelector, scope.fieldSelector].join('|');
   const run = (key: string, informer: RunnableInformer<KubeObject>, tree: SignalTree): void => {
     const { signal, abort, release } = tree.fork();
-    ends.set(key, () => {
+    stopByKey.set(key, () => {
       abort();
       release();
     });
@@ -159,8 +159,8 @@ export function informerFactory(options: Omit<InformerOptions, keyof InformerSco
     },
     forget(resource) {
       const key = keyOf(resource);
-      ends.get(key)?.();
-      ends.delete(key);
+      stopByKey.get(key)?.();
+      stopByKey.delete(key);
       informers.delete(key);
     },
     start(signal) {

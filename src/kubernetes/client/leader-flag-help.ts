@@ -32,7 +32,7 @@ leader-elect-resource-name|string|"COMPONENT"|name of the lock
 leader-elect-resource-namespace|string|"kube-system"|namespace of the lock
 leader-elect-retry-period|duration|2s|time between two attempts`;
 
-const LAST = `Logs flags:
+const LOGGING = `Logs flags:
 log-flush-frequency|duration|5s|seconds between flushes of the log
 logging-format|string|"text"|format of log lines: text, json
 v|Level||verbosity of the log
@@ -40,4 +40,4 @@ vmodule|pattern=N,...||verbosity of single files`;
 
 /** Returns the help for the serving, leader election and logging flags. */
 export const leaderFlagHelp = (component: string, port: number): string =>
-  [SERVING.replace('SECURE_PORT', String(port)), ELECTION.replace('COMPONENT', component), LAST].join('\n');
+  [SERVING.replace('SECURE_PORT', String(port)), ELECTION.replace('COMPONENT', component), LOGGING].join('\n');

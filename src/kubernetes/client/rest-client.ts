@@ -3,7 +3,7 @@
  * rejects a request and RequestError if there is no response, and it honors Retry-After. Protobuf isn't supported. rate-limit.ts adds
  * client-side throttling.
  */
-import { formatJson, type KubeList, type KubeObject, parseJson, parseTrimmed, type Status } from '#apimachinery';
+import { formatJson, type KubeList, type KubeObject, parseJson, parseWithoutManagedFields, type Status } from '#apimachinery';
 import {
   createHttpClient,
   NetworkError,
@@ -161,7 +161,7 @@ export function pathWithTimeout({ path, timeoutMs }: RawRequest, config: RestCon
 }
 
 /** Wraps a response so that `release` is called once its body has been read or canceled. */
-function releasing(response: HttpResponse, release: () => void): HttpResponse {
+function withReleaseOnBodyEnd(response: HttpResponse, release: () => void): HttpResponse {
   return {
     ...response,
     text: () => response.text().finally(release),
@@ -228,7 +228,7 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
         limits,
       );
       noteChange(options.network, request, response.status);
-      return followed ? releasing(response, followed.release) : response;
+      return followed ? withReleaseOnBodyEnd(response, followed.release) : response;
     } catch (error) {
       followed?.release();
       noteChange(options.network, request);
@@ -301,7 +301,7 @@ function jsonOf(wire: Transport, server: string): Json {
       throw error instanceof NetworkError ? requestErrorOf(error, request.method, server + request.path, server) : error;
     }
     if (response.status >= 400) throw statusErrorOf(response.status, text, request.method, request.path);
-    return (request.isTrimmed ? parseTrimmed(text) : parseJson(text)) as T;
+    return (request.isTrimmed ? parseWithoutManagedFields(text) : parseJson(text)) as T;
   };
 }
 

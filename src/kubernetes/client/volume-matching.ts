@@ -28,7 +28,7 @@ export const classOf = ({ metadata, spec }: PersistentVolumeClaim | PersistentVo
 export const wasBound = (claim: PersistentVolumeClaim): boolean => claim.metadata.annotations?.[BIND_COMPLETED] !== undefined;
 
 /** Whether a volume is reserved for a claim. */
-export function isFor({ spec }: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+export function isReservedFor({ spec }: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   const reference = spec?.claimRef;
   return (
     reference?.namespace === claim.metadata.namespace &&
@@ -60,7 +60,7 @@ function fits(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
 
 /** Chooses the volume to bind: one whose `claimRef` names the claim, or else the smallest unbound volume that matches the claim. */
 export function volumeFor(claim: PersistentVolumeClaim, volumes: readonly PersistentVolume[]): PersistentVolume | undefined {
-  const reserved = volumes.find((volume) => isFor(volume, claim) && !volume.metadata.deletionTimestamp);
+  const reserved = volumes.find((volume) => isReservedFor(volume, claim) && !volume.metadata.deletionTimestamp);
   if (reserved) return reserved;
   return volumes
     .filter((volume) => !volume.spec?.claimRef && fits(volume, claim))
@@ -70,12 +70,12 @@ export function volumeFor(claim: PersistentVolumeClaim, volumes: readonly Persis
 /** Returns a copy of the volume whose claimRef points to the claim. */
 export function reservedVolume(volume: PersistentVolume, claim: PersistentVolumeClaim): PersistentVolume {
   const { namespace = '', name, uid = '', resourceVersion = '' } = claim.metadata;
-  const isOwn = isFor(volume, claim);
+  const isPreBound = isReservedFor(volume, claim);
   return {
     ...volume,
     metadata: {
       ...volume.metadata,
-      ...(!isOwn && { annotations: { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: 'yes' } }),
+      ...(!isPreBound && { annotations: { ...volume.metadata.annotations, [BOUND_BY_CONTROLLER]: 'yes' } }),
     },
     spec: { ...volume.spec, claimRef: { kind: 'PersistentVolumeClaim', apiVersion: 'v1', namespace, name, uid, resourceVersion } },
   };
@@ -83,8 +83,8 @@ export function reservedVolume(volume: PersistentVolume, claim: PersistentVolume
 
 /** Returns a copy of the claim that is bound to the volume. */
 export function claimWithVolume(claim: PersistentVolumeClaim, volume: PersistentVolume): PersistentVolumeClaim {
-  const isOwn = claim.spec?.volumeName === volume.metadata.name;
-  const annotations = { ...claim.metadata.annotations, [BIND_COMPLETED]: 'yes', ...(!isOwn && { [BOUND_BY_CONTROLLER]: 'yes' }) };
+  const isPreBound = claim.spec?.volumeName === volume.metadata.name;
+  const annotations = { ...claim.metadata.annotations, [BIND_COMPLETED]: 'yes', ...(!isPreBound && { [BOUND_BY_CONTROLLER]: 'yes' }) };
   return { ...claim, metadata: { ...claim.metadata, annotations }, spec: { ...claim.spec, volumeName: volume.metadata.name } };
 }
 

@@ -1,5 +1,5 @@
 /** Decodes a watch response, which is a stream of newline-separated JSON events. */
-import { jsonLines, parseTrimmed, type KubeObject, type WatchEvent } from '#apimachinery';
+import { jsonLines, parseWithoutManagedFields, type KubeObject, type WatchEvent } from '#apimachinery';
 import { NetworkError, type HttpResponse } from '#host';
 
 /** The events of one watch. Iterating ends when the server ends it or `stop` was called, and throws RequestError when the connection broke. */
@@ -16,7 +16,7 @@ export function decodeWatch<T extends KubeObject>(
   let stopped = false;
   async function* events(): AsyncGenerator<WatchEvent<T>> {
     try {
-      for await (const event of jsonLines(response.chunks(), isTrimmed ? parseTrimmed : undefined)) {
+      for await (const event of jsonLines(response.chunks(), isTrimmed ? parseWithoutManagedFields : undefined)) {
         if (stopped) return;
         yield event as WatchEvent<T>;
       }

@@ -65,7 +65,7 @@ class KeyQueue implements WorkQueue {
   /** Keys that need work; a superset of `ready`. */
   private readonly dirty = new Set<string>();
   /** The keys that are being processed, with their start times. */
-  private readonly inWork = new Map<string, number>();
+  private readonly processing = new Map<string, number>();
   private readonly addedMs = new Map<string, number>();
   private readonly failures = new Map<string, number>();
   private readonly delayed = new Map<string, { dueMs: number; stop: () => void }>();
@@ -78,11 +78,11 @@ class KeyQueue implements WorkQueue {
     this.metrics = options.telemetry && metricsOf(options.telemetry);
   }
 
-  private hand(key: string): void {
+  private markProcessing(key: string): void {
     const { clock, name } = this.options;
     const now = clock.monotonicMs();
     this.dirty.delete(key);
-    this.inWork.set(key, now);
+    this.processing.set(key, now);
     this.metrics?.waited.observe((now - (this.addedMs.get(key) ?? now)) / 1000, name);
     this.addedMs.delete(key);
     this.metrics?.depth.set(this.ready.length, name);
@@ -91,7 +91,7 @@ class KeyQueue implements WorkQueue {
   private enqueue(key: string): void {
     const worker = this.workers.shift();
     if (worker) {
-      this.hand(key);
+      this.markProcessing(key);
       worker(key);
     } else {
       this.ready.push(key);
@@ -104,7 +104,7 @@ class KeyQueue implements WorkQueue {
     this.metrics?.adds.add(1, this.options.name);
     this.addedMs.set(key, this.options.clock.monotonicMs());
     this.dirty.add(key);
-    if (!this.inWork.has(key)) this.enqueue(key);
+    if (!this.processing.has(key)) this.enqueue(key);
   }
 
   addAfter(key: string, ms: number): void {
@@ -134,7 +134,7 @@ class KeyQueue implements WorkQueue {
   get(): Promise<string | undefined> {
     const key = this.ready.shift();
     if (key !== undefined) {
-      this.hand(key);
+      this.markProcessing(key);
       return Promise.resolve(key);
     }
     if (this.isShutDown) return Promise.resolve(undefined);
@@ -143,9 +143,9 @@ class KeyQueue implements WorkQueue {
 
   done(key: string): void {
     const { clock, name } = this.options;
-    const startedMs = this.inWork.get(key);
+    const startedMs = this.processing.get(key);
     if (startedMs !== undefined) this.metrics?.worked.observe((clock.monotonicMs() - startedMs) / 1000, name);
-    this.inWork.delete(key);
+    this.processing.delete(key);
     if (this.dirty.has(key)) this.enqueue(key);
   }
 

@@ -60,7 +60,7 @@ export interface Shortage {
 type Amounts = readonly [milliCpu: number, memoryBytes: number];
 
 /** A node as the scheduler saw it. */
-export interface SeenNode {
+export interface NodeSnapshot {
   readonly taints?: readonly { readonly key: string; readonly value?: string; readonly effect: string }[] | undefined;
   /** The node's labels, limited to those that the pod's selectors and affinities mention. */
   readonly labels: Readonly<Record<string, string | undefined>>;
@@ -75,7 +75,7 @@ export interface SeenNode {
 export interface Scheduling {
   readonly node?: string;
   readonly wanted: Amounts;
-  readonly nodes: Readonly<Record<string, SeenNode>>;
+  readonly nodes: Readonly<Record<string, NodeSnapshot>>;
   /** The filter plugins, in the order that they ran. Omitted if a pre-filter has already rejected the pod. */
   readonly filters?: readonly string[];
   readonly scores?: readonly { readonly name: string; readonly total: number; readonly byPlugin: Readonly<Record<string, number>> }[];

@@ -18,7 +18,7 @@ export interface AuthorityFiles {
 export type CertificateAction = 'renew' | 'expire' | 'heal';
 
 /** Asks a machine to change the cluster certificates on its disk. The machine doesn't store the CA keys. */
-export interface CertificateOrder {
+export interface CertificateChange {
   readonly action: CertificateAction;
   readonly authorities: readonly AuthorityFiles[];
 }
@@ -41,7 +41,7 @@ export interface BootMessage {
   /** The input for the first boot (cloud-init), such as role settings and the kubeadm configuration. Plain data, read by `cluster/`. */
   readonly provisioning: Readonly<Record<string, unknown>>;
   /** A certificate change to apply before any program starts. */
-  readonly certificates?: CertificateOrder;
+  readonly certificates?: CertificateChange;
   /** The memory to resume from, if the machine's disk comes from a snapshot. The machine then runs nothing until `release` is called. */
   readonly resume?: MachineMemory | undefined;
   /** For stored clusters. `save` keeps a copy of the machine's memory on disk, `resume` also starts from it, and `discard` deletes it. */
@@ -223,7 +223,7 @@ export interface MachineManagement {
   diskFault(fault: 'full' | 'read-only' | 'corrupt-tail' | 'none', latencyMs: number): Promise<void>;
   clockSkew(skewMs: number): Promise<void>;
   /** Rewrites the certificates, and restarts the components that have to load them. Resolves when the files are durable. */
-  changeCertificates(order: CertificateOrder): Promise<void>;
+  changeCertificates(order: CertificateChange): Promise<void>;
   /** After the certificate expiry fault, resolves when all certificates are valid again, on disk and in running components. No timeout. */
   awaitCertificateCure(): Promise<void>;
   /** Rewrites host names and load balancer backends after machines were added or removed. Takes a boot message's `provisioning`. */

@@ -7,7 +7,7 @@ import type { management } from '#contracts';
 import { startLifecycle, type LifecycleActor, type LifecycleOptions } from './lifecycle.ts';
 
 /** The part of a process's telemetry that hands a lifecycle from one process to the next. */
-interface HandOver {
+interface LifecycleStore {
   leaveLifecycle(key: string, atExit: () => unknown): void;
   takeLifecycle(key: string): unknown;
 }
@@ -18,7 +18,7 @@ interface HandOver {
  */
 export function startProcessLifecycle<Machine extends AnyStateMachine>(
   machine: Machine,
-  options: LifecycleOptions<Machine> & { readonly telemetry: HandOver },
+  options: LifecycleOptions<Machine> & { readonly telemetry: LifecycleStore },
 ): LifecycleActor<Machine> {
   const { kind, name, telemetry } = options;
   const key = `${kind}/${name}`;

@@ -67,7 +67,7 @@ export function releaseNamed(name: string = UNVERSIONED, keepsRemoved = false): 
   };
 }
 
-interface Running {
+interface ProcessInfo {
   readonly env: Readonly<Record<string, string>>;
   readonly installation?: {
     readonly kubernetesVersion?: string | undefined;
@@ -77,7 +77,7 @@ interface Running {
 }
 
 /** Returns a process's release: the one that its image or package sets, or else the one that its machine was installed with. */
-export const releaseOf = ({ env, installation }: Running): Release => ({
+export const releaseOf = ({ env, installation }: ProcessInfo): Release => ({
   ...releaseNamed(env[RELEASE_VARIABLE] ?? installation?.kubernetesVersion, installation?.keepsRemoved),
   toleratesMistakes: installation?.toleratesMistakes,
 });
@@ -104,7 +104,7 @@ export const mistakeWarning = (problem: string): string =>
  * If a failed command's output mentions an older release than the cluster's default one, returns a note on how to open the lab with that
  * release. Otherwise returns ''.
  */
-export function olderReleaseNote({ installation }: Running, text: string): string {
+export function olderReleaseNote({ installation }: ProcessInfo, text: string): string {
   if (!installation?.keepsRemoved) return '';
   const { minor } = releaseNamed(installation.kubernetesVersion);
   const mentioned: readonly string[] = text.match(/(?<![\d.])1\.\d+/g) ?? [];

@@ -5,7 +5,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { requestedProtocols } from './addresses.ts';
+import { requestedProtocols } from './access-checks.ts';
 import type { HeaderPair } from './protocol.ts';
 import { answerOnSocket, refuseOnSocket } from './refusals.ts';
 import { dataFrame, endFrame, pingFrame, refusalFrame, SpdyCodec, type SpdyFrame } from './spdy.ts';

@@ -6,7 +6,7 @@ import { randomBytes, randomInt } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { TLSSocket } from 'node:tls';
-import { credentialOf, credentialRefusal, isForBridge, isForLab, isOwnPage, requestedProtocols, whyRefused } from './addresses.ts';
+import { credentialOf, credentialRefusal, isForBridge, isForLab, isOwnPage, requestedProtocols, whyRefused } from './access-checks.ts';
 import { isSpdy, isSpdyPortForward, servePortForward } from './port-forward.ts';
 import { DISPLACED, TAB_PATH, type HeaderPair } from './protocol.ts';
 import { answerOnSocket, NO_TAB, refuse, refuseOnSocket, type Refusal } from './refusals.ts';

@@ -2,11 +2,12 @@
 import type { StartWorker } from './start-worker.ts';
 
 /** Wraps `start` so that it throws if `maxMachines` machines are already running. */
-export function countedWorkers(start: StartWorker, most: number): StartWorker {
+export function countedWorkers(start: StartWorker, maxMachines: number): StartWorker {
   const machines = new Set<Worker>();
   return (entry, name) => {
     if (entry === 'clock' || entry === 'memory-disks') return start(entry, name);
-    if (machines.size >= most) throw new RangeError(`one tab can run ${most} machines across all its clusters; power some off first`);
+    if (machines.size >= maxMachines)
+      throw new RangeError(`one tab can run ${maxMachines} machines across all its clusters; power some off first`);
     const worker = start(entry, name);
     const terminate = worker.terminate.bind(worker);
     machines.add(worker);

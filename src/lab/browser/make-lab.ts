@@ -34,7 +34,7 @@ export interface MakeLabOptions extends Pick<
 }
 
 /** Loads the lab's modules. Each import names the exports it uses, so that the bundler can omit code that only machines need. */
-export const labParts = () =>
+export const loadLabModules = () =>
   Promise.all([
     import('#lab').then(({ createLab, memoryStore }) => ({ createLab, memoryStore })),
     import('#lab/fetch').then(({ labFetch }) => ({ labFetch })),
@@ -54,7 +54,7 @@ export async function preparedPicture(spec: Partial<ClusterSpec>): Promise<strin
 
 export async function makeLab(made: MakeLabOptions): Promise<Lab> {
   const [[{ createLab, memoryStore }, { labFetch }, { labFile }, { createBrowserDataCentre }, { preparedClustersAt }], addresses] =
-    await Promise.all([labParts(), made.prepared?.()]);
+    await Promise.all([loadLabModules(), made.prepared?.()]);
   const { store = memoryStore(), clock, workers, ...options } = made;
   return createLab({
     realWallMs,

@@ -5,7 +5,7 @@
 import type { WorkerEntry } from '#host/browser';
 import { missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
 import { errorMessage, ignoreFailure } from '#stdlib';
-import { spareCopies } from './spare-copies.ts';
+import { createCodeCache } from './code-cache.ts';
 import type { StartWorker } from './start-worker.ts';
 
 /** The timeout of each attempt to start a worker, counted from when its files have been downloaded. */
@@ -25,7 +25,7 @@ class SiteWorker extends EventTarget {
   /** Resolves when the worker has loaded, has failed or is terminated. */
   readonly loaded: Promise<unknown>;
   #worker: Worker | undefined;
-  #waiting: [unknown, Transferable[]][] | undefined = [];
+  #queuedMessages: [unknown, Transferable[]][] | undefined = [];
   #isTerminated = false;
   #endLoading = (): void => undefined;
 
@@ -44,7 +44,7 @@ class SiteWorker extends EventTarget {
   }
 
   postMessage(message: unknown, transfer: Transferable[] = []): void {
-    if (this.#waiting) this.#waiting.push([message, transfer]);
+    if (this.#queuedMessages) this.#queuedMessages.push([message, transfer]);
     else this.#worker?.postMessage(message, transfer);
   }
 
@@ -69,12 +69,12 @@ class SiteWorker extends EventTarget {
       worker.onmessage = worker.onmessageerror = ({ type, data, ports }) => this.#emit(new MessageEvent(type, { data, ports: [...ports] }));
       worker.onerror = (event) => {
         failure = event.message;
-        if (this.#waiting) event.preventDefault();
+        if (this.#queuedMessages) event.preventDefault();
         else this.#emit(new ErrorEvent('error', { message: failure }));
       };
       if (await this.#hasLoaded(worker, limitMs)) {
-        for (const sent of this.#waiting ?? []) worker.postMessage(...sent);
-        this.#waiting = undefined;
+        for (const sent of this.#queuedMessages ?? []) worker.postMessage(...sent);
+        this.#queuedMessages = undefined;
         return;
       }
       worker.terminate();
@@ -113,7 +113,7 @@ export function siteWorkers(idle: Promise<void>): StartWorker {
     clock: new URL('../../../workers/clock.ts', import.meta.url),
   };
   const isSandboxed = window.origin === 'null';
-  const { copyOf, answer } = spareCopies(idle);
+  const { copyOf, answer } = createCodeCache(idle);
 
   /** Starts a worker from a blob. Such a worker can't be a module, so a classic script imports the entry dynamically. */
   async function fromBlob(url: string, name: string): Promise<Worker> {

@@ -108,15 +108,15 @@ export class ClusterBoot {
       const isBooting = !resumed || resumed.booted.length > 0 || resumed.bootWallMs !== undefined;
       if (hasCluster && on.length < state.plan.length) await this.#awaitMembers(on, isBooting ? REPORT_WITHIN_SECONDS : 0, assertCurrent);
       if (!hasCluster) await this.#awaitHosts();
-      else if (hasResumed) await this.#awaitStored(on, resumed!.booted, assertCurrent);
-      else if (resumed && resumed.bootWallMs === undefined) await this.#awaitAnswer(on);
+      else if (hasResumed) await this.#awaitResumedFromStorage(on, resumed!.booted, assertCurrent);
+      else if (resumed && resumed.bootWallMs === undefined) await this.#awaitApiResponse(on);
       else await this.#awaitReady(on, on, assertCurrent);
     } catch (error) {
       if (power.lastRestart === lastRestart || !isCurrent()) throw error;
       // The call failed only because the user restarted a machine, so wait for that restart and then continue.
       await power.lastRestart;
       // After a resume, wait only for the API server to respond. A boot's readiness check would wait for pods to start again.
-      if (hasCluster) await (hasResumed ? this.#awaitStored(on, [], assertCurrent) : this.#bootAll(isCurrent));
+      if (hasCluster) await (hasResumed ? this.#awaitResumedFromStorage(on, [], assertCurrent) : this.#bootAll(isCurrent));
     } finally {
       // Clean up only if no newer boot has begun, because that boot now uses these fields.
       if (isCurrent()) {
@@ -238,19 +238,19 @@ export class ClusterBoot {
   }
 
   /** Waits until a cluster resumed from storage works, including any machines that had to boot. Rejects if it doesn't respond. */
-  async #awaitStored(on: readonly PlannedMachine[], booted: readonly string[], assertCurrent: () => void): Promise<void> {
-    const hasAnswered = booted.length === 0 && (await this.#awaitAnswer(on));
+  async #awaitResumedFromStorage(on: readonly PlannedMachine[], booted: readonly string[], assertCurrent: () => void): Promise<void> {
+    const hasAnswered = booted.length === 0 && (await this.#awaitApiResponse(on));
     assertCurrent();
     this.#status.isResuming = false;
     void this.#startSaving();
     this.#requireWorking(on);
-    if (!hasAnswered && !(await this.#awaitAnswer(on, RECOVER_WITHIN_MS))) throw new LabError({ what: 'no-answer' });
+    if (!hasAnswered && !(await this.#awaitApiResponse(on, RECOVER_WITHIN_MS))) throw new LabError({ what: 'no-answer' });
     if (booted.length === 0) return this.#awaitAddons(expectedOf([], 0), assertCurrent);
     const awaited = on.filter(({ name }) => booted.includes(name));
     await this.#awaitReady(on, awaited, assertCurrent);
   }
 
-  async #awaitAnswer(on: readonly PlannedMachine[], withinMs = ANSWER_WITHIN_MS): Promise<boolean> {
+  async #awaitApiResponse(on: readonly PlannedMachine[], withinMs = ANSWER_WITHIN_MS): Promise<boolean> {
     const { power, certificates, roster } = this.parts;
     if (roster.machines.get('workstation')?.state !== 'running') return false;
     const answer = power

@@ -54,7 +54,7 @@ export abstract class LabElement extends HTMLElement {
   #isInPage = false;
   #hasRun = false;
   /** The cluster attributes, as JSON, at the time the frame was opened. They're compared later to see if the frame is outdated. */
-  #description = '';
+  #openedAttributesJson = '';
   #themeInSource: string | null = null;
   #theme = '';
   #unwatchTheme: (() => void) | undefined;
@@ -107,12 +107,12 @@ export abstract class LabElement extends HTMLElement {
     return [...named].filter((other) => other.getAttribute('cluster') === cluster);
   }
 
-  #describe(): string {
-    const describer = this.#findDescriber();
-    return JSON.stringify(CLUSTER_ATTRIBUTES.map((name) => valueOf(describer, name)));
+  #clusterAttributesJson(): string {
+    const specElement = this.#findSpecElement();
+    return JSON.stringify(CLUSTER_ATTRIBUTES.map((name) => valueOf(specElement, name)));
   }
 
-  #findDescriber(): Element {
+  #findSpecElement(): Element {
     const group = this.#group();
     const describes = (element: Element): boolean => CLUSTER_ATTRIBUTES.some((name) => valueOf(element, name) !== undefined);
     return (group.includes(this) && [this, ...group].find(describes)) || this;
@@ -141,10 +141,10 @@ export abstract class LabElement extends HTMLElement {
     const query = address.searchParams;
     query.set('embed', '');
     query.set('compat', '0');
-    const describer = this.#findDescriber();
+    const specElement = this.#findSpecElement();
     this.#themeInSource = query.get('theme');
     for (const name of PARAMETERS) {
-      const value = valueOf(CLUSTER_ATTRIBUTES.includes(name) ? describer : this, name);
+      const value = valueOf(CLUSTER_ATTRIBUTES.includes(name) ? specElement : this, name);
       if (value !== undefined) query.set(name, name === 'run' ? runParameter(value) : value);
     }
     query.set('theme', this.#wantedTheme());
@@ -186,10 +186,10 @@ export abstract class LabElement extends HTMLElement {
       this.#root.replaceChildren(Object.assign(document.createElement('slot'), { name: frame.slot }));
       this.append(frame);
     } else this.#root.replaceChildren(frame);
-    this.#description = this.#describe();
+    this.#openedAttributesJson = this.#clusterAttributesJson();
     for (const other of this.#group()) {
       if (!(#frame in other) || !other.#frame) continue;
-      const isOutdated = other.#findDescriber() === this && other.#description !== this.#description;
+      const isOutdated = other.#findSpecElement() === this && other.#openedAttributesJson !== this.#openedAttributesJson;
       if (isOutdated || (!other.#frame.slot && other.#needsSlot(other.#frame))) other.#open();
     }
   }

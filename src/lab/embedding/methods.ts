@@ -90,7 +90,7 @@ export const methods: Readonly<Record<string, Method<Frame>>> = {
 };
 
 /** Methods that even an untrusted parent may call, because they offer nothing beyond the frame's URL parameters and public events. */
-export const OPEN_METHODS: readonly string[] = [
+export const UNRESTRICTED_METHODS: readonly string[] = [
   ...['version', 'setTheme', 'setLang', 'getProgress'],
   ...['load', 'lessons.open', 'lessons.close', 'lessons.list', 'lessons.state'],
 ];

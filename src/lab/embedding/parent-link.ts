@@ -5,13 +5,13 @@
  */
 import { argumentsFor, methodNamed } from '#lab/bridge';
 import { errorMessage } from '#stdlib';
-import { methods, OPEN_METHODS, type Frame, type FramedPage } from './methods.ts';
+import { methods, UNRESTRICTED_METHODS, type Frame, type FramedPage } from './methods.ts';
 import { platformMessages } from './platforms.ts';
 import { isEnvelope, PROTOCOL, type Envelope, type FrameEvents } from './protocol.ts';
 import { RunOrder } from './run-order.ts';
 
 /** Events that even an untrusted parent receives. */
-const OPEN_EVENTS: readonly string[] = [
+const UNRESTRICTED_EVENTS: readonly string[] = [
   'hello',
   'ready',
   'resize',
@@ -38,7 +38,7 @@ const OPT_IN_EVENTS = [
   'snapshots',
   'restore',
 ] as const;
-const OPEN_CALLS_MAX = 64;
+const PENDING_CALLS_MAX = 64;
 const ARGUMENTS_MAX = 64;
 
 export interface LinkOptions {
@@ -64,7 +64,7 @@ export class ParentLink implements Frame {
   /** The allowed origins, or the error message from loading them. */
   #allowed: Promise<readonly string[] | string> | undefined;
   /** The response callback of each pending call. */
-  readonly #openCalls = new Set<(outcome: object) => void>();
+  readonly #pendingCalls = new Set<(outcome: object) => void>();
 
   constructor(options: LinkOptions) {
     this.#options = options;
@@ -87,11 +87,12 @@ export class ParentLink implements Frame {
     this.#origin = origin;
     const id = typeof data.id === 'string' || typeof data.id === 'number' ? data.id : null;
     const answer = (outcome: object): void => {
-      if (this.#openCalls.has(answer)) this.#post({ tabernetes: PROTOCOL, id, ...outcome });
-      this.#openCalls.delete(answer);
+      if (this.#pendingCalls.has(answer)) this.#post({ tabernetes: PROTOCOL, id, ...outcome });
+      this.#pendingCalls.delete(answer);
     };
     try {
-      if (this.#openCalls.add(answer).size > OPEN_CALLS_MAX) throw new Error(`${OPEN_CALLS_MAX} calls are already waiting for a response`);
+      if (this.#pendingCalls.add(answer).size > PENDING_CALLS_MAX)
+        throw new Error(`${PENDING_CALLS_MAX} calls are already waiting for a response`);
       answer({ result: (await this.#call(data)) ?? null });
     } catch (error) {
       answer({ error: errorMessage(error) });
@@ -101,7 +102,7 @@ export class ParentLink implements Frame {
   /** Sends an event to the parent, if the parent is allowed to receive it. */
   emit<Name extends keyof FrameEvents>(event: Name, detail: FrameEvents[Name]): void {
     const message = { tabernetes: PROTOCOL, event, detail };
-    if (OPEN_EVENTS.includes(event)) this.#post(message);
+    if (UNRESTRICTED_EVENTS.includes(event)) this.#post(message);
     else void this.#whyNotTrusted().then((why) => why ?? this.#post(message));
     if (this.#options.speaksToPlatforms) for (const other of platformMessages(event, detail)) this.#post(other);
   }
@@ -121,7 +122,7 @@ export class ParentLink implements Frame {
   /** Unsubscribes from the lab and fails all pending calls. */
   close(): void {
     for (const end of this.#subscriptions.values()) end();
-    for (const answer of this.#openCalls) answer({ error: 'the lab has restarted' });
+    for (const answer of this.#pendingCalls) answer({ error: 'the lab has restarted' });
   }
 
   async #call({ tabernetes, method: asked, params = [] }: Envelope): Promise<unknown> {
@@ -133,7 +134,7 @@ export class ParentLink implements Frame {
     const name = asked === 'load' && given[0] instanceof Blob ? 'setState' : asked;
     const method = methodNamed(methods, name);
     if (method.changesCluster && this.#options.isReadonly) throw new Error(`${name} is refused: this lab is readonly`);
-    const why = OPEN_METHODS.includes(name) ? undefined : await this.#whyNotTrusted();
+    const why = UNRESTRICTED_METHODS.includes(name) ? undefined : await this.#whyNotTrusted();
     if (why) throw new Error(`${name} is refused: ${why}`);
     return method.call(this, ...argumentsFor(name, method.takes, given));
   }

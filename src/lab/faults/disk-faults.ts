@@ -1,6 +1,6 @@
 /** Shared code for disk faults. A disk has at most one fault at a time, and the same repair action clears any of them. */
 import type { LabFault } from '../api/lab.ts';
-import type { Fault, FaultAct, FaultContext, InEachLanguage } from './fault.ts';
+import type { Fault, FaultAction, FaultContext, InEachLanguage } from './fault.ts';
 import { isOn } from './machine-states.ts';
 
 type DiskState = Extract<LabFault, { kind: 'disk' }>['fault'];
@@ -8,7 +8,7 @@ type DiskState = Extract<LabFault, { kind: 'disk' }>['fault'];
 const present = ({ machine, faults }: FaultContext): DiskState | undefined =>
   faults.flatMap((each) => (each.kind === 'disk' && each.machine === machine?.name ? [each.fault] : []))[0];
 
-const healDisk: FaultAct = {
+const healDisk: FaultAction = {
   texts: {
     en: { title: 'Repair disk', does: 'Removes the disk fault.' },
     de: { title: 'Festplatte reparieren', does: 'Behebt die Störung der Festplatte.' },

@@ -28,7 +28,7 @@ interface ActionTexts {
 }
 
 /** An action that injects or clears a fault. */
-export interface FaultAct {
+export interface FaultAction {
   readonly texts: InEachLanguage<ActionTexts>;
   readonly isDestructive?: boolean;
   isPossible(context: FaultContext): boolean;
@@ -36,12 +36,12 @@ export interface FaultAct {
 }
 
 /** A simulation's seeded random number generator. */
-export interface Chance {
+export interface SeededRandom {
   next(): number;
   below(limit: number): number;
 }
 
-export interface Fault extends FaultAct {
+export interface Fault extends FaultAction {
   /** The fault's name for `lab.faults.begin`. */
   readonly name: FaultName;
   /** The kind of target. `links` means all of a machine's links, or only the one to `other`. */
@@ -53,7 +53,7 @@ export interface Fault extends FaultAct {
   /** Returns a status label for a matching entry in `lab.faults.list()`, such as `+300 ms` or `disk full`. */
   describe?(present: LabFault): InEachLanguage<string> | undefined;
   /** The action that clears the fault. It's undefined if the cluster recovers by itself. */
-  readonly remedy?: FaultAct;
+  readonly remedy?: FaultAction;
   /** Injects the fault in a randomized simulation, and returns a function that clears it. Simulations skip faults without it. */
-  draw?(lab: Lab, place: Required<Pick<FaultPlace, 'machine' | 'other'>> & FaultPlace, chance: Chance): Promise<() => Promise<void>>;
+  draw?(lab: Lab, place: Required<Pick<FaultPlace, 'machine' | 'other'>> & FaultPlace, rng: SeededRandom): Promise<() => Promise<void>>;
 }

@@ -22,7 +22,7 @@ import { slowDisk } from './slow-disk.ts';
 import { slowLinks } from './slow-links.ts';
 import { stop } from './stop.ts';
 
-export type { Fault, FaultAct, FaultContext } from './fault.ts';
+export type { Fault, FaultAction, FaultContext } from './fault.ts';
 export { isolateMachines } from './link-faults.ts';
 
 export const faults: readonly Fault[] = [

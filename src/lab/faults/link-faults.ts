@@ -1,6 +1,6 @@
 /** Shared code for link faults: selecting links, and the remedy that restores them. */
 import type { FaultPlace, Lab, LabFault } from '../api/lab.ts';
-import type { FaultAct, FaultContext } from './fault.ts';
+import type { FaultAction, FaultContext } from './fault.ts';
 
 /** The fault settings for one direction of a link. */
 export type LinkSettings = Extract<LabFault, { kind: 'link' }>['fault'];
@@ -29,7 +29,7 @@ const linksOf = ({ machine, faults }: FaultContext) =>
 export const isIsolated = (context: FaultContext): boolean =>
   linksOf(context).filter(({ fault }) => fault.down).length >= (context.machines.length - 1) * 2;
 
-export const healLinks: FaultAct = {
+export const healLinks: FaultAction = {
   texts: {
     en: { title: 'Restore network', does: 'Removes all faults from its links.' },
     de: { title: 'Netzwerk wiederherstellen', does: 'Behebt alle Störungen ihrer Verbindungen.' },

@@ -24,8 +24,8 @@ export const lossyLinks: Fault = {
   },
   remedy: healLinks,
   /** Randomized simulations degrade only one direction of the link, with random latency as well as packet loss. */
-  async draw(lab, { machine, other }, chance) {
-    await lab.network.link(machine, other, { latencyMs: chance.below(150), jitterMs: chance.below(100), loss: chance.next() * LOSS });
+  async draw(lab, { machine, other }, rng) {
+    await lab.network.link(machine, other, { latencyMs: rng.below(150), jitterMs: rng.below(100), loss: rng.next() * LOSS });
     return () => lab.network.link(machine, other, {});
   },
 };

@@ -48,7 +48,7 @@ export class CertificateChecks {
   }
 
   /** Returns the certificate action to run before the machine starts its programs, or undefined for an ordinary boot. */
-  orderFor(name: string): Promise<management.CertificateOrder> | undefined {
+  orderFor(name: string): Promise<management.CertificateChange> | undefined {
     const action = this.pendingAction(name) ?? (this.isDue(this.state.stored.certificates.checkedWallMs[name]) ? 'renew' : undefined);
     return action && this.readAuthorities().then((authorities) => ({ action, authorities }));
   }

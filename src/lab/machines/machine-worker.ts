@@ -73,7 +73,7 @@ export class MachineWorker {
     const { name, role, address, zone } = this.#machine;
     await mayStart;
     this.#throwIfTerminated();
-    const order = await certificateChecks.orderFor(name);
+    const certificateOrder = await certificateChecks.orderFor(name);
     this.#throwIfTerminated();
     this.#powerOff = (keepsWorker) => (keepsWorker && dataCentre.retire ? dataCentre.retire(name) : dataCentre.powerOff(name));
     const message: management.BootMessage = {
@@ -89,7 +89,7 @@ export class MachineWorker {
       wallMs: time.nowMs,
       storage,
       provisioning: provisioning(),
-      ...(order && { certificates: order }),
+      ...(certificateOrder && { certificates: certificateOrder }),
       assets,
     };
     const machine = await dataCentre.powerOn(message).catch((error: unknown) => {
@@ -109,7 +109,7 @@ export class MachineWorker {
     }
     this.#management = dataCentre.onSilence ? stuck.guard(name, machine) : machine;
     report({ type: 'BOOTED' });
-    onMachineBooted.notify(name, this.#management, order?.action);
+    onMachineBooted.notify(name, this.#management, certificateOrder?.action);
   }
 
   #throwIfTerminated(): void {

@@ -1,7 +1,7 @@
 /** Exports the objects that a learner created as one manifest. Owners and field managers distinguish them from built-in objects. */
 import { writeYaml } from '#stdlib/yaml';
 import type { Lab } from '../api/lab.ts';
-import { portable, type Listed } from './portable.ts';
+import { portable, type ApiObject } from './portable.ts';
 import { outputOf } from './command-output.ts';
 
 /** Resources that are specific to this cluster's machines or history, and are never exported. */
@@ -30,9 +30,9 @@ const ORDER = [
   'ValidatingWebhookConfiguration',
 ];
 
-const rankOf = ({ kind }: Listed): number => ORDER.indexOf(ORDER.includes(kind) ? kind : '*');
+const rankOf = ({ kind }: ApiObject): number => ORDER.indexOf(ORDER.includes(kind) ? kind : '*');
 
-function isOwn({ kind, metadata }: Listed): boolean {
+function isOwn({ kind, metadata }: ApiObject): boolean {
   if (metadata.deletionTimestamp || metadata.ownerReferences?.some(({ controller }) => controller)) return false;
   if (metadata.annotations?.['pv.kubernetes.io/provisioned-by']) return false;
   const managers = (metadata.managedFields ?? []).filter(({ subresource }) => !subresource).map(({ manager }) => manager);
@@ -45,7 +45,9 @@ function isOwn({ kind, metadata }: Listed): boolean {
 export async function exportObjects(lab: Pick<Lab, 'run'>): Promise<{ readonly count: number; readonly yaml: string }> {
   const resources = (await outputOf(lab, 'kubectl api-resources --verbs=list,create -o name')).trim().split('\n');
   const wanted = resources.filter((resource) => /^[\w.-]+$/.test(resource) && !CLUSTER_SPECIFIC.test(resource));
-  const { items } = JSON.parse(await outputOf(lab, `kubectl get ${wanted.join()} -A --show-managed-fields -o json`)) as { items: Listed[] };
+  const { items } = JSON.parse(await outputOf(lab, `kubectl get ${wanted.join()} -A --show-managed-fields -o json`)) as {
+    items: ApiObject[];
+  };
   const own = items.filter(isOwn).sort((a, b) => rankOf(a) - rankOf(b));
   // Use the lab's YAML writer, because Kubernetes reads YAML 1.1, where a string such as "yes" needs quotes.
   const documents = own.map((object) => writeYaml(portable(object)));

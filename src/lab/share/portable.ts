@@ -6,7 +6,7 @@ interface Named {
 }
 
 /** An API object of any kind, as `kubectl get -o json` lists it. Only the fields that the export reads are typed. */
-export interface Listed {
+export interface ApiObject {
   readonly kind: string;
   readonly metadata: Named & {
     readonly namespace?: string;
@@ -44,11 +44,12 @@ const unlessEmpty = <T extends object>(value: T | undefined): T | undefined => (
 const withoutToken = (named: readonly Named[] | undefined): readonly Named[] | undefined =>
   unlessEmpty(named?.filter(({ name }) => !name.startsWith('kube-api-access-')));
 /** Whether any field manager has set this field. A field that admission or an allocator filled in has no manager. */
-const isManagedField = ({ metadata }: Listed, field: string): boolean =>
+const isManagedField = ({ metadata }: ApiObject, field: string): boolean =>
   JSON.stringify(metadata.managedFields ?? []).includes(`"f:${field}"`);
-const isBoundByController = ({ metadata }: Listed): boolean => metadata.annotations?.['pv.kubernetes.io/bound-by-controller'] !== undefined;
+const isBoundByController = ({ metadata }: ApiObject): boolean =>
+  metadata.annotations?.['pv.kubernetes.io/bound-by-controller'] !== undefined;
 
-const BY_KIND: Readonly<Record<string, (object: Listed) => void>> = {
+const BY_KIND: Readonly<Record<string, (object: ApiObject) => void>> = {
   Namespace: (namespace) => drop(namespace, 'spec'),
   Pod({ spec = {} }) {
     drop(spec, 'nodeName', 'priority', 'preemptionPolicy', 'overhead', 'ephemeralContainers');
@@ -83,7 +84,7 @@ const BY_KIND: Readonly<Record<string, (object: Listed) => void>> = {
 };
 
 /** Returns a manifest that another cluster can apply. `listed` must include its `managedFields`. */
-export function portable(listed: Listed): object {
+export function portable(listed: ApiObject): object {
   const object = structuredClone(listed);
   BY_KIND[object.kind]?.(object);
   drop(object.spec?.template?.metadata, 'creationTimestamp');

@@ -20,18 +20,18 @@ export class Capture {
    * Each machine's state at the last snapshot: an image builder if it was running, or its disk image if it was off. A reboot invalidates
    * the entry.
    */
-  readonly #known = new Map<string, { readonly incarnation: number; readonly builder?: ImageBuilder; readonly image?: MachineImage }>();
+  readonly #baselines = new Map<string, { readonly incarnation: number; readonly builder?: ImageBuilder; readonly image?: MachineImage }>();
 
   constructor(private readonly parts: ClusterParts) {}
 
   forget(): void {
-    this.#known.clear();
+    this.#baselines.clear();
   }
 
   /** Uses the snapshot that the machines are resuming from as the baseline, so that the next snapshot transfers only the changes. */
   continueFrom({ machines }: ClusterSnapshot): void {
     for (const [name, image] of Object.entries(machines))
-      this.#known.set(name, {
+      this.#baselines.set(name, {
         incarnation: this.#incarnationOf(name),
         ...(image.memory ? { builder: new ImageBuilder(image) } : { image }),
       });
@@ -51,8 +51,8 @@ export class Capture {
     return this.parts.state.stored.machines[name]?.incarnation ?? 0;
   }
 
-  #knownOf({ planned: { name } }: LabMachine): { readonly builder?: ImageBuilder; readonly image?: MachineImage } {
-    const known = this.#known.get(name);
+  #baselineOf({ planned: { name } }: LabMachine): { readonly builder?: ImageBuilder; readonly image?: MachineImage } {
+    const known = this.#baselines.get(name);
     return known?.incarnation === this.#incarnationOf(name) ? known : {};
   }
 
@@ -70,12 +70,12 @@ export class Capture {
       if (this.#isPrepared(machine)) continue;
       const incarnation = this.#incarnationOf(name);
       const disk = await options.dataCentre.readDisk(options.cluster, diskName(state.stored, name));
-      this.#known.set(name, { incarnation, image: { disk, files: [] } });
+      this.#baselines.set(name, { incarnation, image: { disk, files: [] } });
     }
   }
 
   #isPrepared(machine: LabMachine): boolean {
-    return machine.management !== undefined || (machine.power === 'off' && this.#knownOf(machine).image !== undefined);
+    return machine.management !== undefined || (machine.power === 'off' && this.#baselineOf(machine).image !== undefined);
   }
 
   async #take(staysHeldIf: (held: management.HeldMachine[]) => boolean): Promise<{ snapshot: ClusterSnapshot; staysHeld: boolean }> {
@@ -84,12 +84,12 @@ export class Capture {
       // Start over if a machine was switched on or off since `#prepare`.
       if (!this.#machines.every((machine) => this.#isPrepared(machine))) return undefined;
       const fields = this.#clusterFields();
-      const all = this.#machines.map((machine) => ({ machine, running: machine.management, ...this.#knownOf(machine) }));
+      const all = this.#machines.map((machine) => ({ machine, running: machine.management, ...this.#baselineOf(machine) }));
       const incarnations = all.map(({ machine }) => this.#incarnationOf(machine.planned.name));
       const running = all.flatMap((each) => (each.running ? [{ ...each, running: each.running }] : []));
       // Drop the machines' image builders until their changes have arrived, so that a failure doesn't leave an outdated builder for the
       // next snapshot.
-      for (const { machine } of running) this.#known.delete(machine.planned.name);
+      for (const { machine } of running) this.#baselines.delete(machine.planned.name);
       let staysHeld = false;
       try {
         const held = await Promise.all(running.map((each) => each.running.hold(each.builder === undefined)));
@@ -110,7 +110,7 @@ export class Capture {
     const images = all.map(async ({ machine: { planned }, running, image, builder = new ImageBuilder() }, at) => {
       if (!running) return [planned.name, image!] as const;
       const built = builder.apply(await running.collect(), intern);
-      this.#known.set(planned.name, { incarnation: incarnations[at]!, builder });
+      this.#baselines.set(planned.name, { incarnation: incarnations[at]!, builder });
       return [planned.name, built] as const;
     });
     try {

@@ -13,7 +13,7 @@ const REPEAT_MIN = 32;
  * These matches are common, because objects often differ only in a UID or timestamp.
  */
 const CONTINUED_MIN = 16;
-const HASHED = 32;
+const HASH_WINDOW_BYTES = 32;
 const TABLE_BITS = 22;
 /** The most earlier positions with the same hash to try as a match. */
 const CANDIDATES_MAX = 64;
@@ -24,7 +24,7 @@ const HEAD_BYTES = 8;
 const INSTRUCTION_BYTES = 12;
 const MULTIPLIER = 0x9e3779b1;
 /** The weight that a byte has in the rolling hash when it leaves the hashed window. */
-const OLDEST_WEIGHT = Number(BigInt.asIntN(32, BigInt(MULTIPLIER) ** BigInt(HASHED)));
+const OLDEST_WEIGHT = Number(BigInt.asIntN(32, BigInt(MULTIPLIER) ** BigInt(HASH_WINDOW_BYTES)));
 
 /** Swaps the rows and columns of a table, because gzip does better with similar bytes side by side. */
 function transposed(bytes: Uint8Array, rows: number): Uint8Array {
@@ -54,9 +54,9 @@ export function removeRepeats(own: Uint8Array, base: Uint8Array = new Uint8Array
   const literals: Uint8Array[] = [];
   let copied = base.length;
   let distance = 0;
-  let rolling = bytes.subarray(0, HASHED - 1).reduce((sum, byte) => Math.imul(sum + byte, MULTIPLIER), 0);
-  for (let at = 0; at + HASHED <= bytes.length; at++) {
-    rolling = Math.imul(rolling + bytes[at + HASHED - 1]!, MULTIPLIER);
+  let rolling = bytes.subarray(0, HASH_WINDOW_BYTES - 1).reduce((sum, byte) => Math.imul(sum + byte, MULTIPLIER), 0);
+  for (let at = 0; at + HASH_WINDOW_BYTES <= bytes.length; at++) {
+    rolling = Math.imul(rolling + bytes[at + HASH_WINDOW_BYTES - 1]!, MULTIPLIER);
     const hash = rolling >>> (32 - TABLE_BITS);
     rolling = (rolling - Math.imul(bytes[at]!, OLDEST_WEIGHT)) | 0;
     earlier[at] = latest[hash]!;

@@ -48,7 +48,7 @@ export class RevisionFloor {
 
   /** Makes etcd jump to the floor revision now, so that even a write from a terminal doesn't reuse an old resource version. */
   apply(machine: Workstation | undefined): void {
-    if (machine && this.#floor > 0) void this.#skip(machine, 'revision-floor');
+    if (machine && this.#floor > 0) void this.#jumpToFloor(machine, 'revision-floor');
   }
 
   /** Wraps the workstation's `fetch` so that requests from external clients carry the revision floor. */
@@ -75,7 +75,7 @@ export class RevisionFloor {
     return [FLOOR_HEADER, String(this.#floor)];
   }
 
-  async #skip(machine: Workstation, id: string): Promise<void> {
+  async #jumpToFloor(machine: Workstation, id: string): Promise<void> {
     const request = { method: 'GET', path: '/api/v1/namespaces/default?resourceVersion=0', headers: [this.#header()] };
     const sent = machine.fetch(
       id,
@@ -93,7 +93,7 @@ export class RevisionFloor {
     // as the administrator.
     if (this.#reached < this.#floor && request.headers.some(([name]) => name === 'authorization')) {
       this.#waiting.add(id);
-      await this.#skip(machine, id);
+      await this.#jumpToFloor(machine, id);
       if (!this.#waiting.delete(id)) throw new Error('the request was canceled');
     }
     const noteRevision: typeof onHead = ({ status, headers }) => {

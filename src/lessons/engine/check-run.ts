@@ -20,7 +20,7 @@ export interface CheckState {
 const shown = (value: unknown): string => (typeof value === 'object' ? JSON.stringify(value) : String(value)).slice(0, 200);
 
 /** A check's serializable state. */
-export interface CheckMark {
+export interface CheckRunMark {
   readonly state: CheckState;
   readonly passedAt: number | undefined;
   readonly trueSince: number | undefined;
@@ -36,12 +36,12 @@ export class CheckRun {
   #state: CheckState;
   #passedAt: number | undefined;
   #trueSince: number | undefined;
-  #printed: CheckMark['printed'];
+  #printed: CheckRunMark['printed'];
   #probedAt = Number.NEGATIVE_INFINITY;
   #isProbing = false;
   #openAt: number;
 
-  constructor(check: Check, lab: Lab, from?: CheckMark) {
+  constructor(check: Check, lab: Lab, from?: CheckRunMark) {
     this.check = check;
     this.#lab = lab;
     this.#state = from?.state ?? { id: check.id, passed: false, isSpoiled: false, value: '' };
@@ -62,7 +62,7 @@ export class CheckRun {
     return this.#openAt;
   }
 
-  mark(): CheckMark {
+  mark(): CheckRunMark {
     return { state: this.#state, passedAt: this.#passedAt, trueSince: this.#trueSince, printed: this.#printed, openAt: this.#openAt };
   }
 

@@ -2,7 +2,7 @@
 import type { LabEvents } from '#lab';
 
 /** A finished etcdctl request, whether or not it succeeded. */
-export interface SeenEtcdCall {
+export interface EtcdCallRecord {
   /** The RPC's name, such as `Range` (get), `Put`, `Compact` or `Status`. */
   readonly method: string;
   readonly key: string;
@@ -30,7 +30,7 @@ export interface SeenEtcdCall {
 }
 
 /** Converts a span to a record of an etcdctl request. Returns undefined for any other span. */
-export function etcdCallOf(span: LabEvents['span'], sinceMs: number): SeenEtcdCall | undefined {
+export function etcdCallOf(span: LabEvents['span'], sinceMs: number): EtcdCallRecord | undefined {
   if (span.name !== 'etcdctl') return undefined;
   const text = (name: string): string => String(span.attributes[name] ?? '');
   const number = (name: string): number => Number(span.attributes[name] ?? 0);

@@ -1,8 +1,8 @@
 /** Collects the requests and commands since a step began from the lab's spans. */
 import type { LabEvents } from '#lab';
-import { etcdCallOf, type SeenEtcdCall } from './etcd-calls.ts';
+import { etcdCallOf, type EtcdCallRecord } from './etcd-calls.ts';
 import { inspectionOf } from './inspections.ts';
-import { commandOf, fetchOf, requestOf, type SeenCommand, type SeenFetch, type SeenRequest } from './requests.ts';
+import { commandOf, fetchOf, requestOf, type KubectlRecord, type FetchRecord, type RequestRecord } from './requests.ts';
 
 type Span = LabEvents['span'];
 
@@ -20,10 +20,10 @@ export const endWallMsOf = ({ wallMs, startMs, endMs }: Span): number => wallMs 
 
 /** The history of one step. It has no private fields, so that it can be stored. */
 export class History {
-  requests: SeenRequest[] = [];
-  commands: SeenCommand[] = [];
-  fetches: SeenFetch[] = [];
-  etcdCalls: SeenEtcdCall[] = [];
+  requests: RequestRecord[] = [];
+  commands: KubectlRecord[] = [];
+  fetches: FetchRecord[] = [];
+  etcdCalls: EtcdCallRecord[] = [];
   inspections: { readonly text: string; readonly seconds: number }[] = [];
   ownSpans: Span[] = [];
   /**

@@ -1,6 +1,6 @@
 /** Detects in spans what the learner has inspected: objects read from an API server, and commands run on a machine. */
 import type { LabEvents } from '#lab';
-import type { SeenRequest } from './requests.ts';
+import type { RequestRecord } from './requests.ts';
 
 /** The verbs that count as inspecting an object. Watches don't, because they reconnect without any action by the learner. */
 const READS = ['get', 'list'];
@@ -8,7 +8,7 @@ const READS = ['get', 'list'];
 export const COMPONENT_USERS = /^system:|^node-network$/;
 
 /** Returns a label such as `pods/log default/web` or `worker-1 journalctl -u kubelet`, or undefined if the span isn't an inspection. */
-export function inspectionOf({ machine, attributes }: LabEvents['span'], request: SeenRequest | undefined): string | undefined {
+export function inspectionOf({ machine, attributes }: LabEvents['span'], request: RequestRecord | undefined): string | undefined {
   const line = attributes['process.command_line'];
   if (line !== undefined) return `${machine} ${String(line)}`;
   if (!request?.resource || request.code !== 200 || !READS.includes(request.verb) || COMPONENT_USERS.test(request.user)) return undefined;

@@ -5,11 +5,11 @@ import { withCrashLoops } from './crash-loops.ts';
 import { RESOURCES } from './resources.ts';
 
 /** An object as checks see it. */
-export interface Seen {
+export interface ObservedObject {
   readonly metadata: { readonly name: string; readonly namespace?: string; readonly uid: string; readonly resourceVersion?: string };
 }
 
-export interface Gone {
+export interface DeletedObject {
   readonly resource: string;
   readonly name: string;
   readonly namespace: string;
@@ -18,13 +18,13 @@ export interface Gone {
 
 /** A snapshot of the cached lists. */
 export interface ListsMark {
-  readonly objects: ReadonlyMap<string, readonly Seen[]>;
-  readonly gone: readonly Gone[];
+  readonly objects: ReadonlyMap<string, readonly ObservedObject[]>;
+  readonly gone: readonly DeletedObject[];
 }
 
 export const DEFINITIONS = 'customresourcedefinitions';
 
-interface Definition extends Seen {
+interface Definition extends ObservedObject {
   readonly spec: {
     readonly group: string;
     readonly names: { readonly plural: string };
@@ -33,7 +33,7 @@ interface Definition extends Seen {
 }
 
 /** Returns a custom resource's list path, or undefined if none of these CRDs serves it. `plural` may also be `plural.group`. */
-export function customPathOf(definitions: readonly Seen[], plural: string): string | undefined {
+export function customPathOf(definitions: readonly ObservedObject[], plural: string): string | undefined {
   const { spec } =
     (definitions as readonly Definition[]).find((each) => [each.spec.names.plural, each.metadata.name].includes(plural)) ?? {};
   const served = spec?.versions.filter((version) => version.served) ?? [];
@@ -45,14 +45,14 @@ export function customPathOf(definitions: readonly Seen[], plural: string): stri
 const RETRY_MS = 500;
 
 export class ObjectLists {
-  readonly #lists = new Map<string, Map<string, Seen>>();
+  readonly #lists = new Map<string, Map<string, ObservedObject>>();
   readonly #listed = new Set<string>();
   readonly #aborter = new AbortController();
   readonly #lab: Lab;
   readonly #onChange: () => void;
   readonly #paths: ReadonlyMap<string, string>;
   #waiting: { readonly fromMs: number; readonly resolve: () => void }[] = [];
-  gone: readonly Gone[] = [];
+  gone: readonly DeletedObject[] = [];
 
   constructor(lab: Lab, onChange: () => void, paths: ReadonlyMap<string, string> = RESOURCES) {
     this.#paths = paths;
@@ -61,13 +61,13 @@ export class ObjectLists {
   }
 
   /** Returns a resource's objects, and starts watching it if necessary. The list is empty until the server responds. */
-  of(plural: string): readonly Seen[] {
+  of(plural: string): readonly ObservedObject[] {
     this.follow(plural);
     return [...this.#lists.get(plural)!.values()];
   }
 
   /** Like `of`, but doesn't start a watch. */
-  peek(plural: string): readonly Seen[] {
+  peek(plural: string): readonly ObservedObject[] {
     return [...(this.#lists.get(plural)?.values() ?? [])];
   }
 
@@ -77,7 +77,7 @@ export class ObjectLists {
   }
 
   /** Starts watching a resource, unless it's already watched. The list holds `known` until the server responds. */
-  follow(plural: string, known: readonly Seen[] = []): void {
+  follow(plural: string, known: readonly ObservedObject[] = []): void {
     if (this.#lists.has(plural)) return;
     this.#lists.set(plural, new Map(known.map((object) => [object.metadata.uid, object])));
     void this.#run(plural);
@@ -87,14 +87,14 @@ export class ObjectLists {
     const { signal } = this.#aborter;
     const objects = this.#lists.get(plural)!;
     const options = { signal, headers: { accept: 'application/json', 'x-user-agent': 'tabernetes-lesson' } };
-    const remove = ({ metadata: { name, namespace = '', uid } }: Seen): void => {
+    const remove = ({ metadata: { name, namespace = '', uid } }: ObservedObject): void => {
       if (objects.delete(uid)) this.gone = [...this.gone, { resource: plural, name, namespace, uid }];
     };
     while (!signal.aborted) {
       try {
         const path = this.#paths.get(plural) ?? (await this.#customPath(plural));
         if (signal.aborted) return;
-        await followList<Seen>((input, init) => this.#lab.fetch(input, init), path, options, {
+        await followList<ObservedObject>((input, init) => this.#lab.fetch(input, init), path, options, {
           onList: (items) => {
             const present = new Set(items.map(({ metadata }) => metadata.uid));
             for (const old of [...objects.values()]) if (!present.has(old.metadata.uid)) remove(old);
@@ -110,13 +110,13 @@ export class ObjectLists {
         });
       } catch {
         // The server is unreachable or the watch has expired. Keep the cached objects, and list again.
-        const nudged = this.#nudged();
+        const retry = this.#untilRetry();
         // If the learner has yet to build the cluster, count the list as loaded, so that the lesson doesn't wait for an API server.
         if (this.#lab.spec.controlPlanes === 0 && !signal.aborted && !this.#listed.has(plural)) {
           this.#listed.add(plural);
           this.#onChange();
         }
-        await nudged;
+        await retry;
       }
     }
   }
@@ -130,18 +130,18 @@ export class ObjectLists {
       const path = customPathOf(this.of(DEFINITIONS), plural);
       if (path) return path;
       if (this.#listed.has(DEFINITIONS)) this.#listed.add(plural);
-      await this.#nudged();
+      await this.#untilRetry();
     }
     return '';
   }
 
-  #nudged(): Promise<void> {
+  #untilRetry(): Promise<void> {
     const fromMs = this.#lab.time.now + RETRY_MS;
     return new Promise((resolve) => this.#waiting.push({ fromMs, resolve }));
   }
 
   /** Retries the failed lists whose delay has passed, or all of them with `isUrgent`. Cluster events call it in place of a timer. */
-  nudge(isUrgent = false): void {
+  retryDue(isUrgent = false): void {
     const due = this.#waiting.filter(({ fromMs }) => isUrgent || this.#lab.time.now >= fromMs);
     if (due.length === 0) return;
     this.#waiting = this.#waiting.filter((each) => !due.includes(each));

@@ -4,8 +4,8 @@
  */
 import type { Lab, LabEvents, MachineInfo } from '#lab';
 import { endWallMsOf, History, push } from './history.ts';
-import { ObjectLists, type Gone, type ListsMark, type Seen } from './object-lists.ts';
-import type { SeenCommand, SeenRequest } from './requests.ts';
+import { ObjectLists, type DeletedObject, type ListsMark, type ObservedObject } from './object-lists.ts';
+import type { KubectlRecord, RequestRecord } from './requests.ts';
 import { RESOURCES } from './resources.ts';
 
 /** The tolerance for floating-point error in a span's end time. */
@@ -41,8 +41,8 @@ interface Before {
   readonly machines: readonly MachineFact[];
   readonly machine: Readonly<Record<string, MachineFact>>;
   readonly etcd: EtcdFact;
-  readonly requests: readonly SeenRequest[];
-  readonly commands: readonly SeenCommand[];
+  readonly requests: readonly RequestRecord[];
+  readonly commands: readonly KubectlRecord[];
   readonly [plural: string]: unknown;
 }
 
@@ -62,7 +62,7 @@ export interface ObserverMark {
   readonly historyAt: (wallMs: number) => History;
   readonly led: EtcdFact['led'];
   readonly served: EtcdFact['served'];
-  readonly goneBefore: readonly Gone[];
+  readonly goneBefore: readonly DeletedObject[];
   readonly before: Before | undefined;
 }
 
@@ -114,12 +114,12 @@ export class Observer {
   #served: EtcdFact['served'][number][] = [];
   /** The Raft term that began when a restored snapshot resumed. */
   #resumedTerm = 0;
-  #goneBefore: readonly Gone[] = [];
+  #goneBefore: readonly DeletedObject[] = [];
   #before: Before | undefined;
 
   constructor(lab: Lab, onUpdate: () => void) {
     const onChange = (): void => {
-      this.#lists.nudge();
+      this.#lists.retryDue();
       onUpdate();
     };
     this.#lab = lab;
@@ -136,7 +136,7 @@ export class Observer {
       lab.on('machine', (machine) => {
         // Retry the failed lists at once if the workstation's kubeconfig now points to another server.
         if (machine.name === 'workstation' && serverOf(this.#machines.get(machine.name)) !== serverOf(factOf(machine)))
-          this.#lists.nudge(true);
+          this.#lists.retryDue(true);
         this.#machines.set(machine.name, factOf(machine));
         this.#noteServing();
         onChange();
@@ -197,8 +197,8 @@ export class Observer {
     await this.listMachines();
     this.#before = {
       ...Object.fromEntries(this.#plurals.map((plural) => [plural, this.#lists.peek(plural)])),
-      machines: [...this.#seen.values()],
-      machine: Object.fromEntries(this.#seen),
+      machines: [...this.#visibleMachines.values()],
+      machine: Object.fromEntries(this.#visibleMachines),
       etcd: this.#etcd(),
       requests: this.#history.requests,
       commands: this.#history.commands,
@@ -224,12 +224,12 @@ export class Observer {
     push(this.#served, { running, from: this.seconds, until: Number.MAX_SAFE_INTEGER });
   }
 
-  get #seen(): Machines {
+  get #visibleMachines(): Machines {
     return this.#restoring ?? this.#machines;
   }
 
   #etcd(): EtcdFact {
-    return { ...membersOf(this.#seen), led: this.#led, served: this.#served };
+    return { ...membersOf(this.#visibleMachines), led: this.#led, served: this.#served };
   }
 
   /** Whether etcd has a leader and every member is serving. It's also true in a lab of blank machines, which has no etcd to wait for. */
@@ -240,7 +240,7 @@ export class Observer {
 
   mark(): ObserverMark {
     return {
-      machines: new Map(this.#seen),
+      machines: new Map(this.#visibleMachines),
       lists: this.#lists.mark(),
       historyAt: this.#history.mark(),
       led: this.#led,
@@ -268,13 +268,13 @@ export class Observer {
   /** Called when the restored cluster is ready or has failed to start. */
   async onAnswering(): Promise<void> {
     this.#spansFromMs = this.#lab.time.now;
-    this.#lists.nudge(true);
+    this.#lists.retryDue(true);
     await this.listMachines();
   }
 
   /** Whether every machine and component is in the state that it had in the restored snapshot. */
   get isAsRestored(): boolean {
-    return [...this.#seen].every(([name, machine]) => statesOf(machine) === statesOf(this.#machines.get(name)));
+    return [...this.#visibleMachines].every(([name, machine]) => statesOf(machine) === statesOf(this.#machines.get(name)));
   }
 
   endRestore(): void {
@@ -297,9 +297,9 @@ export class Observer {
   value(name: string): unknown {
     switch (name) {
       case 'machines':
-        return [...this.#seen.values()];
+        return [...this.#visibleMachines.values()];
       case 'machine':
-        return Object.fromEntries(this.#seen);
+        return Object.fromEntries(this.#visibleMachines);
       case 'etcd':
         return this.#etcd();
       case 'requests':
@@ -320,7 +320,7 @@ export class Observer {
       case 'seconds':
         return this.seconds;
       default:
-        return this.#lists.of(name) satisfies readonly Seen[];
+        return this.#lists.of(name) satisfies readonly ObservedObject[];
     }
   }
 

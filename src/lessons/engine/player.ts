@@ -8,7 +8,7 @@ import type { Values } from './values.ts';
 import type { Waits } from './waits.ts';
 
 /** The parts of a lesson session that the player uses. */
-interface Stage {
+interface PlayerHost {
   readonly lab: Lab;
   readonly values: Values;
   readonly waits: Waits;
@@ -17,7 +17,7 @@ interface Stage {
   /** Called if a list of actions continues after its step has passed, which makes the next step's snapshot outdated. */
   onOverrun(): void;
   /** Resolves when the next action may begin, and rejects if the session is closed. */
-  turn(): Promise<unknown>;
+  untilReady(): Promise<unknown>;
   onPlay(play: Play): void;
   act(): Promise<void>;
   guess(answer: Answer): Promise<void>;
@@ -31,7 +31,7 @@ export class Player {
 
   #lists = 0;
 
-  constructor(private readonly stage: Stage) {}
+  constructor(private readonly stage: PlayerHost) {}
 
   get isPlaying(): boolean {
     return this.#lists > 0;
@@ -48,7 +48,7 @@ export class Player {
     this.#lists++;
     try {
       for (const play of plays) {
-        await stage.turn();
+        await stage.untilReady();
         if (!isCurrent()) return;
         await this.#do(play, session);
         hasOverrun ||= stage.position().step > step && play.do !== 'wait' && play.do !== 'guess' && play.do !== 'act';

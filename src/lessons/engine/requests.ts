@@ -4,7 +4,7 @@ import type { LabEvents } from '#lab';
 type Span = LabEvents['span'];
 
 /** A request that an API server has answered. */
-export interface SeenRequest {
+export interface RequestRecord {
   readonly verb: string;
   /** For example `pods` or `pods/status`. It's empty for a non-resource URL. */
   readonly resource: string;
@@ -28,7 +28,7 @@ export interface SeenRequest {
 }
 
 /** A finished kubectl command, whether or not it succeeded. */
-export interface SeenCommand {
+export interface KubectlRecord {
   /** The parsed subcommand, such as `get` or `scale`. */
   readonly command: string;
   /** The long names of the flags that were given, without their values. */
@@ -39,7 +39,7 @@ export interface SeenCommand {
 }
 
 /** A request by curl or wget, on any machine or in any container. */
-export interface SeenFetch {
+export interface FetchRecord {
   readonly url: string;
   /** The host name or IP address, as typed. */
   readonly host: string;
@@ -58,7 +58,7 @@ const number = ({ attributes }: Span, name: string): number => Number(attributes
 const WATCHERS = ['tabernetes-page', 'tabernetes-lesson'];
 
 /** Converts a span to an API request record. Returns undefined unless it's a request that checks should see. */
-export function requestOf(span: Span, sinceMs: number): SeenRequest | undefined {
+export function requestOf(span: Span, sinceMs: number): RequestRecord | undefined {
   if (span.component !== 'kube-apiserver' || span.attributes['http.request.method'] === undefined) return undefined;
   const agent = text(span, 'user_agent.original').split('/')[0]!;
   if (WATCHERS.includes(agent)) return undefined;
@@ -82,7 +82,7 @@ export function requestOf(span: Span, sinceMs: number): SeenRequest | undefined 
 }
 
 /** Converts a span to a kubectl command record. Returns undefined unless it's a finished kubectl command. */
-export function commandOf(span: Span, sinceMs: number): SeenCommand | undefined {
+export function commandOf(span: Span, sinceMs: number): KubectlRecord | undefined {
   if (span.component !== 'kubectl' || span.name !== 'kubectl' || span.attributes['process.exit.code'] === undefined) return undefined;
   const ms = span.endMs - span.startMs;
   return {
@@ -95,7 +95,7 @@ export function commandOf(span: Span, sinceMs: number): SeenCommand | undefined 
 }
 
 /** Converts a span to an HTTP fetch record. Returns undefined unless it's an HTTP client's request. */
-export function fetchOf(span: Span, sinceMs: number): SeenFetch | undefined {
+export function fetchOf(span: Span, sinceMs: number): FetchRecord | undefined {
   if (span.attributes['url.full'] === undefined) return undefined;
   const ms = span.endMs - span.startMs;
   return {

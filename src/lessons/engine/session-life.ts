@@ -1,7 +1,7 @@
 /** Wraps a session's state machine with getters for its state. */
 import type { Lab } from '#lab';
 import { lessonMachine, startLifecycle, type LifecycleActor } from '#lifecycle';
-import type { Mark } from './session-snapshots.ts';
+import type { SessionMark } from './session-snapshots.ts';
 
 type Actor = LifecycleActor<typeof lessonMachine>;
 type EventType = Parameters<Actor['send']>[0]['type'];
@@ -40,7 +40,7 @@ export class SessionLife {
   }
 
   /** Begins a restore, and replays the state machine events that bring it to the saved position. */
-  goBack({ passed, hasActed, yourTurn }: Mark, stepCount: number): void {
+  goBack({ passed, hasActed, yourTurn }: SessionMark, stepCount: number): void {
     this.send('RESTORE');
     if (hasActed) this.send('ACTION_DONE');
     if (passed.length === stepCount) this.send('FINISHED');

@@ -3,14 +3,14 @@ import type { Lab, SnapshotInfo } from '#lab';
 import type { CoachMark } from './coach/coach.ts';
 import type { ObserverMark } from './observer.ts';
 import type { PassedStep, YourTurnResult } from './session-state.ts';
-import type { RunMark } from './step-run.ts';
+import type { StepRunMark } from './step-run.ts';
 import type { History } from './history.ts';
 
 /** A session's position and state at the time of a snapshot. */
-export interface Mark {
+export interface SessionMark {
   readonly passed: readonly PassedStep[];
   /** The open step's answer and checks, or undefined if no step was open. */
-  readonly run: RunMark | undefined;
+  readonly run: StepRunMark | undefined;
   readonly hasActed: boolean;
   /**
    * The hints that were opened. A restore never removes entries from `hints` or `refused`, so undoing doesn't erase the record of help that
@@ -25,7 +25,7 @@ export interface Mark {
 }
 
 /** A session's state as it's stored with an attempt. Its fields are part of the stored format. */
-export interface StoredMark extends Omit<Mark, 'observed'> {
+export interface StoredMark extends Omit<SessionMark, 'observed'> {
   readonly observed: Omit<ObserverMark, 'historyAt'>;
   readonly history: History;
 }
@@ -41,9 +41,9 @@ export interface LessonSnapshot {
 type Starts = readonly Promise<SnapshotInfo | undefined>[];
 
 /** The callbacks into the lesson's session. */
-interface Marked {
-  mark(): Mark;
-  goBack(mark: Mark, info: SnapshotInfo): void;
+interface SessionCallbacks {
+  mark(): SessionMark;
+  goBack(mark: SessionMark, info: SnapshotInfo): void;
   onTaken(): void;
 }
 
@@ -55,12 +55,12 @@ export class SessionSnapshots {
   taking: Promise<unknown> = Promise.resolve();
   isTaking = false;
   #starts: Starts = [];
-  #known = new Map<string, { readonly mark: Mark; readonly starts: Starts }>();
+  #known = new Map<string, { readonly mark: SessionMark; readonly starts: Starts }>();
   readonly #ends: readonly (() => void)[];
 
   constructor(
     private readonly lab: Lab,
-    private readonly session: Marked,
+    private readonly session: SessionCallbacks,
   ) {
     this.#ends = [
       lab.on('snapshots', (infos) => {
@@ -82,7 +82,7 @@ export class SessionSnapshots {
   }
 
   /** Takes the snapshot at the start of a step, unless that step already has one. */
-  takeBeforeStep(mark: Mark): void {
+  takeBeforeStep(mark: SessionMark): void {
     if (this.#starts.length !== mark.passed.length) return;
     const starts = [...this.#starts];
     starts.push(this.#take('step', mark, starts));
@@ -90,17 +90,17 @@ export class SessionSnapshots {
   }
 
   /** Replaces the open step's snapshot, to include work that the learner did on the previous step after it passed. */
-  retakeBeforeStep(mark: Mark): void {
+  retakeBeforeStep(mark: SessionMark): void {
     this.#starts = this.#starts.slice(0, mark.passed.length);
     this.takeBeforeStep(mark);
   }
 
-  takeBeforeButton(mark: Mark): void {
+  takeBeforeButton(mark: SessionMark): void {
     void this.#take('button', mark, this.#starts);
   }
 
   /** Takes a snapshot. Resolves to undefined if that fails, as when a machine is stuck, and the lesson continues without it. */
-  #take(before: LessonSnapshot['before'], mark: Mark, starts: Starts): Promise<SnapshotInfo | undefined> {
+  #take(before: LessonSnapshot['before'], mark: SessionMark, starts: Starts): Promise<SnapshotInfo | undefined> {
     const taking = Promise.allSettled([this.lab.snapshots.take()]).then(([taken]) => {
       this.isTaking = this.taking !== taking;
       if (taken.status === 'rejected') return undefined;
@@ -118,7 +118,7 @@ export class SessionSnapshots {
   }
 
   /** The snapshot from when a step began, if the lab still has it. */
-  async startOf(step: number): Promise<{ readonly id: string; readonly mark: Mark } | undefined> {
+  async startOf(step: number): Promise<{ readonly id: string; readonly mark: SessionMark } | undefined> {
     const info = await this.#starts[step];
     const known = info && this.#known.get(info.id);
     return known && { id: info.id, mark: known.mark };

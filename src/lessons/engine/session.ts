@@ -12,7 +12,7 @@ import { lacksValues, passedStepOf, skipped } from './passed-step.ts';
 import { atPreparingRate } from './play.ts';
 import { Player } from './player.ts';
 import { SessionLife } from './session-life.ts';
-import { SessionSnapshots, type LessonSnapshot, type Mark, type StoredMark } from './session-snapshots.ts';
+import { SessionSnapshots, type LessonSnapshot, type SessionMark, type StoredMark } from './session-snapshots.ts';
 import type { Beginning, PassedStep, SessionOptions, SessionState, YourTurnResult } from './session-state.ts';
 import { isReadyIn, sessionValue, textIn } from './session-values.ts';
 import { setUpLesson, untilListed, followKinds } from './set-up.ts';
@@ -74,7 +74,7 @@ export class LessonSession {
       waits: this.#waits,
       position: () => ({ restores: this.#restores, step: this.#passed.length }),
       onOverrun: () => this.#retakeSnapshot(),
-      turn: () => this.#turn(),
+      untilReady: () => this.#untilRestored(),
       onPlay: (play) => this.coach.notePlay(play),
       act: () => this.act(),
       guess: (answer) => this.guess(answer),
@@ -262,7 +262,7 @@ export class LessonSession {
     this.#scheduleEvaluation();
   }
 
-  #mark(): Mark {
+  #mark(): SessionMark {
     const run = this.life.isStepOpen ? this.#run.mark() : undefined;
     const yourTurn = this.#yourTurnResult ?? (this.state.yourTurn === 'open' ? 'open' : undefined);
     const { hasActed } = this.state;
@@ -297,7 +297,7 @@ export class LessonSession {
     }
   }
 
-  async #goBack(mark: Mark, wallMs: number): Promise<void> {
+  async #goBack(mark: SessionMark, wallMs: number): Promise<void> {
     const restore = ++this.#restores;
     [this.#passed, this.#skippedAt] = [mark.passed, -1];
     this.#yourTurnResult = mark.yourTurn === 'open' ? undefined : mark.yourTurn;
@@ -327,7 +327,7 @@ export class LessonSession {
    * Waits until any restore has finished, so that the next action isn't mistaken for part of it. In a paused lab, a restore can't finish,
    * so it doesn't wait.
    */
-  async #turn(): Promise<void> {
+  async #untilRestored(): Promise<void> {
     await this.#waits.until(() => !this.life.isRestoring || this.#options.lab.time.rate === 0);
     await this.#snapshots.taking;
     if (this.life.isClosed) throw new Error('the lesson was closed');
@@ -418,7 +418,7 @@ export class LessonSession {
   async next(): Promise<void> {
     const run = this.#run;
     if (run.checks.length > 0) throw new Error('this step ends when its checks have passed');
-    if (this.life.isRestoring) await this.#turn();
+    if (this.life.isRestoring) await this.#untilRestored();
     if (this.life.isStepOpen && this.#step && run === this.#run) this.#pass(this.#step);
     await this.#waits.until(() => this.life.isStepOpen);
   }

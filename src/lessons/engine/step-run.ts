@@ -1,6 +1,6 @@
 /** The open step of a session: the learner's answer and the step's checks. */
 import type { Lab } from '#lab';
-import { CheckRun, type CheckMark, type CheckState } from './check-run.ts';
+import { CheckRun, type CheckRunMark, type CheckState } from './check-run.ts';
 import { readsGuess, type Step } from './file/lesson.ts';
 import { whyNoAnswer, type Answer } from './outcomes.ts';
 import type { Values } from './values.ts';
@@ -8,11 +8,11 @@ import { findingOf, violationOf, type Finding } from './findings/finding.ts';
 
 const hasRefused = ({ state, check }: CheckRun): boolean => state.isSpoiled && readsGuess(check.never);
 
-export interface RunMark {
+export interface StepRunMark {
   readonly answer: Answer | undefined;
   readonly tries: number;
   readonly isAttempted?: boolean;
-  readonly checks: readonly CheckMark[];
+  readonly checks: readonly CheckRunMark[];
 }
 
 /** The state of one step. After the lesson's last step, there is an instance whose `step` is undefined. */
@@ -29,14 +29,14 @@ export class StepRun {
   constructor(
     private readonly step: Step | undefined,
     private readonly lab: Lab,
-    from?: RunMark,
+    from?: StepRunMark,
   ) {
     [this.answer, this.tries] = [from?.answer, from?.tries ?? 1];
     this.isAttempted = from?.isAttempted ?? false;
     this.checks = (step?.checks ?? []).map((check, at) => new CheckRun(check, lab, from?.checks[at]));
   }
 
-  mark(): RunMark {
+  mark(): StepRunMark {
     return { answer: this.answer, tries: this.tries, isAttempted: this.isAttempted, checks: this.checks.map((run) => run.mark()) };
   }
 

@@ -26,7 +26,7 @@ export function recordCheck(health: Health, isGood: boolean, { rise, fall }: { r
 }
 
 /** Picks a candidate by weighted round robin. A cycle has several rounds, and a candidate with weight N takes part in the first N. */
-export function inTurn<T>(candidates: readonly T[], turn: number, weightOf: (candidate: T) => number = () => 1): T | undefined {
+export function pickRoundRobin<T>(candidates: readonly T[], turn: number, weightOf: (candidate: T) => number = () => 1): T | undefined {
   const rounds = Math.max(0, ...candidates.map(weightOf));
   const cycle = Array.from({ length: rounds }, (_, round) => candidates.filter((each) => weightOf(each) > round)).flat();
   return cycle[turn % cycle.length];

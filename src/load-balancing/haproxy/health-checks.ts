@@ -49,12 +49,12 @@ const isChanging = ({ state }: RunningServer): boolean => Boolean(state.isHealth
 function record(process: Process, proxy: RunningProxy, server: RunningServer, result: CheckResult, durationMs: number): boolean {
   const { settings, state } = server;
   const isGood = hasPassed(result);
-  const isNews = result.status !== state.lastCheck?.status || isChanging(server);
+  const isWorthLogging = result.status !== state.lastCheck?.status || isChanging(server);
   const reason = `reason: ${describeCheck(result)}, check duration: ${durationMs}ms`;
   state.lastCheck = { ...result, durationMs };
   if (!isGood && state.isHealthy) state.failedChecks++;
   const hasChanged = recordCheck(state, isGood, settings);
-  if (isNews && proxy.settings.options['log-health-checks']) {
+  if (isWorthLogging && proxy.settings.options['log-health-checks']) {
     const status = state.isHealthy ? `${settings.fall - state.failures}/${settings.fall} UP` : `${state.successes}/${settings.rise} DOWN`;
     const name = `${proxy.settings.name}/${settings.name}`;
     warn(process, proxy, `Health check for server ${name} ${isGood ? 'succeeded' : 'failed'}, ${reason}, status: ${status}.`);

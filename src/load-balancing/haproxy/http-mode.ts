@@ -3,7 +3,7 @@
  */
 import { createHttpClient, HTTP_REASONS, NetworkError, relayBody, type HeaderPairs, type HttpAnswer, type IncomingRequest } from '#host';
 import { cidrContains } from '#stdlib';
-import { startSession, type Arrival, type EndSession } from './sessions.ts';
+import { startSession, type ClientConnection, type EndSession } from './sessions.ts';
 import { statisticsPage } from './statistics-page.ts';
 import { backendFor, chooseServer, dialingWith, type RunningProxy, type RunningServer } from './worker.ts';
 
@@ -27,26 +27,26 @@ function respond(request: IncomingRequest, end: EndSession, termination: string,
   return page;
 }
 
-function forwardedFor({ frontend, client }: Arrival, backend: RunningProxy): HeaderPairs {
+function forwardedFor({ frontend, client }: ClientConnection, backend: RunningProxy): HeaderPairs {
   const isWanted = ({ settings: { options, forwardedExcept: except } }: RunningProxy): boolean =>
     Boolean(options['forwardfor']) && !(except && cidrContains(except.includes('/') ? except : `${except}/32`, client.address));
   return [frontend, backend].some(isWanted) ? [['x-forwarded-for', client.address]] : [];
 }
 
 async function forward(
-  arrival: Arrival,
+  connection: ClientConnection,
   request: IncomingRequest,
   backend: RunningProxy,
   server: RunningServer,
   mayRetry: boolean,
 ): Promise<HttpAnswer> {
-  const { process } = arrival.worker;
+  const { process } = connection.worker;
   const { connect, server: serverMs } = backend.settings.timeoutsMs;
   const network = dialingWith(process, { ...(server.settings.usesTls && server.tls), ...(connect && { timeoutMs: connect }) });
-  const client = createHttpClient(network, process.clock, { address: server.state.address, port: server.state.port || arrival.port });
-  const end = startSession(arrival, backend, server);
+  const client = createHttpClient(network, process.clock, { address: server.state.address, port: server.state.port || connection.port });
+  const end = startSession(connection, backend, server);
   const { method, path, signal } = request;
-  const headers = [...request.headers.filter(([name]) => name !== 'upgrade'), ...forwardedFor(arrival, backend)];
+  const headers = [...request.headers.filter(([name]) => name !== 'upgrade'), ...forwardedFor(connection, backend)];
   try {
     const response = await client.request({ method, path, headers, body: request.chunks() }, { timeoutMs: serverMs || Infinity, signal });
     const body = relayBody(response, (bytes) => {
@@ -61,19 +61,19 @@ async function forward(
     if (hasConnected)
       return error.code === 'ETIMEDOUT' ? respond(request, end, 'sH', ownPage(504)) : respond(request, end, 'SH', ownPage(502));
     const unavailable = respond(request, end, 'SC', ownPage(503));
-    const other = mayRetry && chooseServer(process, backend, arrival.client.address, server);
-    return other ? forward(arrival, request, backend, other, false) : unavailable;
+    const other = mayRetry && chooseServer(process, backend, connection.client.address, server);
+    return other ? forward(connection, request, backend, other, false) : unavailable;
   }
 }
 
-export async function serveRequest(arrival: Arrival, request: IncomingRequest): Promise<HttpAnswer> {
-  const { worker, frontend, client } = arrival;
+export async function serveRequest(connection: ClientConnection, request: IncomingRequest): Promise<HttpAnswer> {
+  const { worker, frontend, client } = connection;
   if (request.path === frontend.settings.monitorUri) return ownPage(200);
   const backend = backendFor(worker, frontend);
   const page = [frontend.settings.statistics, backend?.settings.statistics].find((each) => each && request.path.startsWith(each.uri));
-  if (page) return respond(request, startSession(arrival), 'LR', statisticsPage(worker, page, request));
+  if (page) return respond(request, startSession(connection), 'LR', statisticsPage(worker, page, request));
   const server = backend && chooseServer(worker.process, backend, client.address);
   return backend && server
-    ? forward(arrival, request, backend, server, true)
-    : respond(request, startSession(arrival, backend), 'SC', ownPage(503));
+    ? forward(connection, request, backend, server, true)
+    : respond(request, startSession(connection, backend), 'SC', ownPage(503));
 }

@@ -1,10 +1,10 @@
 /** The ports that HAProxy listens on. A port that's unchanged by a reload stays open, along with its connections. */
-import { costingCpu, listenHttp, NetworkError, type Address, type Listener, type Peer, type Process } from '#host';
+import { withCpuCost, listenHttp, NetworkError, type Address, type Listener, type Peer, type Process } from '#host';
 import { addressesOf } from '#shell';
 import { typeOf, type Endpoint } from './configuration.ts';
 import { serveRequest } from './http-mode.ts';
 import { printMessage } from './log.ts';
-import type { Arrival } from './sessions.ts';
+import type { ClientConnection } from './sessions.ts';
 import { handOver } from './tcp-mode.ts';
 import { backendFor, type RunningProxy, type Worker } from './worker.ts';
 
@@ -70,15 +70,19 @@ export class Ports {
     const { network } = this.process;
     const [address] = await addressesOf(this.process, binding.host);
     if (!address) throw new NetworkError('EADDRNOTAVAIL', 'bind: invalid address');
-    const arrivalOf = (client: Peer): Arrival => ({ ...(this.#bindings.get(key) ?? binding), client });
+    const connectionOf = (client: Peer): ClientConnection => ({ ...(this.#bindings.get(key) ?? binding), client });
     return binding.isHttp
       ? listenHttp(
           network,
           binding.port,
           { address },
-          costingCpu(this.process, (request) => serveRequest(arrivalOf(request.peer), request)),
+          withCpuCost(this.process, (request) => serveRequest(connectionOf(request.peer), request)),
           this.onFault,
         )
-      : network.listen(binding.port, { address, handOver: (client, refusedBy) => handOver(arrivalOf(client), refusedBy) }, () => undefined);
+      : network.listen(
+          binding.port,
+          { address, handOver: (client, refusedBy) => handOver(connectionOf(client), refusedBy) },
+          () => undefined,
+        );
   }
 }

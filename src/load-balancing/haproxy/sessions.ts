@@ -4,7 +4,7 @@ import { logFor } from './log.ts';
 import type { RunningProxy, RunningServer, Worker } from './worker.ts';
 
 /** A client connection that has arrived at one of a frontend's ports. */
-export interface Arrival {
+export interface ClientConnection {
   readonly worker: Worker;
   readonly frontend: RunningProxy;
   readonly client: Peer;
@@ -28,7 +28,11 @@ function timestamp(wallMs: number): string {
   return `${date.toUTCString().slice(5, 16).replaceAll(' ', '/')}:${date.toISOString().slice(11, 23)}`;
 }
 
-export function startSession({ worker, frontend, client, port }: Arrival, backend?: RunningProxy, server?: RunningServer): EndSession {
+export function startSession(
+  { worker, frontend, client, port }: ClientConnection,
+  backend?: RunningProxy,
+  server?: RunningServer,
+): EndSession {
   const { process } = worker;
   const { name, options, mode } = frontend.settings;
   const [wallMs, startMs] = [process.clock.wallMs(), process.clock.monotonicMs()];

@@ -1,6 +1,6 @@
 /** A configuration with the state of its proxies and servers. As in HAProxy, a reload starts a new worker, which inherits no state. */
 import { FileError, type Address, type DialOptions, type Process } from '#host';
-import { inTurn, type Backend, type CheckResult } from '#load-balancing/backends';
+import { pickRoundRobin, type Backend, type CheckResult } from '#load-balancing/backends';
 import { addressesOf, resolvePath } from '#shell';
 import { ipv4ToNumber } from '#stdlib';
 import { backendOf, hasAlerts, report, type Configuration, type Proxy, type Server } from './configuration.ts';
@@ -116,12 +116,12 @@ export function chooseServer({ random }: Process, proxy: RunningProxy, client: A
   const candidates = (active.length > 0 ? active : options['allbackups'] ? backup : backup.slice(0, 1)).filter((each) => each !== failed);
   const weightOf = ({ settings }: RunningServer): number => settings.weight;
   if (balance === 'first') return candidates[0];
-  if (balance === 'source') return inTurn(candidates, ipv4ToNumber(client), weightOf);
-  if (balance === 'random') return inTurn(candidates, random.below(2 ** 30), weightOf);
-  if (balance !== 'leastconn') return inTurn(candidates, proxy.state.turn++, weightOf);
+  if (balance === 'source') return pickRoundRobin(candidates, ipv4ToNumber(client), weightOf);
+  if (balance === 'random') return pickRoundRobin(candidates, random.below(2 ** 30), weightOf);
+  if (balance !== 'leastconn') return pickRoundRobin(candidates, proxy.state.turn++, weightOf);
   const loadOf = (server: RunningServer): number => server.state.sessions.current / weightOf(server);
   const least = Math.min(...candidates.map(loadOf));
-  return inTurn(
+  return pickRoundRobin(
     candidates.filter((each) => loadOf(each) === least),
     proxy.state.turn++,
   );

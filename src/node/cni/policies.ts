@@ -7,7 +7,7 @@ import { cidrContains } from '#stdlib';
 type PortRange = NonNullable<AllowedTraffic['ports']>[number];
 
 /** The policies and the objects that they can select. */
-export interface PolicyWorld {
+export interface PolicyInputs {
   readonly policies: readonly NetworkPolicy[];
   readonly pods: readonly Pod[];
   readonly namespaces: readonly Namespace[];
@@ -33,7 +33,7 @@ function portsAt(ports: readonly NetworkPolicyPort[] | undefined, target: Pod | 
   });
 }
 
-function podsOf({ podSelector, namespaceSelector }: NetworkPolicyPeer, own: string, { pods, namespaces }: PolicyWorld): Pod[] {
+function podsOf({ podSelector, namespaceSelector }: NetworkPolicyPeer, own: string, { pods, namespaces }: PolicyInputs): Pod[] {
   const chosen = namespaceSelector
     ? namespaces.filter(({ metadata }) => isSelected(namespaceSelector, metadata.labels)).map(({ metadata }) => metadata.name)
     : [own];
@@ -45,7 +45,7 @@ interface Rule {
   readonly ports: readonly NetworkPolicyPort[] | undefined;
 }
 
-function allowedBy({ peers, ports }: Rule, direction: TrafficDirection, pod: Pod, world: PolicyWorld): AllowedTraffic[] {
+function allowedBy({ peers, ports }: Rule, direction: TrafficDirection, pod: Pod, inputs: PolicyInputs): AllowedTraffic[] {
   const traffic = (block: AllowedTraffic['block'], peer?: Pod): AllowedTraffic => {
     const ranges = portsAt(ports, direction === 'ingress' ? pod : peer);
     return { ...(block && { block }), ...(ranges && { ports: ranges }) };
@@ -53,21 +53,21 @@ function allowedBy({ peers, ports }: Rule, direction: TrafficDirection, pod: Pod
   const withPod = (other: Pod): AllowedTraffic => traffic({ cidr: `${other.status!.podIP}/32`, except: [] }, other);
   // For egress to a named port, add an entry for each pod, even if the rule has no pod selector. The name can have a different number in
   // each destination pod.
-  const naming = direction === 'egress' && ports?.some(({ port }) => typeof port === 'string') ? world.pods : [];
-  if (!peers?.length) return [traffic(undefined), ...naming.map(withPod)];
+  const namedPortPods = direction === 'egress' && ports?.some(({ port }) => typeof port === 'string') ? inputs.pods : [];
+  if (!peers?.length) return [traffic(undefined), ...namedPortPods.map(withPod)];
   return peers.flatMap((peer) => {
-    if (!peer.ipBlock) return podsOf(peer, pod.metadata.namespace ?? '', world).map(withPod);
+    if (!peer.ipBlock) return podsOf(peer, pod.metadata.namespace ?? '', inputs).map(withPod);
     const { cidr, except = [] } = peer.ipBlock;
     const isWithin = ({ status }: Pod): boolean =>
       cidrContains(cidr, status!.podIP!) && !except.some((each) => cidrContains(each, status!.podIP!));
-    return [traffic({ cidr, except }), ...naming.filter(isWithin).map(withPod)];
+    return [traffic({ cidr, except }), ...namedPortPods.filter(isWithin).map(withPod)];
   });
 }
 
 /** Returns the allowed traffic of a node's pods, or undefined if the cluster has no policies. */
-export function planTrafficPolicies(all: PolicyWorld, nodeName: string): TrafficPolicies | undefined {
+export function planTrafficPolicies(all: PolicyInputs, nodeName: string): TrafficPolicies | undefined {
   if (all.policies.length === 0) return undefined;
-  const world = { ...all, pods: all.pods.filter(hasOwnAddress) };
+  const inputs = { ...all, pods: all.pods.filter(hasOwnAddress) };
   const allowedFor = (pod: Pod, direction: TrafficDirection): Isolation | undefined => {
     const type = direction === 'ingress' ? 'Ingress' : 'Egress';
     const isolating = all.policies.filter(
@@ -82,11 +82,11 @@ export function planTrafficPolicies(all: PolicyWorld, nodeName: string): Traffic
         direction === 'ingress'
           ? (spec?.ingress ?? []).map(({ from, ports }) => ({ peers: from, ports }))
           : (spec?.egress ?? []).map(({ to, ports }) => ({ peers: to, ports }));
-      return rules.flatMap((rule) => allowedBy(rule, direction, pod, world));
+      return rules.flatMap((rule) => allowedBy(rule, direction, pod, inputs));
     });
     return { names: isolating.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`).sort(), allowed };
   };
-  const pods = world.pods
+  const pods = inputs.pods
     .filter(({ spec }) => spec?.nodeName === nodeName)
     .map((pod) => {
       const [ingress, egress] = [allowedFor(pod, 'ingress'), allowedFor(pod, 'egress')];

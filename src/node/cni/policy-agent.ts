@@ -18,9 +18,9 @@ export function enforcePolicies(process: Process, client: RestClient, nodeName: 
   let isPlanned = false;
   const apply = (): void => {
     isPlanned = false;
-    const world = { policies: policies.lister.list(), pods: pods.lister.list(), namespaces: namespaces.lister.list() };
-    if (world.policies.length === 0 || (pods.hasSynced && namespaces.hasSynced))
-      process.kernel!.setTrafficPolicies(planTrafficPolicies(world, nodeName()));
+    const inputs = { policies: policies.lister.list(), pods: pods.lister.list(), namespaces: namespaces.lister.list() };
+    if (inputs.policies.length === 0 || (pods.hasSynced && namespaces.hasSynced))
+      process.kernel!.setTrafficPolicies(planTrafficPolicies(inputs, nodeName()));
   };
   const plan = (): void => {
     if (!isWatching && policies.lister.list().length > 0) {

@@ -5,7 +5,7 @@ import { confinedFiles } from './apparmor.ts';
 import type { CreateTaskRequest } from './task.ts';
 
 /** Throws RpcError if a container names a profile that its node doesn't have. */
-export function demandProfiles(node: Files, { security, privileged }: CreateTaskRequest): void {
+export function assertProfilesExist(node: Files, { security, privileged }: CreateTaskRequest): void {
   const name = security?.apparmor?.localhostRef;
   if (name !== undefined && !profileReader(node)().some((profile) => profile.name === name))
     throw new RpcError(

@@ -9,7 +9,7 @@ const LINE_BYTES_MAX = 16 * 1024;
 /** Like the kubelet's containerLogMaxSize. A larger file is rotated to `<name>.1`. */
 const FILE_BYTES_MAX = 10 * 1024 * 1024;
 /** The smaller rotation size that applies once half of the node's file space is used, so that logs don't fill the rest. */
-const CROWDED_FILE_BYTES_MAX = 256 * 1024;
+const LOW_SPACE_FILE_BYTES_MAX = 256 * 1024;
 /** The rate limit for a container's output, per stream. Above it, the container's writes block. A long line counts as several. */
 const LINES = { burst: 20_000, perSecond: 5_000, bytes: 256 } as const;
 const PIECE_BYTES = 4_096;
@@ -54,7 +54,7 @@ export function openContainerLog({ files, clock, fileSpace }: Pick<Process, 'fil
   let sizeBytes = files.stat(path)?.sizeBytes ?? 0;
   if (!files.stat(path)) files.write(path, '', { mode: 0o640 });
   const append = (text: string): void => {
-    if (sizeBytes > (fileSpace().usedBytes > FILE_SPACE_BYTES / 2 ? CROWDED_FILE_BYTES_MAX : FILE_BYTES_MAX)) {
+    if (sizeBytes > (fileSpace().usedBytes > FILE_SPACE_BYTES / 2 ? LOW_SPACE_FILE_BYTES_MAX : FILE_BYTES_MAX)) {
       if (files.stat(`${path}.1`)) files.remove(`${path}.1`);
       files.rename(path, `${path}.1`);
       files.write(path, '', { mode: 0o640 });

@@ -24,7 +24,7 @@ import { resolvConfOf } from './sandbox-service.ts';
 import type { Shims } from './shims.ts';
 import { groupNameOf, podGroupOf, throttlingOf } from './control-group.ts';
 import type { CreateTaskRequest, StartTaskResponse, TaskState } from './task.ts';
-import { demandProfiles } from './confinement.ts';
+import { assertProfilesExist } from './confinement.ts';
 
 export interface ContainerServiceOptions {
   readonly process: Process;
@@ -156,7 +156,7 @@ export function createContainerService(options: ContainerServiceOptions): Contai
     const task = taskOf(id, request, reference, resolved, sandbox);
     if (!task.argv.length)
       throw new RpcError('Unknown', 'failed to generate container "' + id + '" spec: failed to generate spec: no command specified');
-    demandProfiles(process.files, task);
+    assertProfilesExist(process.files, task);
     const client = shims.client(sandbox);
     if (!client) throw new RpcError('Unknown', `failed to get the shim of sandbox "${sandbox.id}": not found`);
     await client.call('Task/Create', { ...task, mounts: task.mounts.map((mount) => withLocalImage(images, mount)) });

@@ -57,18 +57,18 @@ const logged: Readonly<Record<string, (request: never) => CallLogTexts>> = {
 
 /** Wraps a service so that it logs the calls listed above. */
 export function withLog(service: RpcService, telemetry: Telemetry): RpcService {
-  const loggingMethods = Object.entries(logged).flatMap(([method, wordsOf]) => {
+  const loggingMethods = Object.entries(logged).flatMap(([method, textsOf]) => {
     const serve = service.unary[method];
     if (!serve) return [];
     const called: typeof serve = async (request, call) => {
-      const words = wordsOf(request);
-      telemetry.log('info', words.call);
+      const texts = textsOf(request);
+      telemetry.log('info', texts.call);
       try {
         const answer = await serve(request, call);
-        telemetry.log('info', words.answer?.(answer as never) ?? `${words.call} returns successfully`);
+        telemetry.log('info', texts.answer?.(answer as never) ?? `${texts.call} returns successfully`);
         return answer;
       } catch (error) {
-        telemetry.log('error', `${words.call} failed`, { error: errorMessage(error) });
+        telemetry.log('error', `${texts.call} failed`, { error: errorMessage(error) });
         throw error;
       }
     };

@@ -4,7 +4,7 @@ import type { CreateContainerRequest, RunPodSandboxRequest } from './cri-types.t
 import type { ContainerRecord, SandboxRecord } from './records.ts';
 
 /** Looks up sandbox and container records by ID. */
-interface Known {
+interface RecordLookup {
   sandbox(id: string): SandboxRecord | undefined;
   container(id: string): ContainerRecord | undefined;
 }
@@ -15,7 +15,7 @@ const ofPod = (metadata: SandboxRecord['config']['metadata'] | undefined): Attri
   metadata ? { 'k8s.pod.uid': metadata.uid, 'k8s.pod.name': metadata.name, 'k8s.namespace.name': metadata.namespace } : {};
 
 /** The span attributes for each traced method. */
-const followed = (known: Known): Readonly<Record<string, (request: never) => Attributes>> => ({
+const tracedMethods = (known: RecordLookup): Readonly<Record<string, (request: never) => Attributes>> => ({
   'Runtime/RunPodSandbox': ({ config }: RunPodSandboxRequest) => ofPod(config.metadata),
   'Runtime/CreateContainer': ({ podSandboxId, config }: CreateContainerRequest) => ({
     ...ofPod(known.sandbox(podSandboxId)?.config.metadata),
@@ -32,8 +32,8 @@ const followed = (known: Known): Readonly<Record<string, (request: never) => Att
 });
 
 /** Wraps each traced method in a span. */
-export function withSpans(service: RpcService, telemetry: Telemetry, known: Known): RpcService {
-  const traced = Object.entries(followed(known)).flatMap(([method, attributesOf]) => {
+export function withSpans(service: RpcService, telemetry: Telemetry, known: RecordLookup): RpcService {
+  const traced = Object.entries(tracedMethods(known)).flatMap(([method, attributesOf]) => {
     const serve = service.unary[method];
     if (!serve) return [];
     const called: typeof serve = async (request, call) => {

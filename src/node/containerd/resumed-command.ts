@@ -5,7 +5,7 @@
 import type { Overlay, Program } from '#host';
 import type { TaskState } from './task.ts';
 
-const AT_ONCE_MS = 500;
+const IMMEDIATE_EXIT_MS = 500;
 
 /**
  * Wraps the program of a resumed container. If the program fails immediately, although it had run for longer before the snapshot, it's run
@@ -18,7 +18,7 @@ export const resuming =
     const resumedMs = clock.wallMs();
     const code = await program(process);
     const isFailure = code > 0 && code < 128;
-    if (!isFailure || clock.wallMs() - resumedMs > AT_ONCE_MS || resumedMs - startedAt <= AT_ONCE_MS) return code;
+    if (!isFailure || clock.wallMs() - resumedMs > IMMEDIATE_EXIT_MS || resumedMs - startedAt <= IMMEDIATE_EXIT_MS) return code;
     root.clear();
     return program(process);
   };

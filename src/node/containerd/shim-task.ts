@@ -147,7 +147,7 @@ const createdState = (containerId: string): TaskState => ({
   exitedAt: 0,
 });
 
-export interface TaskSurroundings {
+export interface TaskContext {
   readonly process: Process;
   readonly kernel: Kernel;
   readonly catalog: Catalog;
@@ -160,7 +160,7 @@ export interface TaskSurroundings {
  * Converts a CRI mount to a host path mount or an image volume. Throws RpcError if an image volume's subPath isn't a directory of the
  * image.
  */
-function mountOf({ catalog, kernel, process }: TaskSurroundings, mount: CriMount): Mount {
+function mountOf({ catalog, kernel, process }: TaskContext, mount: CriMount): Mount {
   if (!mount.image) return hostMount(kernel, mount);
   const { reference, subPath } = mount.image;
   const files = catalog.layer(catalog.resolve(reference, process.crypto), (entries) => unpack(kernel, entries));
@@ -181,17 +181,17 @@ function mountOf({ catalog, kernel, process }: TaskSurroundings, mount: CriMount
 const mountedComponent = ({ machineName = '' }: Executable, namespace: string): string | undefined =>
   namespace === 'host' && /^(?:etcd$|kube-)/.test(machineName) ? machineName : undefined;
 
-function resolveImage({ catalog, process, namespace }: TaskSurroundings, reference: string): ResolvedImage {
+function resolveImage({ catalog, process, namespace }: TaskContext, reference: string): ResolvedImage {
   const { image, release } = catalog.resolve(reference, process.crypto);
   return { image: namespace === 'host' ? image : (image.inPodNetwork ?? image), release };
 }
 
 /** Creates a task, or resumes a saved one. If the saved task was running, its command starts again with the files that it had written. */
-export function createTask(surroundings: TaskSurroundings, request: CreateTaskRequest, saved?: SavedTask): ShimTask {
-  const { process, kernel, namespace, onChange } = surroundings;
+export function createTask(context: TaskContext, request: CreateTaskRequest, saved?: SavedTask): ShimTask {
+  const { process, kernel, namespace, onChange } = context;
   const clock: Clock = process.clock;
-  const resolved = resolveImage(surroundings, request.image);
-  const base = surroundings.catalog.layer(resolved, (entries) => unpack(kernel, entries));
+  const resolved = resolveImage(context, request.image);
+  const base = context.catalog.layer(resolved, (entries) => unpack(kernel, entries));
   const setup = resolved.image.setUpContainer?.(request);
   const { security = {} } = request;
   const { credentials, home, capabilities } = userOf(base, resolved.image.uid ?? 0, security, request.privileged);
@@ -205,7 +205,7 @@ export function createTask(surroundings: TaskSurroundings, request: CreateTaskRe
       ...procMounts(kernel, request, () => groupFiles(kernel, controlGroup)),
       ...sandboxMounts(kernel, request, request.mounts),
       ...setupMounts(kernel, setup),
-      ...request.mounts.map((mount) => mountOf(surroundings, mount)),
+      ...request.mounts.map((mount) => mountOf(context, mount)),
     ],
     { readOnly: security.readOnlyRootFilesystem === true, name: request.containerId, layer: saved?.layers[0] },
   );

@@ -1,19 +1,19 @@
 /** Manages the tasks (containers) of one shim, and saves and restores them for the lab's snapshots. */
 import type { SavedLayer } from '#host';
-import { createTask, type SavedTask, type ShimTask, type TaskSurroundings } from './shim-task.ts';
+import { createTask, type SavedTask, type ShimTask, type TaskContext } from './shim-task.ts';
 import type { CreateTaskRequest, TaskState, UpdateTaskRequest } from './task.ts';
 
 /** The shim's tasks by container ID. */
 export class ShimTasks {
-  readonly #surroundings: TaskSurroundings;
+  readonly #context: TaskContext;
   readonly #tasks = new Map<string, ShimTask>();
   readonly #requests: Map<string, CreateTaskRequest>;
   /** The state loaded from the snapshot. New snapshots reuse it until the tasks have resumed. */
   #saved: { readonly states: ReadonlyMap<string, TaskState>; readonly layers: ReadonlyMap<string, unknown> } | undefined;
 
-  constructor(surroundings: TaskSurroundings) {
-    const { checkpoint } = surroundings.process;
-    this.#surroundings = surroundings;
+  constructor(context: TaskContext) {
+    const { checkpoint } = context.process;
+    this.#context = context;
     this.#requests = checkpoint.map('requests');
     const states = () => [...this.#tasks].map(([id, task]) => [id, task.state()] as const);
     const layers = () => [...this.#tasks].flatMap(([id, task]) => task.layers().map((layer, at) => [`${id}/${at}`, layer] as const));
@@ -27,7 +27,7 @@ export class ShimTasks {
   /** Continues the tasks of the snapshot, if there was one. */
   async resume(): Promise<void> {
     if (!this.#saved) return;
-    const { catalog, process } = this.#surroundings;
+    const { catalog, process } = this.#context;
     const { states, layers } = this.#saved;
     // Sort by the old PIDs, because snapshot entries are unordered but a pod's processes must restart in their original order.
     const requests = [...this.#requests].sort(([one], [other]) => states.get(one)!.pid - states.get(other)!.pid);
@@ -42,7 +42,7 @@ export class ShimTasks {
   }
 
   #add(request: CreateTaskRequest, saved?: SavedTask): void {
-    this.#tasks.set(request.containerId, createTask(this.#surroundings, request, saved));
+    this.#tasks.set(request.containerId, createTask(this.#context, request, saved));
   }
 
   get(containerId: string): ShimTask | undefined {

@@ -144,12 +144,12 @@ export async function bootstrapCertificate(process: Process, settings: KubeletSe
 }
 
 /** Calls `onIdentity` with the new certificate and key when the current certificate file changes, like client-go's reload from disk. */
-export function followCertificate({ files, crypto, telemetry }: Process, take: (identity: Identity) => void): void {
+export function followCertificate({ files, crypto, telemetry }: Process, onIdentity: (identity: Identity) => void): void {
   files.watch(DIRECTORY, (path) => {
     if (files.stat(CURRENT, { follow: false })?.kind !== 'symlink' || path !== files.readLink(CURRENT) || !files.stat(path)) return;
     try {
       const pem = files.readText(path);
-      take({ chain: crypto.certificatesFromPem(pem), key: crypto.keyFromPem(pem) });
+      onIdentity({ chain: crypto.certificatesFromPem(pem), key: crypto.keyFromPem(pem) });
     } catch (error) {
       telemetry.log('error', `Failed to reload the client certificate: ${(error as Error).message}`);
     }
@@ -160,9 +160,9 @@ export function followCertificate({ files, crypto, telemetry }: Process, take: (
 export async function untilRenewal(
   clock: Process['clock'],
   { notBeforeMs, notAfterMs }: Identity['chain'][number],
-  chance: number,
+  jitter: number,
 ): Promise<void> {
-  const dueMs = Math.round(notBeforeMs + (notAfterMs - notBeforeMs) * (0.7 + 0.2 * chance));
+  const dueMs = Math.round(notBeforeMs + (notAfterMs - notBeforeMs) * (0.7 + 0.2 * jitter));
   while (clock.wallMs() < dueMs) await clock.sleep(Math.min(dueMs - clock.wallMs(), LONGEST_SLEEP_MS));
 }
 
@@ -174,21 +174,21 @@ export async function rotateCertificate(
   process: Process,
   client: RestClient,
   nodeName: string,
-  take: (identity: Identity) => void,
+  onIdentity: (identity: Identity) => void,
 ): Promise<void> {
   const { files, crypto, clock, random, telemetry } = process;
-  const chance = random.fork('certificate rotation');
+  const jitter = random.fork('certificate rotation');
   let needsFile = client.config.identity?.chain[0]?.subject.commonName === `system:node:${nodeName}`;
   while (needsFile || files.stat(CURRENT)) {
     const [certificate] = files.stat(CURRENT) ? crypto.certificatesFromPem(files.readText(CURRENT)) : [];
-    if (certificate) await untilRenewal(clock, certificate, chance.next());
+    if (certificate) await untilRenewal(clock, certificate, jitter.next());
     telemetry.log('info', 'Rotating certificates');
     const key = crypto.generateKey();
     try {
       const pem = await requestCertificate(process, client, nodeName, key);
       saveCertificate(process, pem, key);
       needsFile = false;
-      take({ chain: crypto.certificatesFromPem(pem), key });
+      onIdentity({ chain: crypto.certificatesFromPem(pem), key });
       telemetry.log('info', 'Certificate rotation detected, shutting down client connections to start using new credentials');
     } catch (error) {
       telemetry.log('error', `Failed while requesting a signed certificate from the control plane: ${(error as Error).message}`);

@@ -44,7 +44,7 @@ function dialFailure(error: unknown, host: string, port: number): string {
 }
 
 /** HTTP clients that are reused between probes, by target. Otherwise, handshakes would be most of an idle node's work. */
-export type KeptClients = Map<string, HttpClient>;
+export type ProbeClientPool = Map<string, HttpClient>;
 
 type HttpGet = NonNullable<Probe['httpGet']>;
 
@@ -78,7 +78,7 @@ async function httpGet(
   container: Container,
   podIp: string,
   timeoutMs: number,
-  kept?: KeptClients,
+  kept?: ProbeClientPool,
 ): Promise<ActionResult> {
   const { network, clock } = context.process;
   const host = get.host || podIp;
@@ -172,7 +172,7 @@ export async function runProbe(
   container: Container,
   containerId: string,
   podIp: string,
-  kept: KeptClients,
+  kept: ProbeClientPool,
 ): Promise<ActionResult> {
   const timeoutSeconds = probe.timeoutSeconds ?? 1;
   if (probe.exec) {

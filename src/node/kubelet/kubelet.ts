@@ -73,12 +73,12 @@ function createContext(process: Process, settings: KubeletSettings, imageHooks: 
       userAgent: userAgentOf(settings.release),
     });
     client = made;
-    const take = (identity: Identity): void => {
+    const onIdentity = (identity: Identity): void => {
       config = { ...config, identity };
       made.close();
     };
-    followCertificate(process, take);
-    if (settings.rotatesCertificates) void rotateCertificate(process, made, settings.nodeName, take);
+    followCertificate(process, onIdentity);
+    if (settings.rotatesCertificates) void rotateCertificate(process, made, settings.nodeName, onIdentity);
   }
   const recorder = client
     ? eventRecorder({

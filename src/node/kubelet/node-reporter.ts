@@ -34,7 +34,7 @@ const REGISTER_RETRY_MAX_MS = 7_000;
 const RUNTIME_CHECK_MS = 5_000;
 const FIRST_RUNTIME_CHECK_MS = 500;
 /** How long the runtime may be unresponsive before it counts as down. That leaves it time to restart (maxWaitForContainerRuntime). */
-const RUNTIME_SILENT_MAX_MS = 30_000;
+const RUNTIME_UNRESPONSIVE_MAX_MS = 30_000;
 const TRANSITION_EVENTS: readonly (readonly [string, string, string])[] = [
   ['MemoryPressure', 'False', 'NodeHasSufficientMemory'],
   ['MemoryPressure', 'True', 'NodeHasInsufficientMemory'],
@@ -72,7 +72,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
 
   /** The runtime's last reported status, or undefined while it counts as down. */
   const lastRuntime = (): cri.StatusResponse | undefined =>
-    answer && clock.monotonicMs() - answer.atMs < RUNTIME_SILENT_MAX_MS ? answer.status : undefined;
+    answer && clock.monotonicMs() - answer.atMs < RUNTIME_UNRESPONSIVE_MAX_MS ? answer.status : undefined;
   const isNetworkReady = (): boolean => {
     const runtime = lastRuntime();
     return runtime !== undefined && networkProblemOf(runtime) === undefined;

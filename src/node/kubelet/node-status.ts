@@ -166,7 +166,7 @@ const quantities = (list: Readonly<Record<string, string | number>> | undefined)
 
 /** Whether two statuses differ in more than the heartbeat. */
 export function differsBeyondHeartbeat(a: NodeStatus | undefined, b: NodeStatus): boolean {
-  const still = (status: NodeStatus | undefined): string =>
+  const withoutHeartbeat = (status: NodeStatus | undefined): string =>
     JSON.stringify([
       status?.conditions?.map(({ type, status: value, reason, message }) => [type, value, reason, message].join()).sort(),
       Object.entries(status?.nodeInfo ?? {})
@@ -177,5 +177,5 @@ export function differsBeyondHeartbeat(a: NodeStatus | undefined, b: NodeStatus)
       status?.addresses?.map(({ type, address }) => `${type} ${address}`),
       status?.images?.map((image) => (image.names ?? []).join()),
     ]);
-  return still(a) !== still(b);
+  return withoutHeartbeat(a) !== withoutHeartbeat(b);
 }

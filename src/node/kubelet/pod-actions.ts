@@ -72,56 +72,58 @@ export const isFinished = (pod: Pod, container: Container, status: cri.Container
 export const nextSandboxAttempt = (runtime: RuntimePod | undefined): number => (runtime?.sandboxes[0]?.metadata.attempt ?? -1) + 1;
 
 /** A container's spec and role, with the runtime status of its newest instance in the pod's usable sandbox, if there is one. */
-interface Slot extends Pick<ContainerStep, 'container' | 'role'> {
+interface ObservedContainer extends Pick<ContainerStep, 'container' | 'role'> {
   readonly status: cri.ContainerStatus | undefined;
 }
 
-interface Signals {
+interface KillTriggers {
   readonly probes: ProbeResults;
   /** The names of the containers whose resize policy asks for a restart. */
   readonly resized: readonly string[];
 }
 
 /** The causes for killing a running container. Those with a `reason` are probe failures, and the others are spec changes. */
-const FAULTS = {
+const KILL_CAUSES = {
   resize: { reason: '', applies: ({ container }, { resized }) => resized.includes(container.name) },
   image: { reason: '', applies: ({ container, status }) => status!.annotations[ANNOTATION_HASH] !== containerHash(container) },
   liveness: { reason: 'LivenessProbe', applies: ({ status }, { probes }) => probes.liveness(status!.id) === false },
   startup: { reason: 'StartupProbe', applies: ({ status }, { probes }) => probes.startup(status!.id) === false },
-} satisfies Record<string, { reason: string; applies(slot: Slot, signals: Signals): boolean }>;
+} satisfies Record<string, { reason: string; applies(observed: ObservedContainer, triggers: KillTriggers): boolean }>;
 
 /** The KILL_CAUSES to check for each type of container, each with its text for the Killing event. The first that applies is used. */
-const WATCHED = {
+const KILL_CAUSES_BY_ROLE = {
   app: [
-    [FAULTS.resize, 'resize requires restart'],
-    [FAULTS.image, 'definition changed, will be restarted'],
-    [FAULTS.liveness, 'failed liveness probe'],
-    [FAULTS.startup, 'failed startup probe'],
+    [KILL_CAUSES.resize, 'resize requires restart'],
+    [KILL_CAUSES.image, 'definition changed, will be restarted'],
+    [KILL_CAUSES.liveness, 'failed liveness probe'],
+    [KILL_CAUSES.startup, 'failed startup probe'],
   ],
   sidecar: [
-    [FAULTS.image, 'definition changed'],
-    [FAULTS.liveness, 'failed liveness probe'],
-    [FAULTS.resize, 'resize requires restart'],
+    [KILL_CAUSES.image, 'definition changed'],
+    [KILL_CAUSES.liveness, 'failed liveness probe'],
+    [KILL_CAUSES.resize, 'resize requires restart'],
   ],
-  startingSidecar: [[FAULTS.startup, 'failed startup probe']],
+  startingSidecar: [[KILL_CAUSES.startup, 'failed startup probe']],
   init: [],
   ephemeral: [],
 } as const;
 
 /** Whether the containers after an init container or a sidecar still have to wait for it. */
-function isBlocking({ container, role, status }: Slot, { probes }: Signals): boolean {
+function isBlocking({ container, role, status }: ObservedContainer, { probes }: KillTriggers): boolean {
   if (role === 'init') return status?.state !== 'CONTAINER_EXITED' || status.exitCode !== 0;
   return status?.state !== 'CONTAINER_RUNNING' || (!!container.startupProbe && !probes.startup(status.id));
 }
 
 /** Plans the step for a container that should be running. */
-function stepFor(pod: Pod, slot: Slot, signals: Signals): ContainerStep {
-  const { container, role, status } = slot;
+function stepFor(pod: Pod, observed: ObservedContainer, triggers: KillTriggers): ContainerStep {
+  const { container, role, status } = observed;
   if (status?.state !== 'CONTAINER_RUNNING') return { container, role, starts: true };
-  for (const [{ reason, applies }, text] of WATCHED[role === 'sidecar' && isBlocking(slot, signals) ? 'startingSidecar' : role]) {
-    if (!applies(slot, signals)) continue;
+  for (const [{ reason, applies }, text] of KILL_CAUSES_BY_ROLE[
+    role === 'sidecar' && isBlocking(observed, triggers) ? 'startingSidecar' : role
+  ]) {
+    if (!applies(observed, triggers)) continue;
     const starts = !reason || restartPolicyOf(pod, container) !== 'Never';
-    const subject = role === 'app' || applies === FAULTS.resize.applies ? 'Container' : 'Init container';
+    const subject = role === 'app' || applies === KILL_CAUSES.resize.applies ? 'Container' : 'Init container';
     const message = `${subject} ${container.name} ${text}${role === 'app' && reason && starts ? ', will be restarted' : ''}`;
     return { container, role, kill: { status, message, reason }, starts };
   }
@@ -139,20 +141,24 @@ function usablePart(pod: Pod, runtime: RuntimePod | undefined): RuntimePod | und
   return isConnected ? { ...runtime, containers: runtime.containers.filter(({ podSandboxId }) => podSandboxId === sandbox.id) } : undefined;
 }
 
-export function planPod(pod: Pod, runtime: RuntimePod | undefined, signals: Signals): PodPlan {
+export function planPod(pod: Pod, runtime: RuntimePod | undefined, triggers: KillTriggers): PodPlan {
   const { containers, initContainers, ephemeralContainers } = pod.spec!;
   const usable = usablePart(pod, runtime);
-  const slotOf = (container: Container, role: Slot['role']): Slot => ({ container, role, status: newest(usable, container.name) });
+  const observeContainer = (container: Container, role: ObservedContainer['role']): ObservedContainer => ({
+    container,
+    role,
+    status: newest(usable, container.name),
+  });
   // Init containers run again in each new sandbox, but an app container that has finished in an earlier sandbox stays finished.
-  const hasWorkLeft = ({ container, role, status }: Slot): boolean =>
+  const hasWorkLeft = ({ container, role, status }: ObservedContainer): boolean =>
     !isFinished(pod, container, status ?? (role === 'app' ? newest(runtime, container.name) : undefined));
 
-  const apps = containers.map((container) => slotOf(container, 'app'));
-  const inits = (initContainers ?? []).map((container) => slotOf(container, isRestartable(container) ? 'sidecar' : 'init'));
+  const apps = containers.map((container) => observeContainer(container, 'app'));
+  const inits = (initContainers ?? []).map((container) => observeContainer(container, isRestartable(container) ? 'sidecar' : 'init'));
   // Initialization never goes backward: once a container exists, the init containers before it no longer block, even if they crash or are
   // removed.
   const reached = [...inits, ...apps].findLastIndex(({ status }) => status);
-  const blocker = inits.find((slot, at) => at >= reached && isBlocking(slot, signals));
+  const blocker = inits.find((observed, at) => at >= reached && isBlocking(observed, triggers));
   const awaited = (blocker ? [blocker] : apps).filter(hasWorkLeft);
   if (awaited.length === 0 || (!usable && !apps.some(hasWorkLeft))) return { sandbox: 'stop', steps: [] };
 
@@ -160,9 +166,9 @@ export function planPod(pod: Pod, runtime: RuntimePod | undefined, signals: Sign
   // An ephemeral container runs only once, and only in a sandbox that already exists.
   const debuggers = ((ephemeralContainers ?? []) as readonly Container[])
     .filter(({ name }) => usable && !newest(runtime, name))
-    .map((container) => slotOf(container, 'ephemeral'));
+    .map((container) => observeContainer(container, 'ephemeral'));
   return {
     sandbox: usable ? 'keep' : 'replace',
-    steps: [...debuggers, ...sidecars, ...awaited].map((slot) => stepFor(pod, slot, signals)),
+    steps: [...debuggers, ...sidecars, ...awaited].map((observed) => stepFor(pod, observed, triggers)),
   };
 }

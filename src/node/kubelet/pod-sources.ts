@@ -47,7 +47,7 @@ function orphanOf(runtime: RuntimePod): Pod {
 /** Whether an update needs no sync. The kubelet writes the status itself, so only its readiness gate conditions matter. */
 function isStatusOnly(before: Pod, now: Pod): boolean {
   const gates = (now.spec?.readinessGates ?? []).map(({ conditionType }) => conditionType);
-  const acted = ({ metadata, spec, status }: Pod): string =>
+  const relevantFields = ({ metadata, spec, status }: Pod): string =>
     JSON.stringify([
       spec,
       metadata.labels,
@@ -56,7 +56,7 @@ function isStatusOnly(before: Pod, now: Pod): boolean {
       metadata.deletionGracePeriodSeconds,
       (status?.conditions ?? []).flatMap((condition) => (gates.includes(condition.type) ? [condition.type, condition.status] : [])),
     ]);
-  return acted(before) === acted(now);
+  return relevantFields(before) === relevantFields(now);
 }
 
 export function createPodSources({ context, workers, statuses, nodeUid }: PodSourcesOptions): PodSources {
@@ -104,7 +104,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
       syncingMirrors = false;
     }
   };
-  const takeStatic =
+  const onStaticPods =
     (source: string) =>
     (pods: readonly Pod[]): void => {
       unread.delete(source);
@@ -133,7 +133,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   const staticWorkerNames = new Map<string, string>();
   const trackStaticWorker = (pod: Pod): void => void staticWorkerNames.set(pod.metadata.uid!, fullName(pod));
 
-  const takeApi = (stored: Pod): void => {
+  const onApiPod = (stored: Pod): void => {
     const pod = podKnownTo(settings.release, stored);
     if (isMirrorPod(pod)) {
       void syncMirrors();
@@ -146,7 +146,7 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
     else workers.update(pod);
     statuses.reconcile(uid);
   };
-  const dropApi = (pod: Pod): void => {
+  const onApiPodDeleted = (pod: Pod): void => {
     if (isMirrorPod(pod)) {
       void syncMirrors();
       return;
@@ -175,13 +175,13 @@ export function createPodSources({ context, workers, statuses, nodeUid }: PodSou
   return {
     start() {
       if (settings.staticPodPath)
-        watchManifests(context, takeStatic('file'), (path, message) =>
+        watchManifests(context, onStaticPods('file'), (path, message) =>
           telemetry.log('error', `"Could not process manifest file" err=${JSON.stringify(message)} path=${JSON.stringify(path)}`),
         );
-      if (settings.staticPodUrl) pollManifestUrl(context, takeStatic('http'));
+      if (settings.staticPodUrl) pollManifestUrl(context, onStaticPods('http'));
       clock.every(HOUSEKEEPING_MS, () => void houseKeep());
       if (!informer) return;
-      informer.addHandler({ added: takeApi, updated: takeApi, deleted: dropApi });
+      informer.addHandler({ added: onApiPod, updated: onApiPod, deleted: onApiPodDeleted });
       informer.run(new AbortController().signal);
       void informer.synced().then(() => syncMirrors());
     },

@@ -5,7 +5,7 @@ import type { cri } from '#contracts';
 import type { RuntimePod } from './cri-client.ts';
 import type { Rejection } from './eviction/thresholds.ts';
 import { attemptsOf, isFinished, isRestartable } from './pod-actions.ts';
-import { givenResources, type ResizeProblem } from './resize.ts';
+import { appliedResources, type ResizeProblem } from './resize.ts';
 import { simulatedConditionOf } from './simulated-containers.ts';
 
 export type PodPhase = NonNullable<PodStatus['phase']>;
@@ -91,7 +91,7 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
   const isRunning = latest?.state === 'CONTAINER_RUNNING' && state.running !== undefined;
   const initSucceeded = isInit && !isRestartable(container) && latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0;
   const restartCount = latest?.metadata.attempt ?? 0;
-  const given = (latest && givenResources(runtime, container.name)) ?? container.resources;
+  const given = (latest && appliedResources(runtime, container.name)) ?? container.resources;
   const requests = given?.requests && Object.keys(given.requests).length ? given.requests : given?.limits;
   const hasResources = latest !== undefined && requests !== undefined && Object.keys(requests).length > 0;
   return {

@@ -101,7 +101,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
   };
 
   /** Stops the sandbox and any running containers of a finished pod. The containers are kept for their logs until the pod is deleted. */
-  const settle = async (worker: Worker, uid: string): Promise<void> => {
+  const stopFinishedPod = async (worker: Worker, uid: string): Promise<void> => {
     const runtime = await context.cri.pod(uid);
     worker.record.lifecycle.observe(worker.record.pod, runtime);
     if (runtime && runtime.sandboxes.some((sandbox) => sandbox.state === 'SANDBOX_READY'))
@@ -120,7 +120,7 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
       try {
         if (lifecycle.isActive) retryMs = await options.sync(worker.record);
         else if (lifecycle.state === 'terminating') await terminate(worker, uid);
-        else await settle(worker, uid);
+        else await stopFinishedPod(worker, uid);
       } catch (error) {
         // The sync failed because the runtime was unreachable, or a token request couldn't reach the API server. Retry later.
         const text = errorMessage(error);
@@ -147,10 +147,10 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     const saved = resumed.has(uid) ? (JSON.parse(resumed.get(uid)!) as SavedPodRecord) : undefined;
     resumed.delete(uid);
     const lifecycle = new PodLifecycle(context.process, pod, () => wake(uid), saved?.lifecycle, context.settings.maxRestartDelayMs);
-    const namesake = listed.get(fullName(pod));
-    if (namesake && isLeaving) lifecycle.unlist();
+    const sameName = listed.get(fullName(pod));
+    if (sameName && isLeaving) lifecycle.unlist();
     else {
-      namesake?.unlist();
+      sameName?.unlist();
       listed.set(fullName(pod), lifecycle);
     }
     const record = { stopping: {}, ...saved, pod, lifecycle, waiting: new Map(saved?.waiting), retries: new Map(saved?.retries) };

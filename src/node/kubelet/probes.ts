@@ -9,7 +9,7 @@ import type { Random, Stop } from '#host';
 import { containerSubject } from './container-subject.ts';
 import type { KubeletContext } from './context.ts';
 import type { RuntimePod } from './cri-client.ts';
-import { runProbe, type KeptClients } from './handlers.ts';
+import { runProbe, type ProbeClientPool } from './handlers.ts';
 import { longRunningOf, newest, type ProbeResults } from './pod-actions.ts';
 
 type ProbeKind = nodeInside.Probe['kind'];
@@ -24,7 +24,7 @@ const TITLES = { startup: 'Startup', readiness: 'Readiness', liveness: 'Liveness
 const STEADY_SUCCESSES = 3;
 
 /** The longest time for which probe failures are ignored after a resume from a snapshot (see `resumeGraceMs`). */
-const EXCUSE_MAX_MS = 600_000;
+const RESUME_GRACE_MAX_MS = 600_000;
 
 /** A probe worker's state, which is saved in snapshots. */
 interface Progress {
@@ -87,9 +87,9 @@ interface WorkerParts {
  * A probe that was passing gets as long as the container's first start took. A startup or liveness probe that hadn't passed yet gets the
  * container's age, which gives the command back the time that it had already run.
  */
-function excuseMs(kind: ProbeKind, { successes, startupMs }: Progress, ageMs: number): number {
-  if (startupMs === undefined) return kind === 'readiness' ? 0 : Math.min(ageMs, EXCUSE_MAX_MS);
-  return successes > 0 ? Math.min(startupMs, EXCUSE_MAX_MS) : 0;
+function resumeGraceMs(kind: ProbeKind, { successes, startupMs }: Progress, ageMs: number): number {
+  if (startupMs === undefined) return kind === 'readiness' ? 0 : Math.min(ageMs, RESUME_GRACE_MAX_MS);
+  return successes > 0 ? Math.min(startupMs, RESUME_GRACE_MAX_MS) : 0;
 }
 
 /** Starts the worker of one probe of one container instance. */
@@ -105,11 +105,11 @@ function startWorker(parts: WorkerParts): Worker {
     failures: 0,
     isOnHold: false,
   };
-  const excusedForMs = saved ? excuseMs(kind, saved, clock.monotonicMs() - saved.startedMs) : 0;
-  let excusedUntilMs = excusedForMs > 0 ? clock.monotonicMs() + excusedForMs : -Infinity;
+  const graceMs = saved ? resumeGraceMs(kind, saved, clock.monotonicMs() - saved.startedMs) : 0;
+  let graceUntilMs = graceMs > 0 ? clock.monotonicMs() + graceMs : -Infinity;
   let isProbing = false;
   let isStopped = false;
-  const kept: KeptClients = new Map();
+  const kept: ProbeClientPool = new Map();
   const set = (value: boolean): void => {
     if (results[kind].get(containerId) === value) return;
     results[kind].set(containerId, value);
@@ -130,13 +130,13 @@ function startWorker(parts: WorkerParts): Worker {
     if (isStopped) return;
     if (outcome.warning) warn('ProbeWarning', `warning: ${outcome.warning}`);
     if (outcome.ok) {
-      excusedUntilMs = -Infinity;
+      graceUntilMs = -Infinity;
       progress.failures = 0;
       progress.startupMs ??= clock.monotonicMs() - progress.startedMs;
       if (++progress.successes >= successThreshold) set(true);
       return;
     }
-    if (dueMs <= excusedUntilMs) return;
+    if (dueMs <= graceUntilMs) return;
     warn('Unhealthy', `${outcome.isUnknown ? 'errored and resulted in unknown state' : 'failed'}: ${outcome.output}`);
     if (probe.exec) context.labLimits.checkError(pod, container.name, outcome.output);
     if (outcome.isUnknown) return;

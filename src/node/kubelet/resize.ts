@@ -31,7 +31,7 @@ export const resourcesText = ({ resources }: Container): string =>
   JSON.stringify({ limits: resources?.limits ?? {}, requests: resources?.requests ?? {} });
 
 /** Returns a container's applied resources, or undefined if it lacks the annotation. */
-export function givenResources(runtime: RuntimePod | undefined, name: string): Resources | undefined {
+export function appliedResources(runtime: RuntimePod | undefined, name: string): Resources | undefined {
   const text = newest(runtime, name)?.annotations[ANNOTATION_RESOURCES];
   return text === undefined ? undefined : (JSON.parse(text) as Resources);
 }
@@ -86,7 +86,7 @@ export function planResize(
   allocatable: NodeFacts['allocatable'],
 ): ResizePlan {
   const changed = longRunningOf(pod).flatMap((container) => {
-    const given = newest(runtime, container.name)?.state === 'CONTAINER_RUNNING' ? givenResources(runtime, container.name) : undefined;
+    const given = newest(runtime, container.name)?.state === 'CONTAINER_RUNNING' ? appliedResources(runtime, container.name) : undefined;
     return given && JSON.stringify(given) !== resourcesText(container) ? [{ container, given }] : [];
   });
   if (changed.length === 0) return { pod, toUpdate: [], toRestart: [] };

@@ -30,7 +30,7 @@ const RETRY_MS = 2_000;
  * The most status writes in flight. Beyond that, other pods wait for the next response, and then send only their newest status. A pod that
  * starts in a large burst may therefore never report a short-lived state, as on a real kubelet, which writes one status at a time.
  */
-const PROMPT_WRITES_MAX = 5;
+const WRITES_IN_FLIGHT_MAX = 5;
 const REPLACED_MAX = 8;
 const TRIMMED = { isTrimmed: true };
 
@@ -51,7 +51,7 @@ function isSameOnWire(a: unknown, b: unknown): boolean {
 const isSameStatus = (a: PodStatus | undefined, b: PodStatus | undefined): boolean => isSameOnWire(a ?? {}, b ?? {});
 
 /** Merges the kubelet's status with the fields that other components own. */
-const over = (known: Pod, status: PodStatus): PodStatus => ({
+const mergedStatus = (known: Pod, status: PodStatus): PodStatus => ({
   ...status,
   ...(known.status?.resourceClaimStatuses && { resourceClaimStatuses: known.status.resourceClaimStatuses }),
   conditions: mergedConditions(known.status?.conditions, status.conditions),
@@ -60,7 +60,7 @@ const over = (known: Pod, status: PodStatus): PodStatus => ({
 /** Updates the pod's status in the API. Returns the written pod, or undefined if the pod is gone. */
 async function sendStatus(client: RestClient, known: Pod, status: PodStatus): Promise<Pod | undefined> {
   try {
-    return await client.updateStatus(resources.pods, { ...known, status: over(known, status) }, TRIMMED);
+    return await client.updateStatus(resources.pods, { ...known, status: mergedStatus(known, status) }, TRIMMED);
   } catch (error) {
     if (error instanceof StatusError && isNotFound(error)) return undefined;
     if (!(error instanceof StatusError) || !isConflict(error)) throw error;
@@ -68,7 +68,7 @@ async function sendStatus(client: RestClient, known: Pod, status: PodStatus): Pr
     const { name, namespace } = known.metadata;
     const fresh = await client.get(resources.pods, name, namespace);
     if (fresh.metadata.uid !== known.metadata.uid) return undefined;
-    return client.updateStatus(resources.pods, { ...fresh, status: over(fresh, status) }, TRIMMED);
+    return client.updateStatus(resources.pods, { ...fresh, status: mergedStatus(fresh, status) }, TRIMMED);
   }
 }
 
@@ -77,7 +77,7 @@ class WritesInFlight {
   private readonly waiting: (() => void)[] = [];
 
   get isBusy(): boolean {
-    return this.count >= PROMPT_WRITES_MAX;
+    return this.count >= WRITES_IN_FLIGHT_MAX;
   }
 
   /** Resolves when the next write has succeeded or failed. */
@@ -118,7 +118,7 @@ export function createStatusManager({ context, apiPod }: StatusManagerOptions): 
     if (!client || !status || !watched) return false;
     if (!written.get(uid)?.replaced.includes(watched.metadata.resourceVersion)) written.delete(uid);
     const { pod: known = watched, replaced = [] } = written.get(uid) ?? {};
-    if (isSameStatus(known.status, over(known, status))) return true;
+    if (isSameStatus(known.status, mergedStatus(known, status))) return true;
     const pod = await writes.track(sendStatus(client, known, status));
     if (pod && statuses.has(uid)) written.set(uid, { pod, replaced: [...replaced, known.metadata.resourceVersion].slice(-REPLACED_MAX) });
     return pod !== undefined;

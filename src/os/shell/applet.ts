@@ -23,7 +23,7 @@ export interface Tool extends Process {
 }
 
 /** Formats a usage error for standard error. */
-function complaint({ name, isBusybox }: Tool, error: UsageError, hint = `Try '${name} --help' for more information.`): string {
+function usageMessage({ name, isBusybox }: Tool, error: UsageError, hint = `Try '${name} --help' for more information.`): string {
   const message = error.message === '' ? '' : `${name}: ${error.message}\n`;
   if (!(error instanceof MisuseError)) return message;
   return isBusybox ? message + busyboxUsage(name) : `${message}${hint}\n`;
@@ -100,7 +100,7 @@ export function applet(spec: OptionSpec, run: Run, usageExitCode = 1): Program {
         return 0;
       }
       if (error instanceof UsageError) {
-        await process.stderr.write(complaint(process, error, spec.usageHint));
+        await process.stderr.write(usageMessage(process, error, spec.usageHint));
         return codeOf(error.exitCode);
       }
       chargeExhaustion(process, error);
@@ -121,7 +121,7 @@ export interface Input {
 }
 
 /** Returns the start of the error message for an input that can't be opened. The default is the operand itself. */
-export type Unopened = (operand: string, isBusybox: boolean) => string;
+export type OpenErrorPrefix = (operand: string, isBusybox: boolean) => string;
 
 /**
  * Opens each operand and passes it to `use`. With `-` or no operands, it reads standard input. If an operand can't be opened, it prints an
@@ -132,7 +132,7 @@ export async function forEachInput(
   operands: readonly string[],
   use: (input: Input) => Promise<void>,
   failureCode = 1,
-  unopened: Unopened = (operand) => operand,
+  unopened: OpenErrorPrefix = (operand) => operand,
 ): Promise<number> {
   let status = 0;
   const pace = createPace(process);
@@ -152,7 +152,7 @@ export async function forEachInput(
 }
 
 /** Parses an option's value as an integer. Throws UsageError. */
-export function wholeNumber(text: string, complaint: string): number {
-  if (!/^[-+]?\d+$/.test(text)) throw new UsageError(`${complaint}: '${text}'`);
+export function wholeNumber(text: string, usageMessage: string): number {
+  if (!/^[-+]?\d+$/.test(text)) throw new UsageError(`${usageMessage}: '${text}'`);
   return Number(text);
 }

@@ -7,7 +7,7 @@ import { unitsOf } from './pace.ts';
 import { tracedWord } from './quoting.ts';
 import { assignValue, keyOf } from './references.ts';
 import type { RunningShell } from './running-shell.ts';
-import { demandWritable, nextIndexOf, setVariable, variableOf, type ArrayValue } from './state.ts';
+import { checkWritable, nextIndexOf, setVariable, variableOf, type ArrayValue } from './state.ts';
 
 interface Element {
   readonly text: string;
@@ -54,7 +54,7 @@ export async function declareArray(command: string, args: readonly string[], nod
   const elements = await expandElements(node.value.type === 'ArrayValue' ? node.value.elements : [], shell);
   const on = args.filter((arg) => arg.startsWith('-')).join('');
   const variable = declaredVariable(shell.state, { command, on, off: '' }, node.name);
-  demandWritable(shell.state, node.name);
+  checkWritable(shell.state, node.name);
   const problem = changeType(variable, on.replace('n', ''));
   if (problem) throw new AssignmentError(`${node.name}: ${problem}`);
   await assignArray(node, elements, shell);

@@ -4,18 +4,18 @@ import { ShellError } from './control-flow.ts';
 import { shareReader } from './io.ts';
 import { terminalForJob } from './job-control.ts';
 import { createJob, JobSignalled, nextJobId, signalExitCode } from './jobs.ts';
-import { BACKGROUND_JOBS_MAX, demandFork } from './limits.ts';
-import type { RunningShell, Surroundings } from './running-shell.ts';
+import { BACKGROUND_JOBS_MAX, checkForkLimit } from './limits.ts';
+import type { RunningShell, ExecutionContext } from './running-shell.ts';
 
 /** Starts a job and resolves once it has a PID. `run` runs its command in a subshell. Throws if too many jobs or subshells are running. */
 export async function startBackground(
   shell: RunningShell,
   text: string,
-  run: (surroundings: Partial<Surroundings>) => Promise<number>,
+  run: (context: Partial<ExecutionContext>) => Promise<number>,
 ): Promise<void> {
   const { state } = shell;
   const { counts } = shell.host;
-  demandFork(shell, true);
+  checkForkLimit(shell, true);
   // If the job list is full, drop the oldest finished job, as bash does beyond CHILD_MAX. That happens in a script that never waits.
   const forgotten = state.jobs.length >= BACKGROUND_JOBS_MAX ? state.jobs.findIndex((job) => job.state === 'done') : -1;
   if (forgotten >= 0) state.jobs.splice(forgotten, 1);

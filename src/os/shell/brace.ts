@@ -59,7 +59,7 @@ function readBrace(text: string, open: number): { pieces: string[]; end: number 
 const WORDS_MAX = 1_000_000;
 
 /** Throws if an expansion would produce too many words or too much text. Call it before building them. */
-function demandWords(count: number, length = 0): void {
+function checkWordLimit(count: number, length = 0): void {
   if (count > WORDS_MAX || length > TEXT_LENGTH_MAX)
     throw new ShellError(`brace expansion: failed to allocate memory for ${count} elements`);
 }
@@ -69,7 +69,7 @@ const lengthOf = (words: readonly string[]): number => words.reduce((sum, word) 
 /** The words of `{a,b,…}`. */
 function alternatives(pieces: readonly string[]): string[] {
   const words: string[] = [];
-  for (const piece of pieces) for (const word of expandBraces(piece)) demandWords(words.push(word));
+  for (const piece of pieces) for (const word of expandBraces(piece)) checkWordLimit(words.push(word));
   return words;
 }
 
@@ -84,7 +84,7 @@ function sequence(text: string): string[] | undefined {
   const step = Math.max(1, Math.abs(Number(by ?? 1)));
   const padded = /^-?0\d/.test(first) || /^-?0\d/.test(last) ? Math.max(first.length, last.length) : 0;
   const count = Math.floor(Math.abs(to - from) / step) + 1;
-  demandWords(count, count * padded);
+  checkWordLimit(count, count * padded);
   const items: string[] = [];
   for (let value = from; items.length < count; value += from <= to ? step : -step) {
     items.push(
@@ -113,7 +113,7 @@ export function expandBraces(text: string): string[] {
         const before = text.slice(0, at);
         const rest = expandBraces(text.slice(brace.end));
         const count = items.length * rest.length;
-        demandWords(count, count * before.length + lengthOf(items) * rest.length + lengthOf(rest) * items.length);
+        checkWordLimit(count, count * before.length + lengthOf(items) * rest.length + lengthOf(rest) * items.length);
         return items.flatMap((item) => rest.map((after) => before + item + after));
       }
     }

@@ -27,7 +27,7 @@ export const COMMAND_MARKS: CommandMarks = {
  * The marks for a nested shell, such as the one that `ssh worker-1` opens. They differ from the outer shell's, whose command is still
  * running.
  */
-export const LOGIN_MARKS: CommandMarks = {
+export const NESTED_SHELL_MARKS: CommandMarks = {
   prompt: '',
   edited: () => '',
   start: (line) => osc(`c;${JSON.stringify(line)}`),

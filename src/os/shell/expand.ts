@@ -6,7 +6,7 @@ import { parse, type DoubleQuotedChild, type ExtendedGlobPart, type GlobPart, ty
 import type { Reference } from './arithmetic.ts';
 import { expandBraces } from './brace.ts';
 import { ShellError } from './control-flow.ts';
-import { demandItems, demandLength } from './input.ts';
+import { checkItemCount, checkTextLength } from './input.ts';
 import { expandPathname, isPattern, quotePattern } from './pattern.ts';
 import { checkSubstitution, expandParameter, expandSimple, type WordExpansion } from './parameter.ts';
 import { arithmeticValueOf, keyOf } from './references.ts';
@@ -119,7 +119,7 @@ async function expandGlob(glob: GlobPart | ExtendedGlobPart, expander: Expander,
 export async function expandParts(parts: readonly WordPart[], expander: Expander, quoted: boolean): Promise<Piece[]> {
   const pieces: Piece[] = [];
   const addAll = (more: readonly Piece[]): void => {
-    demandItems(pieces.length + more.length);
+    checkItemCount(pieces.length + more.length);
     for (const one of more) pieces.push(one);
   };
   for (const part of parts) {
@@ -169,7 +169,7 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
       }
     }
   }
-  demandLength(pieces.reduce((sum, one) => sum + one.text.length, 0));
+  checkTextLength(pieces.reduce((sum, one) => sum + one.text.length, 0));
   return pieces;
 }
 
@@ -216,7 +216,7 @@ function splitFields(pieces: readonly Piece[], ifs: string): Field[] {
   let isAfterBlank = false;
   const current = (): Field => (field ??= { text: '', pattern: '', kept: false });
   const finish = (): void => {
-    if (field) demandItems(fields.push(field));
+    if (field) checkItemCount(fields.push(field));
     field = undefined;
   };
   for (const one of pieces) {
@@ -281,11 +281,11 @@ export async function expandToFields(words: readonly Word[], expander: Expander)
         if (paths.length > 0) for (const path of paths) result.push(path);
         else if (isGlob && state.shopt.has('failglob')) throw new ShellError(`no match: ${field.text}`);
         else if (!isGlob || !state.shopt.has('nullglob')) result.push(field.text);
-        demandLength((length += field.text.length));
+        checkTextLength((length += field.text.length));
       }
-      demandItems(result.length);
+      checkItemCount(result.length);
     }
-    demandItems(result.length);
+    checkItemCount(result.length);
   }
   return result;
 }

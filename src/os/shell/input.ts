@@ -26,7 +26,7 @@ export async function readBytes(given: ByteReader, bytesMax: number = INPUT_MAX_
 /**
  * Wraps the input of a program that holds all lines in memory, such as sort. It throws MemoryExhausted when they are too many or too long.
  */
-export function heldInput(given: ByteReader): ByteReader {
+export function memoryLimitedInput(given: ByteReader): ByteReader {
   const reader = unpaced(given);
   let lines = 0;
   let bytes = 0;
@@ -44,15 +44,15 @@ export function heldInput(given: ByteReader): ByteReader {
 }
 
 /** A whole input as text, for programs that split it into lines. Throws MemoryExhausted. */
-export const readText = (reader: ByteReader): Promise<string> => readAll(heldInput(reader));
+export const readText = (reader: ByteReader): Promise<string> => readAll(memoryLimitedInput(reader));
 
 /** Throws MemoryExhausted if a text of this length is too long to build. */
-export function demandLength(length: number): void {
+export function checkTextLength(length: number): void {
   if (length > TEXT_LENGTH_MAX) throw new MemoryExhausted();
 }
 
 /** Throws MemoryExhausted if a list of this many items is too long to build. */
-export function demandItems(count: number): void {
+export function checkItemCount(count: number): void {
   if (count > ITEMS_MAX) throw new MemoryExhausted();
 }
 

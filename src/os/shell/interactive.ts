@@ -1,6 +1,6 @@
 /** An interactive shell reads commands at a prompt, runs each as a foreground job, and keeps the history. */
 import { emptyReader, keptOpen, type ByteWriter, type Terminal } from '#host';
-import { LOGIN_MARKS, type CommandMarks } from './command-marks.ts';
+import { NESTED_SHELL_MARKS, type CommandMarks } from './command-marks.ts';
 import { completeLine } from './complete-line.ts';
 import type { Completer } from './completion.ts';
 import { expandAsHereDocument } from './expand.ts';
@@ -102,7 +102,7 @@ class InteractiveShell {
   async #runCommand(text: string, run = (): Promise<number> => this.runJob(text)): Promise<void> {
     // If the embedding page sent the command, emit the end mark even in a container's terminal, which has no marks otherwise. The page
     // reads the exit code from it.
-    const marks = this.options.marks ?? (this.#editor.isHostCommand ? { ...LOGIN_MARKS, start: () => '' } : undefined);
+    const marks = this.options.marks ?? (this.#editor.isHostCommand ? { ...NESTED_SHELL_MARKS, start: () => '' } : undefined);
     const { hostname, pid, clock } = this.session.process;
     this.terminal.commandLine = { id: `${hostname} ${pid} ${clock.wallMs()} ${this.#linesRun++}`, text };
     this.#print(marks?.start(text));

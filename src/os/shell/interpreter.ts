@@ -18,7 +18,7 @@ import type {
 } from 'unbash';
 import { startBackground } from './background.ts';
 import { runCompound } from './compound.ts';
-import { headOf } from './complaint.ts';
+import { errorPrefixOf } from './error-prefix.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
 import { reportError } from './errors.ts';
 import { writerOf, type Descriptors } from './io.ts';
@@ -26,9 +26,9 @@ import { SIGNAL_TEXTS } from './job-control.ts';
 import { JobSignalled, type Job } from './jobs.ts';
 import { unlessUnwritable } from './limits.ts';
 import { runPipeline, setPipeStatus } from './pipeline.ts';
-import { findExecutable, type Executable, type Place } from './program.ts';
+import { findExecutable, type Executable, type LookupContext } from './program.ts';
 import { applyRedirections, RedirectionError, reportRedirection } from './redirect.ts';
-import type { Origin, RunningShell, ShellHost, Surroundings } from './running-shell.ts';
+import type { Origin, RunningShell, ShellHost, ExecutionContext } from './running-shell.ts';
 import { runScript } from './script.ts';
 import { runSimpleCommand } from './simple-command.ts';
 import { specialVariable } from './special-variables.ts';
@@ -53,13 +53,13 @@ export class Interpreter implements RunningShell {
 
   constructor(
     readonly host: ShellHost,
-    surroundings: Surroundings,
+    context: ExecutionContext,
     readonly depth = 0,
   ) {
-    this.state = surroundings.state;
-    this.io = surroundings.io;
-    this.job = surroundings.job;
-    this.tested = surroundings.tested;
+    this.state = context.state;
+    this.io = context.io;
+    this.job = context.job;
+    this.tested = context.tested;
   }
 
   get files(): Files {
@@ -78,7 +78,7 @@ export class Interpreter implements RunningShell {
     return true;
   }
 
-  get place(): Place {
+  get place(): LookupContext {
     return {
       files: this.files,
       cwd: this.state.cwd,
@@ -99,7 +99,7 @@ export class Interpreter implements RunningShell {
     return this.host.process.pid;
   }
 
-  with(change: Partial<Surroundings>, depth = this.depth): Interpreter {
+  with(change: Partial<ExecutionContext>, depth = this.depth): Interpreter {
     return new Interpreter(this.host, { state: this.state, io: this.io, job: this.job, tested: this.tested, ...change }, depth);
   }
 
@@ -117,7 +117,7 @@ export class Interpreter implements RunningShell {
   }
 
   async complain(message: DialectMessage, command?: string): Promise<void> {
-    await unlessUnwritable(this.writer(2).write(`${headOf(this.state, command)}${messageFor(message, this.state.dialect)}\n`));
+    await unlessUnwritable(this.writer(2).write(`${errorPrefixOf(this.state, command)}${messageFor(message, this.state.dialect)}\n`));
   }
 
   runText(text: string, origin: Origin): Promise<number> {
@@ -163,7 +163,7 @@ export class Interpreter implements RunningShell {
     return (this.state.status = status);
   }
 
-  subshell(work: (shell: RunningShell) => Promise<number>, change?: Partial<Surroundings>): Promise<number> {
+  subshell(work: (shell: RunningShell) => Promise<number>, change?: Partial<ExecutionContext>): Promise<number> {
     return runInSubshell(this, work, change);
   }
 

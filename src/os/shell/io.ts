@@ -44,7 +44,7 @@ export function shareReader(reader: ByteReader | SharedReader): SharedReader {
 }
 
 /** Wraps a reader so that canceling it leaves the original open, as `keptOpen` does for a writer. */
-export function keptReading(reader: SharedReader): SharedReader {
+export function keptOpenReader(reader: SharedReader): SharedReader {
   return {
     read: (signal) => reader.read(signal),
     unread: (bytes) => reader.unread(bytes),

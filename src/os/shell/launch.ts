@@ -1,6 +1,6 @@
 /** Starting programs and scripts by their names, as execvp does it: for the shell, and for programs that run others (env, xargs, find -exec). */
 import { keptOpen, type ByteReader, type ByteWriter, type Child, type Credentials, type Files, type Process, type Program } from '#host';
-import { endingOnBrokenPipe, findExecutable, isOnPath, type Executable, type Place, type Programs } from './program.ts';
+import { endingOnBrokenPipe, findExecutable, isOnPath, type Executable, type LookupContext, type Programs } from './program.ts';
 
 /** A program with its arguments, or the reason why it can't be started. */
 export type Launch =
@@ -16,7 +16,7 @@ function prepareScript(
   script: Executable & { kind: 'script' },
   argv: readonly string[],
   programs: Programs,
-  place: Place,
+  place: LookupContext,
   depth: number,
 ): Launch {
   const [name = place.shell ?? 'sh', ...options] = script.interpreter;
@@ -28,7 +28,7 @@ function prepareScript(
 }
 
 /** Resolves a command to a program and its arguments. Returns undefined if the command isn't found. */
-export function prepareLaunch(name: string, argv: readonly string[], programs: Programs, place: Place): Launch | undefined {
+export function prepareLaunch(name: string, argv: readonly string[], programs: Programs, place: LookupContext): Launch | undefined {
   const found = findExecutable(name, programs, place);
   if (
     programs.unknownCommand &&

@@ -24,7 +24,7 @@ const forkFailure = (): ShellError =>
 const REFUSAL_MS = 1_000;
 
 /** Throws unless there is room for another subshell, or for another background job with its subshell. */
-export function demandFork({ host: { counts, process }, state }: RunningShell, isBackground: boolean): void {
+export function checkForkLimit({ host: { counts, process }, state }: RunningShell, isBackground: boolean): void {
   const nowMs = process.clock.monotonicMs();
   if (state.isSubshell && nowMs < counts.refusedAtMs + REFUSAL_MS) throw forkFailure();
   if (counts.subshells < SUBSHELLS_MAX && !(isBackground && counts.jobs >= BACKGROUND_JOBS_MAX)) return;
@@ -33,7 +33,7 @@ export function demandFork({ host: { counts, process }, state }: RunningShell, i
 }
 
 /** Throws if a function, `eval` or `source` is nested too deeply. */
-export function demandNesting(kind: 'function' | 'eval' | 'source', name: string, depth: number): void {
+export function checkNestingLimit(kind: 'function' | 'eval' | 'source', name: string, depth: number): void {
   if (depth > NESTING_MAX) throw new ShellError(`${name}: maximum ${kind} nesting level exceeded (${NESTING_MAX})`, { ends: 'input' });
 }
 

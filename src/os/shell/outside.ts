@@ -17,10 +17,11 @@ const PUBLIC_NAME = /\.(?:[a-z]{2}|com|org|net|edu|gov|dev|app|cloud|info)\.?$/i
 const PRIVATE_IPV4 = /^(?:0|10|127|169\.254|172\.(?:1[6-9]|2\d|3[01])|192\.168)\./;
 
 /** Whether a host could only be reached over the Internet. */
-export const isBeyondLab = (host: string): boolean => (isDottedQuad(host) ? !PRIVATE_IPV4.test(host) : PUBLIC_NAME.test(host));
+export const isInternetHost = (host: string): boolean => (isDottedQuad(host) ? !PRIVATE_IPV4.test(host) : PUBLIC_NAME.test(host));
 
 /** Appends the NO_INTERNET explanation to an error message if the host is outside the lab. */
-export const withCause = (complaint: string, host: string): string => (isBeyondLab(host) ? `${complaint}\n(${NO_INTERNET})` : complaint);
+export const withNoInternetNote = (complaint: string, host: string): string =>
+  isInternetHost(host) ? `${complaint}\n(${NO_INTERNET})` : complaint;
 
 export function pageResponse(page: Page): HttpResponse {
   const { status, contentType, bytes } =

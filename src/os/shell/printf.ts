@@ -1,7 +1,7 @@
 /** The formats of `printf`, and the backslash escapes that it shares with `echo`. It leaves out `%a` and `%n`. */
 import { textOf, bytesOf } from '#stdlib';
 import { messageFor, type Dialect, type DialectMessage } from './dialect.ts';
-import { demandLength } from './input.ts';
+import { checkTextLength } from './input.ts';
 import { FLOAT_PREFIX, formatFloat, formatInteger, INTEGER_PREFIX, type NumberFormat } from './number-format.ts';
 
 const CONTROLS: Readonly<Record<string, string>> = {
@@ -113,7 +113,7 @@ class Formatter implements PrintfResult {
       const [whole] = match;
       if (whole.startsWith('%')) this.text += whole === '%%' ? '%' : this.convert(match);
       else this.text += this.options.isAwk ? whole : this.unescape(whole, 'format');
-      demandLength(this.text.length);
+      checkTextLength(this.text.length);
       if (this.isStopped) return false;
     }
     return true;
@@ -190,7 +190,7 @@ class Formatter implements PrintfResult {
       this.isStopped = true;
       return '';
     }
-    demandLength(this.text.length + Math.max(Math.abs(width), isText ? 0 : (format.precision ?? 0)));
+    checkTextLength(this.text.length + Math.max(Math.abs(width), isText ? 0 : (format.precision ?? 0)));
     const text = isText
       ? this.string(format)
       : isInteger

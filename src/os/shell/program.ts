@@ -17,7 +17,7 @@ export interface Programs extends ReadonlyMap<string, Program> {
 export type ProgramList = readonly (readonly [name: string, program: Program])[];
 
 /** The context for looking up a command. */
-export interface Place {
+export interface LookupContext {
   readonly files: Files;
   readonly cwd: string;
   /** The value of $PATH. */
@@ -70,7 +70,7 @@ export function machineExecutable(text: string): { name: string; version: string
 const refused = (reason: string, code: 126 | 127): Executable => ({ kind: 'refused', reason, code });
 
 /** Classifies a file as a program, a script or not executable. `path` is the name that it was found under. */
-function ofFile(path: string, absolute: string, programs: Programs, { files }: Place): Executable {
+function ofFile(path: string, absolute: string, programs: Programs, { files }: LookupContext): Executable {
   let text: string;
   try {
     const stat = files.stat(absolute);
@@ -89,7 +89,7 @@ function ofFile(path: string, absolute: string, programs: Programs, { files }: P
 }
 
 /** Looks up a command. Returns undefined if the name isn't in PATH. */
-export function findExecutable(word: string, programs: Programs, place: Place): Executable | undefined {
+export function findExecutable(word: string, programs: Programs, place: LookupContext): Executable | undefined {
   if (word.includes('/')) {
     const absolute = resolvePath(place.cwd, word);
     const name = programs.ofFile ? undefined : BIN_DIRECTORY.exec(absolute)?.[1];
@@ -112,11 +112,11 @@ export function findExecutable(word: string, programs: Programs, place: Place): 
 }
 
 /** Whether PATH has a file with this name, executable or not. */
-export const isOnPath = (word: string, { files, cwd, path = DEFAULT_PATH }: Place): boolean =>
+export const isOnPath = (word: string, { files, cwd, path = DEFAULT_PATH }: LookupContext): boolean =>
   path.split(':').some((directory) => tryStat(files, resolvePath(cwd, joinPath(directory || '.', word)))?.kind === 'file');
 
 /** Lists the available commands, for completion. */
-export function commandNames(programs: Programs, { files, cwd, path }: Place): string[] {
+export function commandNames(programs: Programs, { files, cwd, path }: LookupContext): string[] {
   const names = programs.ofFile ? [] : [...programs.keys()];
   for (const directory of (path ?? DEFAULT_PATH).split(':')) {
     const absolute = resolvePath(cwd, directory || '.');

@@ -4,7 +4,7 @@
  */
 import type { ByteReader } from '#host';
 import { binaryString, bytesOf, bytesOfBinaryString, textOf } from '#stdlib';
-import { demandLength } from './input.ts';
+import { checkTextLength } from './input.ts';
 
 const isAscii = (text: string): boolean => !/[\u0080-\uffff]/.test(text);
 
@@ -31,7 +31,7 @@ export class RecordReader {
     if (!chunk) return false;
     this.hasNul ||= chunk.includes(0);
     this.pending += binaryString(chunk);
-    demandLength(this.pending.length);
+    checkTextLength(this.pending.length);
     return true;
   }
 
@@ -54,7 +54,7 @@ export class RecordReader {
       const at = this.pending.indexOf(separator);
       if (at >= 0) return { text: text + this.take(at, at + 1), isEnded: true };
       text += this.take(Infinity, Infinity);
-      demandLength(text.length);
+      checkTextLength(text.length);
     } while (await this.fill());
     return text === '' ? undefined : { text, isEnded: false };
   }

@@ -1,7 +1,7 @@
 /** Redirections: >, >|, >>, <, <>, 2>&1, &>, here-documents and here-strings. */
 import { descriptorOfPath, FileError, readerOf as textReader } from '#host';
 import type { HereDoc, Redirection } from 'unbash';
-import { lineOf } from './complaint.ts';
+import { lineOf } from './error-prefix.ts';
 import { ShellError } from './control-flow.ts';
 import { messageFor, type DialectMessage } from './dialect.ts';
 import { expandParts, expandToFields, expandToText, joinPieces } from './expand.ts';

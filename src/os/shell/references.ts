@@ -4,7 +4,7 @@ import { ArithmeticError, AssignmentError, ShellError, type ErrorOptions } from 
 import type { Expander } from './running-shell.ts';
 import {
   chargeAssignment,
-  demandWritable,
+  checkWritable,
   inDeclaredCase,
   nextIndexOf,
   setVariable,
@@ -39,7 +39,7 @@ export function readReference(state: ShellState, reference: Reference): string |
 function assignReference(state: ShellState, reference: Reference, value: string, subscript = reference.key): void {
   const { name } = reference;
   if (reference.key === undefined) return setVariable(state, name, value);
-  demandWritable(state, name);
+  checkWritable(state, name);
   const key = resolveKey(state, reference);
   if (key === undefined) throw new AssignmentError(`${name}[${subscript}]: bad array subscript`);
   chargeAssignment(state, `${key}${value}`);

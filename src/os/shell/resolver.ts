@@ -4,7 +4,7 @@
  * copies.
  */
 import { localAddressOf, type Process } from '#host';
-import { isBeyondLab, type Outside, type Page } from './outside.ts';
+import { isInternetHost, type Outside, type Page } from './outside.ts';
 import { addressesOf } from './resolve.ts';
 
 type Request = Parameters<NonNullable<Process['uplink']>>[0];
@@ -24,7 +24,7 @@ const MAPPINGS: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Matches the names of machines, Services and the lab's chart repository: those without a dot or with one of these endings. */
-const INNER_NAME = /^[^.]*$|\.(?:svc|local|tabernetes\.example)\.?$/;
+const LAB_HOST_NAME = /^[^.]*$|\.(?:svc|local|tabernetes\.example)\.?$/;
 
 /** Extracts OWNER/REPO from a GitHub URL. kustomize needs the whole repository even for a base such as `github.com/OWNER/REPO/DIR`. */
 const GITHUB_REPOSITORY = /^https?:\/\/github\.com\/([^/]+\/[^/]+?)(?:\.git)?(?:\/.*)?$/;
@@ -100,7 +100,7 @@ export async function resolveOutside(
 ): Promise<Page | undefined> {
   const { uplink } = process;
   const { hostname } = url;
-  const isInner = INNER_NAME.test(hostname) || (url.protocol === 'http:' && !isBeyondLab(hostname));
+  const isInner = LAB_HOST_NAME.test(hostname) || (url.protocol === 'http:' && !isInternetHost(hostname));
   if (!uplink || isInner || localAddressOf(process.files, hostname) !== undefined) return builtIn(process, url);
   const given = url.origin + url.pathname;
   const mapped = mapUrl(given);
@@ -115,6 +115,6 @@ export async function resolveOutside(
     const page = await builtIn(process, new URL(each));
     if (page !== undefined) return page;
   }
-  if (ifMissing === 'skip' || !isBeyondLab(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
+  if (ifMissing === 'skip' || !isInternetHost(hostname) || (await addressesOf(process, hostname)).length > 0) return undefined;
   return pageOf(await uplink({ kind: 'missing', url: mapped, ...provenanceOf(process, mapped), isGuess: ifMissing === 'guess' }));
 }

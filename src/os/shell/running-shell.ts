@@ -16,7 +16,7 @@ import type { DialectMessage } from './dialect.ts';
 import type { Descriptors } from './io.ts';
 import type { Job } from './jobs.ts';
 import type { Pace } from './pace.ts';
-import type { Executable, Place, Programs } from './program.ts';
+import type { Executable, LookupContext, Programs } from './program.ts';
 import type { ShellState } from './state.ts';
 
 /**
@@ -75,7 +75,7 @@ export interface ShellHost {
 }
 
 /** The execution context that redirections, subshells and jobs override. */
-export interface Surroundings {
+export interface ExecutionContext {
   readonly state: ShellState;
   readonly io: Descriptors;
   readonly job: Job;
@@ -84,14 +84,14 @@ export interface Surroundings {
 }
 
 /** The interpreter, as builtins and the rest of the shell use it. */
-export interface RunningShell extends Expander, Surroundings {
+export interface RunningShell extends Expander, ExecutionContext {
   readonly host: ShellHost;
   /** The depth of function calls. */
   readonly depth: number;
   /** The file system, working directory and PATH for looking up commands. */
-  readonly place: Place;
+  readonly place: LookupContext;
   /** Returns a copy with part of its context replaced. */
-  with(change: Partial<Surroundings>, depth?: number): RunningShell;
+  with(change: Partial<ExecutionContext>, depth?: number): RunningShell;
   /** Looks up a program or a script. Returns undefined if it's missing or not executable. */
   find(name: string): Executable | undefined;
   writer(fd: number): ByteWriter;
@@ -105,7 +105,7 @@ export interface RunningShell extends Expander, Surroundings {
   /** Runs the body of a function, a group or a redirected compound. */
   runBody(body: CompoundCommand | Redirected | CompoundList): Promise<number>;
   /** Runs `work` on a copy of the state, so that `exit` and assignments affect only the copy. */
-  subshell(work: (shell: RunningShell) => Promise<number>, change?: Partial<Surroundings>): Promise<number>;
+  subshell(work: (shell: RunningShell) => Promise<number>, change?: Partial<ExecutionContext>): Promise<number>;
   redirect(redirections: readonly Redirection[]): Promise<Descriptors>;
   /** Adds a child process to this job, and waits for its exit code. */
   waitFor(child: Child): Promise<number>;

@@ -1,11 +1,11 @@
 /** Parses the text of a script, and runs it line by line. */
 import { parse, type Statement } from 'unbash';
 import { expandAliases } from './aliases.ts';
-import { lineOf } from './complaint.ts';
+import { lineOf } from './error-prefix.ts';
 import { Abort } from './control-flow.ts';
 import type { Origin, RunningShell } from './running-shell.ts';
 import type { Script, ShellState } from './state.ts';
-import { findSyntaxFault, syntaxComplaint } from './syntax-fault.ts';
+import { findSyntaxFault, formatSyntaxError } from './syntax-fault.ts';
 import { expandsAliases } from './shell-options.ts';
 
 /** Groups the statements that a real shell reads at once: those up to a line end that is outside of any compound command. */
@@ -80,7 +80,7 @@ async function runLines(shell: RunningShell, origin: Origin, isExpanded = false)
     }
   }
   if (!fault) return state.status;
-  await shell.writer(2).write(syntaxComplaint(shell, fault, origin));
+  await shell.writer(2).write(formatSyntaxError(shell, fault, origin));
   if (state.dialect !== 'bash' || origin.kind === 'input') throw new Abort(2, 'input');
   return (state.status = 2);
 }

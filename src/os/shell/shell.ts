@@ -3,8 +3,8 @@ import { createPseudoTerminal, keptOpen, readAll, type Process, type Program, ty
 import { createStreamDecoder, withoutByteOrderMark } from '#stdlib';
 import { parse } from 'unbash';
 import type { Dialect } from './dialect.ts';
-import { demandLength } from './input.ts';
-import { LOGIN_MARKS } from './command-marks.ts';
+import { checkTextLength } from './input.ts';
+import { NESTED_SHELL_MARKS } from './command-marks.ts';
 import { runInteractive } from './interactive.ts';
 import { openForReading, shareReader, standardDescriptors, type SharedReader } from './io.ts';
 import { failureText } from './messages.ts';
@@ -92,7 +92,7 @@ async function readLine(reader: SharedReader): Promise<string | undefined> {
   for (let chunk = await reader.read(); chunk; chunk = await reader.read()) {
     const end = chunk.indexOf(NEWLINE);
     text = (text ?? '') + decode(end < 0 ? chunk : chunk.subarray(0, end));
-    demandLength(text.length);
+    checkTextLength(text.length);
     if (end < 0) continue;
     reader.unread(chunk.subarray(end + 1));
     break;
@@ -188,7 +188,7 @@ async function runShell(process: Process, options: ShellOptions): Promise<number
     const terminal = process.stdin.terminal ?? terminalOverPipes(process);
     return runInteractive(session, terminal, {
       completer: options.completer,
-      marks: terminal.wantsMarks ? LOGIN_MARKS : undefined,
+      marks: terminal.wantsMarks ? NESTED_SHELL_MARKS : undefined,
       stdout: process.stdin.terminal && !process.stdout.terminal ? process.stdout : undefined,
       skipsStartFile: process.argv.includes('--norc'),
       isLogin: process.argv.includes('-l') || process.argv.includes('--login'),

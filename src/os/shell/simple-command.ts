@@ -5,18 +5,18 @@ import { expandAssigned, expandToFields } from './expand.ts';
 import { Abort, AssignmentError, ShellError } from './control-flow.ts';
 import { isSpecialBuiltin, reportError } from './errors.ts';
 import type { Builtin, RunningShell } from './running-shell.ts';
-import { demandItems, demandLength } from './input.ts';
-import { demandNesting, unlessUnwritable } from './limits.ts';
+import { checkItemCount, checkTextLength } from './input.ts';
+import { checkNestingLimit, unlessUnwritable } from './limits.ts';
 import { fileErrorText } from './messages.ts';
 import { UNITS_PER_PROCESS, unitsOf } from './pace.ts';
-import { keptReading, readerOf, writerOf } from './io.ts';
+import { keptOpenReader, readerOf, writerOf } from './io.ts';
 import { prepareLaunch, type Launch } from './launch.ts';
 import { baseName } from './paths.ts';
 import { endingOnBrokenPipe } from './program.ts';
 import { RedirectionError, reportRedirection } from './redirect.ts';
 import { environmentOf, INHERITED_TRAPS, leaveScope, type ShellFunction, type Variable } from './state.ts';
 import { assign, declareArray } from './assignment.ts';
-import { bashSourceOf, lineOf } from './complaint.ts';
+import { bashSourceOf, lineOf } from './error-prefix.ts';
 import { tracedWord } from './quoting.ts';
 import { trace } from './trace.ts';
 import { untilReturn } from './traps.ts';
@@ -34,7 +34,7 @@ async function expandArguments(command: string, args: readonly CommandArgument[]
       await declareArray(command, fields, arg, shell);
       fields.push(arg.name);
     }
-    demandItems(fields.length);
+    checkItemCount(fields.length);
   }
   return fields;
 }
@@ -85,7 +85,7 @@ async function withAssignments(
 
 async function callFunction(fn: ShellFunction, args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
-  demandNesting('function', fn.name, shell.depth + 1);
+  checkNestingLimit('function', fn.name, shell.depth + 1);
   const { positional, script, position, outerPosition, calls, callSites, loops, optionsAtReturn, getopts } = state;
   state.optionsAtReturn = undefined;
   const hiddenTraps = [...state.traps].filter(([name]) => INHERITED_TRAPS[name] && !state.options[INHERITED_TRAPS[name]]);
@@ -123,7 +123,7 @@ async function spawnProgram(launch: Launch & { program: Program }, shell: Runnin
     argv: launch.argv,
     env: environmentOf(shell.state),
     cwd: shell.state.cwd,
-    stdin: keptReading(readerOf(shell.io, 0)),
+    stdin: keptOpenReader(readerOf(shell.io, 0)),
     stdout: keptOpen(writerOf(shell.io, 1)),
     stderr: keptOpen(writerOf(shell.io, 2)),
     ...(shell.state.umask !== undefined && { umask: shell.state.umask }),
@@ -202,7 +202,7 @@ export async function runSimpleCommand(node: Command, shell: RunningShell): Prom
   const words = node.name ? await expandToFields([node.name], shell) : [];
   const [name, ...rest] = [...words, ...(await expandArguments(words[0] ?? '', node.args, shell))];
   const length = rest.reduce((sum, word) => sum + word.length, 0);
-  demandLength(length);
+  checkTextLength(length);
   if (unitsOf(length) > 0) await shell.host.pace.spend(unitsOf(length));
   const assignments = node.prefix.filter((item) => item.type === 'Assignment');
   if (name === undefined) {

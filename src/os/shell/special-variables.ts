@@ -1,5 +1,5 @@
 /** Dynamic variables such as $RANDOM, whose values are computed on each read. Each dialect has its own set. */
-import { bashSourceOf, lineOf } from './complaint.ts';
+import { bashSourceOf, lineOf } from './error-prefix.ts';
 import type { RunningShell } from './running-shell.ts';
 import type { ArrayValue, ShellState } from './state.ts';
 

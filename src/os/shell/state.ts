@@ -4,7 +4,7 @@ import { bytesOf } from '#stdlib';
 import type { CompoundCommand, Function as FunctionNode, Redirected, CompoundList } from 'unbash';
 import { AssignmentError } from './control-flow.ts';
 import type { Dialect } from './dialect.ts';
-import { demandLength } from './input.ts';
+import { checkTextLength } from './input.ts';
 import type { Job } from './jobs.ts';
 import { LOGIN_DEFAULT } from './login-kubeconfig.ts';
 
@@ -271,7 +271,7 @@ const ELEMENT_LENGTH = 48;
 
 /** Checks the size limits before an assignment. Throws MemoryExhausted if the text, or all variables together, are too large. */
 export function chargeAssignment(state: ShellState, text: string): void {
-  demandLength(text.length);
+  checkTextLength(text.length);
   state.assignedLength += text.length + ELEMENT_LENGTH;
   if (state.assignedLength < TEXT_LENGTH_MAX) return;
   state.assignedLength = 0;
@@ -319,7 +319,7 @@ export function variableText(state: ShellState, name: string): string | undefine
 }
 
 /** Throws AssignmentError if a variable is read-only. */
-export function demandWritable(state: ShellState, name: string): void {
+export function checkWritable(state: ShellState, name: string): void {
   if (variableOf(state, name)?.readonly) throw new AssignmentError({ bash: `${name}: readonly variable`, dash: `${name}: is read only` });
 }
 
@@ -333,7 +333,7 @@ export function setVariable(
   name = targetOf(state, name);
   if (name === 'OPTIND') state.getopts = undefined;
   const known = state.variables.get(name);
-  demandWritable(state, name);
+  checkWritable(state, name);
   if (typeof value === 'string') chargeAssignment(state, value);
   if (typeof value === 'string') value = inDeclaredCase(known, value);
   if (known) {

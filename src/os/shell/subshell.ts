@@ -2,9 +2,9 @@
 import { BrokenPipeError } from '#host';
 import { Abort, FunctionReturn, LoopControl, ShellExit } from './control-flow.ts';
 import { reportError } from './errors.ts';
-import { demandFork } from './limits.ts';
+import { checkForkLimit } from './limits.ts';
 import { BROKEN_PIPE_EXIT_CODE } from './program.ts';
-import type { RunningShell, Surroundings } from './running-shell.ts';
+import type { RunningShell, ExecutionContext } from './running-shell.ts';
 import { copyState } from './state.ts';
 import { updateSignalHandlers } from './traps.ts';
 
@@ -45,12 +45,12 @@ export async function runExitTrap(shell: RunningShell, status: number): Promise<
 export async function runInSubshell(
   parent: RunningShell,
   work: (shell: RunningShell) => Promise<number>,
-  change: Partial<Surroundings> = {},
+  change: Partial<ExecutionContext> = {},
 ): Promise<number> {
   const { counts } = parent.host;
   counts.subshells++;
   try {
-    demandFork(parent, false);
+    checkForkLimit(parent, false);
     const shell = parent.with({ state: copyState(parent.state), ...change, io: new Map(change.io ?? parent.io) });
     return await runExitTrap(shell, await runUntilExit(shell, () => work(shell)));
   } finally {

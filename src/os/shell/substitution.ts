@@ -1,7 +1,7 @@
 /** Command substitution, `$(…)`, and process substitution, `<(…)`. */
 import { createPipe, readAll, TEXT_LENGTH_MAX, type ByteReader } from '#host';
 import type { CommandExpansionPart, ProcessSubstitutionPart } from 'unbash';
-import { lineOf } from './complaint.ts';
+import { lineOf } from './error-prefix.ts';
 import { readerOf } from './io.ts';
 import { RedirectionError, reportRedirection } from './redirect.ts';
 import type { RunningShell } from './running-shell.ts';

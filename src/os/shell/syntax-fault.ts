@@ -1,8 +1,8 @@
 /** Translates the parser's errors into each shell's messages for an open quote, an early end of input, or an unexpected token. */
 import { forEachChild, type ParseError, type ParsedScript, type SyntaxNode } from 'unbash';
-import { bashSourceOf, headOf, lineOf } from './complaint.ts';
+import { bashSourceOf, errorPrefixOf, lineOf } from './error-prefix.ts';
 import { messageFor, type Dialect, type DialectMessage } from './dialect.ts';
-import type { Origin, Surroundings } from './running-shell.ts';
+import type { Origin, ExecutionContext } from './running-shell.ts';
 
 export interface SyntaxFault {
   /** The error's offset in the script. */
@@ -140,13 +140,13 @@ export function findSyntaxFault(script: ParsedScript, text: string, dialect: Dia
 }
 
 /** Formats a syntax error for standard error, with a final newline. */
-export function syntaxComplaint({ state, tested }: Surroundings, fault: SyntaxFault, origin: Origin): string {
+export function formatSyntaxError({ state, tested }: ExecutionContext, fault: SyntaxFault, origin: Origin): string {
   const { text } = state.script;
   const message = messageFor(fault.messages, state.dialect);
   // bash reports the end of the input on the line after the last one.
   const isEnd = !fault.isToken && fault.position >= text.length && state.dialect === 'bash' && !text.endsWith('\n');
   const at = { ...state, script: { ...state.script, text: `${text}\n` }, position: fault.position + (isEnd ? 1 : 0) };
-  if (state.dialect !== 'bash' || (state.mode === 'prompt' && state.sources === 0)) return `${headOf(at, undefined)}${message}\n`;
+  if (state.dialect !== 'bash' || (state.mode === 'prompt' && state.sources === 0)) return `${errorPrefixOf(at, undefined)}${message}\n`;
   const source = state.mode === 'prompt' ? state.scriptName : bashSourceOf(state);
   const input = origin.kind !== 'input' ? origin.name : state.mode === 'argument' ? '-c' : source;
   const head = `${source}: ${input === source ? '' : `${input}: `}line ${lineOf(at)}: `;

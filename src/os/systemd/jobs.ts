@@ -29,14 +29,14 @@ export class Jobs {
     if (loadState !== 'loaded') return loadError(service.name, loadState);
     if (!isService && !name.endsWith('.target')) return `The lab runs only service and target units, so it can't start ${name}.`;
     seen.add(service);
-    return this.#named(service, 'Requires').flatMap((other) => this.refusal(other, seen) ?? [])[0];
+    return this.#unitsListedIn(service, 'Requires').flatMap((other) => this.refusal(other, seen) ?? [])[0];
   }
 
   /** Starts units and their dependencies, skipping those that can't start. Returns the result of the first unit's job. */
   start(names: readonly string[]): Promise<JobResult> {
     const all = new Set(this.#startable(names));
     const [first] = all;
-    for (const service of all) for (const other of this.#startable(this.#named(service, 'Requires', 'Wants'))) all.add(other);
+    for (const service of all) for (const other of this.#startable(this.#unitsListedIn(service, 'Requires', 'Wants'))) all.add(other);
     for (const service of this.#inOrder(all)) {
       if (this.queued.has(service) && this.#starts.has(service)) continue;
       const job = this.#startInTurn(service);
@@ -71,12 +71,12 @@ export class Jobs {
   async #startInTurn(service: Service): Promise<JobResult> {
     const earlier = [...this.#starts].filter(([other]) => this.#isAfter(service, other));
     const conflicts = [...this.units.loaded.values()].filter(
-      (other) => !other.isDown && (this.#names(service, other, 'Conflicts') || this.#names(other, service, 'Conflicts')),
+      (other) => !other.isDown && (this.#listsUnit(service, other, 'Conflicts') || this.#listsUnit(other, service, 'Conflicts')),
     );
     this.queued.add(service);
     if (conflicts.length > 0) await this.stop(conflicts);
     let hasRequirements = true;
-    for (const [other, job] of earlier) if ((await job) !== 'done' && this.#names(service, other, 'Requires')) hasRequirements = false;
+    for (const [other, job] of earlier) if ((await job) !== 'done' && this.#listsUnit(service, other, 'Requires')) hasRequirements = false;
     if (!this.queued.delete(service)) return this.#starts.has(service) && !service.isDown ? service.start() : 'canceled';
     return hasRequirements ? service.start() : service.failDependency();
   }
@@ -86,7 +86,7 @@ export class Jobs {
   }
 
   /** Lists the units that these settings name. Boot targets are omitted, because they're always active. */
-  #named({ name, definition }: Service, ...keys: string[]): string[] {
+  #unitsListedIn({ name, definition }: Service, ...keys: string[]): string[] {
     const { files } = this.units;
     const linked = (key: string): string[] =>
       key === 'Wants' || key === 'Requires' ? linkedUnits(files, name, key === 'Wants' ? 'wants' : 'requires') : [];
@@ -96,22 +96,22 @@ export class Jobs {
       .map((other) => primaryName(files, other));
   }
 
-  #names(service: Service, other: Service, ...keys: string[]): boolean {
-    return service !== other && this.#named(service, ...keys).includes(other.name);
+  #listsUnit(service: Service, other: Service, ...keys: string[]): boolean {
+    return service !== other && this.#unitsListedIn(service, ...keys).includes(other.name);
   }
 
   /** Whether `service` is ordered after `other`. A target is implicitly ordered after the units that it wants or requires. */
   #isAfter(service: Service, other: Service): boolean {
     const isMember =
-      !service.definition.isService && this.#names(service, other, 'Wants', 'Requires') && !this.#names(other, service, 'After');
-    return isMember || this.#names(service, other, 'After') || this.#names(other, service, 'Before');
+      !service.definition.isService && this.#listsUnit(service, other, 'Wants', 'Requires') && !this.#listsUnit(other, service, 'After');
+    return isMember || this.#listsUnit(service, other, 'After') || this.#listsUnit(other, service, 'Before');
   }
 
   #withDependents(services: Iterable<Service>): Set<Service> {
     const all = new Set(services);
     for (const service of all)
       for (const other of this.units.loaded.values())
-        if (!all.has(other) && (!other.isDown || this.queued.has(other)) && this.#names(other, service, 'Requires', 'PartOf'))
+        if (!all.has(other) && (!other.isDown || this.queued.has(other)) && this.#listsUnit(other, service, 'Requires', 'PartOf'))
           all.add(other);
     return all;
   }

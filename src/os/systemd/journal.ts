@@ -111,7 +111,7 @@ export class UnitLog {
  * Works out the unit and PID of a log line that an earlier release stored. Such a line has its unit only in its text, and the PID only
  * appears in the unit's start message. `pids` collects those PIDs by unit.
  */
-function earlierSource({ component, message, attributes = {} }: Log, pids: Map<string, number>): { unit: string; pid: number } {
+function legacySourceOf({ component, message, attributes = {} }: Log, pids: Map<string, number>): { unit: string; pid: number } {
   const [, name = String(attributes['unit']), suffix] =
     component === SYSTEMD ? (/^([\w-]+)(\.service)?: /.exec(message) ?? []) : ['', component];
   const isAnnouncement = component === SYSTEMD && attributes['pid'] !== undefined;
@@ -134,7 +134,7 @@ export function journalOf({ recorder, facts }: Machine): Journal {
   const entries = new WeakMap<Log, JournalEntry>();
   const pids = new Map<string, number>();
   const read = (log: Log): JournalEntry => {
-    const { unit, pid } = log.pid === undefined ? earlierSource(log, pids) : log;
+    const { unit, pid } = log.pid === undefined ? legacySourceOf(log, pids) : log;
     if (!entries.has(log)) entries.set(log, entryOf(log, facts.bootedWallMs + log.atMs, unit!, pid!));
     return entries.get(log)!;
   };

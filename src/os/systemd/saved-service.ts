@@ -21,7 +21,7 @@ export interface SavedService {
 }
 
 /** A service as earlier releases saved it. They ran only the lab's own units, each with a single command. */
-export interface EarlierService extends Pick<SavedService, 'lifecycle' | 'sinceWallMs'> {
+export interface LegacySavedService extends Pick<SavedService, 'lifecycle' | 'sinceWallMs'> {
   readonly definition: {
     readonly fragmentPath: string;
     readonly dropInPaths: readonly string[];
@@ -37,13 +37,13 @@ export interface EarlierService extends Pick<SavedService, 'lifecycle' | 'sinceW
  * Fills in `launch` for a command that an earlier release saved. It ignores the executable on disk, which may have been removed or upgraded
  * since. The program's version comes from the command's `env`.
  */
-function earlierCommand(command: Command): Command {
+function migrateLegacyCommand(command: Command): Command {
   const [path = '', ...argv] = command.argv;
   const name = baseName(path);
   return { ...command, launch: { executable: executableText(`machine/${name}`), name, argv } };
 }
 
-export function inCurrentFormat(init: Process, name: string, saved: SavedService | EarlierService): SavedService {
+export function inCurrentFormat(init: Process, name: string, saved: SavedService | LegacySavedService): SavedService {
   if ('sources' in saved) return saved;
   const { lifecycle, definition, command, lastPid = 0, exitCode, sinceWallMs } = saved;
   const current = readSources(init.files, name);
@@ -66,7 +66,7 @@ export function inCurrentFormat(init: Process, name: string, saved: SavedService
       result: exitCode && state !== 'stopped' ? 'exit-code' : 'success',
       main: command && {
         key: 'ExecStart',
-        command: earlierCommand(command),
+        command: migrateLegacyCommand(command),
         pid: lastPid,
         ...(exitCode !== undefined && { status: { code: exitCode } }),
       },

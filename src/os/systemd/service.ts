@@ -8,7 +8,7 @@ import { unmetCondition } from './conditions.ts';
 import { Invocation, isStarting, livePid, type InvocationOwner, type Phase } from './invocation.ts';
 import { LAB_COMPONENTS, UnitLog } from './journal.ts';
 import { isFailure, shouldRestart } from './results.ts';
-import { inCurrentFormat, SERVICE_CHECKPOINT, type EarlierService, type SavedService } from './saved-service.ts';
+import { inCurrentFormat, SERVICE_CHECKPOINT, type LegacySavedService, type SavedService } from './saved-service.ts';
 import type { JobResult, UnitStatus } from './service-manager.ts';
 import { UnitDefinition } from './unit-definition.ts';
 import { readSources } from './unit-files.ts';
@@ -41,7 +41,7 @@ export class Service implements InvocationOwner {
     onState: () => void,
   ) {
     const { clock, checkpoint, files, kernel } = init;
-    const kept = checkpoint.keep<SavedService | EarlierService>(SERVICE_CHECKPOINT + name, () => this.#save());
+    const kept = checkpoint.keep<SavedService | LegacySavedService>(SERVICE_CHECKPOINT + name, () => this.#save());
     const saved = kept && inCurrentFormat(init, name, kept);
     this.log = new UnitLog(name, recorder, clock);
     this.definition = new UnitDefinition(name, saved?.sources ?? readSources(files, name), kernel!.facts);

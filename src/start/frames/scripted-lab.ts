@@ -6,7 +6,7 @@ import type { Lab } from '#lab';
 import { ignoreFailure } from '#stdlib';
 
 /** The read-only methods, after which there are no effects to wait for. */
-const READING = ['list', 'state', 'stat', 'read', 'readText', 'logs', 'inspect', 'lifecycles', 'counts', 'on'];
+const READ_ONLY_METHODS = ['list', 'state', 'stat', 'read', 'readText', 'logs', 'inspect', 'lifecycles', 'counts', 'on'];
 const DATA: readonly string[] = ['spec', 'topology', 'ready'] satisfies (keyof Lab)[];
 
 /** Keeps time running during each call and subscription. Calls `onAction` for methods whose effects may outlast their result. */
@@ -14,7 +14,7 @@ export function scriptedLab(lab: Lab, keepRunning: () => () => void, onAction: (
   function call(name: string, method: () => unknown): unknown {
     const result = method();
     const end = keepRunning();
-    if (!READING.includes(name)) onAction();
+    if (!READ_ONLY_METHODS.includes(name)) onAction();
     if (typeof result === 'function') return () => void [result(), end()];
     void ignoreFailure(Promise.resolve(result), 'the caller gets the error').then(end);
     return result;

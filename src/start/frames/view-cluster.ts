@@ -8,7 +8,7 @@ import { scriptedLab } from './scripted-lab.ts';
 const DOCK_SHELLS = 1_000;
 const CLOSE_AFTER_MS = 5_000;
 
-function freeShells({ viewers }: RunningCluster, { dock, shell }: PageParameters): number {
+function freeShellSetNumber({ viewers }: RunningCluster, { dock, shell }: PageParameters): number {
   const taken = [...viewers].map(({ shells }) => shells);
   let number = dock ? DOCK_SHELLS : shell - 1;
   while (taken.includes(number)) number++;
@@ -49,7 +49,7 @@ export function viewCluster(
   const isFigure = parameters.embed && !parameters.dock && !platformProgress();
   if (!isFigure) keepRunning();
 
-  const shells = freeShells(running, parameters);
+  const shells = freeShellSetNumber(running, parameters);
   const viewer = { frame: window, page, shells: parameters.panels.includes('terminal') ? shells : undefined };
   running.viewers.add(viewer);
   endWith(left, () => running.viewers.delete(viewer));

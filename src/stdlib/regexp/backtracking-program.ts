@@ -28,7 +28,7 @@ export interface Program {
 }
 
 /** The most results that one character class caches. Results for ASCII characters are always cached. */
-const REMEMBERED_MAX = 4_096;
+const CLASS_CACHE_MAX = 4_096;
 
 /** Returns a test for a character class. It uses RE2, so that both engines agree on case folding and Unicode. */
 function classTest(source: string): (code: number) => boolean {
@@ -38,7 +38,7 @@ function classTest(source: string): (code: number) => boolean {
     let isMember = known.get(code);
     if (isMember === undefined) {
       isMember = compiled.testExact(String.fromCodePoint(code));
-      if (code < 128 || known.size < REMEMBERED_MAX) known.set(code, isMember);
+      if (code < 128 || known.size < CLASS_CACHE_MAX) known.set(code, isMember);
     }
     return isMember;
   };

@@ -7,7 +7,7 @@ import { contains, isWordCode, NEWLINE, type Assertion, type Node } from './tree
 /** The maximum length of the backtracking stack. */
 const STACK_MAX = 8_000_000;
 /** The number of steps after which a search starts memoizing its failures, provided that the table fits in `VISITED_BITS_MAX`. */
-const STEPS_BEFORE_REMEMBERING = 2_000;
+const STEPS_BEFORE_MEMOIZING = 2_000;
 const VISITED_BITS_MAX = 2 ** 27;
 
 function holds(kind: Assertion, text: string, at: number): boolean {
@@ -72,7 +72,7 @@ class Backtracker {
   search(from: number, wantsOffsets: boolean): readonly number[] | undefined {
     const { text, registers, program } = this;
     this.wantsLongest = program.isLongest && wantsOffsets;
-    this.rememberAtSteps = program.canRemember ? this.stepsLeft - STEPS_BEFORE_REMEMBERING : -Infinity;
+    this.rememberAtSteps = program.canRemember ? this.stepsLeft - STEPS_BEFORE_MEMOIZING : -Infinity;
     this.visited = this.best = undefined;
     this.stack.length = 0;
     this.stepsLeft -= registers.length;

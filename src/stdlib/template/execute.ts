@@ -79,7 +79,7 @@ const ITEMS_PER_STEP = 16;
 const stepsFor = (value: unknown): number =>
   typeof value === 'string' ? value.length / CHARACTERS_PER_STEP : Array.isArray(value) ? value.length / ITEMS_PER_STEP : 0;
 
-type Walk = 'on' | 'break' | 'continue';
+type ControlFlow = 'on' | 'break' | 'continue';
 
 function* countTo(end: bigint): Generator<readonly [bigint, bigint]> {
   for (let at = 0n; at < end; at++) yield [at, at];
@@ -129,7 +129,7 @@ class Execution {
     }
   }
 
-  private walk(nodes: readonly Node[], dot: unknown): Walk {
+  private walk(nodes: readonly Node[], dot: unknown): ControlFlow {
     this.spend(1 + nodes.length);
     for (const node of nodes) {
       const outcome = this.step(node, dot);
@@ -138,7 +138,7 @@ class Execution {
     return 'on';
   }
 
-  private step(node: Node, dot: unknown): Walk {
+  private step(node: Node, dot: unknown): ControlFlow {
     switch (node.type) {
       case 'text':
         this.output += node.text;
@@ -165,7 +165,7 @@ class Execution {
     }
   }
 
-  private scoped(act: () => Walk): Walk {
+  private scoped(act: () => ControlFlow): ControlFlow {
     const known = this.variables.length;
     const outcome = act();
     this.variables.length = known;
@@ -184,7 +184,7 @@ class Execution {
     this.depth--;
   }
 
-  private range({ pipe, body, other }: Block, dot: unknown): Walk {
+  private range({ pipe, body, other }: Block, dot: unknown): ControlFlow {
     const value = this.pipeline(pipe, dot);
     const entries = this.entriesOf(value);
     const known = this.variables.length;

@@ -42,7 +42,7 @@ export function addDefinition(set: Map<string, Definition>, definition: Definiti
 }
 
 /** Builds a template's tree from its tokens. Each method that reads an action stops at its `}}`, because most errors point there. */
-class Outline {
+class TreeBuilder {
   readonly #defined = new Map<string, Definition>();
   readonly #outer: Section[] = [];
   #section: Section;
@@ -166,5 +166,5 @@ class Outline {
 
 /** Throws an Error for the first problem in the source. A template may call only the given functions. */
 export function parseTemplate(name: string, source: string, functions: GoFunctions): Template {
-  return new Outline(new TokenReader(name, source), functions).build();
+  return new TreeBuilder(new TokenReader(name, source), functions).build();
 }

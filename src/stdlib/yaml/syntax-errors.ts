@@ -29,7 +29,7 @@ interface GoYamlMessage {
 const scanner = (text: string, line?: number): GoYamlMessage => ({ text, byScanner: true, ...(line !== undefined && { line }) });
 const parser = (text: string): GoYamlMessage => ({ text, byScanner: false });
 
-const LINE_READ = 1_000;
+const LINE_LENGTH_MAX = 1_000;
 
 const indentOf = (line: string): number => /^ */.exec(line)![0].length;
 /** The column where a line's content begins, after its indentation and any list dashes. */
@@ -63,7 +63,8 @@ function badTab(lines: readonly string[]): number | undefined {
     blockIndent = beginsBlock ? spaces : Infinity;
     if (/^ *\t/.test(line) && indentOf(line) <= contentColumn(above) && endsInPlainScalar(above)) return at + 1;
     // Keep only the start and end of a very long line. Nothing else matters, and it would be scanned again for each following line of tabs.
-    if (line.trim() !== '') above = line.length > LINE_READ ? line.slice(0, LINE_READ / 2) + line.slice(-LINE_READ / 2) : line;
+    if (line.trim() !== '')
+      above = line.length > LINE_LENGTH_MAX ? line.slice(0, LINE_LENGTH_MAX / 2) + line.slice(-LINE_LENGTH_MAX / 2) : line;
   }
   return undefined;
 }
@@ -78,7 +79,11 @@ function messageForKey(lines: readonly string[], at: number, column: number, end
 }
 
 /** Translates one error into Go's message. `multilineKeyEnd` is the last line of a multi-line key, where Go's scanner stops. */
-function messageFor({ code, message, start, end }: SyntaxProblem, lines: readonly string[], running: number | undefined): GoYamlMessage {
+function messageFor(
+  { code, message, start, end }: SyntaxProblem,
+  lines: readonly string[],
+  multilineKeyEnd: number | undefined,
+): GoYamlMessage {
   const [at, column] = [start.line, start.col - 1];
   const line = lines[at - 1] ?? '';
   if (/closing "|closing '/.test(message)) return scanner('found unexpected end of stream');
@@ -104,7 +109,7 @@ function messageFor({ code, message, start, end }: SyntaxProblem, lines: readonl
         : parser('did not find expected key');
     case 'BLOCK_AS_IMPLICIT_KEY':
       if (/block sequence may not/.test(message)) return parser('did not find expected key');
-      return scanner(`mapping ${line[column] === '?' ? 'keys' : 'values'} are not allowed in this context`, running);
+      return scanner(`mapping ${line[column] === '?' ? 'keys' : 'values'} are not allowed in this context`, multilineKeyEnd);
     case 'MULTILINE_IMPLICIT_KEY':
       return start.line === end.line ? parser('did not find expected key') : messageForKey(lines, at, column, end.line);
     case 'MISSING_CHAR':
@@ -123,8 +128,8 @@ export function describeSyntaxError(errors: readonly SyntaxProblem[], text: stri
   const at = first?.start.line ?? 1;
   if (tab !== undefined && (!first || tab <= at)) return `yaml: line ${tab}: found a tab character that violates indentation`;
   if (!first) return undefined;
-  const running = errors.find(({ code }) => code === 'MULTILINE_IMPLICIT_KEY')?.end.line;
-  const { text: words, byScanner, line = at } = messageFor(first, lines, running);
+  const multilineKeyEnd = errors.find(({ code }) => code === 'MULTILINE_IMPLICIT_KEY')?.end.line;
+  const { text: words, byScanner, line = at } = messageFor(first, lines, multilineKeyEnd);
   const shown = line === 1 ? 0 : byScanner ? line : line - 1;
   return `yaml: ${shown > 0 ? `line ${shown}: ` : ''}${words}`;
 }

@@ -22,11 +22,11 @@ function print(process: Process, flags: Flags, value: object, fields: Parameters
 }
 
 /** Returns the IDs given as arguments. If there are none, returns the IDs that match the filter flags. */
-const idsOrChosen = async (flags: Flags, choose: () => Promise<readonly { readonly id: string }[]>): Promise<readonly string[]> =>
+const idsFromArgsOrFilters = async (flags: Flags, choose: () => Promise<readonly { readonly id: string }[]>): Promise<readonly string[]> =>
   flags.args.length > 0 ? idsOf(flags) : (await choose()).map(({ id }) => id);
 
 const inspect: CrictlAction = async (process, runtime, flags) => {
-  for (const prefix of await idsOrChosen(flags, () => chooseContainers(process, runtime, flags))) {
+  for (const prefix of await idsFromArgsOrFilters(flags, () => chooseContainers(process, runtime, flags))) {
     const { createdAt, startedAt, finishedAt, image, ...status } = await statusOf(runtime, prefix);
     const times = { createdAt: time(createdAt), startedAt: time(startedAt), finishedAt: time(finishedAt) };
     const info = {
@@ -47,7 +47,7 @@ const inspect: CrictlAction = async (process, runtime, flags) => {
 };
 
 const inspectp: CrictlAction = async (process, runtime, flags) => {
-  for (const prefix of await idsOrChosen(flags, () => chooseSandboxes(process, runtime, flags))) {
+  for (const prefix of await idsFromArgsOrFilters(flags, () => chooseSandboxes(process, runtime, flags))) {
     const { id } = await runtime.sandbox(prefix);
     const { createdAt, ip, hostNetwork, ...status } = (
       await runtime.call<{ status: cri.PodSandboxStatus }>('Runtime/PodSandboxStatus', { podSandboxId: id })
@@ -65,7 +65,7 @@ const inspectp: CrictlAction = async (process, runtime, flags) => {
 
 const inspecti: CrictlAction = async (process, runtime, flags) => {
   const images = await runtime.images();
-  for (const name of await idsOrChosen(flags, () => Promise.resolve(images))) {
+  for (const name of await idsFromArgsOrFilters(flags, () => Promise.resolve(images))) {
     const image = findImage(images, name);
     if (!image) throw new CrictlError(`no such image "${name}" present`);
     const { id, repoTags, repoDigests, sizeBytes, uid } = image;

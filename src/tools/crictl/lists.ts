@@ -143,19 +143,19 @@ const stats: CrictlAction = async (process, runtime, flags) => {
 };
 
 const FILTERS = 'id name namespace output,o state,s';
-const FORMS = 'no-trunc quiet,q verbose,v';
+const DISPLAY_FLAGS = 'no-trunc quiet,q verbose,v';
 const IMAGES: CrictlCommand = Object.freeze({
   run: images,
-  flags: { bool: `${FORMS} digests`, string: 'output,o' },
+  flags: { bool: `${DISPLAY_FLAGS} digests`, string: 'output,o' },
   unsupported: { bool: 'pinned', list: 'filter,f' },
 });
 
 export const listCommands: Readonly<Record<string, CrictlCommand>> = Object.freeze({
   ps: {
     run: ps,
-    flags: { bool: `${FORMS} all,a latest,l resolve-image-path,r`, int: 'last,n', list: 'label', string: `${FILTERS} image pod,p` },
+    flags: { bool: `${DISPLAY_FLAGS} all,a latest,l resolve-image-path,r`, int: 'last,n', list: 'label', string: `${FILTERS} image pod,p` },
   },
-  pods: { run: pods, flags: { bool: `${FORMS} latest,l`, int: 'last,n', list: 'label', string: FILTERS } },
+  pods: { run: pods, flags: { bool: `${DISPLAY_FLAGS} latest,l`, int: 'last,n', list: 'label', string: FILTERS } },
   images: IMAGES,
   image: IMAGES,
   img: IMAGES,

@@ -26,7 +26,7 @@ const isText = (value: unknown): boolean => typeof value === 'string';
 const isTexts = (value: unknown): boolean => isObject(value) && Object.values(value).every(isText);
 const isTextList = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
 
-const FORMS: Readonly<Record<keyof ConfigFile, (value: unknown) => boolean>> = {
+const FIELD_VALIDATORS: Readonly<Record<keyof ConfigFile, (value: unknown) => boolean>> = {
   metadata: (value) =>
     isObject(value) && Object.entries(value).every(([name, each]) => (name === 'attempt' ? Number.isInteger(each) : isText(each))),
   labels: isTexts,
@@ -51,8 +51,9 @@ async function readConfig({ files, cwd, stderr }: Process, path: string): Promis
   }
   if (!isObject(config)) throw new CrictlError(`config at ${path} is no JSON object`);
   for (const [name, value] of Object.entries(config)) {
-    if (!Object.hasOwn(FORMS, name)) await stderr.write(`Warning: "${name}" in ${path} has no effect in this lab\n`);
-    else if (!FORMS[name as keyof ConfigFile](value)) throw new CrictlError(`config at ${path}: cannot unmarshal field "${name}"`);
+    if (!Object.hasOwn(FIELD_VALIDATORS, name)) await stderr.write(`Warning: "${name}" in ${path} has no effect in this lab\n`);
+    else if (!FIELD_VALIDATORS[name as keyof ConfigFile](value))
+      throw new CrictlError(`config at ${path}: cannot unmarshal field "${name}"`);
   }
   return config;
 }

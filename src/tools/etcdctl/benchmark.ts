@@ -130,7 +130,7 @@ const range: Load = {
 const LOADS: readonly Load[] = Object.freeze([put, range]);
 
 /** Returns a rate limiter to await before each request. A rate of 0 means no limit. */
-function pace({ clock }: Process, perSecond: number): () => Promise<void> {
+function createRateLimiter({ clock }: Process, perSecond: number): () => Promise<void> {
   let dueMs = clock.monotonicMs();
   return async () => {
     if (perSecond === 0) return;
@@ -150,12 +150,12 @@ async function measure(
 ): Promise<Stats> {
   const { clock } = process;
   const report = new Report();
-  const turn = pace(process, rate);
+  const waitForRateLimit = createRateLimiter(process, rate);
   let left = total;
   const work = async (client: EtcdClient): Promise<void> => {
     while (left-- > 0) {
       const request = next();
-      await turn();
+      await waitForRateLimit();
       const startedMs = clock.monotonicMs();
       try {
         await request(client);

@@ -72,7 +72,7 @@ export function clientsOf(
     return `${given}://${host === '' || host === 'localhost' ? '127.0.0.1' : host}:${port}`;
   };
   const made = new Map<string, EtcdClient>();
-  const kept = (name: string, targets: readonly string[]): EtcdClient => {
+  const cachedClient = (name: string, targets: readonly string[]): EtcdClient => {
     const present = made.get(name);
     if (present) return present;
     const options = {
@@ -90,8 +90,8 @@ export function clientsOf(
     return client;
   };
   return {
-    all: () => kept('', endpoints),
-    of: (endpoint, connection = 0) => kept(connection === 0 ? endpoint : `${endpoint}#${connection}`, [endpoint]),
+    all: () => cachedClient('', endpoints),
+    of: (endpoint, connection = 0) => cachedClient(connection === 0 ? endpoint : `${endpoint}#${connection}`, [endpoint]),
     closeAll: () => {
       for (const client of made.values()) client.close();
     },

@@ -44,13 +44,13 @@ function match(names: readonly string[], arg: string): string | undefined {
   return found.length === 1 ? found[0] : undefined;
 }
 
-interface Found {
+interface CommandMatch {
   readonly command?: Command;
   readonly group?: string;
   readonly argv: readonly string[];
 }
 
-function findCommand(release: Release, argv: readonly string[]): Found {
+function findCommand(release: Release, argv: readonly string[]): CommandMatch {
   const available = availableIn(release, commands);
   const { args, at } = commandArgs(argv);
   const without = (count: number): string[] => argv.filter((_, index) => !at.slice(0, count).includes(index));
@@ -189,7 +189,7 @@ async function runCommand(process: Process, programs: Programs, command: Command
   }
 }
 
-function helpOf(release: Release, { command, group }: Found): string {
+function helpOf(release: Release, { command, group }: CommandMatch): string {
   if (command) return commandHelp(release, command);
   return group ? groupHelp(release, group, commands) : rootHelp(release, commands);
 }
@@ -201,7 +201,7 @@ const START_MS = 15;
 export const etcdctl = (programs: Programs): Program =>
   withStdinFile(async (process) => {
     const release = releaseOf(process);
-    let found: Found = { argv: process.argv };
+    let found: CommandMatch = { argv: process.argv };
     try {
       found = findCommand(release, process.argv);
       await process.clock.sleep(START_MS);

@@ -24,7 +24,7 @@ const requestAttributes = ({
   'etcd.request.keys_only': keysOnly === true || countOnly === true,
 });
 
-const found = ({ count, kvs: [first] }: etcd.RangeResponse): Attributes => ({
+const rangeAttributes = ({ count, kvs: [first] }: etcd.RangeResponse): Attributes => ({
   'etcd.response.count': count,
   'etcd.response.version': first?.version ?? 0,
   'etcd.response.value_start': first?.value.slice(0, VALUE_START_LENGTH) ?? '',
@@ -53,7 +53,7 @@ export function tracedClient(client: EtcdClient, telemetry: Telemetry): EtcdClie
     };
   return {
     ...client,
-    range: traced('Range', client.range, found),
+    range: traced('Range', client.range, rangeAttributes),
     // Passing the traceparent lets the trace follow a put into each member's Raft log.
     put: traced('Put', (request: etcd.PutRequest, options?: Parameters<EtcdClient['put']>[1], traceparent?: string) =>
       client.put(request, traceparent === undefined ? options : { ...options, traceparent }),

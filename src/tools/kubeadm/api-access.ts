@@ -25,7 +25,7 @@ export const uploadHint = (process: Process): string =>
   `Use 'kubeadm init phase upload-config${releaseOf(process).has('kubeadmUploadHint') ? ' kubeadm' : ''} --config your-config-file' to re-upload it.\n`;
 
 /** kubeadm prints these lines when it reads the cluster's configuration. */
-export const readingText = (process: Process, prefix: string): string =>
+export const readingConfigurationMessage = (process: Process, prefix: string): string =>
   `[${prefix}] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[${prefix}] ${uploadHint(process)}`;
 
 /** Creates a client from a kubeconfig file. Throws CommandError if the file is missing. */
@@ -62,8 +62,8 @@ export async function retryApiCall(process: Process, act: () => Promise<unknown>
       await act();
       return;
     } catch (error) {
-      const mayPass = error instanceof RequestError || (error instanceof StatusError && (error.status.code ?? 0) >= 500);
-      if (!mayPass || process.clock.monotonicMs() >= deadlineMs) throw error;
+      const isTransient = error instanceof RequestError || (error instanceof StatusError && (error.status.code ?? 0) >= 500);
+      if (!isTransient || process.clock.monotonicMs() >= deadlineMs) throw error;
     }
     await process.clock.sleep(CALL_RETRY_MS);
   }

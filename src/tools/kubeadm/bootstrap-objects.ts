@@ -48,12 +48,12 @@ const reads = (resources: readonly string[], resourceNames: readonly string[]): 
 const TOKEN_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 
 /** Returns `extraArgs` in v1beta4's list form. Omits the field if there are no arguments. */
-function extraArgsText(extra: ExtraArgs | undefined): { extraArgs?: { name: string; value: string }[] } {
+function extraArgsField(extra: ExtraArgs | undefined): { extraArgs?: { name: string; value: string }[] } {
   const extraArgs = argumentList(extra);
   return extraArgs.length > 0 ? { extraArgs } : {};
 }
 
-function etcdText(cluster: ClusterConfiguration): object {
+function etcdSection(cluster: ClusterConfiguration): object {
   const { etcd, extraArgs, extras } = cluster;
   if (etcd.kind === 'external') {
     const { caFile, certFile, keyFile } = etcdFilesOf(cluster);
@@ -61,7 +61,7 @@ function etcdText(cluster: ClusterConfiguration): object {
   }
   const { imageRepository, imageTag } = etcd;
   const image = { ...(imageRepository && { imageRepository }), ...(imageTag && { imageTag }) };
-  return { local: { dataDir: etcdDataOf(cluster), ...extraArgsText(extraArgs?.etcd), ...image, ...extras?.['etcd'] } };
+  return { local: { dataDir: etcdDataOf(cluster), ...extraArgsField(extraArgs?.etcd), ...image, ...extras?.['etcd'] } };
 }
 
 /** The ClusterConfiguration as the ConfigMap kubeadm-config shows it. */
@@ -69,7 +69,7 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
   return writeYaml({
     apiServer: {
       ...(cluster.certSANs.length && { certSANs: [...cluster.certSANs] }),
-      ...extraArgsText(cluster.extraArgs?.apiServer),
+      ...extraArgsField(cluster.extraArgs?.apiServer),
       ...cluster.extras?.['kube-apiserver'],
     },
     apiVersion: 'kubeadm.k8s.io/v1beta4',
@@ -78,10 +78,10 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
     certificatesDir: '/etc/kubernetes/pki',
     clusterName: cluster.clusterName,
     ...(cluster.controlPlaneEndpoint && { controlPlaneEndpoint: cluster.controlPlaneEndpoint }),
-    controllerManager: { ...extraArgsText(cluster.extraArgs?.controllerManager), ...cluster.extras?.['kube-controller-manager'] },
+    controllerManager: { ...extraArgsField(cluster.extraArgs?.controllerManager), ...cluster.extras?.['kube-controller-manager'] },
     dns: { ...cluster.dns },
     encryptionAlgorithm: cluster.encryptionAlgorithm || 'ECDSA-P256',
-    etcd: etcdText(cluster),
+    etcd: etcdSection(cluster),
     imageRepository: cluster.imageRepository || DEFAULT_REGISTRY,
     kind: 'ClusterConfiguration',
     kubernetesVersion: cluster.kubernetesVersion,
@@ -91,7 +91,7 @@ export function clusterConfigurationText(cluster: ClusterConfiguration): string 
       serviceSubnet: cluster.serviceSubnet,
     },
     proxy: { ...cluster.proxy },
-    scheduler: { ...extraArgsText(cluster.extraArgs?.scheduler), ...cluster.extras?.['kube-scheduler'] },
+    scheduler: { ...extraArgsField(cluster.extraArgs?.scheduler), ...cluster.extras?.['kube-scheduler'] },
   });
 }
 

@@ -7,7 +7,7 @@ import { isNotFound, StatusError } from '#apimachinery';
 import { resources, type RestClient } from '#client';
 import type { Crypto, Process } from '#host';
 import { concatBytes, decodeBase64, encodeBase64 } from '#stdlib';
-import { writeFiles } from './apply.ts';
+import { writeFiles } from './write-files.ts';
 import { createOrUpdate } from './create-objects.ts';
 import { bootstrapTokenSecret, secretReaders } from './bootstrap-objects.ts';
 import { CommandError } from './command-error.ts';
@@ -48,21 +48,21 @@ function xorKeystream(crypto: Crypto, key: Uint8Array, nonce: Uint8Array, bytes:
 
 function seal(process: Process, key: Uint8Array, text: string): string {
   const nonce = process.random.bytes(NONCE_BYTES);
-  const hidden = xorKeystream(process.crypto, key, nonce, new TextEncoder().encode(text));
-  const tag = process.crypto.hmacSha256(key, concatBytes([nonce, hidden]));
-  return encodeBase64(concatBytes([nonce, tag, hidden]));
+  const ciphertext = xorKeystream(process.crypto, key, nonce, new TextEncoder().encode(text));
+  const tag = process.crypto.hmacSha256(key, concatBytes([nonce, ciphertext]));
+  return encodeBase64(concatBytes([nonce, tag, ciphertext]));
 }
 
 function unseal(crypto: Crypto, key: Uint8Array, sealed: string): string {
   const bytes = decodeBase64(sealed);
-  const [nonce, tag, hidden] = [
+  const [nonce, tag, ciphertext] = [
     bytes.subarray(0, NONCE_BYTES),
     bytes.subarray(NONCE_BYTES, NONCE_BYTES + BLOCK_BYTES),
     bytes.subarray(NONCE_BYTES + BLOCK_BYTES),
   ];
-  if (String(crypto.hmacSha256(key, concatBytes([nonce, hidden]))) !== String(tag))
+  if (String(crypto.hmacSha256(key, concatBytes([nonce, ciphertext]))) !== String(tag))
     throw new CommandError('error downloading certs: error decoding secret data with provided key: cipher: message authentication failed');
-  return new TextDecoder().decode(xorKeystream(crypto, key, nonce, hidden));
+  return new TextDecoder().decode(xorKeystream(crypto, key, nonce, ciphertext));
 }
 
 /** Returns the shared files with their names in the Secret. */

@@ -119,7 +119,7 @@ interface ExtraArgsHolder extends ComponentExtras {
   readonly extraArgs?: ArgumentList;
 }
 /** A ClusterConfiguration in the shape of its YAML document. */
-export interface ConfigurationText extends Pick<ClusterConfiguration, 'dns' | 'proxy' | 'encryptionAlgorithm'> {
+export interface ClusterConfigurationDocument extends Pick<ClusterConfiguration, 'dns' | 'proxy' | 'encryptionAlgorithm'> {
   readonly clusterName?: string;
   readonly certificatesDir?: string;
   readonly certificateValidityPeriod?: string;
@@ -137,7 +137,7 @@ export interface ConfigurationText extends Pick<ClusterConfiguration, 'dns' | 'p
   };
 }
 
-function etcdOf({ local, external }: ConfigurationText['etcd'] = {}): ClusterConfiguration['etcd'] {
+function etcdOf({ local, external }: ClusterConfigurationDocument['etcd'] = {}): ClusterConfiguration['etcd'] {
   if (local && external) throw new CommandError('etcd: Invalid value: "": .Etcd.Local and .Etcd.External are mutually exclusive');
   if (!external) return { kind: 'local', dataDir: local?.dataDir, imageRepository: local?.imageRepository, imageTag: local?.imageTag };
   const { endpoints = [], caFile = '', certFile = '', keyFile = '' } = external;
@@ -146,10 +146,10 @@ function etcdOf({ local, external }: ConfigurationText['etcd'] = {}): ClusterCon
 
 /** Parses the ClusterConfiguration YAML in the kubeadm-config ConfigMap. */
 export const parseClusterConfiguration = (text: string): ClusterConfiguration =>
-  clusterConfigurationOf(readYaml(text) as ConfigurationText);
+  clusterConfigurationOf(readYaml(text) as ClusterConfigurationDocument);
 
 /** Converts a ClusterConfiguration document, and fills in defaults for missing fields. */
-export function clusterConfigurationOf(read: ConfigurationText): ClusterConfiguration {
+export function clusterConfigurationOf(read: ClusterConfigurationDocument): ClusterConfiguration {
   const { networking = {}, apiServer, controllerManager, scheduler, etcd } = read;
   return {
     clusterName: read.clusterName ?? defaultClusterConfiguration.clusterName,

@@ -4,7 +4,7 @@ import type { RestClient } from '#client';
 import type { Process } from '#host';
 import { writeYaml } from '#stdlib/yaml';
 import type { ApiObject } from './api-objects.ts';
-import { writeFiles } from './apply.ts';
+import { writeFiles } from './write-files.ts';
 import type { GeneratedFile } from './configuration.ts';
 import { createOrUpdate } from './create-objects.ts';
 

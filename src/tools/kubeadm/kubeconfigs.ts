@@ -15,7 +15,7 @@ export function kubeconfigText(
   user: string,
   credentials: Identity | { readonly token: string } | { readonly file: string },
 ): string {
-  const proof =
+  const userEntry =
     'token' in credentials
       ? { token: credentials.token }
       : 'file' in credentials
@@ -25,11 +25,11 @@ export function kubeconfigText(
             'client-key-data': encodeBase64(crypto.keyToPem(credentials.key)),
           };
   const authority = encodeBase64(crypto.certificatesToPem([pki.ca.certificate]));
-  return kubeconfigOf(clusterName, { 'certificate-authority-data': authority, server }, user, proof);
+  return kubeconfigOf(clusterName, { 'certificate-authority-data': authority, server }, user, userEntry);
 }
 
 /** Returns the text of a kubeconfig with the given entries for its cluster and its user. */
-export function kubeconfigOf(clusterName: string, cluster: KubeconfigCluster, user: string, proof: KubeconfigUser): string {
+export function kubeconfigOf(clusterName: string, cluster: KubeconfigCluster, user: string, userEntry: KubeconfigUser): string {
   const context = `${user}@${clusterName}`;
   return writeYaml({
     apiVersion: 'v1',
@@ -38,7 +38,7 @@ export function kubeconfigOf(clusterName: string, cluster: KubeconfigCluster, us
     'current-context': context,
     kind: 'Config',
     preferences: {},
-    users: [{ name: user, user: proof }],
+    users: [{ name: user, user: userEntry }],
   });
 }
 
@@ -49,7 +49,7 @@ interface Account {
   readonly server: string;
 }
 
-function writeAll(
+function kubeconfigFiles(
   crypto: Crypto,
   nowMs: number,
   pki: ClusterPki,
@@ -121,7 +121,7 @@ export function controlPlaneKubeconfigs(
   cluster: ClusterConfiguration,
   node: NodeConfiguration,
 ): GeneratedFile[] {
-  const accounts = writeAll(crypto, nowMs, pki, cluster, controlPlaneAccounts(cluster, node));
+  const accounts = kubeconfigFiles(crypto, nowMs, pki, cluster, controlPlaneAccounts(cluster, node));
   return [
     ...accounts,
     ...kubeletCredentials(crypto, nowMs, pki, cluster, node, ownServer(node), kubeletIdentity(crypto, nowMs, pki, node)),

@@ -5,7 +5,7 @@ import { addressInSubnet, type ClusterConfiguration, type GeneratedFile, type No
 
 export const PKI_DIRECTORY = '/etc/kubernetes/pki';
 /** The path, without `.crt` or `.key`, of the kubelet credentials that the lab signs for a new worker node before it boots. */
-export const HANDED_CREDENTIALS = '/var/lib/cloud/data/kubelet-client';
+export const PRESIGNED_CREDENTIALS = '/var/lib/cloud/data/kubelet-client';
 
 /** How long certificates and CAs are valid by default. */
 export const VALIDITY_MS = 365 * 24 * 60 * 60 * 1000;
@@ -227,7 +227,7 @@ export function etcdRequests({ extras }: ClusterConfiguration, { name, address }
   ];
 }
 
-const signing =
+const certificateFilesFor =
   (plan: typeof apiServerRequests) =>
   (crypto: Crypto, nowMs: number, pki: ClusterPki, cluster: ClusterConfiguration, node: NodeConfiguration): GeneratedFile[] =>
     plan(cluster, node).flatMap(([name, authority, request]) => {
@@ -237,10 +237,10 @@ const signing =
     });
 
 /** The certificates of a control plane's API server. */
-export const controlPlaneCertificates = signing(apiServerRequests);
+export const controlPlaneCertificates = certificateFilesFor(apiServerRequests);
 
 /** The certificates of an etcd member's host. */
-export const etcdCertificates = signing(etcdRequests);
+export const etcdCertificates = certificateFilesFor(etcdRequests);
 
 /**
  * Whether a CA is external: this machine has its certificate but not its key. An example is etcd's CA on a control plane node with external
@@ -250,7 +250,7 @@ export const isExternalCa = (files: Files, name: string): boolean =>
   files.stat(`${PKI_DIRECTORY}/${name}.crt`) !== undefined && !files.stat(`${PKI_DIRECTORY}/${name}.key`);
 
 /** Turns off CSR signing in the controller manager if this node doesn't have the CA's key. */
-export function withSignerOf(files: Files, cluster: ClusterConfiguration): ClusterConfiguration {
+export function withoutSignerIfExternalCa(files: Files, cluster: ClusterConfiguration): ClusterConfiguration {
   if (!isExternalCa(files, 'ca')) return cluster;
   const controllerManager = { 'cluster-signing-cert-file': '', 'cluster-signing-key-file': '', ...cluster.extraArgs?.controllerManager };
   return { ...cluster, extraArgs: { ...cluster.extraArgs, controllerManager } };

@@ -34,7 +34,7 @@ const pathCheck = (kind: string, path: string, text: string): FailedCheck => ({
 });
 
 /** Returns a failed check for each of `paths` that already exists. */
-export const filesInTheWay = ({ files }: Process, paths: readonly string[]): FailedCheck[] =>
+export const checkFilesAbsent = ({ files }: Process, paths: readonly string[]): FailedCheck[] =>
   paths.filter((path) => files.stat(path)).map((path) => pathCheck('FileAvailable', path, 'already exists'));
 
 const portsInUse = ({ network }: Process, ports: readonly number[]): FailedCheck[] =>
@@ -90,7 +90,7 @@ export function checkControlPlane(process: Process, cluster: ClusterConfiguratio
   const manifests = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(
     (name) => `${MANIFESTS_DIRECTORY}/${name}.yaml`,
   );
-  const failed = [...portsInUse(process, [apiServerPort(node), ...CONTROL_PLANE_PORTS]), ...filesInTheWay(process, manifests)];
+  const failed = [...portsInUse(process, [apiServerPort(node), ...CONTROL_PLANE_PORTS]), ...checkFilesAbsent(process, manifests)];
   if (cluster.etcd.kind === 'external') return failed;
   const data = etcdDataOf(cluster);
   const hasData = files.stat(data)?.kind === 'directory' && files.list(data).length > 0;

@@ -6,7 +6,14 @@ import type { Crypto } from '#host';
 import type { ClusterConfiguration, EtcdMember, GeneratedFile, NodeConfiguration } from './configuration.ts';
 import { controlPlaneKubeconfigs, kubeletIdentity, workerKubeconfig } from './kubeconfigs.ts';
 import { kubeletFiles } from './kubelet-start.ts';
-import { controlPlaneCertificates, etcdCertificates, HANDED_CREDENTIALS, PKI_DIRECTORY, sharedPkiFiles, type ClusterPki } from './pki.ts';
+import {
+  controlPlaneCertificates,
+  etcdCertificates,
+  PRESIGNED_CREDENTIALS,
+  PKI_DIRECTORY,
+  sharedPkiFiles,
+  type ClusterPki,
+} from './pki.ts';
 import { apiServerPod, controllerManagerPod, etcdPod, manifestFile, MANIFESTS_DIRECTORY, schedulerPod } from './static-pods.ts';
 
 export interface ProvisioningInput {
@@ -86,8 +93,8 @@ export function joiningFiles(
     case 'worker': {
       const { chain, key } = kubeletIdentity(crypto, nowMs, pki, node);
       return [
-        { path: `${HANDED_CREDENTIALS}.crt`, content: crypto.certificatesToPem(chain), mode: 0o600 },
-        { path: `${HANDED_CREDENTIALS}.key`, content: crypto.keyToPem(key), mode: 0o600 },
+        { path: `${PRESIGNED_CREDENTIALS}.crt`, content: crypto.certificatesToPem(chain), mode: 0o600 },
+        { path: `${PRESIGNED_CREDENTIALS}.key`, content: crypto.keyToPem(key), mode: 0o600 },
       ];
     }
     case 'etcd':

@@ -78,7 +78,7 @@ interface DiscoveryDocument {
   }[];
 }
 
-interface Known {
+interface DiscoveredApis {
   readonly resources: readonly ApiResource[];
   readonly groupVersions: readonly string[];
   readonly stale: readonly string[];
@@ -88,7 +88,7 @@ const ACCEPT =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json';
 const CACHE_MS = 6 * 3600 * 1000;
 
-function readDocument(document: DiscoveryDocument): Known {
+function readDocument(document: DiscoveryDocument): DiscoveredApis {
   const resources: ApiResource[] = [];
   const groupVersions: string[] = [];
   const stale: string[] = [];
@@ -122,19 +122,19 @@ function cacheFile(session: DiscoverySession): string | undefined {
   return directory ? resolvePath(session.process.cwd, `${directory}/discovery/${host}/servergroups.json`) : undefined;
 }
 
-function readCache(session: DiscoverySession): Known | undefined {
+function readCache(session: DiscoverySession): DiscoveredApis | undefined {
   const path = cacheFile(session);
   const stat = path ? session.process.files.stat(path) : undefined;
   if (!path || stat?.kind !== 'file' || session.nowMs() - stat.modifiedMs > CACHE_MS) return undefined;
   try {
-    return JSON.parse(session.process.files.readText(path)) as Known;
+    return JSON.parse(session.process.files.readText(path)) as DiscoveredApis;
   } catch (error) {
     if (error instanceof SyntaxError) return undefined; // Treat a corrupt cache file as missing.
     throw error;
   }
 }
 
-function writeCache(session: DiscoverySession, known: Known): void {
+function writeCache(session: DiscoverySession, known: DiscoveredApis): void {
   const path = cacheFile(session);
   if (!path) return;
   const { files } = session.process;
@@ -147,7 +147,7 @@ function writeCache(session: DiscoverySession, known: Known): void {
   }
 }
 
-async function fetchKnown(session: DiscoverySession): Promise<Known> {
+async function fetchDiscoveredApis(session: DiscoverySession): Promise<DiscoveredApis> {
   const get = (path: string): Promise<DiscoveryDocument> =>
     session.json<DiscoveryDocument>({ method: 'GET', path, query: { timeout: '32s' }, accept: ACCEPT });
   const core = readDocument(await get('/api'));
@@ -162,7 +162,7 @@ async function fetchKnown(session: DiscoverySession): Promise<Known> {
 const isCalled = (resource: ApiResource, name: string): boolean =>
   resource.plural === name || resource.singular === name || resource.kind.toLowerCase() === name || resource.shortNames.includes(name);
 
-function search(known: Known, word: string, allowsVersion: boolean): ApiResource | undefined {
+function search(known: DiscoveredApis, word: string, allowsVersion: boolean): ApiResource | undefined {
   const [name = '', ...rest] = word.toLowerCase().split('.');
   // An exact plural or singular name wins over another resource's short name.
   const named = known.resources
@@ -179,18 +179,18 @@ function search(known: Known, word: string, allowsVersion: boolean): ApiResource
 
 /** Creates a Discovery whose lookups try the disk cache first. It queries the server at most once, unless `invalidate` is called. */
 export function createDiscovery(sessionOf: () => DiscoverySession): Discovery {
-  let known: Known | undefined;
+  let known: DiscoveredApis | undefined;
   let isFresh = false;
-  const fresh = async (): Promise<Known> => {
+  const fresh = async (): Promise<DiscoveredApis> => {
     const session = sessionOf();
-    known = await fetchKnown(session);
+    known = await fetchDiscoveredApis(session);
     isFresh = true;
     writeCache(session, known);
     return known;
   };
-  const load = async (): Promise<Known> => (known ??= readCache(sessionOf()) ?? (await fresh()));
+  const load = async (): Promise<DiscoveredApis> => (known ??= readCache(sessionOf()) ?? (await fresh()));
   /** Searches the cached resources, and refreshes them from the server on a miss. */
-  const find = async <T>(lookup: (known: Known) => T | undefined): Promise<T | undefined> => {
+  const find = async <T>(lookup: (known: DiscoveredApis) => T | undefined): Promise<T | undefined> => {
     const found = lookup(await load());
     if (found !== undefined || isFresh) return found;
     return lookup(await fresh());

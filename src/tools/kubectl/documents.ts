@@ -2,7 +2,7 @@
 import { parseJson } from '#apimachinery';
 import { readYamlDocuments, YamlError } from '#stdlib/yaml';
 import { CommandError } from './errors.ts';
-import { jsonComplaint } from './json-syntax.ts';
+import { scanJsonValue } from './json-syntax.ts';
 
 /** A YAML syntax error with kubectl's message. `complaint` is the parser's own message, without kubectl's prefix. */
 export class InvalidYamlError extends CommandError {
@@ -27,7 +27,7 @@ export function manifestText(bytes: Uint8Array): string {
  */
 export function parseManifest(text: string, source: string, allowsFlowYaml = false): unknown[] {
   if (!/^\s*\{/.test(text)) return parseDocuments(text, source);
-  if (allowsFlowYaml && jsonComplaint(text.trim()).complaint !== undefined) {
+  if (allowsFlowYaml && scanJsonValue(text.trim()).complaint !== undefined) {
     try {
       return readYamlDocuments(text);
     } catch (error) {
@@ -52,7 +52,7 @@ function jsonDocuments(text: string, source: string): unknown[] {
   const values: unknown[] = [];
   for (let rest = text.trim(); rest !== '';) {
     if (values.length === 1 && /^(---|#)/.test(rest)) return [...values, ...parseDocuments(rest, source)];
-    const { complaint, end } = jsonComplaint(rest);
+    const { complaint, end } = scanJsonValue(rest);
     if (complaint !== undefined) throw new CommandError(`error parsing ${source}: ${complaint}`);
     values.push(parseJson(rest.slice(0, end)));
     rest = rest.slice(end).trim();

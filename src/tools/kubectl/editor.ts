@@ -54,7 +54,7 @@ async function runEditor(session: Session, path: string): Promise<void> {
 }
 
 /** The result of trying to save the edited text. */
-export interface Attempt {
+export interface SaveResult {
   /** The errors to show at the top of the reopened file. */
   readonly reasons: readonly string[];
   /** Whether to reopen the file for another try. */
@@ -84,7 +84,7 @@ const withoutComments = (text: string): string =>
 export async function editUntilSaved(
   session: Session,
   { header, body, extension, isWindows = false }: Editable,
-  attempt: (content: string, path: string) => Promise<Attempt>,
+  attempt: (content: string, path: string) => Promise<SaveResult>,
 ): Promise<void> {
   const { files } = session.process;
   const path = temporaryFile(session, 'kubectl-edit-', extension);

@@ -33,27 +33,27 @@ function indented(text: string, by: number): string {
 }
 
 /** Prints the OpenAPI v3 schemas in the v2 layout. */
-export class OlderExplainer extends Explainer {
-  private olderType(schema: ApiSchema | undefined): string {
+export class OpenApiV2Explainer extends Explainer {
+  private v2TypeOf(schema: ApiSchema | undefined): string {
     const resolved = this.resolve(schema);
-    if (resolved?.items) return `[]${this.olderType(resolved.items)}`;
-    if (typeof resolved?.additionalProperties === 'object') return `map[string]${this.olderType(resolved.additionalProperties)}`;
+    if (resolved?.items) return `[]${this.v2TypeOf(resolved.items)}`;
+    if (typeof resolved?.additionalProperties === 'object') return `map[string]${this.v2TypeOf(resolved.additionalProperties)}`;
     if (resolved?.oneOf || resolved?.format === 'int-or-string') return 'string';
     return resolved?.type === undefined || resolved.type === 'object' ? 'Object' : resolved.type;
   }
 
-  private olderFields(schema: ApiSchema, level: number, recursive: boolean, above: readonly ApiSchema[]): string {
+  private v2Fields(schema: ApiSchema, level: number, recursive: boolean, above: readonly ApiSchema[]): string {
     const properties = schema.properties ?? {};
     return Object.keys(properties)
       .sort()
       .map((name) => {
         const field = properties[name]!;
         const required = schema.required?.includes(name) ? ' -required-' : '';
-        const line = `${' '.repeat(level)}${name}\t<${this.olderType(field)}>${required}\n`;
+        const line = `${' '.repeat(level)}${name}\t<${this.v2TypeOf(field)}>${required}\n`;
         if (!recursive) return `${line}${indented(field.description ?? '<no description>', level + 2)}\n`;
         const inner = this.inner(field);
         return inner?.properties && !above.includes(inner)
-          ? line + this.olderFields(inner, level + FIELD_INDENT, true, [...above, inner])
+          ? line + this.v2Fields(inner, level + FIELD_INDENT, true, [...above, inner])
           : line;
       })
       .join('');
@@ -63,12 +63,12 @@ export class OlderExplainer extends Explainer {
   override explain(schema: ApiSchema, name: string, recursive: boolean): string {
     const inner = this.inner(schema);
     const isComposite = inner?.properties !== undefined;
-    const head = name === '' ? '' : `${isComposite ? 'RESOURCE: ' : 'FIELD:    '}${name} <${this.olderType(schema)}>\n\n`;
+    const head = name === '' ? '' : `${isComposite ? 'RESOURCE: ' : 'FIELD:    '}${name} <${this.v2TypeOf(schema)}>\n\n`;
     const own = schema.description ?? '';
     const texts = [own, isComposite && inner !== schema ? (inner.description ?? '') : ''].filter((text) => text !== '');
     const description =
       texts.length > 0 ? texts.map((text) => indented(text, DESCRIPTION_INDENT)).join('\n') : `${' '.repeat(DESCRIPTION_INDENT)}<empty>\n`;
-    const fields = isComposite ? `\nFIELDS:\n${this.olderFields(inner, FIELD_INDENT, recursive, [inner])}` : '';
+    const fields = isComposite ? `\nFIELDS:\n${this.v2Fields(inner, FIELD_INDENT, recursive, [inner])}` : '';
     return `${head}DESCRIPTION:\n${description}${fields}`;
   }
 }

@@ -5,9 +5,9 @@ import type { Command } from './command.ts';
 import { globalFlags } from './common-flags.ts';
 import type { FlagSpec, Versioned } from './flags.ts';
 
-type Running = Parameters<typeof releaseOf>[0];
+type ReleaseSource = Parameters<typeof releaseOf>[0];
 
-export const hasKuberc = (process: Running): boolean =>
+export const hasKuberc = (process: ReleaseSource): boolean =>
   releaseOf(process).has('kuberc') && process.env['KUBECTL_KUBERC']?.toLowerCase() !== 'false';
 
 export const hasSubcommandPlugins = (process: Process): boolean =>
@@ -39,7 +39,7 @@ export const commandsIn = (release: Release, commands: readonly Command[]): Comm
     ...(command.commands && { commands: commandsIn(release, command.commands) }),
   }));
 
-export const globalFlagsOf = (process: Running): FlagSpec[] =>
+export const globalFlagsOf = (process: ReleaseSource): FlagSpec[] =>
   entriesIn(releaseOf(process), globalFlags).filter(({ name }) => name !== 'kuberc' || hasKuberc(process));
 
 export const ownFlagsOf = ({ env }: Process, command: Command | undefined): FlagSpec[] =>

@@ -5,7 +5,7 @@ const BLANK = /[ \t\r\n]/;
 const quoted = (char: string): string => (char === "'" ? `'\\''` : char === '"' ? `'"'` : `'${char}'`);
 
 /** Scans the first JSON value. Returns Go's error message if it's invalid, and the index at which the scan ended. */
-export function jsonComplaint(text: string): { complaint: string | undefined; end: number } {
+export function scanJsonValue(text: string): { complaint: string | undefined; end: number } {
   let at = 0;
   const skip = (): void => {
     while (BLANK.test(text[at] ?? '')) at++;

@@ -26,7 +26,7 @@ interface Workload extends KubeObject {
 }
 
 const waiting = (text: string): RolloutStatus => ({ text: `${text}\n`, done: false });
-const over = (text: string): RolloutStatus => ({ text: `${text}\n`, done: true });
+const finished = (text: string): RolloutStatus => ({ text: `${text}\n`, done: true });
 const isObserved = ({ metadata, status }: Workload): boolean => (metadata.generation ?? 0) <= (status?.observedGeneration ?? 0);
 
 function ofDeployment(object: Workload, requested: number): RolloutStatus {
@@ -46,7 +46,7 @@ function ofDeployment(object: Workload, requested: number): RolloutStatus {
   if (replicas > updatedReplicas) return waiting(`${head} ${replicas - updatedReplicas} old replicas are pending termination...`);
   if (availableReplicas < updatedReplicas)
     return waiting(`${head} ${availableReplicas} of ${updatedReplicas} updated replicas are available...`);
-  return over(`deployment "${metadata.name}" successfully rolled out`);
+  return finished(`deployment "${metadata.name}" successfully rolled out`);
 }
 
 function ofDaemonSet(object: Workload): RolloutStatus {
@@ -60,7 +60,7 @@ function ofDaemonSet(object: Workload): RolloutStatus {
     return waiting(`${head} ${updatedNumberScheduled} out of ${desiredNumberScheduled} new pods have been updated...`);
   if (numberAvailable < desiredNumberScheduled)
     return waiting(`${head} ${numberAvailable} of ${desiredNumberScheduled} updated pods are available...`);
-  return over(`daemon set "${metadata.name}" successfully rolled out`);
+  return finished(`daemon set "${metadata.name}" successfully rolled out`);
 }
 
 function ofStatefulSet(object: Workload): RolloutStatus {
@@ -77,11 +77,11 @@ function ofStatefulSet(object: Workload): RolloutStatus {
       return waiting(
         `Waiting for partitioned roll out to finish: ${updatedReplicas} out of ${wanted - partition} new pods have been updated...`,
       );
-    return over(`partitioned roll out complete: ${updatedReplicas} new pods have been updated...`);
+    return finished(`partitioned roll out complete: ${updatedReplicas} new pods have been updated...`);
   }
   if (updateRevision !== currentRevision)
     return waiting(`waiting for statefulset rolling update to complete ${updatedReplicas} pods at revision ${updateRevision}...`);
-  return over(`statefulset rolling update complete ${status.replicas ?? 0} pods at revision ${currentRevision}...`);
+  return finished(`statefulset rolling update complete ${status.replicas ?? 0} pods at revision ${currentRevision}...`);
 }
 
 /** Returns a workload's rollout status. `revision` is the expected revision, or 0 for any. Throws CommandError. */

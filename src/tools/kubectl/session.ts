@@ -106,7 +106,7 @@ function warningText(value: string): string {
 }
 
 /** Converts an error response to a StatusError. */
-export async function refusalOf(response: HttpResponse, request?: Pick<RawRequest, 'method' | 'path'>): Promise<StatusError> {
+export async function errorOfResponse(response: HttpResponse, request?: Pick<RawRequest, 'method' | 'path'>): Promise<StatusError> {
   const text = await response.text();
   try {
     const body: unknown = JSON.parse(text);
@@ -178,7 +178,7 @@ export function openSession(process: Process, flags: Flags, program?: Program, u
         await session.err(`Warning: ${text}\n`);
       }
       if (response.status < 400) return response;
-      throw await refusalOf(response, raw);
+      throw await errorOfResponse(response, raw);
     },
     async json<T>(request: ApiRequest) {
       const response = await session.send(request);

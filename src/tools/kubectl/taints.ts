@@ -6,23 +6,23 @@ import { CommandError, ErrorList } from './errors.ts';
 const EFFECTS: readonly string[] = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
 /** A taint from the command line. An empty effect matches every effect. */
-interface TypedTaint {
+interface TaintSpec {
   readonly key: string;
   readonly value?: string;
   readonly effect: string;
 }
 
 export interface TaintChanges {
-  readonly added: readonly TypedTaint[];
-  readonly removed: readonly TypedTaint[];
+  readonly added: readonly TaintSpec[];
+  readonly removed: readonly TaintSpec[];
 }
 
-const matches = ({ key, effect }: TypedTaint, taint: Pick<TypedTaint, 'key' | 'effect'>): boolean =>
+const matches = ({ key, effect }: TaintSpec, taint: Pick<TaintSpec, 'key' | 'effect'>): boolean =>
   key === taint.key && (effect === '' || effect === taint.effect);
-const textOf = ({ key, effect }: TypedTaint): string => (effect ? `${key}:${effect}` : key);
+const textOf = ({ key, effect }: TaintSpec): string => (effect ? `${key}:${effect}` : key);
 
 /** Parses `key=value:Effect`, `key:Effect` or `key`. Throws CommandError. */
-function readTaint(text: string): TypedTaint {
+function readTaint(text: string): TaintSpec {
   const refuse = (more = ''): never => {
     throw new CommandError(`invalid taint spec: ${text}${more}`);
   };
@@ -39,8 +39,8 @@ function readTaint(text: string): TypedTaint {
 
 /** Parses the taints to add and to remove. A trailing `-` removes a taint. Throws CommandError. */
 export function readTaintChanges(texts: readonly string[]): TaintChanges {
-  const added: TypedTaint[] = [];
-  const removed: TypedTaint[] = [];
+  const added: TaintSpec[] = [];
+  const removed: TaintSpec[] = [];
   for (const text of texts) {
     if (text.endsWith('-')) {
       removed.push(readTaint(text.slice(0, -1)));

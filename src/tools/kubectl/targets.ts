@@ -170,7 +170,7 @@ export function listQuery(invocation: Invocation, limit = DEFAULT_CHUNK_SIZE): R
 }
 
 /** Adds the resource and selectors to a list request's BadRequest or NotFound error. */
-export function listRefusal(invocation: Invocation, resource: ApiResource, error: unknown): unknown {
+export function wrapListError(invocation: Invocation, resource: ApiResource, error: unknown): unknown {
   const { flags } = invocation;
   if (!(error instanceof StatusError) || !['BadRequest', 'NotFound'].includes(error.status.reason ?? '')) return error;
   const { selector, field } = { selector: flags.text('selector'), field: flags.text('field-selector') };
@@ -211,7 +211,7 @@ export async function listObjects(
 ): Promise<{ items: KubeObject[]; resourceVersion: string | undefined }> {
   const { items, metadata } = await listInChunks<KubeObject>(invocation, pathOf(resource, namespace), listQuery(invocation)).catch(
     (error: unknown) => {
-      throw listRefusal(invocation, resource, error);
+      throw wrapListError(invocation, resource, error);
     },
   );
   return { items: items.map((item) => withType(item, resource)), resourceVersion: metadata.resourceVersion };

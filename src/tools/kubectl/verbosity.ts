@@ -5,12 +5,12 @@ import { klogLine, pathWithTimeout, type RawRequest, type RestClient } from '#cl
 import { HTTP_REASONS, type HttpResponse, type Process } from '#host';
 import { formatDuration } from '#stdlib';
 
-const RETRIES = 4;
+const RETRIES_LEVEL = 4;
 /** The lowest level that logs requests. */
-const REQUESTS = 6;
-const HEADERS = 7;
-const BODIES = 8;
-const CURL = 9;
+const REQUESTS_LEVEL = 6;
+const HEADERS_LEVEL = 7;
+const BODIES_LEVEL = 8;
+const CURL_LEVEL = 9;
 
 /** client-go's feature gates, which are logged before the first request. */
 const GATES = {
@@ -40,12 +40,12 @@ const reread = (response: HttpResponse, text: string): HttpResponse =>
 
 /** Wraps the client to log requests and responses according to `level`. `path` is the kubeconfig's path. */
 export function loggingClient(process: Process, client: RestClient, level: number, path: string, userAgent: string): RestClient {
-  if (level < RETRIES) return client;
+  if (level < RETRIES_LEVEL) return client;
   const log = (source: string, message: string): Promise<void> =>
     process.stderr.write(klogLine('info', process.clock.wallMs(), process.pid, source, message));
   let isFirst = true;
   const begin = async (): Promise<void> => {
-    if (!isFirst || level < REQUESTS) return;
+    if (!isFirst || level < REQUESTS_LEVEL) return;
     isFirst = false;
     await log('loader.go:402', `Config loaded from file:  ${path}`);
     for (const [gate, isOn] of Object.entries(GATES))
@@ -61,20 +61,23 @@ export function loggingClient(process: Process, client: RestClient, level: numbe
       ...(client.config.token?.() ? [['authorization', 'Bearer <masked>'] as const] : []),
     ]);
     const sent = raw.body === undefined ? '' : typeof raw.body === 'string' ? raw.body : JSON.stringify(raw.body);
-    if (level >= BODIES) await log('helper.go:105', `"Request Body" body=${bodyText(sent)}`);
+    if (level >= BODIES_LEVEL) await log('helper.go:105', `"Request Body" body=${bodyText(sent)}`);
     const curl = `curl -v -X${raw.method}  ${headers.map((line) => `-H "${line}"`).join(' ')} '${url}'`;
-    if (level >= HEADERS)
+    if (level >= HEADERS_LEVEL)
       await log(
         'round_trippers.go:527',
-        `"Request" ${level >= CURL ? `curlCommand=${block([curl])}` : `${where} headers=${block(headers)}`}`,
+        `"Request" ${level >= CURL_LEVEL ? `curlCommand=${block([curl])}` : `${where} headers=${block(headers)}`}`,
       );
     let startMs = process.clock.monotonicMs();
     async function logResponse(response: HttpResponse, waitedMs = 0): Promise<void> {
-      if (level < REQUESTS) return;
+      if (level < REQUESTS_LEVEL) return;
       const status = `status="${response.status} ${HTTP_REASONS[response.status] ?? ''}"`;
       const took = `milliseconds=${Math.round(process.clock.monotonicMs() - waitedMs - startMs)}`;
-      const got = level >= BODIES ? ` headers=${block(headerLines(response.headers))}` : '';
-      await log('round_trippers.go:632', `"Response" ${level === HEADERS || level === BODIES ? '' : `${where} `}${status}${got} ${took}`);
+      const got = level >= BODIES_LEVEL ? ` headers=${block(headerLines(response.headers))}` : '';
+      await log(
+        'round_trippers.go:632',
+        `"Response" ${level === HEADERS_LEVEL || level === BODIES_LEVEL ? '' : `${where} `}${status}${got} ${took}`,
+      );
     }
     async function beforeRetry(refusal: HttpResponse, waitedMs: number, attempt: number): Promise<void> {
       await logResponse(refusal, waitedMs);
@@ -84,7 +87,7 @@ export function loggingClient(process: Process, client: RestClient, level: numbe
     const response = await client.request({ ...raw, beforeRetry });
     await logResponse(response);
     // Don't log the body of a watch, which never ends, or of an upgraded connection.
-    if (level < BODIES || response.status === 101 || raw.timeoutMs === Infinity) return response;
+    if (level < BODIES_LEVEL || response.status === 101 || raw.timeoutMs === Infinity) return response;
     const text = await response.text();
     await log('helper.go:105', `"Response Body" body=${bodyText(text)}`);
     return reread(response, text);

@@ -6,7 +6,7 @@ import { CommandError } from './errors.ts';
 import type { Session } from './session.ts';
 import { watchLines } from './watch-lines.ts';
 
-export interface Awaited {
+export interface WaitTarget {
   readonly resource: ApiResource;
   readonly namespace: string | undefined;
   readonly name: string;
@@ -19,7 +19,7 @@ const REWATCH_PAUSE_MS = 1_000;
 /** Lists and then watches. Returns true once `done` does, or false if the watch ends first. */
 async function watchOnce(
   session: Session,
-  awaited: Awaited,
+  awaited: WaitTarget,
   done: (object: KubeObject | undefined) => boolean,
   signal: AbortSignal,
 ): Promise<boolean> {
@@ -60,7 +60,7 @@ async function watchOnce(
 /** Resolves to true once `done` accepts the object, or false after `timeoutMs`. `done` gets undefined if the object doesn't exist. */
 export async function waitFor(
   session: Session,
-  awaited: Awaited,
+  awaited: WaitTarget,
   timeoutMs: number,
   done: (object: KubeObject | undefined) => boolean,
 ): Promise<boolean> {
@@ -94,7 +94,7 @@ export async function waitFor(
 }
 
 /** Waits until an object is gone; throws CommandError after `timeoutMs`. */
-export async function waitUntilGone(session: Session, awaited: Awaited, timeoutMs: number): Promise<void> {
+export async function waitUntilGone(session: Session, awaited: WaitTarget, timeoutMs: number): Promise<void> {
   const isGone = (object: KubeObject | undefined): boolean =>
     object === undefined || (awaited.uid !== undefined && object.metadata.uid !== awaited.uid);
   try {

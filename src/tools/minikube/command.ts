@@ -16,14 +16,14 @@ export class MinikubeError extends Error {
   }
 }
 
-export interface Surroundings {
+export interface MinikubeDependencies {
   readonly programs: Programs;
   readonly askLab: workstation.AskLab;
   /** The names of the manifests in ~/addons. */
   readonly addons: readonly string[];
 }
 
-export interface Invocation extends Surroundings {
+export interface Invocation extends MinikubeDependencies {
   readonly process: Process;
   readonly flags: Flags;
   readonly args: readonly string[];

@@ -3,7 +3,7 @@ import { BrokenPipeError, type Process, type Program } from '#host';
 import { declareFlags, errorMessage, FlagError, formatTable, limitsHelp, parseFlags, withDashes } from '#stdlib';
 import { addonCommands } from './addons.ts';
 import { clusterCommands } from './cluster.ts';
-import { MinikubeError, USAGE_EXIT_CODE, type Command, type Surroundings } from './command.ts';
+import { MinikubeError, USAGE_EXIT_CODE, type Command, type MinikubeDependencies } from './command.ts';
 import { nodeCommands } from './nodes.ts';
 import { currentProfile, profileCommands, requireProfile } from './profiles.ts';
 import { serviceCommands } from './services.ts';
@@ -27,10 +27,10 @@ const COMMANDS: readonly Command[] = [
   { name: 'version', short: 'Say what this program is', run: ({ print }) => print(`minikube version: none\n${ABOUT}`) },
 ];
 
-const OWN_IMAGES = 'The lab builds no images. A ConfigMap can define one: see the examples in ~/images.';
+const CUSTOM_IMAGES_ADVICE = 'The lab builds no images. A ConfigMap can define one: see the examples in ~/images.';
 /** The real minikube's commands that the lab doesn't have, each with advice on what to do instead. */
-const ELSEWHERE: ReadonlyMap<string, string> = new Map([
-  ...['image', 'cache', 'docker-env', 'podman-env'].map((name) => [name, OWN_IMAGES] as const),
+const UNSUPPORTED_COMMANDS: ReadonlyMap<string, string> = new Map([
+  ...['image', 'cache', 'docker-env', 'podman-env'].map((name) => [name, CUSTOM_IMAGES_ADVICE] as const),
   ...['pause', 'unpause'].map((name) => [name, "Pause and resume the cluster in the page's time bar."] as const),
   ...['cp', 'mount'].map((name) => [name, 'Copy files to a node with scp.'] as const),
   ...['ssh-key', 'ssh-host'].map((name) => [name, 'ssh already knows every node: try "minikube ssh".'] as const),
@@ -62,16 +62,17 @@ function splitCommandLine(argv: readonly string[]): { words: readonly string[]; 
   return args[0] === 'help' ? { words: args.slice(1), globals: [...globals, '--help'] } : { words: args, globals };
 }
 
-async function run(process: Process, surroundings: Surroundings): Promise<number> {
+async function run(process: Process, dependencies: MinikubeDependencies): Promise<number> {
   const { words, globals } = splitCommandLine(process.argv);
   const [first = ''] = words;
   const command = COMMANDS.find(({ name }) => name === `${first} ${words[1]}`) ?? COMMANDS.find(({ name }) => name === first);
   if (!command) {
     const group = COMMANDS.filter(({ name }) => first === '' || name.startsWith(`${first} `));
-    if (ELSEWHERE.has(first)) throw new MinikubeError(`The lab's minikube has no command "${first}". ${ELSEWHERE.get(first)}`);
+    if (UNSUPPORTED_COMMANDS.has(first))
+      throw new MinikubeError(`The lab's minikube has no command "${first}". ${UNSUPPORTED_COMMANDS.get(first)}`);
     if (group.length === 0 || /^[^-]/.test(words[1] ?? ''))
       throw new FlagError(`unknown command "${words[group.length === 0 ? 0 : 1]}" for "minikube${group.length === 0 ? '' : ` ${first}`}"`);
-    return process.stdout.write(listOf(group) + limitsHelp(first === '' ? [...ELSEWHERE.keys()] : [])).then(() => 0);
+    return process.stdout.write(listOf(group) + limitsHelp(first === '' ? [...UNSUPPORTED_COMMANDS.keys()] : [])).then(() => 0);
   }
   const rest = [...globals, ...words.slice(command.name.split(' ').length)];
   const flags = parseFlags(rest, [...GLOBAL_FLAGS, ...declareFlags(command.flags ?? {})]);
@@ -83,14 +84,14 @@ async function run(process: Process, surroundings: Surroundings): Promise<number
   if (command.name !== 'start') requireProfile(process, profile);
   const print = (text: string): Promise<void> => process.stdout.write(`${text}\n`);
   const note = (text: string): Promise<void> => process.stderr.write(`${text}\n`);
-  return (await command.run({ ...surroundings, process, flags, args: flags.args, profile, print, note })) ?? 0;
+  return (await command.run({ ...dependencies, process, flags, args: flags.args, profile, print, note })) ?? 0;
 }
 
 export const minikubeWith =
-  (surroundings: Surroundings): Program =>
+  (dependencies: MinikubeDependencies): Program =>
   async (process) => {
     try {
-      return await run(process, surroundings);
+      return await run(process, dependencies);
     } catch (error) {
       if (error instanceof BrokenPipeError) throw error;
       if (error instanceof FlagError) {

@@ -93,7 +93,7 @@ async function list(invocation: Invocation): Promise<void> {
   }));
   if (isJson) return print(JSON.stringify({ invalid: [], valid }));
   const header = ['Profile', 'Driver', 'Runtime', 'IP', 'Version', 'Status', 'Nodes', 'Active Profile', 'Active Kubecontext'];
-  const mark = (isSo: boolean): string => (isSo ? '*' : '');
+  const mark = (isActive: boolean): string => (isActive ? '*' : '');
   const cluster = ['lab', 'containerd', mainNodeOf(nodes).address, version];
   const rows = valid.map((each) => [
     each.Name,

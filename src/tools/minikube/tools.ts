@@ -6,13 +6,13 @@ import { MinikubeError, type Invocation } from './command.ts';
 /** The user that kubeadm creates. minikube acts as this user, whatever the current context is. */
 const ADMIN = 'kubernetes-admin';
 
-export interface Finished {
+export interface KubectlResult {
   readonly code: number;
   readonly stdout: string;
   readonly stderr: string;
 }
 
-export async function tryKubectl({ process, programs }: Invocation, ...argv: string[]): Promise<Finished> {
+export async function tryKubectl({ process, programs }: Invocation, ...argv: string[]): Promise<KubectlResult> {
   const [out, err] = [createPipe(), createPipe()];
   // Turn off kuberc, because the user's default flags could change the output that minikube parses.
   const env = { ...process.env, KUBERC: 'off' };

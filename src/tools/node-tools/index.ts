@@ -21,7 +21,7 @@ import { ctr } from './system/ctr.ts';
 import { dmesg } from './system/dmesg.ts';
 import { arch, hostnamectl, lscpu, timedatectl, whereis } from './system/machine.ts';
 import { lsmod, modprobe, rmmod } from './system/modules.ts';
-import { conntrack } from './system/sockets.ts';
+import { conntrack } from './system/conntrack.ts';
 import { fallocate, mkswap, swapoff, swapon } from './system/swap.ts';
 import { service } from './systemctl/service.ts';
 import { systemctl } from './systemctl/systemctl.ts';

@@ -11,4 +11,4 @@ export { discoverCluster } from './kubeadm-join.ts';
 export { completeKernelParameters, provideMachineFiles, provideRootKubeconfig } from './machine-files.ts';
 export { NODE_NETWORK_KUBECONFIG } from './node-network-access.ts';
 export type { PlannedCluster, Provisioning } from './planned-cluster.ts';
-export { BACKENDS_FILE, provision, writePlan } from './provisioning.ts';
+export { BACKENDS_FILE, provision, writeHostsAndBackends } from './provisioning.ts';

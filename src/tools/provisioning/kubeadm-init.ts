@@ -20,7 +20,7 @@ const CREDENTIALS = '/etc/kubernetes/super-admin.conf';
 const RETRY_MS = 500;
 const WORKLOADS: readonly string[] = ['Deployment', 'DaemonSet'];
 
-async function until(process: Process, act: () => Promise<unknown>): Promise<void> {
+async function retryForever(process: Process, act: () => Promise<unknown>): Promise<void> {
   for (;;) {
     try {
       await act();
@@ -52,11 +52,11 @@ export const kubeadmInit =
       return 0;
     };
     if (isInitialized) {
-      await until(process, () => createOrUpdate(client, nodeNetworkObjects()));
+      await retryForever(process, () => createOrUpdate(client, nodeNetworkObjects()));
       return finish();
     }
     const objects = (await process.load(loadFirstBoot)).clusterObjects(process, cluster, cloudAddress);
-    await until(process, async () => {
+    await retryForever(process, async () => {
       await client.get(resources.namespaces, 'kube-public');
       // Create the objects in parallel, so that etcd can batch the writes. Workloads come last, after everything that their pods need.
       const apply = (areWorkloads: boolean) =>
@@ -65,6 +65,6 @@ export const kubeadmInit =
       if (unknown.length > 0)
         process.telemetry.log('warning', `kubeadm: the API has no ${[...new Set(unknown.map(({ kind }) => kind))].join(', ')}`);
     });
-    for (const { name } of cluster.controlPlanes) await until(process, () => markControlPlane(client, name, releaseOf(process)));
+    for (const { name } of cluster.controlPlanes) await retryForever(process, () => markControlPlane(client, name, releaseOf(process)));
     return finish();
   };

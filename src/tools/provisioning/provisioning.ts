@@ -30,7 +30,7 @@ function hostsText(before: string, machines: readonly ProvisionedMachine[]): str
 export const BACKENDS_FILE = '/etc/haproxy/backends';
 
 /** Updates /etc/hosts and the load balancer's backends. It's safe to call whenever the list of machines changes. */
-export function writePlan(files: Files, role: ProvisionedMachine['role'], machines: readonly ProvisionedMachine[]): void {
+export function writeHostsAndBackends(files: Files, role: ProvisionedMachine['role'], machines: readonly ProvisionedMachine[]): void {
   const update = (path: string, content: string): void => {
     if (files.stat(path) && files.readText(path) === content) return;
     writeFiles(files, [{ path, content, mode: 0o644 }]);
@@ -89,7 +89,7 @@ export async function provision(machine: Machine, boot: management.BootMessage, 
     if (boot.role === 'workstation' && cluster.etcdHosts.length > 0) writeFiles(files, etcdClientFiles(cluster, cryptoOf('etcd-client')));
   }
   renew();
-  writePlan(files, boot.role, provisioning.machines);
+  writeHostsAndBackends(files, boot.role, provisioning.machines);
   if (!files.stat(MARKER)) writeFiles(files, [{ path: MARKER, content: 'done\n', mode: 0o644 }]);
   await files.sync();
   return cluster;

@@ -8,7 +8,7 @@ import flaky from './home/images/flaky.yaml?raw';
 import hanging from './home/images/hanging.yaml?raw';
 import leaking from './home/images/leaking.yaml?raw';
 import slow from './home/images/slow.yaml?raw';
-import { ORIGINALS } from './ordered-addons.ts';
+import { ORIGINALS } from './install-addons.ts';
 
 /**
  * Writes missing manifests to the learner's folder `own`, and updates those that the learner hasn't edited. A manifest is unedited if it

@@ -34,12 +34,12 @@ function fingerprintOf(config: RestConfig): string {
  * Reads the kubeconfig with the first of these contexts that exists: the `kubernetes-admin` context of the current cluster, that of any
  * other cluster (only if `scope` is `any`), or the current context.
  */
-function readAdminConfig(process: Process, path: string, of: 'current' | 'any'): RestConfig {
+function readAdminConfig(process: Process, path: string, scope: 'current' | 'any'): RestConfig {
   const { files } = process;
   const { contexts, 'current-context': currentName } = files.stat(path) ? parseKubeconfig(files.readText(path), path) : {};
   const current = contexts?.find(({ name }) => name === currentName);
   const admins = (contexts ?? []).filter(({ context }) => context?.user === 'kubernetes-admin');
-  const chosen = admins.find(({ context }) => context?.cluster === current?.context?.cluster) ?? (of === 'any' ? admins[0] : undefined);
+  const chosen = admins.find(({ context }) => context?.cluster === current?.context?.cluster) ?? (scope === 'any' ? admins[0] : undefined);
   return readKubeconfig(process, path, chosen ? { context: chosen.name } : {});
 }
 

@@ -76,27 +76,27 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     else if (!isTrue(node.status?.conditions, 'Ready')) missing.push(`node ${name} is not Ready`);
     else if (hasCloud && !isInitializedByCloud(node)) missing.push(`node ${name} waits for the cloud`);
   }
-  const placeable = pods.filter(
+  const activePods = pods.filter(
     (pod) => !pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed',
   );
-  const isOnHere = (pod: Pod): boolean => expected.nodes.includes(pod.spec?.nodeName ?? '');
+  const isOnExpectedNode = (pod: Pod): boolean => expected.nodes.includes(pod.spec?.nodeName ?? '');
   // Don't wait for a pod that's unschedulable or on a powered-off node.
   const isExcused = (pod: Pod): boolean =>
-    (pod.spec?.nodeName !== undefined && !isOnHere(pod)) ||
+    (pod.spec?.nodeName !== undefined && !isOnExpectedNode(pod)) ||
     (pod.status?.conditions ?? []).some((condition) => condition.type === 'PodScheduled' && condition.reason === 'Unschedulable');
   for (const set of daemonSets) {
-    const own = placeable.filter((pod) => isOnHere(pod) && belongsTo(pod, set));
+    const own = activePods.filter((pod) => isOnExpectedNode(pod) && belongsTo(pod, set));
     const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
     // kubeadm's DaemonSets must run on every node. Other DaemonSets may select only some nodes, so use the count from their status.
     const desired =
       !KUBEADM_ADDONS.includes(set.metadata.name) && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
-    const excused = placeable.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;
+    const excused = activePods.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;
     const wanted = Math.min(expected.nodes.length, desired - excused);
     if (ready < wanted) missing.push(`daemonset ${set.metadata.name}: ${ready} of ${wanted} ready`);
   }
   for (const deployment of deployments) {
-    const own = placeable.filter((pod) => belongsTo(pod, deployment));
-    const ready = own.filter((pod) => isOnHere(pod) && startedSince(pod, expected.sinceWallMs)).length;
+    const own = activePods.filter((pod) => belongsTo(pod, deployment));
+    const ready = own.filter((pod) => isOnExpectedNode(pod) && startedSince(pod, expected.sinceWallMs)).length;
     const wanted = deployment.spec?.replicas ?? 1;
     // With a cloud provider, CoreDNS is unschedulable only until the cloud-controller-manager has initialized a node, so wait for it.
     const excused = own.filter(
@@ -105,10 +105,10 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     if (ready < Math.max(0, wanted - excused) || own.length < wanted)
       missing.push(`deployment ${deployment.metadata.name}: ${ready} of ${wanted} ready`);
   }
-  for (const pod of placeable)
-    if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] && isOnHere(pod) && !startedSince(pod, expected.sinceWallMs))
+  for (const pod of activePods)
+    if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] && isOnExpectedNode(pod) && !startedSince(pod, expected.sinceWallMs))
       missing.push(`static pod ${pod.metadata.name} is not ready`);
-  const stale = placeable.filter((pod) => isOnHere(pod) && runsSinceBefore(pod, expected.sinceWallMs)).length;
+  const stale = activePods.filter((pod) => isOnExpectedNode(pod) && runsSinceBefore(pod, expected.sinceWallMs)).length;
   if (stale > 0) missing.push(`${stale} pods are still told of as they were before this boot`);
   return missing;
 }
@@ -146,7 +146,7 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
   // These two deadlines need no timer: kubelets renew their Leases regularly, and each renewal makes an informer call `check` again.
   const othersUntilMs = addonNamespaces ? Infinity : clock.monotonicMs() + OTHER_WORKLOADS_MS;
   const leadersUntilMs = addonNamespaces ? 0 : clock.monotonicMs() + LEADERS_MS;
-  const counts = ({ metadata }: Deployment | DaemonSet): boolean =>
+  const isAwaited = ({ metadata }: Deployment | DaemonSet): boolean =>
     (KUBEADM_ADDONS.includes(metadata.name) || clock.monotonicMs() < othersUntilMs) &&
     ['kube-system', ...(addonNamespaces ?? [])].includes(metadata.namespace ?? '');
   const informers = {
@@ -175,8 +175,8 @@ export function awaitClusterReady(process: Process, client: RestClient, expected
           nodes: informers.nodes.lister.list(),
           leases: leasesIn('kube-node-lease'),
           pods: informers.pods.lister.list(),
-          deployments: informers.deployments.lister.list().filter(counts),
-          daemonSets: informers.daemonSets.lister.list().filter(counts),
+          deployments: informers.deployments.lister.list().filter(isAwaited),
+          daemonSets: informers.daemonSets.lister.list().filter(isAwaited),
         },
         expected,
       );

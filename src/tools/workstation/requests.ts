@@ -13,9 +13,9 @@ const IDLE_CONNECTION_MS = 5_000;
 const SETTLING_WAITS_MAX = 3;
 
 /** The user agents that reopen a watch when it ends. The workstation can therefore safely end their watches when the kubeconfig changes. */
-const FOLLOWERS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
+const REWATCHING_USER_AGENTS: readonly string[] = ['tabernetes-page', 'tabernetes-lesson'];
 /** The user agents whose requests are retried if the response has a Retry-After header. Scripts and real clients get that response. */
-const OWN_CLIENTS: readonly string[] = [...FOLLOWERS, 'dashboard'];
+const RETRIED_USER_AGENTS: readonly string[] = [...REWATCHING_USER_AGENTS, 'dashboard'];
 
 /** The headers to forward, in addition to Impersonate-*. */
 const PASSED_HEADERS: readonly string[] = [
@@ -54,7 +54,7 @@ function forwardedHeaders(headers: HeaderPairs): HeaderPairs {
 
 export interface RequestClients {
   /** Returns the page's persistent client. Throws if there's no kubeconfig. */
-  readonly kept: () => RestClient;
+  readonly pageClient: () => RestClient;
   /**
    * Returns the client for a request with these lowercase headers. Call `release` afterward. For a watch, pass `end`, a callback that stops
    * the watch when the kubeconfig changes.
@@ -63,7 +63,7 @@ export interface RequestClients {
   readonly kubeconfig: FollowedKubeconfig;
 }
 
-interface OwnClient {
+interface PooledClient {
   readonly client: RestClient;
   requests: number;
   stopIdle?: () => void;
@@ -77,7 +77,7 @@ export function createRequestClients(init: Process, path: string): RequestClient
   const { files, clock } = init;
   // With `noteChange`, write requests count as changes that a user made. The page and external clients send them on a user's behalf.
   const network = { ...init.network, ...(init.kernel && { noteChange: init.kernel.noteChange }) };
-  const clients = new Map<string, OwnClient>();
+  const clients = new Map<string, PooledClient>();
   const watchEnds = new Set<() => void>();
   const kubeconfig = new FollowedKubeconfig(init, path, (isOldUsable) => {
     for (const [key, own] of clients) {
@@ -88,20 +88,20 @@ export function createRequestClients(init: Process, path: string): RequestClient
     clients.clear();
     for (const end of watchEnds) end();
   });
-  const clientFor = (key: string, isBare: boolean): OwnClient => {
+  const clientFor = (key: string, hasOwnCredentials: boolean): PooledClient => {
     const whole = kubeconfig.current();
     const known = clients.get(key);
     if (known) return known;
     // A request with its own Authorization header is sent without the client certificate, which would take precedence over its token.
     const { identity: _, token: _token, ...bare } = whole;
-    const made: OwnClient = {
-      client: restClient({ network, clock, files, config: isBare ? bare : whole, userAgent: 'tabernetes' }),
+    const made: PooledClient = {
+      client: restClient({ network, clock, files, config: hasOwnCredentials ? bare : whole, userAgent: 'tabernetes' }),
       requests: 0,
     };
     clients.set(key, made);
     return made;
   };
-  const closeWhenIdle = (key: string, own: OwnClient): void => {
+  const closeWhenIdle = (key: string, own: PooledClient): void => {
     own.stopIdle = clock.after(IDLE_CONNECTION_MS, () => {
       if (clients.get(key) === own) clients.delete(key);
       own.client.close();
@@ -109,18 +109,18 @@ export function createRequestClients(init: Process, path: string): RequestClient
   };
   return {
     kubeconfig,
-    kept() {
+    pageClient() {
       const { client } = clientFor('admin', false);
       // Mark the configuration as working, because the lab uses this client to wait until the cluster is ready.
       kubeconfig.noteSuccess();
       return client;
     },
     take(headers, end) {
-      const isBare = header(headers, 'authorization') !== undefined;
+      const hasOwnCredentials = header(headers, 'authorization') !== undefined;
       const connection = header(headers, CONNECTION_HEADER);
-      const key = [isBare ? 'bare' : 'admin', ...(connection === undefined ? [] : [connection])].join(' ');
-      const own = clientFor(key, isBare);
-      if (end && FOLLOWERS.includes(header(headers, 'user-agent') ?? '')) watchEnds.add(end);
+      const key = [hasOwnCredentials ? 'bare' : 'admin', ...(connection === undefined ? [] : [connection])].join(' ');
+      const own = clientFor(key, hasOwnCredentials);
+      if (end && REWATCHING_USER_AGENTS.includes(header(headers, 'user-agent') ?? '')) watchEnds.add(end);
       own.requests++;
       own.stopIdle?.();
       return {
@@ -158,7 +158,7 @@ export function createFetches(
           ...(body !== undefined && { body }),
           signal: aborter.signal,
           timeoutMs: Infinity,
-          repeats: OWN_CLIENTS.includes(header(lowered, 'user-agent') ?? ''),
+          repeats: RETRIED_USER_AGENTS.includes(header(lowered, 'user-agent') ?? ''),
         });
         if (response.status < 400) kubeconfig.noteSuccess();
         else if (response.status === 401 || response.status === 403) kubeconfig.noteFailure();

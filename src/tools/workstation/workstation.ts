@@ -8,7 +8,7 @@ import type { provideAddonFiles } from './addon-files.ts';
 import { WorkstationCourse } from './course/course.ts';
 import { reportLocalhost } from './course/localhost-status.ts';
 import { serveFiles } from './files/operations.ts';
-import { startAddons } from './ordered-addons.ts';
+import { startAddons } from './install-addons.ts';
 import { awaitClusterReady, awaitAnswer } from './readiness.ts';
 import { createFetches, createRequestClients } from './requests.ts';
 import type { provideSamples } from './samples.ts';
@@ -191,13 +191,17 @@ export async function createWorkstation(
   const clients = createRequestClients(init, `${HOME}/.kube/config`);
   let askLab: workstation.AskLab = () => Promise.reject(new Error('the workstation is not connected to the lab'));
   const ask: workstation.AskLab = (request) => askLab(request);
-  const course = settings && new WorkstationCourse(settings, { machine, init, home: HOME, askLab: ask, client: clients.kept });
-  if (settings?.servicesOnLocalhost && !isInCloud) void reportLocalhost(clients.kept, clock);
+  const course = settings && new WorkstationCourse(settings, { machine, init, home: HOME, askLab: ask, client: clients.pageClient });
+  if (settings?.servicesOnLocalhost && !isInCloud) void reportLocalhost(clients.pageClient, clock);
   const afterCopy = <T>(work: () => Promise<T>): Promise<T> => course?.copying?.then(work) ?? work();
   const programs = (): Programs => programsWith(ask);
   let askForFile: downloads.NumberedUplink = () => Promise.resolve(undefined);
   const uplink = sendNumbered((id, request?: downloads.Request) => askForFile(id, request));
-  const startShell = createShells(init, { uplink: course?.before(uplink) ?? uplink, loopbackFallback: course?.loopbackFallback }, programs);
+  const startShell = createShells(
+    init,
+    { uplink: course?.wrapUplink(uplink) ?? uplink, loopbackFallback: course?.loopbackFallback },
+    programs,
+  );
   const runs = createRuns(init, startShell, course);
   const terminals = createTerminals(init, (key) => startShell(key, 'terminal'), completer);
   const fileOperation = serveFiles(machine, init, HOME);
@@ -212,14 +216,14 @@ export async function createWorkstation(
     openTerminal: (...args) => afterCopy(() => terminals.openTerminal(...args)),
     ...createFetches(clients),
     fileOperation: (...args) => afterCopy(() => fileOperation(...args)),
-    awaitReady: async (expected) => awaitClusterReady(init, clients.kept(), expected),
+    awaitReady: async (expected) => awaitClusterReady(init, clients.pageClient(), expected),
     awaitAnswer: async (withinMs, atLeastMs) =>
-      (await Promise.all([awaitAnswer(init, clients.kept, withinMs), atLeastMs && clock.sleep(atLeastMs)]))[0],
+      (await Promise.all([awaitAnswer(init, clients.pageClient, withinMs), atLeastMs && clock.sleep(atLeastMs)]))[0],
     async startAddons(names, expected) {
       const { addonManifests } = await init.load(homeFiles);
-      return startAddons({ init, client: clients.kept(), run: runs.run, addonManifests }, names, expected);
+      return startAddons({ init, client: clients.pageClient(), run: runs.run, addonManifests }, names, expected);
     },
-    renewObjectCertificates: (authorities) => renewObjectCertificates(init, clients.kept, signersWith(authorities)),
+    renewObjectCertificates: (authorities) => renewObjectCertificates(init, clients.pageClient, signersWith(authorities)),
     async dialCall(address, port, method, request) {
       const rpc = createRpcClient(network, clock, address, port);
       try {

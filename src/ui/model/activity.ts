@@ -13,7 +13,7 @@ export interface Activity {
 const joined = (...parts: readonly unknown[]): string => parts.filter((part) => part !== undefined && part !== '').join('/');
 
 /** Returns the decision in a scheduler's span, if it reached one. */
-export function verdictOf(span: Span | undefined): decisions.Scheduling | undefined {
+export function schedulingDecisionOf(span: Span | undefined): decisions.Scheduling | undefined {
   const json = span?.attributes['scheduler.decision'];
   return typeof json === 'string' ? (JSON.parse(json) as decisions.Scheduling) : undefined;
 }
@@ -32,7 +32,7 @@ export function describeSpan(span: Span): Activity {
       who: String(has['user_agent.original']).split('/')[0]!,
     };
   if (name === 'schedule') {
-    const node = verdictOf(span)?.node;
+    const node = schedulingDecisionOf(span)?.node;
     return { text: node === undefined ? words.refuses(pod) : words.schedules(pod, node), who: '' };
   }
   if (name === 'reconcile') return { text: words.reconciles(String(has['controller.name']), String(has['k8s.object.key'])), who: '' };

@@ -23,13 +23,13 @@ export interface Reachable extends KubeObject {
   };
 }
 
-export type Known = Readonly<Record<'services' | 'ingresses' | 'gateways' | 'httpRoutes' | 'nodes', readonly Reachable[]>>;
+export type RoutingObjects = Readonly<Record<'services' | 'ingresses' | 'gateways' | 'httpRoutes' | 'nodes', readonly Reachable[]>>;
 
 /**
  * How a URL is reached. `at` is an address, or an API path for `proxy`. For `unserved` (an Ingress without an address) and `unattached`
  * (an HTTPRoute that no Gateway serves), it's that object's name.
  */
-export interface Way {
+export interface AccessRoute {
   readonly by: 'direct' | 'ingress' | 'unserved' | 'gateway' | 'unattached' | 'loadBalancer' | 'nodePort' | 'proxy';
   readonly at: string;
 }
@@ -69,14 +69,14 @@ const covers = (pattern: string | undefined, host: string): boolean =>
   !pattern || pattern === host || (pattern.startsWith('*.') && host.endsWith(pattern.slice(1)));
 
 /** A host and a port at which an HTTPRoute can be reached. Without a `host`, the route accepts every host. */
-interface Entrance {
+interface RouteListener {
   readonly host: string | undefined;
   readonly port: number;
   readonly protocol: string;
   readonly address: string;
 }
 
-function entrancesOf({ metadata, spec }: Reachable, gateways: Known['gateways']): Entrance[] {
+function routeListenersOf({ metadata, spec }: Reachable, gateways: RoutingObjects['gateways']): RouteListener[] {
   return (spec?.parentRefs ?? []).flatMap(({ name, namespace = metadata.namespace, sectionName, port: wanted }) => {
     const gateway = gateways.find((each) => each.metadata.name === name && each.metadata.namespace === namespace);
     const address = gateway?.status?.addresses?.[0]?.value;
@@ -92,9 +92,9 @@ function entrancesOf({ metadata, spec }: Reachable, gateways: Known['gateways'])
 }
 
 /** Returns an address for each host, listener and path of an HTTPRoute. */
-export function routeAddresses(route: Reachable, gateways: Known['gateways']): string[] {
+export function routeAddresses(route: Reachable, gateways: RoutingObjects['gateways']): string[] {
   const paths = (route.spec?.rules ?? []).flatMap(({ matches = [{}] }) => matches.map(({ path }) => literalPart(path?.value ?? '/')));
-  return entrancesOf(route, gateways).flatMap(({ address, host = address, port, protocol }) => {
+  return routeListenersOf(route, gateways).flatMap(({ address, host = address, port, protocol }) => {
     const isTls = protocol === 'HTTPS';
     const origin = `${isTls ? 'https://' : ''}${host.replace('*', 'www')}${port === (isTls ? 443 : 80) ? '' : `:${port}`}`;
     return paths.map((path) => origin + (path.startsWith('/') ? path : '/'));
@@ -102,25 +102,25 @@ export function routeAddresses(route: Reachable, gateways: Known['gateways']): s
 }
 
 /** Finds the Gateway that serves a URL. It prefers one that listens on the URL's port, and then an exact hostname to a wildcard. */
-function gatewayWay(url: URL, { httpRoutes, gateways }: Known): Way | undefined {
+function gatewayAccessRoute(url: URL, { httpRoutes, gateways }: RoutingObjects): AccessRoute | undefined {
   const isNamed = (host: string | undefined): boolean => host !== undefined && covers(host, url.hostname);
-  const rank = ({ host, port }: Entrance): number => 2 * Number(port === portOf(url)) + Number(host === url.hostname);
-  const entrances = httpRoutes.flatMap((route) => entrancesOf(route, gateways)).filter(({ host }) => isNamed(host));
-  const [best] = entrances.sort((a, b) => rank(b) - rank(a));
+  const rank = ({ host, port }: RouteListener): number => 2 * Number(port === portOf(url)) + Number(host === url.hostname);
+  const routeListeners = httpRoutes.flatMap((route) => routeListenersOf(route, gateways)).filter(({ host }) => isNamed(host));
+  const [best] = routeListeners.sort((a, b) => rank(b) - rank(a));
   if (best) return { by: 'gateway', at: best.address };
   const route = httpRoutes.find(({ spec }) => spec?.hostnames?.some(isNamed));
   return route && { by: 'unattached', at: route.metadata.name };
 }
 
 /** Picks the route that an external client would take, and falls back to the API server's proxy. */
-export function wayTo(url: URL, known: Known): Way {
+export function accessRouteTo(url: URL, known: RoutingObjects): AccessRoute {
   const { services, ingresses, nodes } = known;
   const { hostname } = url;
   const hosts = [hostname, hostname.replace(/^[^.]+/, '*')];
   const named = ingresses.filter(({ spec }) => spec?.rules?.some(({ host = '' }) => hosts.includes(host)));
   const served = named.map(outerAddress).find(Boolean);
   if (served) return { by: 'ingress', at: served };
-  const routed = gatewayWay(url, known);
+  const routed = gatewayAccessRoute(url, known);
   if (routed) return routed;
   if (named[0]) return { by: 'unserved', at: named[0].metadata.name };
   const [, name, namespace = 'default'] = /^([^.]+)(?:\.([^.]+)(?:\.svc(?:\.cluster\.local)?)?)?$/.exec(hostname) ?? [];

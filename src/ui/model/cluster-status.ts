@@ -10,7 +10,7 @@ import {
   etcdLeader,
   faultsOf,
   healthyBackends,
-  illText,
+  unhealthyText,
   isRunning,
   offText,
   readyNodes,
@@ -77,7 +77,7 @@ function apiOutage(machines: readonly MachineInfo[], isApiReachable: boolean): s
   const [machine, component] = [holders?.[0], balancerOn(holders?.[0])];
   // A stopped load balancer isn't an outage if the kubeconfig points straight at an API server on the same machine.
   const isBypassed = isApiReachable && isRunning(machine, 'kube-apiserver');
-  return machine && !isBypassed && component?.state === 'stopped' ? illText({ machine, component }) : undefined;
+  return machine && !isBypassed && component?.state === 'stopped' ? unhealthyText({ machine, component }) : undefined;
 }
 
 export function clusterStatus({

@@ -1,7 +1,7 @@
 /** Summarizes the cluster's health from its machines' reports and its Node objects. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import type { ClusterSpec, MachineRole } from '#spec';
-import { conditionHolds, tileName, type NodeObject, type PodObject } from './objects.ts';
+import { conditionHolds, workloadNameOf, type NodeObject, type PodObject } from './objects.ts';
 import { statusTexts } from '../i18n/en/status.ts';
 import { topologyTexts } from '../i18n/en/topology.ts';
 import { apiEndpoint, backendsOf, balancerOn } from './api-endpoint.ts';
@@ -63,7 +63,7 @@ export const stuckNames = (machines: Iterable<MachineInfo>): string[] =>
   [...machines].flatMap(({ name, state }) => (state === 'stuck' ? name : []));
 
 /** Whether two reports from a machine differ only in values that change constantly, such as indexes and counters. */
-export function differsOnlyInFigures(before: MachineInfo | undefined, after: MachineInfo): boolean {
+export function differsOnlyInCounters(before: MachineInfo | undefined, after: MachineInfo): boolean {
   if (before?.state !== after.state || before.components.length !== after.components.length) return false;
   if (kubeconfigServer([before]) !== kubeconfigServer([after])) return false;
   return after.components.every(({ name, state, leader, raft }, at) => {
@@ -122,14 +122,14 @@ export function readyNodeNames(nodes: Iterable<NodeObject>): ReadonlySet<string>
   return new Set(ready.map(({ metadata }) => metadata.name));
 }
 
-export interface IllPart {
+export interface UnhealthyPart {
   readonly machine: MachineInfo;
   readonly component?: ComponentInfo;
 }
 
 /** The CoreDNS pods that aren't being deleted. */
 export const dnsPods = (pods: readonly PodObject[]): PodObject[] =>
-  pods.filter((pod) => pod.metadata.namespace === 'kube-system' && tileName(pod) === 'coredns' && !pod.metadata.deletionTimestamp);
+  pods.filter((pod) => pod.metadata.namespace === 'kube-system' && workloadNameOf(pod) === 'coredns' && !pod.metadata.deletionTimestamp);
 
 /**
  * Whether `kubeadm reset` has run on a host: its kubelet is stopped and all its pods have ended. Such a host is blank again, not broken.
@@ -140,9 +140,9 @@ const isReset = (machine: MachineInfo): boolean =>
   machine.components.every(({ name, state }) => !name.startsWith('kube-') || state === 'exited');
 
 /** Lists the unhealthy machines and components. An unhealthy machine's components aren't listed separately. */
-export function illParts(machines: Iterable<MachineInfo>, pods: readonly PodObject[]): IllPart[] {
+export function unhealthyParts(machines: Iterable<MachineInfo>, pods: readonly PodObject[]): UnhealthyPart[] {
   const dnsNodes = dnsPods(pods).map(({ spec }) => spec.nodeName);
-  return [...machines].flatMap((machine): IllPart[] => {
+  return [...machines].flatMap((machine): UnhealthyPart[] => {
     if (['off', 'down', 'frozen', 'stuck'].includes(machine.state)) return [{ machine }];
     // Whether a component exited as expected: after `kubeadm reset`, or because the CoreDNS pod was scaled down or moved to another node.
     const hasLeft = ({ name, state }: ComponentInfo): boolean =>
@@ -154,7 +154,7 @@ export function illParts(machines: Iterable<MachineInfo>, pods: readonly PodObje
   });
 }
 
-export const illText = ({ machine, component }: IllPart): string =>
+export const unhealthyText = ({ machine, component }: UnhealthyPart): string =>
   component
     ? statusTexts().componentIs(component.name, machine.name, stateStyle(component.state).label)
     : statusTexts().machineIs(machine.name, stateStyle(machine.state).label);
@@ -165,7 +165,8 @@ export function offText(machines: readonly MachineInfo[]): string | undefined {
   return names.length > 0 ? statusTexts().machinesOff(names) : undefined;
 }
 
-export const faultsOf = (machines: Iterable<MachineInfo>, pods: readonly PodObject[]): string[] => illParts(machines, pods).map(illText);
+export const faultsOf = (machines: Iterable<MachineInfo>, pods: readonly PodObject[]): string[] =>
+  unhealthyParts(machines, pods).map(unhealthyText);
 
 /** Lists what a booting cluster is still waiting for, in startup order. */
 export function bootWaits(machines: readonly MachineInfo[], topology: ClusterSpec['topology'], nodes: readonly NodeObject[]): string[] {

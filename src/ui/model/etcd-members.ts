@@ -1,7 +1,7 @@
 /** Which machines are members of etcd, as etcd itself reports it. Pure. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import { componentNames, hostOfUrl, isHost } from './machine-roles.ts';
-import { byCountedName } from './machine-rows.ts';
+import { byNaturalName } from './machine-rows.ts';
 import { stateStyle } from './state-styles.ts';
 
 interface EtcdMembers {
@@ -37,7 +37,7 @@ export function etcdMembers(listed: Iterable<MachineInfo>): EtcdMembers {
     .filter((machine) => etcdOf(machine)?.membership?.members.length)
     .sort((a, b) => rankOf(b) - rankOf(a) || termOf(b) - termOf(a));
   if (!best) {
-    const machines = expectedMembers(all).sort(byCountedName);
+    const machines = expectedMembers(all).sort(byNaturalName);
     return { machines, voters: machines, voterCount: machines.length };
   }
   const members = etcdOf(best)!.membership!.members.map(({ id, name, peerUrls, isLearner }) => {
@@ -51,7 +51,7 @@ export function etcdMembers(listed: Iterable<MachineInfo>): EtcdMembers {
     return { machine, isLearner, votes };
   });
   return {
-    machines: [...new Set(members.flatMap(({ machine }) => machine ?? []))].sort(byCountedName),
+    machines: [...new Set(members.flatMap(({ machine }) => machine ?? []))].sort(byNaturalName),
     voters: members.flatMap(({ machine, votes }) => (votes ? machine! : [])),
     voterCount: members.filter(({ isLearner }) => !isLearner).length,
   };

@@ -44,7 +44,7 @@ export function reachOf(name: string, machines: ReadonlyMap<string, MachineInfo>
  * Raises the leader's commit index to its followers' highest. Members report at different times, so a follower could seem to be ahead, but
  * within a term the leader has committed everything that a follower has.
  */
-export function atOneMoment(
+export function withHighestCommit(
   machine: string,
   raft: ComponentInfo['raft'],
   machines: ReadonlyMap<string, MachineInfo>,
@@ -69,7 +69,7 @@ export interface MemberProgress {
 }
 
 /** Replication takes a moment, so a member this many entries behind still counts as up to date. */
-const IN_STEP = 2;
+const MAX_LAG_ENTRIES = 2;
 
 /**
  * Returns a member's replication progress, or undefined if it hasn't reported. Members report at different times, so progress is measured
@@ -91,6 +91,6 @@ export function memberProgress(machine: string, machines: ReadonlyMap<string, Ma
     term: raft.term,
     newest,
     stored,
-    label: behind <= IN_STEP ? stateTexts().inStep : stateTexts().behind(behind),
+    label: behind <= MAX_LAG_ENTRIES ? stateTexts().inStep : stateTexts().behind(behind),
   };
 }

@@ -14,7 +14,7 @@ export const machineSentence = ({ roles }: MachineInfo): string => explanationTe
 export const componentSentence = (name: string): string => found(explanationTexts().components, name);
 
 /** The other end of a component's connection. */
-export interface TalkedTo {
+export interface ConnectionPeer {
   readonly machine: string;
   readonly component: string;
   /** The connection's purpose. */
@@ -30,7 +30,7 @@ export function talksTo(
   machine: string,
   machines: Iterable<MachineInfo>,
   topology: ClusterSpec['topology'],
-): readonly TalkedTo[] {
+): readonly ConnectionPeer[] {
   const { about } = explanationTexts();
   const all = [...machines];
   const planes = namesOf(all, 'control-plane');
@@ -39,7 +39,7 @@ export function talksTo(
   const isExternal = own && isHost(own) ? !members.includes(machine) : topology === 'external';
   const balancer = apiEndpoint(all)?.holders[0];
   const listener = balancerOn(balancer)?.name ?? (balancer?.roles.includes('control-plane') ? 'kube-apiserver' : 'load-balancer');
-  const door: TalkedTo[] = balancer
+  const apiConnections: ConnectionPeer[] = balancer
     ? [{ machine: balancer.name, component: listener, about: about.door }]
     : planes.slice(0, 1).map((plane) => ({ machine: plane, component: 'kube-apiserver', about: about.asks }));
   const stores = (isExternal ? members : [machine]).map((store) => ({
@@ -63,11 +63,11 @@ export function talksTo(
     case 'kubelet':
       // kubeadm points a control plane node's kubelet at the local API server.
       return [
-        ...(planes.includes(machine) ? [{ machine, component: 'kube-apiserver', about: about.asks }] : door),
+        ...(planes.includes(machine) ? [{ machine, component: 'kube-apiserver', about: about.asks }] : apiConnections),
         { machine, component: 'containerd', about: about.containers },
       ];
     case 'kube-proxy':
-      return door;
+      return apiConnections;
     case 'load-balancer':
     case 'haproxy': {
       const backends = balancerOn(own)?.facts?.backends as object | undefined;
@@ -86,8 +86,8 @@ export function partnersOf(
   machine: string,
   machines: readonly MachineInfo[],
   topology: ClusterSpec['topology'],
-): readonly TalkedTo[] {
-  const askers = machines.flatMap((other) =>
+): readonly ConnectionPeer[] {
+  const callers = machines.flatMap((other) =>
     other.components
       .filter((component) => component.name !== name)
       .flatMap((component) =>
@@ -96,17 +96,17 @@ export function partnersOf(
           .map(({ about }) => ({ machine: other.name, component: component.name, about })),
       ),
   );
-  return [...askers, ...talksTo(name, machine, machines, topology)];
+  return [...callers, ...talksTo(name, machine, machines, topology)];
 }
 
 /** Returns a kind's one-sentence explanation, or an empty string if it has none, as for a custom resource. */
 export const kindSentence = (kind: string): string => found(explanationTexts().kinds, kind);
 
 /** The namespaces of system components. */
-const OF_THE_CLUSTER = ['kube-system', 'kube-flannel'];
+const SYSTEM_NAMESPACES = ['kube-system', 'kube-flannel'];
 
 /** Explains a system pod by its component, and any other pod in general terms. */
 export function podSentence({ metadata, spec }: PodObject): string {
-  const part = OF_THE_CLUSTER.includes(metadata.namespace ?? '') ? componentSentence(spec.containers[0]?.name ?? '') : '';
+  const part = SYSTEM_NAMESPACES.includes(metadata.namespace ?? '') ? componentSentence(spec.containers[0]?.name ?? '') : '';
   return part || kindSentence('Pod');
 }

@@ -95,7 +95,7 @@ function begin(led: Leadership, loss: Loss, { machines, faults, nowMs }: Cluster
 type KeyedMessage = readonly [key: string, messages: StoryMessage];
 
 /** Returns the messages about a candidate and a newly elected leader. */
-function ofElection(
+function electionMessages(
   { lost, lostAtMs }: FailoverStory,
   { machines, nowMs }: ClusterSnapshot,
   { hasQuorum, together, members }: EtcdReach,
@@ -112,7 +112,12 @@ function ofElection(
 }
 
 /** Returns the messages about the load balancer's backends, Lease takeovers, and the lost node becoming NotReady. */
-function ofOthers({ lost }: FailoverStory, { machines, readyNodes }: ClusterSnapshot, isAway: boolean, hasQuorum: boolean): KeyedMessage[] {
+function reactionMessages(
+  { lost }: FailoverStory,
+  { machines, readyNodes }: ClusterSnapshot,
+  isAway: boolean,
+  hasQuorum: boolean,
+): KeyedMessage[] {
   const updates: KeyedMessage[] = [];
   const isBackend = machines.get(lost.machine)?.roles.includes('control-plane') === true;
   const { healthy, all } = healthyBackends(machines.values());
@@ -129,7 +134,7 @@ function ofOthers({ lost }: FailoverStory, { machines, readyNodes }: ClusterSnap
 }
 
 /** Returns the messages about the lost member's return. */
-function ofReturn({ lost, loss, phase }: FailoverStory, { machines, readyNodes }: ClusterSnapshot, isAway: boolean): KeyedMessage[] {
+function rejoinMessages({ lost, loss, phase }: FailoverStory, { machines, readyNodes }: ClusterSnapshot, isAway: boolean): KeyedMessage[] {
   const machine = machines.get(lost.machine);
   if (!machine || isAway) return [];
   const updates: KeyedMessage[] = [['returns', ['returns', loss, lost.machine]]];
@@ -153,7 +158,7 @@ function ofReturn({ lost, loss, phase }: FailoverStory, { machines, readyNodes }
 }
 
 /** Returns a message if the quorum was lost or regained. That can happen several times, so each change gets its own key. */
-function ofQuorum({ hasQuorum, steps }: FailoverStory, reach: EtcdReach): KeyedMessage[] {
+function quorumMessages({ hasQuorum, steps }: FailoverStory, reach: EtcdReach): KeyedMessage[] {
   if (reach.hasQuorum === hasQuorum) return [];
   const messages: StoryMessage = reach.hasQuorum
     ? ['quorumBack', reach.together, reach.members]
@@ -184,10 +189,10 @@ export function followFailover(
   const reach = etcdReach(snapshot.machines, snapshot.faults);
   const isAway = lossOf(story.lost, snapshot) !== undefined;
   const updates = [
-    ...ofQuorum(story, reach),
-    ...ofElection(story, snapshot, reach),
-    ...ofOthers(story, snapshot, isAway, reach.hasQuorum),
-    ...ofReturn(story, snapshot, isAway),
+    ...quorumMessages(story, reach),
+    ...electionMessages(story, snapshot, reach),
+    ...reactionMessages(story, snapshot, isAway, reach.hasQuorum),
+    ...rejoinMessages(story, snapshot, isAway),
   ];
   const fresh = updates.filter(([key]) => !story.steps.some((step) => step.key === key));
   const leader = etcdLeader(snapshot.machines.values());

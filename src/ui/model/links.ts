@@ -5,7 +5,7 @@ import { withoutTexts } from '../i18n/en/without.ts';
 import { etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines, reachOf } from './etcd-reach.ts';
 import { linkBetween } from './fault-groups.ts';
-import type { Seen } from './without.ts';
+import type { ClusterState } from './without.ts';
 
 /** A link's purpose. `from` is the client, and `to` is the server. */
 interface Link {
@@ -23,7 +23,7 @@ const KINDS = [
   ['pods', 'worker', 'worker'],
 ] as const;
 
-function linkOf(a: MachineInfo, b: MachineInfo, { machines }: Seen): Link {
+function linkOf(a: MachineInfo, b: MachineInfo, { machines }: ClusterState): Link {
   const members = memberMachines(machines).map(({ name }) => name);
   if (members.includes(a.name) && members.includes(b.name)) return { kind: 'raft', from: a, to: b };
   for (const [kind, asks, answers] of KINDS)
@@ -35,11 +35,12 @@ function linkOf(a: MachineInfo, b: MachineInfo, { machines }: Seen): Link {
   return { kind: 'nothing', from: a, to: b };
 }
 
-export const linkSentence = (a: MachineInfo, b: MachineInfo, seen: Seen): string => explanationTexts().links[linkOf(a, b, seen).kind];
+export const linkSentence = (a: MachineInfo, b: MachineInfo, seen: ClusterState): string =>
+  explanationTexts().links[linkOf(a, b, seen).kind];
 
 const isCut = (faults: readonly LabFault[], a: MachineInfo, b: MachineInfo): boolean => linkBetween(faults, a.name, b.name)?.down === true;
 
-function withoutRaft(a: MachineInfo, b: MachineInfo, { machines, faults }: Seen): string {
+function describeRaftLinkLoss(a: MachineInfo, b: MachineInfo, { machines, faults }: ClusterState): string {
   const { links: words } = withoutTexts();
   const then: readonly LabFault[] = [...faults, { kind: 'link', from: a.name, to: b.name, fault: { down: true } }];
   const { together, members, quorum, hasQuorum } = etcdReach(machines, then);
@@ -51,7 +52,7 @@ function withoutRaft(a: MachineInfo, b: MachineInfo, { machines, faults }: Seen)
 }
 
 /** Describes the effect of cutting a link. */
-export function withoutLink(a: MachineInfo, b: MachineInfo, seen: Seen): string {
+export function describeLinkLoss(a: MachineInfo, b: MachineInfo, seen: ClusterState): string {
   const { links: words } = withoutTexts();
   const { kind, from, to } = linkOf(a, b, seen);
   /** Counts the serving instances of `component` that `end` can reach, apart from the one on `except`. */
@@ -59,7 +60,7 @@ export function withoutLink(a: MachineInfo, b: MachineInfo, seen: Seen): string 
     [...seen.machines.values()].filter((each) => each !== except && isServing(each, component) && !isCut(seen.faults, end, each)).length;
   switch (kind) {
     case 'raft':
-      return withoutRaft(from, to, seen);
+      return describeRaftLinkLoss(from, to, seen);
     case 'backend':
       return words.backend(others('kube-apiserver', from, to));
     case 'store':

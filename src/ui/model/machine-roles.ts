@@ -7,7 +7,7 @@ const CONTROL_PLANE = ['kube-apiserver', 'kube-scheduler', 'kube-controller-mana
 export const AGENTS: readonly string[] = ['kubelet', 'containerd', 'kube-proxy'];
 export const BALANCERS: readonly string[] = ['load-balancer', 'haproxy'];
 /** The components that provide the API servers' shared endpoint. */
-export const FRONTS: readonly string[] = [...BALANCERS, 'keepalived', 'kube-vip'];
+export const ENDPOINT_COMPONENTS: readonly string[] = [...BALANCERS, 'keepalived', 'kube-vip'];
 
 export const isHost = ({ roles }: MachineInfo): boolean => roles.includes('host');
 
@@ -32,7 +32,7 @@ function runningRole(machine: MachineInfo): MachineRole | undefined {
   if (names.includes('kube-proxy')) return 'worker';
   if (names.includes('etcd')) return 'etcd';
   if (hasKubelet || machine.ranBefore?.includes('kubelet')) return 'worker';
-  return names.some((name) => FRONTS.includes(name)) ? 'load-balancer' : undefined;
+  return names.some((name) => ENDPOINT_COMPONENTS.includes(name)) ? 'load-balancer' : undefined;
 }
 
 /** Treats a machine that no longer has its original role as a plain host, and omits that role's exited components. */

@@ -12,32 +12,32 @@ export interface MachineRow {
 }
 
 /** A name split into its stem and its trailing number, which is 0 if there is none. */
-interface CountedName {
+interface NumberedName {
   readonly stem: string;
   readonly count: number;
 }
 
-export function countedName(name: string): CountedName {
+export function parseNumberedName(name: string): NumberedName {
   const [, stem = name, digits = ''] = /^(.*?)(\d*)$/.exec(name) ?? [];
   return { stem, count: Number(digits) };
 }
 
 /** Compares in natural order, so that `worker-2` comes before `worker-10`. */
-export function compareCounted(a: CountedName, b: CountedName): number {
+export function compareNumberedNames(a: NumberedName, b: NumberedName): number {
   if (a.stem !== b.stem) return a.stem < b.stem ? -1 : 1;
   return a.count - b.count;
 }
 
 /** Compares by name in natural order, so that `worker-2` comes before `worker-10`. */
-export function byCountedName(a: { readonly name: string }, b: { readonly name: string }): number {
-  return compareCounted(countedName(a.name), countedName(b.name));
+export function byNaturalName(a: { readonly name: string }, b: { readonly name: string }): number {
+  return compareNumberedNames(parseNumberedName(a.name), parseNumberedName(b.name));
 }
 
 /** Returns the nonempty rows from top to bottom. A machine with several roles goes in the topmost matching row. */
 export function machineRows(machines: Iterable<MachineInfo>): MachineRow[] {
   const rows = ROWS.map((role) => ({ role, machines: [] as MachineInfo[] }));
   for (const machine of machines) rows.find(({ role }) => machine.roles.includes(role))?.machines.push(machine);
-  return rows.filter((row) => row.machines.length > 0).map((row) => ({ ...row, machines: row.machines.sort(byCountedName) }));
+  return rows.filter((row) => row.machines.length > 0).map((row) => ({ ...row, machines: row.machines.sort(byNaturalName) }));
 }
 
 export function machineOfRole(machines: Iterable<MachineInfo>, role: MachineRole): MachineInfo | undefined {

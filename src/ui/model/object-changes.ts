@@ -41,10 +41,10 @@ function stageOf({ metadata, spec, status = {} }: WorkloadObject): Stage {
 
 /** Reports rollouts. Only a new pod template starts one, and scaling or replacing a pod doesn't. */
 export function followRollouts(): Follower<WorkloadObject> {
-  type Seen = Map<string, { readonly object: WorkloadObject; readonly template: string; readonly stage: Stage }>;
-  let before: Seen | undefined;
+  type RolloutStates = Map<string, { readonly object: WorkloadObject; readonly template: string; readonly stage: Stage }>;
+  let before: RolloutStates | undefined;
   return (items) => {
-    const seen: Seen = new Map();
+    const seen: RolloutStates = new Map();
     const facts: Fact[] = [];
     for (const [key, object] of items) {
       const { metadata, spec } = object;

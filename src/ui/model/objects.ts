@@ -223,7 +223,7 @@ export function isMirrorPod({ metadata }: PodObject): boolean {
 }
 
 /** Returns the name of a pod's workload, without a ReplicaSet's hash suffix. For a mirror pod or a pod without an owner, its own name. */
-export function tileName({ metadata }: PodObject): string {
+export function workloadNameOf({ metadata }: PodObject): string {
   const owner = metadata.ownerReferences?.[0];
   if (!owner || owner.kind === 'Node') return metadata.name;
   return owner.kind === 'ReplicaSet' ? owner.name.replace(/-[a-z0-9]{6,10}$/, '') : owner.name;

@@ -7,14 +7,14 @@ import { etcdReach } from './etcd-reach.ts';
 import type { LeaseView } from './leases.ts';
 import { stateStyle, outerState } from './state-styles.ts';
 
-interface Seen {
+interface ClusterState {
   readonly machines: ReadonlyMap<string, MachineInfo>;
   readonly faults: readonly LabFault[];
   /** The component's leader election Lease. */
   readonly lease?: LeaseView | undefined;
 }
 
-function whyMember(machine: string, { machines, faults }: Seen): string {
+function whyMember(machine: string, { machines, faults }: ClusterState): string {
   const { etcd: words } = reasonTexts();
   const raft = componentOf(machines.get(machine), 'etcd')?.raft;
   const { members, quorum } = etcdReach(machines, faults);
@@ -26,7 +26,7 @@ function whyMember(machine: string, { machines, faults }: Seen): string {
 }
 
 /** Returns an empty string if there is nothing to explain. */
-export function whyComponent(name: string, machine: string, seen: Seen): string {
+export function whyComponent(name: string, machine: string, seen: ClusterState): string {
   const words = reasonTexts();
   const component = componentOf(seen.machines.get(machine), name);
   if (!component) return '';

@@ -75,6 +75,6 @@ export function shortName(component: string): string {
 }
 
 /** Whether a component is a serving Raft leader or Lease holder. */
-export function actsNow(component: ComponentInfo): boolean {
+export function isActiveLeader(component: ComponentInfo): boolean {
   return stateStyle(component.state).tone === 'serving' && (component.raft?.role === 'leader' || component.leader === true);
 }

@@ -40,7 +40,7 @@ export function machineCosts(shape: Shape): { readonly all: number; readonly par
 }
 
 /** Explains that an even member count adds no fault tolerance. Returns undefined for an odd count. */
-export function evenNotice(shape: Shape): string | undefined {
+export function evenMembersNotice(shape: Shape): string | undefined {
   const members = memberCount(shape);
   if (members % 2 === 1) return undefined;
   const { quorum, mayLose } = quorumFacts(members);
@@ -80,7 +80,7 @@ export function losses(shape: Shape): readonly Loss[] {
 }
 
 /** One etcd topology in the comparison. `isHere` marks the current one. */
-export interface EtcdPlace {
+export interface EtcdTopologyOption {
   readonly topology: ClusterSpec['topology'];
   readonly isHere: boolean;
   readonly cost: string;
@@ -88,7 +88,7 @@ export interface EtcdPlace {
 }
 
 /** Compares the cost and fault tolerance of stacked and external etcd at this cluster's size. */
-export function etcdPlaces(shape: Shape): readonly EtcdPlace[] {
+export function etcdTopologyOptions(shape: Shape): readonly EtcdTopologyOption[] {
   const { cost, survives } = topologyTexts().places;
   const { topology, controlPlanes } = shape;
   const members = memberCount(shape);

@@ -6,16 +6,16 @@ import { apiEndpoint } from './api-endpoint.ts';
 import { componentOf, etcdLeader } from './cluster-summary.ts';
 import { etcdReach, isServing, memberMachines } from './etcd-reach.ts';
 
-export interface Seen {
+export interface ClusterState {
   readonly machines: ReadonlyMap<string, MachineInfo>;
   readonly faults: readonly LabFault[];
 }
 
 /** Counts the other machines on which this component is serving. */
-const othersServing = (name: string, machine: string, { machines }: Seen): number =>
+const othersServing = (name: string, machine: string, { machines }: ClusterState): number =>
   [...machines.values()].filter((each) => each.name !== machine && isServing(each, name)).length;
 
-function withoutMember(machine: string, { machines, faults }: Seen): string {
+function describeMemberLoss(machine: string, { machines, faults }: ClusterState): string {
   const { member: words } = withoutTexts();
   const now = etcdReach(machines, faults);
   if (!memberMachines(machines).some(({ name }) => name === machine)) return '';
@@ -30,7 +30,7 @@ function withoutMember(machine: string, { machines, faults }: Seen): string {
   return etcdLeader(machines.values())?.machine === machine ? words.leader(together) : words.follower(together, members, together - quorum);
 }
 
-function withoutBalancer(machine: string, seen: Seen): string {
+function describeBalancerLoss(machine: string, seen: ClusterState): string {
   const { machines: words } = withoutTexts();
   const endpoint = apiEndpoint(seen.machines.values());
   if (!endpoint?.holders.some(({ name }) => name === machine)) return words.idleBalancer;
@@ -39,12 +39,12 @@ function withoutBalancer(machine: string, seen: Seen): string {
 }
 
 /** Returns an empty string for an unknown component. */
-export function withoutComponent(name: string, machine: string, seen: Seen): string {
+export function describeComponentLoss(name: string, machine: string, seen: ClusterState): string {
   const { components: words } = withoutTexts();
   const others = othersServing(name, machine, seen);
   switch (name) {
     case 'etcd':
-      return withoutMember(machine, seen);
+      return describeMemberLoss(machine, seen);
     case 'kube-apiserver':
       return others > 0 ? words.apiserver(others) : words.onlyApiserver;
     case 'cloud-controller-manager':
@@ -62,27 +62,27 @@ export function withoutComponent(name: string, machine: string, seen: Seen): str
       return words[name];
     case 'load-balancer':
     case 'haproxy':
-      return apiEndpoint(seen.machines.values())?.isVirtual ? words.haproxy : withoutBalancer(machine, seen);
+      return apiEndpoint(seen.machines.values())?.isVirtual ? words.haproxy : describeBalancerLoss(machine, seen);
     case 'keepalived':
     case 'kube-vip':
-      return apiEndpoint(seen.machines.values())?.isVirtual ? withoutBalancer(machine, seen) : '';
+      return apiEndpoint(seen.machines.values())?.isVirtual ? describeBalancerLoss(machine, seen) : '';
     default:
       return '';
   }
 }
 
-export function withoutMachine({ name, roles }: MachineInfo, seen: Seen): string {
+export function describeMachineLoss({ name, roles }: MachineInfo, seen: ClusterState): string {
   const { machines: words } = withoutTexts();
   const isMember = memberMachines(seen.machines).some((each) => each.name === name);
   const workers = [...seen.machines.values()].filter(
     (each) => each.roles.includes('worker') && each.name !== name && isServing(each, 'kubelet'),
   );
   return [
-    ...(isMember ? [withoutMember(name, seen)] : []),
+    ...(isMember ? [describeMemberLoss(name, seen)] : []),
     ...roles.map((role) => {
       if (role === 'control-plane') return othersServing('kube-apiserver', name, seen) > 0 ? words.plane : words.onlyPlane;
       if (role === 'worker') return workers.length > 0 ? words.worker : words.onlyWorker;
-      if (role === 'load-balancer') return withoutBalancer(name, seen);
+      if (role === 'load-balancer') return describeBalancerLoss(name, seen);
       return role === 'workstation' ? words[role] : '';
     }),
   ]
@@ -90,7 +90,7 @@ export function withoutMachine({ name, roles }: MachineInfo, seen: Seen): string
     .join(' ');
 }
 
-export function withoutPod({ metadata }: PodObject): string {
+export function describePodLoss({ metadata }: PodObject): string {
   const { pods: words } = withoutTexts();
   const kind = metadata.ownerReferences?.[0]?.kind ?? '';
   return (words as Readonly<Record<string, string>>)[kind] ?? words.nobody;

@@ -21,7 +21,7 @@ import type { Downloads } from './downloads/downloads.svelte.ts';
 import type { RecoveredFiles } from './device/recovered-files.svelte.ts';
 
 /** Creates a lab for each spec. With `from`, each one starts from that snapshot instead. */
-export type OpenAside = (specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']) => Promise<readonly Lab[]>;
+export type OpenExtraLabs = (specs: readonly Partial<ClusterSpec>[], from?: LabOptions['from']) => Promise<readonly Lab[]>;
 
 export interface PanelEntry {
   /** The panel's name in URLs, as in `#map/faults`. */
@@ -50,7 +50,7 @@ export interface Views {
   readonly parameters: PageParameters;
   readonly panels: readonly PanelEntry[];
   /** Opens extra, unsaved labs that share one clock. It's undefined if the page can't create them. */
-  readonly openLab?: OpenAside;
+  readonly openLab?: OpenExtraLabs;
 }
 
 export const [getViews, setViews] = createContext<Views>();

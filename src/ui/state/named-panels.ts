@@ -2,7 +2,7 @@
 import type { NamedPanel } from './parameters.ts';
 
 /** Maps the URL names of side panels to their internal names. */
-export const BESIDE: Readonly<Partial<Record<NamedPanel, string>>> = { faults: 'faults', api: 'requests', browser: 'browser' };
+export const SIDE_PANELS: Readonly<Partial<Record<NamedPanel, string>>> = { faults: 'faults', api: 'requests', browser: 'browser' };
 
 export const isView = (panel: NamedPanel): panel is 'map' | 'dashboard' | 'etcd' | 'files' =>
   ['map', 'dashboard', 'etcd', 'files'].includes(panel);

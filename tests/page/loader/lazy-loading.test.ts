@@ -19,7 +19,7 @@ test('runs a first pod and a first login without server, cache or service worker
       .join()
       .match(/[\w-]+-[\w-]{8}\.js/g)!
       .filter((file) => !paths.some((path) => path.endsWith(file)));
-    // spare-copies.ts names the first three.
+    // code-cache.ts names the first three.
     for (const name of ['all-commands-', 'basic-', 'utilities-', 'helm-']) expect(files.join()).toContain(name);
     const notCopied = (names: string[]) =>
       names.filter((file) => !performance.getEntriesByType('resource').some(({ name }) => name.endsWith(file)));

@@ -74,7 +74,7 @@ export function fakeDataCentre(): FakeDataCentre {
           diskFault: (fault: string, latencyMs: number) =>
             Promise.resolve(void centre.told.push(`${name} disk ${latencyMs > 0 ? 'slow' : fault}`)),
           clockSkew: (ms: number) => Promise.resolve(void centre.told.push(`${name} clock ${ms}`)),
-          changeCertificates: ({ action }: management.CertificateOrder) =>
+          changeCertificates: ({ action }: management.CertificateChange) =>
             Promise.resolve(void centre.told.push(`${name} certificates ${action}`)),
           awaitCertificateCure: () => new Promise<void>((cure) => centre.cures.set(name, cure)),
           renewObjectCertificates: () => Promise.resolve(centre.hasOldObjects),

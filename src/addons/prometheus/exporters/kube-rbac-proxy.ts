@@ -4,7 +4,7 @@
  */
 import { delegatedRefusal, servingIdentity, type RestClient } from '#client';
 import { createHttpClient, type HttpHandler, type Program } from '#host';
-import { clientOf, exporter, listenAt, logError, plain } from '../../base/server.ts';
+import { clientOf, serverProgram, listenAt, logError, plain } from '../../base/server.ts';
 
 const FLAGS = {
   string: 'upstream secure-listen-address insecure-listen-address',
@@ -13,7 +13,7 @@ const FLAGS = {
 } as const;
 const UPSTREAM_TIMEOUT_MS = 10_000;
 
-export const kubeRbacProxy: Program = exporter(FLAGS, async (process, flags) => {
+export const kubeRbacProxy: Program = serverProgram(FLAGS, async (process, flags) => {
   const { network, clock, crypto, files, hostname } = process;
   const url = flags.get('upstream') ?? '';
   const [, scheme, host, port = scheme === 'https' ? 443 : 80] = /^(https?):\/\/([^:/]+)(?::(\d+))?/.exec(url) ?? [];

@@ -1,12 +1,12 @@
 /** kube-state-metrics exposes the state of API objects as metrics. While the API server is down, it serves the last known state. */
 import { informerFactory, klogTelemetry } from '#client';
 import type { Program } from '#host';
-import { clientOf, exporter, listenAt, metricsHandler } from '../../base/server.ts';
+import { clientOf, serverProgram, listenAt, metricsHandler } from '../../base/server.ts';
 import { collectors } from './object-metrics.ts';
 
 const FLAGS = { string: 'host telemetry-host resources', int: 'port telemetry-port' } as const;
 
-export const kubeStateMetrics: Program = exporter(FLAGS, async (process, flags) => {
+export const kubeStateMetrics: Program = serverProgram(FLAGS, async (process, flags) => {
   const { clock, random } = process;
   const telemetry = klogTelemetry(process);
   const informers = informerFactory({ client: clientOf(process), clock, random, telemetry, trimsManagedFields: true });

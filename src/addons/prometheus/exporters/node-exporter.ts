@@ -3,7 +3,7 @@
  * machine's values.
  */
 import { diskSpace, familyText, type MetricSample, type Process, type Program } from '#host';
-import { exporter, listenAt, metricsHandler } from '../../base/server.ts';
+import { serverProgram, listenAt, metricsHandler } from '../../base/server.ts';
 
 /** The CPU modes, in the order of the columns in /proc/stat. */
 const MODES = ['user', 'nice', 'system', 'idle', 'iowait'] as const;
@@ -33,7 +33,7 @@ async function collect({ files, disk, clock }: Process): Promise<string> {
   ].join('');
 }
 
-export const nodeExporter: Program = exporter({ string: 'web.listen-address web.telemetry-path' }, (process, flags) =>
+export const nodeExporter: Program = serverProgram({ string: 'web.listen-address web.telemetry-path' }, (process, flags) =>
   listenAt(
     process,
     flags.get('web.listen-address') ?? ':9100',

@@ -48,10 +48,10 @@ function collector<T extends KubeObject>(resource: Resource<T>, families: Famili
 const oneOf = (label: string, all: string, holds: string | undefined, more = {}): MetricSample[] =>
   holds === undefined ? [] : all.split(' ').map((each) => [each === holds, { ...more, [label]: each }]);
 
-const TRUTHS = 'true false unknown';
+const CONDITION_STATUSES = 'true false unknown';
 
 const conditions = (all: readonly { readonly type: string; readonly status: string }[] = []): MetricSample[] =>
-  all.flatMap(({ type, status }) => oneOf('status', TRUTHS, status.toLowerCase(), { condition: type }));
+  all.flatMap(({ type, status }) => oneOf('status', CONDITION_STATUSES, status.toLowerCase(), { condition: type }));
 
 const amounts = (list: Readonly<Record<string, string | number>> = {}, more = {}): MetricSample[] =>
   Object.entries(list).map(([name, amount]) => [
@@ -72,21 +72,21 @@ function podFamilies(): Families<Pod> {
     (spec?.containers ?? []).flatMap((container) =>
       amounts(container.resources?.[which], { container: container.name, node: spec?.nodeName }),
     );
-  const because = (container: string, reason: string | undefined): MetricSample => [reason ? 1 : undefined, { container, reason }];
+  const reasonSample = (container: string, reason: string | undefined): MetricSample => [reason ? 1 : undefined, { container, reason }];
   return {
     info: ({ spec, status }) => [[1, { host_ip: status?.hostIP, pod_ip: status?.podIP, node: spec?.nodeName }]],
     owner: owners,
     status_phase: ({ status }) => oneOf('phase', 'Pending Succeeded Failed Unknown Running', status?.phase),
     status_ready: ({ status }) =>
-      oneOf('condition', TRUTHS, status?.conditions?.find(({ type }) => type === 'Ready')?.status.toLowerCase()),
+      oneOf('condition', CONDITION_STATUSES, status?.conditions?.find(({ type }) => type === 'Ready')?.status.toLowerCase()),
     container_resource_requests: (pod) => resourceSamples(pod, 'requests'),
     container_resource_limits: (pod) => resourceSamples(pod, 'limits'),
     container_status_ready: (pod) => statuses(pod).map(({ name, ready }) => [ready, { container: name }]),
     container_status_restarts_total: (pod) => statuses(pod).map(({ name, restartCount }) => [restartCount, { container: name }]),
-    container_status_waiting_reason: (pod) => statuses(pod).map(({ name, state }) => because(name, state?.waiting?.reason)),
-    container_status_terminated_reason: (pod) => statuses(pod).map(({ name, state }) => because(name, state?.terminated?.reason)),
+    container_status_waiting_reason: (pod) => statuses(pod).map(({ name, state }) => reasonSample(name, state?.waiting?.reason)),
+    container_status_terminated_reason: (pod) => statuses(pod).map(({ name, state }) => reasonSample(name, state?.terminated?.reason)),
     container_status_last_terminated_reason: (pod) =>
-      statuses(pod).map(({ name, lastState }) => because(name, lastState?.terminated?.reason)),
+      statuses(pod).map(({ name, lastState }) => reasonSample(name, lastState?.terminated?.reason)),
   };
 }
 

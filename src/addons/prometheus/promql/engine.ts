@@ -1,5 +1,5 @@
 /** Evaluates PromQL. Each node of the expression is computed for all time steps at once, so that labels are processed only once. */
-import { fail, own, pick, readNumber, STALE, unnamed } from '../model.ts';
+import { fail, ownValue, pick, readNumber, STALE, withoutMetricName } from '../model.ts';
 import { labelPattern, expand } from '../label-pattern.ts';
 import type { Samples, Storage } from '../storage.ts';
 import { AGGREGATIONS, bucketQuantile, OF_SAMPLE, OVER_WINDOW, valuesIn, type Window } from './arithmetic.ts';
@@ -37,7 +37,7 @@ const withoutStale = ({ labels, times, values }: Samples): Samples =>
 
 /** Removes the `__name__` label. If the rows had different metric names, that can create duplicates, so those rows are merged. */
 function dropNames(rows: readonly Row[]): Row[] {
-  const dropped = rows.map(({ labels, values }) => ({ labels: unnamed(labels), values }));
+  const dropped = rows.map(({ labels, values }) => ({ labels: withoutMetricName(labels), values }));
   return rows.every(({ labels }) => labels['__name__'] === rows[0]!.labels['__name__']) ? dropped : distinct(dropped);
 }
 
@@ -78,7 +78,7 @@ function slide(query: Query, node: Range, read: (window: Window, parameter: numb
 function absent({ steps }: Query, node: Expression, rows: readonly Row[]): Row[] {
   const labels: Record<string, string> = {};
   if (node.kind === 'selector') for (const { name, equals = '' } of node.matchers) labels[name] = name in labels ? '' : equals;
-  return [{ labels: unnamed(pick(labels)), values: steps.map((_, step) => (presentAt(rows, step).length > 0 ? STALE : 1)) }];
+  return [{ labels: withoutMetricName(pick(labels)), values: steps.map((_, step) => (presentAt(rows, step).length > 0 ? STALE : 1)) }];
 }
 
 function histogramQuantile(rows: readonly Row[], shares: readonly number[]): Row[] {
@@ -105,7 +105,7 @@ function labelReplace({ spend }: Query, rows: readonly Row[], args: readonly Exp
   const pattern = labelPattern(regex);
   return distinct(
     rows.map(({ labels, values }) => {
-      const text = own(labels, source) ?? '';
+      const text = ownValue(labels, source) ?? '';
       spend(text.length * (regex.length + replacement.length));
       const groups = pattern(text);
       return { labels: groups ? pick({ ...labels, [target]: expand(replacement, groups) }) : labels, values };

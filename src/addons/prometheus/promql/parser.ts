@@ -1,6 +1,6 @@
 /** Parses and type-checks PromQL, with Prometheus's error messages. */
 import { errorMessage } from '#stdlib';
-import { durationMs, fail, own, readNumber, Unsupported } from '../model.ts';
+import { durationMs, fail, ownValue, readNumber, Unsupported } from '../model.ts';
 import { labelPattern } from '../label-pattern.ts';
 import type { Matcher } from '../storage.ts';
 import { isAggregation, signatureOf, TYPES, type Expression, type Grouping, type Type } from './syntax.ts';
@@ -71,7 +71,7 @@ class Parser {
     return fail(`${lines.length}:${lines.at(-1)!.length + 1}: parse error: ${message}`);
   }
 
-  private placed<T>(at: number, read: () => T): T {
+  private withErrorPosition<T>(at: number, read: () => T): T {
     try {
       return read();
     } catch (error) {
@@ -139,13 +139,13 @@ class Parser {
     const text = this.need(NUMBER, where && `${where}, expected number or duration`);
     if (Number.isFinite(Number(text))) return Number(text);
     if (!/\d(ms|[smhdwy])$/.test(text)) this.refuse(`bad number or duration syntax: "${text}"`, at);
-    return this.placed(at, () => durationMs(text) / 1_000);
+    return this.withErrorPosition(at, () => durationMs(text) / 1_000);
   }
 
   private binary(least: number): Expression {
     for (let left = this.unary(); ;) {
       const operator = this.peek().toLowerCase();
-      const level = own(PRECEDENCE, operator) ?? 0;
+      const level = ownValue(PRECEDENCE, operator) ?? 0;
       if (level < least) return left;
       const { at } = this;
       this.take(operator);
@@ -226,7 +226,7 @@ class Parser {
     const name = this.need(NAME, 'label matching, expected identifier or "}"');
     const operator = this.need(/^(=|!=|[=!]~)$/, 'label matching, expected label matching operator');
     const value = this.string('label matching, expected string');
-    return this.placed(at, () => matcher(name, operator, value));
+    return this.withErrorPosition(at, () => matcher(name, operator, value));
   }
 
   private call(name: string, at: number): Expression {

@@ -1,5 +1,5 @@
 /** The tree of a PromQL expression, and the types of its functions. */
-import { own, Unsupported } from '../model.ts';
+import { ownValue, Unsupported } from '../model.ts';
 import type { Matcher } from '../storage.ts';
 import { AGGREGATIONS, OF_SAMPLE, OVER_WINDOW } from './arithmetic.ts';
 
@@ -53,20 +53,20 @@ const SIGNATURES: Readonly<Record<string, string>> = {
   time: '',
   label_replace: 'vtttt',
 };
-const LEFT_OUT =
+const UNSUPPORTED_FUNCTIONS =
   /^(a?(sin|cos|tan)h?|deg|rad|pi|days?_\w+|hour|minute|month|year|histogram_(avg|count|sum|fraction|std...)|holt_winters|double_exponential_smoothing|mad_over_time|sort_by_label\w*|info|label_join|count_values|limitk|limit_ratio|count_scalar)$/;
 
 /** Whether `name` is an aggregation operator, which takes `by` and `without`. */
 export const isAggregation = (name: string): boolean =>
-  !!own(AGGREGATIONS, name) || /^(topk|bottomk|count_values|limitk|limit_ratio)$/.test(name);
+  !!ownValue(AGGREGATIONS, name) || /^(topk|bottomk|count_values|limitk|limit_ratio)$/.test(name);
 
 /**
  * Returns a function's argument types as letters of TYPES, or undefined for an unknown name. Throws Unsupported for a function that only
  * the real Prometheus has.
  */
 export function signatureOf(name: string, given: number): string | undefined {
-  if (LEFT_OUT.test(name)) throw new Unsupported(`function "${name}"`);
+  if (UNSUPPORTED_FUNCTIONS.test(name)) throw new Unsupported(`function "${name}"`);
   if (name === 'round' && given > 1) return 'vs';
-  const isOverWindow = own(OVER_WINDOW, name) ?? own(AGGREGATIONS, name.replace(/(?<!group)_over_time$/, ''));
-  return own(SIGNATURES, name) ?? (own(OF_SAMPLE, name) || isAggregation(name) ? 'v' : isOverWindow && 'm');
+  const isOverWindow = ownValue(OVER_WINDOW, name) ?? ownValue(AGGREGATIONS, name.replace(/(?<!group)_over_time$/, ''));
+  return ownValue(SIGNATURES, name) ?? (ownValue(OF_SAMPLE, name) || isAggregation(name) ? 'v' : isOverWindow && 'm');
 }

@@ -1,5 +1,5 @@
 /** Grouping, aggregation and vector matching by labels, for all steps of a query at once. */
-import { entryOf, fail, own, pick, showLabels, STALE, unnamed, type Labels } from '../model.ts';
+import { entryOf, fail, ownValue, pick, showLabels, STALE, withoutMetricName, type Labels } from '../model.ts';
 import { AGGREGATIONS, OPERATORS } from './arithmetic.ts';
 import type { Grouping, Operation } from './syntax.ts';
 
@@ -25,13 +25,13 @@ export function grouped(rows: readonly Row[], grouping: Grouping): Map<string, {
 export const presentAt = (rows: readonly Row[], step: number): Row[] => rows.filter(({ values }) => values[step] !== STALE);
 
 /** Merges rows with identical labels. Throws if two of them have a value at the same step. */
-export function distinct(rows: readonly Row[], complaint = 'vector cannot contain metrics with the same labelset'): Row[] {
+export function distinct(rows: readonly Row[], errorText = 'vector cannot contain metrics with the same labelset'): Row[] {
   const found = new Map<string, Row>();
   for (const row of rows) {
     const { values } = entryOf(found, JSON.stringify(row.labels), () => row);
     if (values !== row.values)
       row.values.forEach((value, step) => {
-        if (value !== STALE) values[step] = values[step] === STALE ? value : fail(complaint);
+        if (value !== STALE) values[step] = values[step] === STALE ? value : fail(errorText);
       });
   }
   return [...found.values()];
@@ -73,7 +73,7 @@ export function operate({ operator, isBool }: Operation, a: number, b: number, k
 }
 
 /** Keeps the samples that have a match in `others`, or those that don't if `isWanted` is false. */
-function partnered(rows: Row[], others: Row[], matching: Grouping, isWanted: boolean): Row[] {
+function filterByMatch(rows: Row[], others: Row[], matching: Grouping, isWanted: boolean): Row[] {
   const steps = rows[0]?.values ?? [];
   const partners = new Map(aggregate('group', matching, others, steps).map(({ labels, values }) => [groupKey(labels, matching), values]));
   return rows.map(({ labels, values }) => {
@@ -86,8 +86,8 @@ function partnered(rows: Row[], others: Row[], matching: Grouping, isWanted: boo
 export function match(operation: Operation, left: Row[], right: Row[], spend: (samples: number) => void): Row[] {
   const { operator, group, included = [] } = operation;
   const matching = operation.matching ?? { keeps: false, names: [] };
-  if (operator === 'or') return distinct([...left, ...partnered(right, left, matching, false)]);
-  if (operator === 'and' || operator === 'unless') return partnered(left, right, matching, operator === 'and');
+  if (operator === 'or') return distinct([...left, ...filterByMatch(right, left, matching, false)]);
+  if (operator === 'and' || operator === 'unless') return filterByMatch(left, right, matching, operator === 'and');
   const isSwapped = group === 'group_right';
   const [many, ones] = [isSwapped ? right : left, grouped(isSwapped ? left : right, matching)];
   for (const { labels, members } of ones.values())
@@ -102,8 +102,8 @@ export function match(operation: Operation, left: Row[], right: Row[], spend: (s
   const rows = many.flatMap((row) =>
     (ones.get(groupKey(row.labels, matching))?.members ?? []).map((one) => {
       spend(row.values.length);
-      const labels = { ...(isFilter(operation) ? row.labels : unnamed(row.labels)) };
-      for (const name of included) labels[name] = own(one.labels, name) ?? '';
+      const labels = { ...(isFilter(operation) ? row.labels : withoutMetricName(row.labels)) };
+      for (const name of included) labels[name] = ownValue(one.labels, name) ?? '';
       const [a, b] = isSwapped ? [one, row] : [row, one];
       return {
         labels: pick(labels, (name) => !!group || matching.names.includes(name) === matching.keeps),

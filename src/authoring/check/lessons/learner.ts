@@ -24,7 +24,7 @@ export async function openLesson(lesson: Lesson, cluster: SimulatedLab, lab = cl
     await located(['setup:'], lesson.setup, cluster.settle(session.begin(), SETUP_LIMIT_MS, 'the setup'));
     return learner;
   } catch (error) {
-    leave(learner);
+    closeLearner(learner);
     throw error;
   }
 }
@@ -54,7 +54,7 @@ export async function solveUntil(learner: Learner, step: number): Promise<void> 
     await located(blockLandmarks('task'), yourTurn.setup, settle(session.beginYourTurn(), 'the setup of "Your turn"'));
 }
 
-export function leave({ session, cluster }: Learner): void {
+export function closeLearner({ session, cluster }: Learner): void {
   session.close();
   cluster.lab.close();
 }

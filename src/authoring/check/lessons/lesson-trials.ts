@@ -2,17 +2,17 @@
 import { allSteps, stepAt, type Lesson } from '#lessons';
 import type { OnFinding } from '../finding.ts';
 import { blockLandmarks, checkLandmarks, located, stepLandmarks } from './landmarks.ts';
-import { hasPassed, leave, solveStep, solveUntil, type Learner } from './learner.ts';
+import { hasPassed, closeLearner, solveStep, solveUntil, type Learner } from './learner.ts';
 
 /** How long to wait to see whether a check passes without any action by the learner. */
-const LOOK_MS = 5_000;
+const IDLE_WAIT_MS = 5_000;
 const AFTER_TRICK_MS = 15_000;
 
 /** Waits without acting, and reports the checks that pass. Returns whether the step is still open. */
 async function staysOpen(learner: Learner, at: number, onFinding: OnFinding): Promise<boolean> {
   const { session, cluster } = learner;
   const { checks } = stepAt(session.lesson, at)!;
-  await cluster.simulation.run(LOOK_MS);
+  await cluster.simulation.run(IDLE_WAIT_MS);
   if (!hasPassed(learner, at) && checks.length > 0 && session.state.checks.every(({ value }) => value === 'true'))
     await cluster.simulation.run(Math.max(...checks.map(({ holdsMs }) => holdsMs)));
   const isOpen = !hasPassed(learner, at);
@@ -71,7 +71,7 @@ export class LessonTrials {
   }
 
   close(): void {
-    if (this.#learner) leave(this.#learner);
+    if (this.#learner) closeLearner(this.#learner);
     this.#learner = undefined;
   }
 

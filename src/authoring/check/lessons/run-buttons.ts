@@ -19,7 +19,7 @@ const CLICK_MS = 200;
 /** How long to wait after a command for the `{{ }}` values in its marks, which are the patterns that highlight parts of its output. */
 const MARK_VALUES_MS = 1_500;
 
-export interface Ran {
+export interface CommandRun {
   readonly command: Command;
   readonly line: string;
   readonly output: string;
@@ -29,7 +29,7 @@ export interface Ran {
 
 interface Options {
   readonly onFinding: OnFinding;
-  readonly onRan?: (ran: Ran) => void;
+  readonly onRan?: (ran: CommandRun) => void;
   /** Runs the commands in a terminal, at a human's pace. Without a reader, each command's `output` block decides how long to wait. */
   readonly reader?: Reader;
 }
@@ -139,7 +139,7 @@ export async function followText(learner: Learner, options: Options): Promise<vo
         message: `the coach objects to the lesson's own commands: ${JSON.stringify(advice)}`,
       });
   };
-  const onRan = (ran: Ran): void => {
+  const onRan = (ran: CommandRun): void => {
     options.onRan?.(ran);
     reportAdvice();
   };

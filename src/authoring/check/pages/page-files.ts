@@ -19,7 +19,7 @@ export class PageFiles {
   #named: string[] = [];
   #mentionsRead = 0;
   /** The directory that `.` in a command means, if the page's text has named a directory since the last `cd`. */
-  #meant: string | undefined;
+  #impliedDirectory: string | undefined;
   /** The shell's directory before this class changed it. `leave` returns there. */
   #origin: string | undefined;
   readonly #saved = new Map<string, Manifest>();
@@ -54,7 +54,7 @@ export class PageFiles {
       if (!full?.startsWith(`${HOME}/`)) continue;
       const isDirectory = (await this.#stat(full))?.type === 'directory';
       this.#named = [...new Set([isDirectory ? full : posix.dirname(full), ...this.#named])];
-      if (isDirectory) this.#meant = full;
+      if (isDirectory) this.#impliedDirectory = full;
     }
   }
 
@@ -78,7 +78,7 @@ export class PageFiles {
     const current = await this.terminal.query('pwd');
     const roots = [current, posix.join(HOME, this.folder), HOME];
     await this.#readMentions(line, roots);
-    const meant = this.#meant && paths.some((path) => /^\.\/?$/.test(path)) ? [this.#meant] : [];
+    const meant = this.#impliedDirectory && paths.some((path) => /^\.\/?$/.test(path)) ? [this.#impliedDirectory] : [];
     const directory = (await this.#firstWith([...meant, current, ...this.#named, ...roots], paths)) ?? current;
     if (directory !== current) {
       this.#origin ??= current;
@@ -86,7 +86,7 @@ export class PageFiles {
       const message = `no command changes to the directory that this one needs, so readers have to type: cd ${directory.replace(HOME, '~')}`;
       this.onFinding({ level: 'warning', at: line, message });
     }
-    if (isCd) this.#origin = this.#meant = undefined;
+    if (isCd) this.#origin = this.#impliedDirectory = undefined;
     await this.#saveManifests(directory, paths, line);
   }
 

@@ -2,7 +2,7 @@
 import type { SimulatedLab } from '#lab/simulated';
 import { listObjects } from '../cluster.ts';
 
-const LOOK_EVERY_MS = 1_500;
+const POLL_INTERVAL_MS = 1_500;
 const PAUSE_MAX_MS = 90_000;
 
 interface Pod {
@@ -10,7 +10,7 @@ interface Pod {
   readonly status: { readonly phase: string; readonly conditions?: readonly { readonly type: string; readonly status: string }[] };
 }
 
-const isAtRest = ({ metadata, status: { phase, conditions = [] } }: Pod): boolean =>
+const isSettled = ({ metadata, status: { phase, conditions = [] } }: Pod): boolean =>
   !metadata.deletionTimestamp &&
   (phase === 'Succeeded' || phase === 'Failed' || conditions.some(({ type, status }) => type === 'Ready' && status === 'True'));
 
@@ -27,9 +27,9 @@ export async function pauseUntilSettled(cluster: SimulatedLab, stuck: Set<string
   while (simulation.nowMs < endMs) {
     // Once all pods have settled, wait one more round so that endpoints and kube-proxy can catch up.
     const wasSettled = busy.length === 0;
-    await simulation.run(LOOK_EVERY_MS);
+    await simulation.run(POLL_INTERVAL_MS);
     const pods = await listObjects<Pod>(cluster, '/api/v1/pods');
-    busy = pods.filter((pod) => !isAtRest(pod) && !stuck.has(stateOf(pod)));
+    busy = pods.filter((pod) => !isSettled(pod) && !stuck.has(stateOf(pod)));
     if (wasSettled && busy.length === 0) break;
   }
   for (const pod of busy) stuck.add(stateOf(pod));

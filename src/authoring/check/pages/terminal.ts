@@ -57,7 +57,7 @@ export class Terminal {
     return this.isNested && this.#mode === 'client';
   }
 
-  get #isFree(): boolean {
+  get #isIdle(): boolean {
     return this.#mode === 'shell' || this.#mode === 'client' || !this.#session;
   }
 
@@ -92,7 +92,7 @@ export class Terminal {
   get #output(): string {
     const afterEcho = this.#received.slice(Math.max(0, this.#received.search(PROMPT_END)));
     const promptAt = afterEcho.lastIndexOf(this.#mode === 'client' ? '\x1b[?1034h' : '\x1b[?2004h');
-    const printed = this.#isFree && promptAt >= 0 ? afterEcho.slice(0, promptAt) : afterEcho;
+    const printed = this.#isIdle && promptAt >= 0 ? afterEcho.slice(0, promptAt) : afterEcho;
     const plain = stripVTControlCharacters(printed.replace(/\x1b\][^\x07\x1b]*\x07/g, '').replace(/\x1b\[\d+;1H/g, '\n'));
     return plain
       .split('\n')
@@ -109,13 +109,13 @@ export class Terminal {
     const isWaiting = (): boolean =>
       isQuietFor(PROMPT_MS) &&
       (this.#mode === 'full-screen' || /[>#$:?\])] ?$/.test(stripVTControlCharacters(this.#tail.split('\x07').at(-1)!)));
-    const isOver = (): boolean => this.#isFree || isWaiting() || this.#received.length >= OUTPUT_LENGTH_MAX;
+    const isOver = (): boolean => this.#isIdle || isWaiting() || this.#received.length >= OUTPUT_LENGTH_MAX;
     const hasMissedPrompt = (): boolean => isQuietFor(KEY_LIMIT_MS) && this.#tail.includes('try pressing enter.');
     if ((await waitFor(this.cluster, limitMs, () => isOver() || hasMissedPrompt())) && !isOver()) {
       session.write('\r');
       await waitFor(this.cluster, limitMs, isOver);
     }
-    if (this.#isFree) return { state: 'ended', exitCode: this.#exitCode, output: this.#output };
+    if (this.#isIdle) return { state: 'ended', exitCode: this.#exitCode, output: this.#output };
     return { state: isWaiting() ? 'waiting' : 'running', output: this.#output };
   }
 
@@ -131,18 +131,18 @@ export class Terminal {
   /** Stops the running command with `STOP_KEYS`. If none of them works, it closes the session, so the next command gets a new shell. */
   async stop(): Promise<void> {
     for (const keys of STOP_KEYS) {
-      if (this.#isFree) return;
+      if (this.#isIdle) return;
       this.#session?.write(keys);
-      await waitFor(this.cluster, keys === CTRL_C || keys === CTRL_D ? PROMPT_MS : KEY_LIMIT_MS, () => this.#isFree);
+      await waitFor(this.cluster, keys === CTRL_C || keys === CTRL_D ? PROMPT_MS : KEY_LIMIT_MS, () => this.#isIdle);
     }
-    if (!this.#isFree) this.close();
+    if (!this.#isIdle) this.close();
   }
 
   async returnToWorkstation(): Promise<void> {
     for (let depth = 0; this.isNested && depth < NESTING_MAX; depth++) {
       this.#mode = undefined;
       this.#session?.write(CTRL_D);
-      if (!(await waitFor(this.cluster, PROMPT_MS, () => this.#isFree))) await this.stop();
+      if (!(await waitFor(this.cluster, PROMPT_MS, () => this.#isIdle))) await this.stop();
     }
     if (this.isNested) this.close();
   }

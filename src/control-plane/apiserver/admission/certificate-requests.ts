@@ -11,7 +11,7 @@ import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin
 const GROUP = 'certificates.k8s.io';
 const CLIENT_SIGNER = 'kubernetes.io/kube-apiserver-client';
 
-const isAboutRequests = ({ kind }: AdmissionAttributes): boolean => kind.group === GROUP && kind.plural === 'certificatesigningrequests';
+const targetsCsr = ({ kind }: AdmissionAttributes): boolean => kind.group === GROUP && kind.plural === 'certificatesigningrequests';
 
 /** Whether the user is authorized for the signer, by name or through its domain's wildcard. */
 function mayUse(core: Core, { user }: AdmissionAttributes, verb: 'approve' | 'sign', signer: string): boolean {
@@ -24,7 +24,7 @@ export const certificateApproval: AdmissionPlugin = {
   name: 'CertificateApproval',
   isOnByDefault: true,
   async validate(attributes, core) {
-    if (!isAboutRequests(attributes) || attributes.subresource !== 'approval' || !attributes.old) return;
+    if (!targetsCsr(attributes) || attributes.subresource !== 'approval' || !attributes.old) return;
     const { signerName } = (attributes.old as CertificateSigningRequest).spec;
     if (!mayUse(core, attributes, 'approve', signerName))
       throw refuse(attributes, `user not permitted to approve requests with signerName "${signerName}"`);
@@ -35,7 +35,7 @@ export const certificateSigning: AdmissionPlugin = {
   name: 'CertificateSigning',
   isOnByDefault: true,
   async validate(attributes, core) {
-    if (!isAboutRequests(attributes) || attributes.subresource !== 'status' || !attributes.old) return;
+    if (!targetsCsr(attributes) || attributes.subresource !== 'status' || !attributes.old) return;
     const [before, after] = [attributes.old as CertificateSigningRequest, attributes.object as CertificateSigningRequest];
     const isSame =
       before.status?.certificate === after.status?.certificate && deepEqual(before.status?.conditions, after.status?.conditions);
@@ -49,7 +49,7 @@ export const certificateSubjectRestriction: AdmissionPlugin = {
   name: 'CertificateSubjectRestriction',
   isOnByDefault: true,
   async validate(attributes, core) {
-    if (!isAboutRequests(attributes) || attributes.subresource !== '' || attributes.operation !== 'CREATE') return;
+    if (!targetsCsr(attributes) || attributes.subresource !== '' || attributes.operation !== 'CREATE') return;
     const { signerName, request } = (attributes.object as CertificateSigningRequest).spec;
     if (signerName !== CLIENT_SIGNER) return;
     let organizations: readonly string[];

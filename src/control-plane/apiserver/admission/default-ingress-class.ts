@@ -1,6 +1,6 @@
 /** DefaultIngressClass: an Ingress that names no class gets the default one. */
 import { kindByGroupKind, type Ingress, type IngressClass } from '#api';
-import { isAbout, refuse, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionPlugin } from './plugin.ts';
 
 const DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 const OLD_CLASS = 'kubernetes.io/ingress.class';
@@ -15,7 +15,7 @@ export const defaultIngressClass: AdmissionPlugin = {
   name: 'DefaultIngressClass',
   isOnByDefault: true,
   async admit(attributes, core) {
-    if (attributes.operation !== 'CREATE' || !isAbout(attributes, 'networking.k8s.io', 'ingresses')) return;
+    if (attributes.operation !== 'CREATE' || !targetsResource(attributes, 'networking.k8s.io', 'ingresses')) return;
     const ingress = attributes.object as Ingress;
     if (ingress.spec?.ingressClassName || ingress.metadata.annotations?.[OLD_CLASS]) return;
     const cache = core.caches.of(classes);

@@ -1,7 +1,7 @@
 /** DefaultStorageClass: a claim without a class gets the default one, or the newest of several defaults. */
 import { isDefaultClass, kindByGroupKind, type PersistentVolumeClaim, type StorageClass } from '#api';
 import type { Core } from '../core.ts';
-import { isAbout, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 function defaultClass(core: Core): StorageClass | undefined {
   const kind = kindByGroupKind('storage.k8s.io', 'StorageClass');
@@ -19,7 +19,7 @@ export const defaultStorageClass: AdmissionPlugin = {
   name: 'DefaultStorageClass',
   isOnByDefault: true,
   async admit(attributes, core) {
-    if (attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'persistentvolumeclaims')) return;
+    if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'persistentvolumeclaims')) return;
     const { spec, metadata } = attributes.object as PersistentVolumeClaim;
     if (!spec || spec.storageClassName !== undefined || metadata.annotations?.['volume.beta.kubernetes.io/storage-class']) return;
     const found = defaultClass(core);

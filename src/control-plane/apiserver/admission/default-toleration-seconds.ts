@@ -1,6 +1,6 @@
 /** DefaultTolerationSeconds: by default, pods tolerate a not-ready or unreachable node for 300 s. */
 import type { Pod, Toleration } from '#api';
-import { isAbout, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 function tolerates(tolerations: readonly Toleration[], key: string): boolean {
   return tolerations.some(
@@ -12,7 +12,7 @@ export const defaultTolerationSeconds: AdmissionPlugin = {
   name: 'DefaultTolerationSeconds',
   isOnByDefault: true,
   async admit(attributes, core) {
-    if (attributes.operation === 'DELETE' || !isAbout(attributes, '', 'pods')) return;
+    if (attributes.operation === 'DELETE' || !targetsResource(attributes, '', 'pods')) return;
     const spec = (attributes.object as Pod).spec;
     if (!spec) return;
     const tolerations = spec.tolerations ?? [];

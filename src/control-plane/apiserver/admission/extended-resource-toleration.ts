@@ -1,6 +1,6 @@
 /** ExtendedResourceToleration: a pod that requests an extended resource, such as a GPU, gets a toleration for the taint of that name. */
 import type { Pod } from '#api';
-import { isAbout, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 const isExtended = (resource: string): boolean =>
   resource.includes('/') && !/(^|\.)kubernetes\.io\//.test(resource) && !resource.startsWith('requests.');
@@ -9,7 +9,7 @@ export const extendedResourceToleration: AdmissionPlugin = {
   name: 'ExtendedResourceToleration',
   isOnByDefault: false,
   async admit(attributes) {
-    if (attributes.operation === 'DELETE' || !isAbout(attributes, '', 'pods')) return;
+    if (attributes.operation === 'DELETE' || !targetsResource(attributes, '', 'pods')) return;
     const { spec } = attributes.object as Pod;
     if (!spec) return;
     const wanted = [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ resources }) => Object.keys(resources?.requests ?? {}));

@@ -90,7 +90,7 @@ export function admissionFlagErrors({ enabledAdmission, disabledAdmission }: Api
 }
 
 /** Returns the explicitly enabled plugins that have no effect in the lab. */
-export const idleAdmission = ({ enabledAdmission }: ApiServerConfig): string[] =>
+export const unimplementedAdmissionPlugins = ({ enabledAdmission }: ApiServerConfig): string[] =>
   enabledAdmission.filter((name) => withoutEffect.includes(name));
 
 export function admissionFor({ release, enabledAdmission, disabledAdmission }: ApiServerConfig): AdmissionChain<Core> {

@@ -1,6 +1,6 @@
 /** LimitPodHardAntiAffinityTopology: required pod anti-affinity can only use the hostname as its topology key. */
 import type { Pod } from '#api';
-import { isAbout, refuse, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionPlugin } from './plugin.ts';
 
 const HOSTNAME = 'kubernetes.io/hostname';
 
@@ -8,7 +8,7 @@ export const limitPodHardAntiAffinityTopology: AdmissionPlugin = {
   name: 'LimitPodHardAntiAffinityTopology',
   isOnByDefault: false,
   async validate(attributes) {
-    if (attributes.operation === 'DELETE' || !isAbout(attributes, '', 'pods')) return;
+    if (attributes.operation === 'DELETE' || !targetsResource(attributes, '', 'pods')) return;
     const terms = (attributes.object as Pod).spec?.affinity?.podAntiAffinity?.requiredDuringSchedulingIgnoredDuringExecution ?? [];
     const wide = terms.find(({ topologyKey }) => topologyKey !== HOSTNAME);
     if (!wide) return;

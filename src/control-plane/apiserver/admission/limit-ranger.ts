@@ -2,7 +2,7 @@
 import { kindByGroupKind, podTotals, type Container, type LimitRange, type PersistentVolumeClaim, type Pod } from '#api';
 import { compareQuantity, formatQuantity, parseQuantity, quantityValue, type Quantity } from '#apimachinery';
 import type { Core } from '../core.ts';
-import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
 type Amounts = Record<string, string | number>;
 type Item = NonNullable<NonNullable<LimitRange['spec']>['limits']>[number];
@@ -51,35 +51,35 @@ function violations(item: Item, requests: Amounts, limits: Amounts): string[] {
   const isClaim = item.type === 'PersistentVolumeClaim';
   const read = (amounts: Amounts, name: string): Quantity | undefined =>
     amounts[name] === undefined ? undefined : parseQuantity(amounts[name]);
-  const belowLeast = (name: string, bound: Quantity): string | undefined => {
+  const checkMin = (name: string, bound: Quantity): string | undefined => {
     const [request, limit] = [read(requests, name), read(limits, name)];
     if (!request) return '.  No request is specified';
     if (compareQuantity(request, bound) < 0) return `, but request is ${formatQuantity(request)}`;
     return limit && compareQuantity(limit, bound) < 0 ? `, but limit is ${formatQuantity(limit)}` : undefined;
   };
-  const aboveMost = (name: string, bound: Quantity): string | undefined => {
+  const checkMax = (name: string, bound: Quantity): string | undefined => {
     const [request, limit] = [read(requests, name), read(limits, name)];
     if (isClaim ? !request : !limit) return `.  No ${isClaim ? 'request' : 'limit'} is specified`;
     if (limit && compareQuantity(limit, bound) > 0) return `, but limit is ${formatQuantity(limit)}`;
     return request && compareQuantity(request, bound) > 0 ? `, but request is ${formatQuantity(request)}` : undefined;
   };
-  const aboveRatio = (name: string, ratio: Quantity): string | undefined => {
+  const checkRatio = (name: string, ratio: Quantity): string | undefined => {
     const [request, limit] = [read(requests, name), read(limits, name)];
     if (!request || request.nanos === 0n) return ', but no request is specified or request is 0';
     if (!limit || limit.nanos === 0n) return ', but no limit is specified or limit is 0';
     const provided = Number(limit.nanos) / Number(request.nanos);
     return provided > quantityValue(ratio) ? `, but provided ratio is ${provided.toFixed(6)}` : undefined;
   };
-  const violationsOf = (amounts: unknown, head: (name: string) => string, judged: typeof belowLeast): string[] =>
+  const violationsOf = (amounts: unknown, head: (name: string) => string, checkBound: typeof checkMin): string[] =>
     Object.entries((amounts ?? {}) as Amounts).flatMap(([name, amount]) => {
       const bound = parseQuantity(amount);
-      const found = judged(name, bound);
+      const found = checkBound(name, bound);
       return found === undefined ? [] : [`${head(name)} per ${item.type} is ${formatQuantity(bound)}${found}`];
     });
   return [
-    ...violationsOf(item.min, (name) => `minimum ${name} usage`, belowLeast),
-    ...violationsOf(item.max, (name) => `maximum ${name} usage`, aboveMost),
-    ...violationsOf(item.maxLimitRequestRatio, (name) => `${name} max limit to request ratio`, aboveRatio),
+    ...violationsOf(item.min, (name) => `minimum ${name} usage`, checkMin),
+    ...violationsOf(item.max, (name) => `maximum ${name} usage`, checkMax),
+    ...violationsOf(item.maxLimitRequestRatio, (name) => `${name} max limit to request ratio`, checkRatio),
   ];
 }
 
@@ -87,7 +87,7 @@ function totalOf({ spec }: Pod, field: 'requests' | 'limits'): Amounts {
   return Object.fromEntries(Object.entries(podTotals(spec, field)).map(([name, amount]) => [name, formatQuantity(amount)]));
 }
 
-function judge(attributes: AdmissionAttributes, all: readonly string[]): void {
+function throwIfViolated(attributes: AdmissionAttributes, all: readonly string[]): void {
   const found = [...new Set(all)];
   if (found.length === 1) throw refuse(attributes, found[0]!);
   if (found.length > 1) throw refuse(attributes, `[${found.join(', ')}]`);
@@ -115,11 +115,11 @@ export const limitRanger: AdmissionPlugin = {
         ),
       );
       const ofPod = itemsOf(ranges, 'Pod').flatMap((item) => violations(item, totalOf(pod, 'requests'), totalOf(pod, 'limits')));
-      judge(attributes, [...ofContainers, ...ofPod]);
-    } else if (isAbout(attributes, '', 'persistentvolumeclaims') && operation !== 'DELETE') {
+      throwIfViolated(attributes, [...ofContainers, ...ofPod]);
+    } else if (targetsResource(attributes, '', 'persistentvolumeclaims') && operation !== 'DELETE') {
       const requests = ((attributes.object as PersistentVolumeClaim).spec?.resources?.requests ?? {}) as Amounts;
       const items = itemsOf(rangesOf(core, namespace), 'PersistentVolumeClaim');
-      judge(
+      throwIfViolated(
         attributes,
         items.flatMap((item) => violations(item, requests, {})),
       );

@@ -2,7 +2,7 @@
 import { kindByGroupKind, storageKey, type PersistentVolumeClaim, type StorageClass } from '#api';
 import { compareQuantity, maybeParseQuantity } from '#apimachinery';
 import type { Core } from '../core.ts';
-import { isAbout, refuse, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionPlugin } from './plugin.ts';
 
 const sizeOf = ({ spec }: PersistentVolumeClaim): ReturnType<typeof maybeParseQuantity> =>
   maybeParseQuantity(spec?.resources?.requests?.['storage']);
@@ -18,7 +18,7 @@ export const persistentVolumeClaimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',
   isOnByDefault: true,
   async validate(attributes, core) {
-    if (attributes.operation !== 'UPDATE' || !isAbout(attributes, '', 'persistentvolumeclaims')) return;
+    if (attributes.operation !== 'UPDATE' || !targetsResource(attributes, '', 'persistentvolumeclaims')) return;
     const [claim, old] = [attributes.object as PersistentVolumeClaim, attributes.old as PersistentVolumeClaim];
     const [now, before] = [sizeOf(claim), sizeOf(old)];
     if (!now || !before || compareQuantity(now, before) <= 0) return;

@@ -27,7 +27,7 @@ export function refuse({ kind, name, object }: AdmissionAttributes, detail: stri
 }
 
 /** Whether the request targets this resource itself, not one of its subresources. */
-export function isAbout(attributes: AdmissionAttributes, group: string, plural: string): boolean {
+export function targetsResource(attributes: AdmissionAttributes, group: string, plural: string): boolean {
   return attributes.subresource === '' && attributes.kind.group === group && attributes.kind.plural === plural;
 }
 

@@ -1,7 +1,7 @@
 /** PodNodeSelector: adds the node selector from the namespace's annotation to pods. Its configuration file isn't supported. */
 import { kindByGroupKind, storageKey, type Pod } from '#api';
 import { badRequest } from '#apimachinery';
-import { isAbout, refuse, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionPlugin } from './plugin.ts';
 
 const ANNOTATION = 'scheduler.alpha.kubernetes.io/node-selector';
 
@@ -23,7 +23,7 @@ export const podNodeSelector: AdmissionPlugin = {
   name: 'PodNodeSelector',
   isOnByDefault: false,
   async admit(attributes, core) {
-    if (attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'pods')) return;
+    if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'pods')) return;
     const namespaces = kindByGroupKind('', 'Namespace')!;
     const namespace = core.caches.of(namespaces).get(storageKey(namespaces, attributes.namespace))?.object;
     const wanted = labelsOf(namespace?.metadata.annotations?.[ANNOTATION] ?? '');

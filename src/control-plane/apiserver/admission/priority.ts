@@ -1,7 +1,7 @@
 /** Priority: resolves priorityClassName into a number, and keeps global defaults unique. */
 import { kindByGroupKind, storageKey, type Pod, type PriorityClass } from '#api';
 import type { Core } from '../core.ts';
-import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
 const group = 'scheduling.k8s.io';
 
@@ -67,10 +67,10 @@ export const priorityAdmission: AdmissionPlugin = {
   name: 'Priority',
   isOnByDefault: true,
   async admit(attributes, core) {
-    if (attributes.operation !== 'DELETE' && isAbout(attributes, '', 'pods')) await admitPod(attributes, core);
+    if (attributes.operation !== 'DELETE' && targetsResource(attributes, '', 'pods')) await admitPod(attributes, core);
   },
   async validate(attributes, core) {
-    if (attributes.operation === 'DELETE' || !isAbout(attributes, group, 'priorityclasses')) return;
+    if (attributes.operation === 'DELETE' || !targetsResource(attributes, group, 'priorityclasses')) return;
     const wanted = attributes.object as PriorityClass;
     if (wanted.globalDefault !== true) return;
     const other = globalDefault(core);

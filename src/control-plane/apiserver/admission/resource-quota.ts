@@ -22,7 +22,7 @@ import { draftOf } from '../store/codec.ts';
 import type { LinkedWrite } from '../store/object-store.ts';
 import { refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
-const texts = (usage: Usage): string =>
+const formatUsage = (usage: Usage): string =>
   Object.keys(usage)
     .sort()
     .map((name) => `${name}=${formatQuantity(usage[name]!)}`)
@@ -53,7 +53,7 @@ function charged(attributes: AdmissionAttributes, quota: ResourceQuota): Resourc
   const after = addUsage(Object.fromEntries(Object.keys(wanted).map((name) => [name, used[name] ?? zeroQuantity])), wanted);
   const over = Object.keys(wanted).filter((name) => hard[name] && compareQuantity(after[name]!, hard[name]) > 0);
   if (over.length > 0) {
-    const only = (usage: Usage): string => texts(Object.fromEntries(over.map((name) => [name, usage[name] ?? zeroQuantity])));
+    const only = (usage: Usage): string => formatUsage(Object.fromEntries(over.map((name) => [name, usage[name] ?? zeroQuantity])));
     throw refuse(
       attributes,
       `exceeded quota: ${quota.metadata.name}, requested: ${only(wanted)}, used: ${only(used)}, limited: ${only(hard)}`,

@@ -2,7 +2,7 @@
 import { kindByGroupKind, storageKey, type Pod, type RuntimeClass, type Toleration } from '#api';
 import { deepEqual, semanticEqual } from '#apimachinery';
 import type { Core } from '../core.ts';
-import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
 const classes = kindByGroupKind('node.k8s.io', 'RuntimeClass')!;
 const rejected = (attributes: AdmissionAttributes, why: string): Error => refuse(attributes, `pod rejected: ${why}`);
@@ -35,7 +35,7 @@ export const runtimeClassAdmission: AdmissionPlugin = {
   async admit(attributes, core) {
     const pod = attributes.object as Pod | undefined;
     const name = pod?.spec?.runtimeClassName;
-    if (!name || attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'pods')) return;
+    if (!name || attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'pods')) return;
     const found = await classOf(core, attributes, name);
     const overhead = found.overhead?.podFixed;
     if (overhead) {
@@ -47,7 +47,7 @@ export const runtimeClassAdmission: AdmissionPlugin = {
   },
   async validate(attributes, core) {
     const pod = attributes.object as Pod | undefined;
-    if (!pod?.spec?.overhead || attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'pods')) return;
+    if (!pod?.spec?.overhead || attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'pods')) return;
     const { runtimeClassName } = pod.spec;
     if (!runtimeClassName) throw rejected(attributes, 'Pod Overhead set without corresponding RuntimeClass defined Overhead');
     if (!(await classOf(core, attributes, runtimeClassName)).overhead)

@@ -1,7 +1,7 @@
 /** ServiceAccount: a pod runs as a service account that exists, and gets its token, CA and namespace as a projected volume. */
 import { kindByGroupKind, storageKey, type Pod, type ServiceAccount } from '#api';
 import type { Core } from '../core.ts';
-import { isAbout, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 const mountPath = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -55,7 +55,7 @@ export const serviceAccountAdmission: AdmissionPlugin = {
   name: 'ServiceAccount',
   isOnByDefault: true,
   async admit(attributes, core) {
-    if (attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'pods')) return;
+    if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'pods')) return;
     const pod = attributes.object as Pod;
     if (pod.metadata.annotations?.[mirrorAnnotation] !== undefined) return refuseMirrorPod(attributes, pod);
     if (!pod.spec) return;
@@ -72,7 +72,7 @@ export const serviceAccountAdmission: AdmissionPlugin = {
       pod.spec.imagePullSecrets = account.imagePullSecrets.map((secret) => ({ ...secret }));
   },
   async validate(attributes, core) {
-    if (attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'pods')) return;
+    if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'pods')) return;
     const pod = attributes.object as Pod;
     if (pod.metadata.annotations?.[mirrorAnnotation] !== undefined) return refuseMirrorPod(attributes, pod);
     const name = pod.spec?.serviceAccountName ?? '';

@@ -1,6 +1,6 @@
 /** TaintNodesByCondition: gives a new Node the not-ready taint, so pods aren't scheduled there before it's ready. */
 import type { Node } from '#api';
-import { isAbout, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 const notReady = 'node.kubernetes.io/not-ready';
 
@@ -8,7 +8,7 @@ export const taintNodesByCondition: AdmissionPlugin = {
   name: 'TaintNodesByCondition',
   isOnByDefault: true,
   async admit(attributes) {
-    if (attributes.operation !== 'CREATE' || !isAbout(attributes, '', 'nodes')) return;
+    if (attributes.operation !== 'CREATE' || !targetsResource(attributes, '', 'nodes')) return;
     const node = attributes.object as Node;
     const taints = node.spec?.taints ?? [];
     if (taints.some((taint) => taint.key === notReady && taint.effect === 'NoSchedule')) return;

@@ -9,7 +9,7 @@ const apiServices = kindByGroupKind('apiregistration.k8s.io', 'APIService')!;
 
 type Verdict = readonly [status: 'True' | 'False', reason: string, message: string];
 
-async function judge(core: Core, service: APIService): Promise<Verdict> {
+async function availabilityOf(core: Core, service: APIService): Promise<Verdict> {
   const { name = '', namespace = '', port = 443 } = service.spec?.service ?? {};
   const read = async <T>(kindName: string): Promise<T | undefined> => {
     const kind = kindByGroupKind('', kindName)!;
@@ -36,7 +36,7 @@ async function judge(core: Core, service: APIService): Promise<Verdict> {
 }
 
 async function checkAvailability(core: Core, service: APIService): Promise<void> {
-  const [status, reason, message] = await judge(core, service);
+  const [status, reason, message] = await availabilityOf(core, service);
   await writeCondition(core, apiServices, service, { type: 'Available', status, reason, message });
 }
 

@@ -7,17 +7,17 @@ import type { BodyChunk, HeaderPairs, HttpAnswer, HttpRequest, HttpResponse } fr
 import { errorMessage } from '#stdlib';
 import type { User } from '../authentication/user.ts';
 import type { Core, Exchange, RemoteResource } from '../core.ts';
-import { authoritiesOf, placeOf } from '../proxy/service-place.ts';
+import { authoritiesOf, resolveService } from '../proxy/service-resolver.ts';
 
 const apiServices = kindByGroupKind('apiregistration.k8s.io', 'APIService')!;
 /** Matches the request headers that aren't forwarded: hop-by-hop headers and the caller's credentials. */
-const notSentOn =
+const droppedRequestHeaders =
   /^(connection|host|proxy-.*|keep-alive|te|trailer|transfer-encoding|content-length|upgrade|traceparent|authorization|impersonate-.*|x-remote-.*|x-bridge-identity|x-revision-floor)$/;
-const notSentBack = /^(connection|keep-alive|trailer|transfer-encoding|content-length|audit-id)$/;
+const droppedResponseHeaders = /^(connection|keep-alive|trailer|transfer-encoding|content-length|audit-id)$/;
 /** The timeout for an extension server's discovery response. */
 const DISCOVERY_MS = 5_000;
 
-interface Answered {
+interface ProxiedResponse {
   readonly response: HttpResponse;
   close(): void;
 }
@@ -58,15 +58,15 @@ async function send(
   request: HttpRequest,
   timeoutMs: number,
   signal?: AbortSignal,
-): Promise<Answered> {
+): Promise<ProxiedResponse> {
   const { service, caBundle, insecureSkipTLSVerify } = spec!;
-  const place = await placeOf(core, service as { name: string; namespace: string; port?: number });
+  const endpoint = await resolveService(core, service as { name: string; namespace: string; port?: number });
   if (!core.connect) throw new Error('this server has no way to pods');
   const serverName = `${service!.name}.${service!.namespace}.svc`;
   const trusted = insecureSkipTLSVerify ? {} : { rootCas: authoritiesOf(core, caBundle) };
   const client = core.connect({
     scheme: 'https',
-    ...place,
+    ...endpoint,
     serverName,
     ...trusted,
     ...(core.frontProxy && { identity: core.frontProxy }),
@@ -116,7 +116,7 @@ export function remoteVersions(core: Core): Promise<RemoteVersion[]> {
   );
 }
 
-async function* bodyOf({ response, close }: Answered): AsyncGenerator<BodyChunk> {
+async function* bodyOf({ response, close }: ProxiedResponse): AsyncGenerator<BodyChunk> {
   try {
     yield* response.chunks();
   } finally {
@@ -138,16 +138,16 @@ export async function serveRemotely(core: Core, exchange: Exchange): Promise<Htt
     method: info.method,
     path: info.queryText ? `${info.path}?${info.queryText}` : info.path,
     headers: [
-      ...headers.filter(([name]) => !notSentOn.test(name)),
+      ...headers.filter(([name]) => !droppedRequestHeaders.test(name)),
       ...(span?.traceparent ? [['traceparent', span.traceparent] as const] : []),
     ],
     ...body,
   };
   try {
     if (!isAvailable(service)) return unavailable('service unavailable\n');
-    const answered = await send(core, service, user, request, Infinity, signal);
-    const sentBack = answered.response.headers.filter(([name]) => !notSentBack.test(name));
-    return { status: answered.response.status, headers: sentBack, body: bodyOf(answered) };
+    const proxied = await send(core, service, user, request, Infinity, signal);
+    const sentBack = proxied.response.headers.filter(([name]) => !droppedResponseHeaders.test(name));
+    return { status: proxied.response.status, headers: sentBack, body: bodyOf(proxied) };
   } catch (error) {
     return unavailable(`error trying to reach service: ${errorMessage(error)}`);
   } finally {

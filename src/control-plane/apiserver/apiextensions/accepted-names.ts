@@ -27,7 +27,7 @@ const reasons = { plural: 'PluralConflict', singular: 'SingularConflict', kind: 
 const inUse = (name: string): string => `${quoteGo(name)} is already in use`;
 
 /** Returns the accepted names and the NamesAccepted condition. */
-function judge(wanted: Names, before: Partial<Names>, taken: Taken): { names: Names; condition: Condition } {
+function acceptNames(wanted: Names, before: Partial<Names>, taken: Taken): { names: Names; condition: Condition } {
   const names: Names = { plural: '', kind: '', ...before };
   let problem: { reason: string; message: string } | undefined;
   for (const field of ['plural', 'singular'] as const) {
@@ -56,7 +56,7 @@ function judge(wanted: Names, before: Partial<Names>, taken: Taken): { names: Na
 /** Returns a CRD's status after checking its names against the other CRDs in its group. */
 export function withAcceptedNames(crd: CustomResourceDefinition, others: readonly CustomResourceDefinition[], now: string): Status {
   const status: Partial<Status> = crd.status ?? {};
-  const { names, condition } = judge(crd.spec.names, status.acceptedNames ?? {}, takenBy(others));
+  const { names, condition } = acceptNames(crd.spec.names, status.acceptedNames ?? {}, takenBy(others));
   const established = findCondition(status.conditions, 'Established') as Condition | undefined;
   let next: Condition = established ?? {
     type: 'Established',

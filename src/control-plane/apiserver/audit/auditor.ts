@@ -3,7 +3,7 @@ import { formatJson, formatMicroTime, parseJson, type KubeObject, type Status } 
 import { header, LazyBody, type BodyChunk, type HttpAnswer, type IncomingRequest } from '#host';
 import type { User } from '../authentication/user.ts';
 import type { RequestInfo } from '../request-info.ts';
-import { auditedBy, auditLevels, type Audited, type AuditLevel, type AuditPolicy, type AuditStage } from './policy.ts';
+import { auditSettingsFor, auditLevels, type AuditSettings, type AuditLevel, type AuditPolicy, type AuditStage } from './policy.ts';
 
 export interface AuditFacts {
   readonly info: RequestInfo;
@@ -61,8 +61,8 @@ function referenceOf(info: RequestInfo, sent: Partial<KubeObject> | undefined): 
   return Object.fromEntries(Object.entries(parts).filter(([, value]) => value));
 }
 
-function statusOf(code: number, told: unknown): object {
-  const { kind, status, message, reason, details } = (told ?? {}) as Partial<Status>;
+function statusOf(code: number, responseBody: unknown): object {
+  const { kind, status, message, reason, details } = (responseBody ?? {}) as Partial<Status>;
   const statusFields = kind === 'Status' ? { status, message, reason, details } : {};
   return { metadata: {}, ...Object.fromEntries(Object.entries(statusFields).filter(([, value]) => value !== undefined)), code };
 }
@@ -74,26 +74,26 @@ function withoutManagedFields(object: unknown): unknown {
 }
 
 export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (line: string) => void): Auditor {
-  const reaches = ({ level }: Audited, least: AuditLevel): boolean => auditLevels.indexOf(level) >= auditLevels.indexOf(least);
+  const reaches = ({ level }: AuditSettings, least: AuditLevel): boolean => auditLevels.indexOf(level) >= auditLevels.indexOf(least);
   return (request) => {
     let sentText: string | undefined;
     const { method, path, headers, peer, signal } = request;
     const text = async (maxBytes?: number): Promise<string> => (sentText = await request.text(maxBytes));
-    const remembering: IncomingRequest = { method, path, headers, peer, signal, text, chunks: () => request.chunks() };
+    const recordingRequest: IncomingRequest = { method, path, headers, peer, signal, text, chunks: () => request.chunks() };
     const finish = (answer: HttpAnswer, facts: AuditFacts): HttpAnswer => {
       const { info, auditId, receivedMs, user, impersonated, decision } = facts;
-      const audited = auditedBy(policy, info, user);
-      if (audited.level === 'None') return answer;
+      const settings = auditSettingsFor(policy, info, user);
+      if (settings.level === 'None') return answer;
       const sent = jsonOf(sentText);
-      const answered = jsonOf(answer.body instanceof LazyBody && reaches(audited, 'RequestResponse') ? answer.body.read() : answer.body);
-      const shown = (object: unknown): unknown => (audited.omitManagedFields ? withoutManagedFields(object) : object);
-      const note = (stage: AuditStage, atMs: number): void => {
-        if (audited.omitStages.includes(stage)) return;
+      const answered = jsonOf(answer.body instanceof LazyBody && reaches(settings, 'RequestResponse') ? answer.body.read() : answer.body);
+      const shown = (object: unknown): unknown => (settings.omitManagedFields ? withoutManagedFields(object) : object);
+      const writeEvent = (stage: AuditStage, atMs: number): void => {
+        if (settings.omitStages.includes(stage)) return;
         const isBegun = stage !== 'RequestReceived';
         const event = {
           kind: 'Event',
           apiVersion: 'audit.k8s.io/v1',
-          level: audited.level,
+          level: settings.level,
           auditID: auditId,
           stage,
           requestURI: request.path,
@@ -104,8 +104,8 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
           userAgent: header(request.headers, 'user-agent') ?? '',
           ...(info.isResource && { objectRef: referenceOf(info, isBegun ? (sent as Partial<KubeObject> | undefined) : undefined) }),
           ...(isBegun && { responseStatus: statusOf(answer.status, answered) }),
-          ...(isBegun && info.isResource && sent && reaches(audited, 'Request') ? { requestObject: shown(sent) } : {}),
-          ...(stage === 'ResponseComplete' && info.isResource && answered && reaches(audited, 'RequestResponse')
+          ...(isBegun && info.isResource && sent && reaches(settings, 'Request') ? { requestObject: shown(sent) } : {}),
+          ...(stage === 'ResponseComplete' && info.isResource && answered && reaches(settings, 'RequestResponse')
             ? { responseObject: shown(answered) }
             : {}),
           requestReceivedTimestamp: formatMicroTime(receivedMs),
@@ -120,10 +120,10 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
         };
         write(`${formatJson(event)}\n`);
       };
-      note('RequestReceived', receivedMs);
+      writeEvent('RequestReceived', receivedMs);
       const { body, upgrade } = answer;
-      if (upgrade || isStream(body)) note('ResponseStarted', nowMs());
-      const ended = (): void => note('ResponseComplete', nowMs());
+      if (upgrade || isStream(body)) writeEvent('ResponseStarted', nowMs());
+      const ended = (): void => writeEvent('ResponseComplete', nowMs());
       if (upgrade) return { ...answer, upgrade: (stream) => Promise.resolve(upgrade(stream)).finally(ended) };
       if (!isStream(body)) {
         ended();
@@ -139,6 +139,6 @@ export function createAuditor(policy: AuditPolicy, nowMs: () => number, write: (
       }
       return { ...answer, body: untilEnd() };
     };
-    return { request: remembering, finish };
+    return { request: recordingRequest, finish };
   };
 }

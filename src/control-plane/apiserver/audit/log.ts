@@ -18,7 +18,7 @@ export function auditLog(
   const folder = path.slice(0, path.lastIndexOf('/')) || '/';
   const [, stem = path, ending = ''] = /^(.*?)(\.[^./]*)?$/.exec(path.slice(path.lastIndexOf('/') + 1)) ?? [];
   const limit = Math.min(SIZE_MAX, maxSizeMb > 0 ? maxSizeMb * 1024 * 1024 : SIZE_MAX);
-  const turn = (): void => {
+  const rotate = (): void => {
     const time = new Date(clock.wallMs()).toISOString().replace(/:/g, '-').replace('Z', '');
     files.rename(path, `${folder}/${stem}-${time}${ending}`);
     const old = files.list(folder).filter((name) => name.startsWith(`${stem}-`) && name.endsWith(ending));
@@ -27,7 +27,7 @@ export function auditLog(
   return (line) => {
     try {
       if (!files.stat(folder)) files.makeDirectory(folder, { recursive: true, mode: 0o700 });
-      if ((files.stat(path)?.sizeBytes ?? 0) + line.length > limit) turn();
+      if ((files.stat(path)?.sizeBytes ?? 0) + line.length > limit) rotate();
       if (!files.stat(path)) files.write(path, '', { mode: 0o600 });
       files.append(path, line);
     } catch (error) {

@@ -34,7 +34,7 @@ export interface AuditPolicy {
 }
 
 /** The audit settings for one request. */
-export interface Audited {
+export interface AuditSettings {
   readonly level: AuditLevel;
   readonly omitStages: readonly AuditStage[];
   readonly omitManagedFields: boolean;
@@ -56,7 +56,7 @@ export function parseAuditPolicy(text: string): AuditPolicy {
   return { ...policy, rules };
 }
 
-const names = (list: readonly string[] | null | undefined, value: string): boolean => !list?.length || list.includes(value);
+const isEmptyOrIncludes = (list: readonly string[] | null | undefined, value: string): boolean => !list?.length || list.includes(value);
 
 function isResource(wanted: string, { resource, subresource }: RequestInfo): boolean {
   const whole = subresource ? `${resource}/${subresource}` : resource;
@@ -65,16 +65,17 @@ function isResource(wanted: string, { resource, subresource }: RequestInfo): boo
   return wanted === `*/${subresource}` || wanted === `${resource}/*`;
 }
 
-function isAbout(rule: Rule, info: RequestInfo, user: User | undefined): boolean {
+function ruleMatches(rule: Rule, info: RequestInfo, user: User | undefined): boolean {
   const { users, userGroups, verbs, namespaces, resources, nonResourceURLs } = rule;
-  if (!names(users, user?.name ?? '') || !names(verbs, info.verb)) return false;
+  if (!isEmptyOrIncludes(users, user?.name ?? '') || !isEmptyOrIncludes(verbs, info.verb)) return false;
   if (userGroups?.length && !user?.groups.some((group) => userGroups.includes(group))) return false;
   if (namespaces?.length || resources?.length) {
-    if (!info.isResource || !names(namespaces, info.namespace)) return false;
+    if (!info.isResource || !isEmptyOrIncludes(namespaces, info.namespace)) return false;
     if (!resources?.length) return true;
     return resources.some(
       ({ group = '', resources: wanted, resourceNames }) =>
-        group === info.group && (!wanted?.length || (names(resourceNames, info.name) && wanted.some((each) => isResource(each, info)))),
+        group === info.group &&
+        (!wanted?.length || (isEmptyOrIncludes(resourceNames, info.name) && wanted.some((each) => isResource(each, info)))),
     );
   }
   if (!nonResourceURLs?.length) return true;
@@ -83,8 +84,8 @@ function isAbout(rule: Rule, info: RequestInfo, user: User | undefined): boolean
   );
 }
 
-export function auditedBy(policy: AuditPolicy, info: RequestInfo, user: User | undefined): Audited {
-  const rule = policy.rules.find((each) => isAbout(each, info, user));
+export function auditSettingsFor(policy: AuditPolicy, info: RequestInfo, user: User | undefined): AuditSettings {
+  const rule = policy.rules.find((each) => ruleMatches(each, info, user));
   return {
     level: rule?.level ?? 'None',
     omitStages: [...(policy.omitStages ?? []), ...(rule?.omitStages ?? [])],

@@ -15,7 +15,7 @@ const EVERYTHING = { verb: '*', group: '*', version: '*', resource: '*', subreso
  * Whether the user may send the lab's own headers, such as X-Bridge-Identity. That takes full access: permission to impersonate one user
  * isn't enough, since that user might be able to impersonate others.
  */
-export const maySpeakForLab = ({ authorizer }: Core, user: User): boolean =>
+export const maySendLabHeaders = ({ authorizer }: Core, user: User): boolean =>
   authorizer.authorize({ ...EVERYTHING, isResource: true, user }).allowed;
 
 /** Parses the X-Bridge-Identity header, if there is one. Throws 400 if it's malformed. */

@@ -35,7 +35,7 @@ const selectsImageOf = (pod: Pod, selector: string): boolean =>
   );
 
 /** Whether a pod references the given Secret, ConfigMap or claim in its namespace. */
-function podNames(pod: Pod, resource: string, name: string): boolean {
+function podReferences(pod: Pod, resource: string, name: string): boolean {
   const { spec } = pod;
   if (!spec) return false;
   const volumes = spec.volumes ?? [];
@@ -107,7 +107,7 @@ export function createNodeAuthorizer(caches: WatchCaches, release: Release): (at
     if (resource === 'configmaps' && verb === 'list' && labelSelector && podsOf(node).some((pod) => selectsImageOf(pod, labelSelector)))
       return allow;
     if (!name) return deny('can only list/watch with a single name');
-    const related = podsOf(node).some((pod) => pod.metadata.namespace === namespace && podNames(pod, resource, name));
+    const related = podsOf(node).some((pod) => pod.metadata.namespace === namespace && podReferences(pod, resource, name));
     return related ? allow : deny(`no relationship found between node '${node}' and this object`);
   };
   const authorizePod = (node: string, attributes: Attributes): Decision => {

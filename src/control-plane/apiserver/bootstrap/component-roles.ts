@@ -154,7 +154,7 @@ export const namespacedRoles: readonly Role[] = Object.freeze([
   ]),
 ]);
 
-const lockers = (component: string) => [user(`system:${component}`), account(system, component)];
+const leaderElectionSubjects = (component: string) => [user(`system:${component}`), account(system, component)];
 
 export const namespacedBindings: readonly RoleBinding[] = Object.freeze([
   namespacedBinding(system, 'system::extension-apiserver-authentication-reader', 'extension-apiserver-authentication-reader', [
@@ -162,10 +162,15 @@ export const namespacedBindings: readonly RoleBinding[] = Object.freeze([
     user('system:kube-scheduler'),
   ]),
   namespacedBinding(system, 'system::leader-locking-kube-controller-manager', 'system::leader-locking-kube-controller-manager', [
-    ...lockers('kube-controller-manager'),
+    ...leaderElectionSubjects('kube-controller-manager'),
     account(system, 'leader-election-controller'),
   ]),
-  namespacedBinding(system, 'system::leader-locking-kube-scheduler', 'system::leader-locking-kube-scheduler', lockers('kube-scheduler')),
+  namespacedBinding(
+    system,
+    'system::leader-locking-kube-scheduler',
+    'system::leader-locking-kube-scheduler',
+    leaderElectionSubjects('kube-scheduler'),
+  ),
   namespacedBinding(system, 'system:controller:bootstrap-signer', 'system:controller:bootstrap-signer', [
     account(system, 'bootstrap-signer'),
   ]),

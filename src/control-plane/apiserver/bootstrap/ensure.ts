@@ -64,13 +64,13 @@ export async function ensureObjects(core: Core, objects: readonly KubeObject[]):
 }
 
 /** The number of batches in `ensureInBatches`: one for each API server of a typical highly available cluster. */
-const SHARES = 3;
+const BATCHES = 3;
 
 /** Like `ensureObjects`, but in batches. Each server begins with a different batch, so servers that start together split the work. */
-export async function ensureInShares(core: Core, objects: readonly KubeObject[]): Promise<void> {
+export async function ensureInBatches(core: Core, objects: readonly KubeObject[]): Promise<void> {
   const first = Number(core.config.advertiseAddress.split('.').at(-1)) || 0;
-  for (let turn = first; turn < first + SHARES; turn++) {
-    const share = objects.filter((_, at) => at % SHARES === turn % SHARES);
-    await ensureObjects(core, share);
+  for (let turn = first; turn < first + BATCHES; turn++) {
+    const batch = objects.filter((_, at) => at % BATCHES === turn % BATCHES);
+    await ensureObjects(core, batch);
   }
 }

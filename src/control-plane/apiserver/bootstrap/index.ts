@@ -13,7 +13,7 @@ import { startDefinitionControllers } from '../apiextensions/definition-controll
 import { authenticationConfig } from './authentication-config.ts';
 import { componentBindings, componentRoles, namespacedBindings, namespacedRoles } from './component-roles.ts';
 import { controllerBindings, controllerRoles } from './controller-roles.ts';
-import { ensureInShares, ensureObject, ensureObjects, ensureWithStatus } from './ensure.ts';
+import { ensureInBatches, ensureObject, ensureObjects, ensureWithStatus } from './ensure.ts';
 import { ensureFlowControl, UPKEEP_INTERVAL_MS } from '../flowcontrol/upkeep.ts';
 import { createIdentityLease } from './identity-lease.ts';
 import { createKubernetesService } from './kubernetes-service.ts';
@@ -40,20 +40,24 @@ export interface Bootstrap {
 }
 
 /** Retries each hook until it succeeds, then marks its health check as passing. */
-function createHookRunner(core: Core): { run(name: string, work: () => Promise<void>, fatally?: string): Promise<void>; stop(): void } {
+function createHookRunner(core: Core): {
+  run(name: string, work: () => Promise<void>, timeoutMessage?: string): Promise<void>;
+  stop(): void;
+} {
   const stops: Stop[] = [];
   let isStopped = false;
   return {
     /** If `timeoutMessage` is set, the hook fails with that message after `FATAL_AFTER_MS`. */
-    run: (name, work, fatally) =>
+    run: (name, work, timeoutMessage) =>
       new Promise((resolve, reject) => {
-        const onTimeout = (): void => reject(new Error(`PostStartHook "${name}" failed: ${fatally}: timed out waiting for the condition`));
-        const giveUp = fatally === undefined ? () => undefined : core.clock.after(FATAL_AFTER_MS, onTimeout);
-        stops.push(giveUp);
+        const onTimeout = (): void =>
+          reject(new Error(`PostStartHook "${name}" failed: ${timeoutMessage}: timed out waiting for the condition`));
+        const cancelTimeout = timeoutMessage === undefined ? () => undefined : core.clock.after(FATAL_AFTER_MS, onTimeout);
+        stops.push(cancelTimeout);
         const attempt = (): void => {
           work().then(
             () => {
-              giveUp();
+              cancelTimeout();
               core.health.hookDone(name);
               resolve();
             },
@@ -112,9 +116,10 @@ const active: readonly string[] = Object.freeze([
 export function startBootstrap(core: Core): Bootstrap {
   const hooks = createHookRunner(core);
   const finished = core.checkpoint?.map<true>('hooks') ?? new Map<string, true>();
-  const run: typeof hooks.run = (name, work, fatally) => hooks.run(name, () => work().then(() => void finished.set(name, true)), fatally);
+  const run: typeof hooks.run = (name, work, timeoutMessage) =>
+    hooks.run(name, () => work().then(() => void finished.set(name, true)), timeoutMessage);
   /** Like `run`, but skips a hook that had already finished when the server was checkpointed. For hooks that only create objects. */
-  const once: typeof run = (name, work, fatally) => (finished.has(name) ? Promise.resolve() : run(name, work, fatally));
+  const once: typeof run = (name, work, timeoutMessage) => (finished.has(name) ? Promise.resolve() : run(name, work, timeoutMessage));
   const kubernetesService = createKubernetesService(core);
   const identity = createIdentityLease(core);
   let definitions: { stop(): void } | undefined;
@@ -134,8 +139,8 @@ export function startBootstrap(core: Core): Bootstrap {
     once(
       'rbac/bootstrap-roles',
       async () => {
-        await ensureInShares(core, inRelease(core.config.release, [...userRoles, ...componentRoles, ...controllerRoles]));
-        await ensureInShares(core, inRelease(core.config.release, [...userBindings, ...componentBindings, ...controllerBindings]));
+        await ensureInBatches(core, inRelease(core.config.release, [...userRoles, ...componentRoles, ...controllerRoles]));
+        await ensureInBatches(core, inRelease(core.config.release, [...userBindings, ...componentBindings, ...controllerBindings]));
         await namespaces;
         await ensureObjects(core, [...namespacedRoles, ...namespacedBindings]);
       },

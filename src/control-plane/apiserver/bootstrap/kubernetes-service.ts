@@ -144,12 +144,12 @@ export function createKubernetesService(core: Core): KubernetesService {
       stopTimer();
       // Wait only for a limited time, so that an unreachable etcd can't block shutdown.
       await new Promise<void>((resolve) => {
-        const giveUp = core.clock.after(2 * RECONCILE_MS, () => {
+        const cancelTimeout = core.clock.after(2 * RECONCILE_MS, () => {
           core.log('error', 'RemoveEndpoints() timed out');
           resolve();
         });
         withdraw().then(() => {
-          giveUp();
+          cancelTimeout();
           resolve();
         }, resolve);
       });

@@ -5,7 +5,7 @@
 import { failure, unauthorized } from '#apimachinery';
 import { header, type HeaderPairs, type Peer } from '#host';
 import { bootstrapTokenUser } from '../authentication/bootstrap-token.ts';
-import { bridgeIdentityOf, maySpeakForLab, trustedLeaf } from '../authentication/bridge.ts';
+import { bridgeIdentityOf, maySendLabHeaders, trustedLeaf } from '../authentication/bridge.ts';
 import { userOfCertificate } from '../authentication/client-certificate.ts';
 import { withImpliedGroups } from '../authentication/impersonation.ts';
 import { legacyTokenUser } from '../authentication/legacy-token.ts';
@@ -61,7 +61,7 @@ export function authenticate(core: Core, headers: HeaderPairs, peer: Peer | unde
   const caller = directUser(core, headers, peer, nowMs);
   const bridged = bridgeIdentityOf(headers);
   if (!bridged?.chain && !bridged?.user) return caller;
-  if (!maySpeakForLab(core, caller))
+  if (!maySendLabHeaders(core, caller))
     throw failure(403, 'Forbidden', `User "${caller.name}" cannot act for a client of the lab's bridge: only a cluster administrator can`);
   const certificate = bridged.chain && trustedLeaf(core, bridged.chain, nowMs);
   const user = userOfCertificate(certificate, core.config, [], core.crypto) ?? bridged.user;

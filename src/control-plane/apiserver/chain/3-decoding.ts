@@ -11,7 +11,7 @@ import { staged } from '../trace.ts';
 import { bodyFormat } from '../media-types.ts';
 import type { WriteOptions } from '../registry/write-options.ts';
 import { parseYamlBody } from '../yaml-body.ts';
-import { faultsOf, strictText, type ParsedBody } from './strict-faults.ts';
+import { strictErrorsOf, strictText, type ParsedBody } from './strict-errors.ts';
 
 /** How many bytes of a request body an error message quotes. */
 const BODY_SHOWN_MAX = 30;
@@ -93,7 +93,7 @@ function decodeValue(
   reportFields(
     exchange,
     validation,
-    faultsOf(body, unknownFields, !kind.ownSchema),
+    strictErrorsOf(body, unknownFields, !kind.ownSchema),
     (detail) => `${kind.kind} in version "${kind.version}" cannot be handled as a ${kind.kind}: ${detail}`,
   );
   object.metadata ??= { name: '' };

@@ -1,6 +1,6 @@
 /** Adds up the CPU time and memory that one request needs, and charges them to the machine. */
 import type { Capacity, Clock, CpuWork } from '#host';
-import { API_COSTS, MIB } from './figures.ts';
+import { API_COSTS, MIB } from './constants.ts';
 
 /** A part of a request that may be slow. It has no end while it's running, and `fields` are `name:value` pairs for the log. */
 export interface Step {

@@ -1,6 +1,6 @@
 /** Charges the costs that belong to no single request: cached objects, open watches and their events. */
 import { BackgroundUsage, type Capacity } from '#host';
-import { API_COSTS, EVENT_MS_PER_MIB, MIB } from './figures.ts';
+import { API_COSTS, EVENT_MS_PER_MIB, MIB } from './constants.ts';
 
 export class ServerCosts {
   private readonly background: BackgroundUsage;

@@ -128,11 +128,11 @@ export function apiResourceList(served: readonly Kind[], group: string, version:
 
 function aggregatedResource(kind: Kind): object {
   // Only custom kinds repeat their group and version in responseKind.
-  const none = kind.ownSchema ? { group: kind.group, version: kind.version } : { group: '', version: '' };
+  const responseGroupVersion = kind.ownSchema ? { group: kind.group, version: kind.version } : { group: '', version: '' };
   const subresources = [...kind.subresources].sort(bySubresource).map((subresource) => ({
     subresource: subresource.name,
     responseKind: {
-      ...none,
+      ...responseGroupVersion,
       ...(subresource.group && { group: subresource.group, version: subresource.version ?? '' }),
       kind: subresource.kind,
     },
@@ -140,7 +140,7 @@ function aggregatedResource(kind: Kind): object {
   }));
   return {
     resource: kind.plural,
-    responseKind: { ...none, kind: kind.kind },
+    responseKind: { ...responseGroupVersion, kind: kind.kind },
     scope: kind.scope,
     singularResource: kind.singular,
     verbs: kind.verbs,

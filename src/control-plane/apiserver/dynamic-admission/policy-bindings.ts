@@ -14,7 +14,7 @@ type Constraints = Selectors & {
 };
 
 /** Whether the constraints match a write. Empty rules match every resource. */
-function concerns(core: Core, attributes: AdmissionAttributes, constraints: Constraints | null | undefined): boolean {
+function matchesConstraints(core: Core, attributes: AdmissionAttributes, constraints: Constraints | null | undefined): boolean {
   if (!constraints) return true;
   const { resourceRules, excludeResourceRules } = constraints;
   if ((excludeResourceRules ?? []).some((rule) => matchesResourceRule(core, attributes, rule))) return false;
@@ -38,8 +38,8 @@ export async function checkPolicies(
 ): Promise<void> {
   for (const binding of bindings) {
     const policy = policies.find(({ metadata }) => metadata.name === binding.spec?.policyName);
-    if (!policy || !concerns(core, attributes, policy.spec?.matchConstraints as Constraints | undefined)) continue;
-    if (!concerns(core, attributes, binding.spec?.matchResources as Constraints | undefined)) continue;
+    if (!policy || !matchesConstraints(core, attributes, policy.spec?.matchConstraints as Constraints | undefined)) continue;
+    if (!matchesConstraints(core, attributes, binding.spec?.matchResources as Constraints | undefined)) continue;
     const names = `ValidatingAdmissionPolicy '${policy.metadata.name}' with binding '${binding.metadata.name}'`;
     const actions = binding.spec?.validationActions ?? [];
     for (const { message, reason } of await violationsOf(core, attributes, policy, binding)) {

@@ -13,7 +13,7 @@ export interface Violation {
   readonly reason: string;
 }
 
-const KNOWN = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'variables', 'authorizer'];
+const CEL_VARIABLES = ['object', 'oldObject', 'request', 'params', 'namespaceObject', 'variables', 'authorizer'];
 /** Evaluates an expression with the variables of one write. */
 type Evaluate = (expression: string) => unknown;
 type Spec = NonNullable<ValidatingAdmissionPolicy['spec']>;
@@ -48,7 +48,7 @@ function evaluatorOf(core: Core, attributes: AdmissionAttributes, spec: Spec, pa
     if (!read) throw new CelError(`${name} is not available in this API server`);
     return read();
   };
-  const evaluate: Evaluate = (expression) => compileCel(expression, KNOWN, regexps).evaluate(scope);
+  const evaluate: Evaluate = (expression) => compileCel(expression, CEL_VARIABLES, regexps).evaluate(scope);
   const own = variablesOf(spec, evaluate);
   return evaluate;
 }
@@ -79,7 +79,7 @@ async function paramsOf(
     .filter(({ metadata }) => selector.matches(metadata.labels));
 }
 
-function judge(spec: Spec, evaluate: Evaluate): Violation[] {
+function runValidations(spec: Spec, evaluate: Evaluate): Violation[] {
   const isLenient = spec.failurePolicy === 'Ignore';
   const found: Violation[] = [];
   for (const { expression, message, messageExpression, reason } of spec.validations ?? []) {
@@ -128,7 +128,7 @@ export async function violationsOf(
     return (params ?? [undefined]).flatMap((each) => {
       const evaluate = evaluatorOf(core, attributes, spec, each, regexps);
       const applies = (spec.matchConditions ?? []).every(({ expression }) => evaluate(expression) === true);
-      return applies ? judge(spec, evaluate) : [];
+      return applies ? runValidations(spec, evaluate) : [];
     });
   } catch (error) {
     if (!(error instanceof CelError)) throw error;

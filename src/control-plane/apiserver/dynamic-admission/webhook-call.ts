@@ -9,7 +9,7 @@ import { NetworkError, randomUid } from '#host';
 import { decodeBase64Url, errorMessage } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/chain.ts';
 import type { Core } from '../core.ts';
-import { authoritiesOf, placeOf, type Place } from '../proxy/service-place.ts';
+import { authoritiesOf, resolveService, type ServiceAddress } from '../proxy/service-resolver.ts';
 import { requestOf } from './matching.ts';
 
 /** A validated webhook response. */
@@ -38,7 +38,7 @@ const versions: readonly string[] = ['v1', 'v1beta1'];
 const optionsOf = { CREATE: 'CreateOptions', UPDATE: 'UpdateOptions', DELETE: 'DeleteOptions', CONNECT: undefined } as const;
 
 /** Converts a connection error to the Go client's wording. */
-function causeOf(error: unknown, url: string, { address, port }: Place): Error {
+function causeOf(error: unknown, url: string, { address, port }: ServiceAddress): Error {
   if (error instanceof NetworkError && error.code === 'ETIMEDOUT') return new Error(`Post "${url}": context deadline exceeded`);
   const known = requestErrorOf(error, 'POST', url, `${address}:${port}`);
   return known instanceof Error ? known : new Error(String(known));
@@ -55,15 +55,15 @@ async function send(core: Core, webhook: MutatingWebhook, review: object): Promi
   const { hostname, port, host, pathname, search } = new URL(base);
   const url = `${base}${search ? '&' : '?'}timeout=${seconds}s`;
   const rootCas = authoritiesOf(core, clientConfig.caBundle);
-  let place: Place = { address: hostname, port: Number(port || 443) };
+  let endpoint: ServiceAddress = { address: hostname, port: Number(port || 443) };
   try {
-    if (service) place = await placeOf(core, service as { name: string; namespace: string; port?: number });
-    if (!/^[\d.]+$/.test(place.address)) throw new Error(`dial tcp: lookup ${place.address}: no such host`);
+    if (service) endpoint = await resolveService(core, service as { name: string; namespace: string; port?: number });
+    if (!/^[\d.]+$/.test(endpoint.address)) throw new Error(`dial tcp: lookup ${endpoint.address}: no such host`);
     if (!core.connect) throw new Error('this server has no way to pods');
   } catch (error) {
     throw new Error(`failed to call webhook: Post "${url}": ${errorMessage(error)}`, { cause: error });
   }
-  const client = core.connect({ scheme: 'https', ...place, serverName: hostname, rootCas });
+  const client = core.connect({ scheme: 'https', ...endpoint, serverName: hostname, rootCas });
   try {
     const headers = [
       ['content-type', 'application/json'],
@@ -84,14 +84,14 @@ async function send(core: Core, webhook: MutatingWebhook, review: object): Promi
       `an error on the server (${JSON.stringify(text.trim().slice(0, QUOTED_LENGTH_MAX))}) has prevented the request from succeeding`,
     );
   } catch (error) {
-    throw new Error(`failed to call webhook: ${causeOf(error, url, place).message}`, { cause: error });
+    throw new Error(`failed to call webhook: ${causeOf(error, url, endpoint).message}`, { cause: error });
   } finally {
     client.close();
   }
 }
 
 /** Parses the response, and throws if it's invalid. */
-function checked(text: string, apiVersion: string, uid: string, isMutating: boolean): WebhookAnswer {
+function parseResponse(text: string, apiVersion: string, uid: string, isMutating: boolean): WebhookAnswer {
   const review = parseJson(text) as { apiVersion?: string; kind?: string; response?: Response | null };
   const { response } = review;
   const invalid = (why: string): Error => new Error(`received invalid webhook response: ${why}`);
@@ -131,5 +131,5 @@ export async function callWebhook(
   const { group, version, plural } = attributes.kind;
   const fields = (): string => `webhook:${webhook.name},resource:${group}/${version}, Resource=${plural},operation:${operation},UID:${uid}`;
   const text = await (core.work?.step(`Call ${isMutating ? 'mutating' : 'validating'} webhook`, fields, call) ?? call());
-  return checked(text, apiVersion, uid, isMutating);
+  return parseResponse(text, apiVersion, uid, isMutating);
 }

@@ -20,7 +20,7 @@ import type { Core } from '../core.ts';
 import { isExempt, matchesResourceRule, isSelected, requestOf, type ResourceRule, type Selectors } from './matching.ts';
 import { callWebhook, type WebhookAnswer } from './webhook-call.ts';
 import { countWebhookCall, type WebhookOutcome } from './webhook-metrics.ts';
-import { selectsStandIn } from '../proxy/service-place.ts';
+import { selectsStandIn } from '../proxy/service-resolver.ts';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 
 const STAND_IN_NOTE = " (the lab only simulates this webhook's image, so it can't respond; delete its webhook configuration to continue)";
@@ -50,7 +50,7 @@ function meetsConditions({ matchConditions, failurePolicy }: MutatingWebhook, at
   return failures.length === 0;
 }
 
-async function isCalled(core: Core, webhook: MutatingWebhook, attributes: AdmissionAttributes): Promise<boolean> {
+async function shouldCall(core: Core, webhook: MutatingWebhook, attributes: AdmissionAttributes): Promise<boolean> {
   if (isExempt(attributes)) return false;
   const rules = webhook.rules as ResourceRule[] | null | undefined;
   if (!rules?.some((rule) => matchesResourceRule(core, attributes, rule)) || !isSelected(core, attributes, webhook as Selectors))
@@ -104,7 +104,12 @@ async function invokeWebhook(
 }
 
 /** Applies a webhook's patch in place, and returns whether the object changed. */
-function change({ kind, object }: AdmissionAttributes, { name }: MutatingWebhook, { patch }: WebhookAnswer, release: Release): boolean {
+function applyWebhookPatch(
+  { kind, object }: AdmissionAttributes,
+  { name }: MutatingWebhook,
+  { patch }: WebhookAnswer,
+  release: Release,
+): boolean {
   if (patch.length === 0) return false;
   if (!object) throw internalError(`admission webhook "${name}" attempted to modify the object, which is not supported for this operation`);
   let patched = deepCopy(fieldsOf(object)) as JsonObject;
@@ -138,9 +143,9 @@ export async function runMutatingWebhooks(
   let lastChange = -1;
   // The calls are sequential, so each webhook sees the earlier patches.
   for (const webhook of webhooks) {
-    if (!(await isCalled(core, webhook, attributes))) continue;
+    if (!(await shouldCall(core, webhook, attributes))) continue;
     const answer = await invokeWebhook(core, webhook, attributes, true);
-    if (answer && change(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
+    if (answer && applyWebhookPatch(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
     invoked.push(webhook);
   }
   if (lastChange < 0) return;
@@ -150,9 +155,9 @@ export async function runMutatingWebhooks(
   if (!deepEqual(before, attributes.object)) lastChange = invoked.length;
   // A webhook with reinvocationPolicy IfNeeded runs once more if the object changed after its call.
   for (const [at, webhook] of invoked.entries()) {
-    if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !(await isCalled(core, webhook, attributes))) continue;
+    if (at >= lastChange || webhook.reinvocationPolicy !== 'IfNeeded' || !(await shouldCall(core, webhook, attributes))) continue;
     const answer = await invokeWebhook(core, webhook, attributes, true);
-    if (answer && change(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
+    if (answer && applyWebhookPatch(attributes, webhook, answer, core.config.release)) lastChange = invoked.length;
   }
 }
 
@@ -162,6 +167,6 @@ export async function runValidatingWebhooks(
   attributes: AdmissionAttributes,
 ): Promise<void> {
   const called: MutatingWebhook[] = [];
-  for (const webhook of webhooks) if (await isCalled(core, webhook, attributes)) called.push(webhook);
+  for (const webhook of webhooks) if (await shouldCall(core, webhook, attributes)) called.push(webhook);
   await Promise.all(called.map((webhook) => invokeWebhook(core, webhook, attributes, false)));
 }

@@ -14,8 +14,8 @@ function encryptValue(providers: readonly Provider[], key: string, value: string
 
 /** Decrypts a stored value with the provider whose prefix it has. Throws if no provider can decrypt it. */
 function decryptValue(providers: readonly Provider[], key: string, value: string): string {
-  const isSealed = value.startsWith(MARK);
-  const provider = providers.find(({ prefix }) => (isSealed ? prefix !== '' && value.startsWith(prefix) : prefix === ''));
+  const isEncrypted = value.startsWith(MARK);
+  const provider = providers.find(({ prefix }) => (isEncrypted ? prefix !== '' && value.startsWith(prefix) : prefix === ''));
   try {
     if (!provider)
       throw new Error(
@@ -44,10 +44,10 @@ export function withEncryption(inner: Etcd, configured: () => readonly Encrypted
   const read = (kv: etcd.KeyValue): etcd.KeyValue => {
     if (!kv.value) return kv;
     const providers = providersFor(kv.key);
-    const shown = { ...kv, value: decryptValue(providers, kv.key, kv.value) };
+    const decrypted = { ...kv, value: decryptValue(providers, kv.key, kv.value) };
     const writes = providers[0]?.prefix ?? '';
-    if (writes === '' ? kv.value.startsWith(MARK) : !kv.value.startsWith(writes)) outdated.add(shown);
-    return shown;
+    if (writes === '' ? kv.value.startsWith(MARK) : !kv.value.startsWith(writes)) outdated.add(decrypted);
+    return decrypted;
   };
   const readRange = (range: etcd.RangeResponse): etcd.RangeResponse => ({ ...range, kvs: range.kvs.map(read) });
   const written = (operation: etcd.RequestOp): etcd.RequestOp => {

@@ -141,7 +141,7 @@ export const defaultPriorityLevels: readonly PriorityLevelConfiguration[] = Obje
 ]);
 
 /** Returns a default FlowSchema with the condition Dangling=False, so that dangling.ts doesn't need a second write to set it. */
-export function reported(flowSchema: FlowSchema, now: string): FlowSchema {
+export function withDanglingCondition(flowSchema: FlowSchema, now: string): FlowSchema {
   const level = flowSchema.spec?.priorityLevelConfiguration.name ?? '';
   return { ...flowSchema, status: { conditions: [{ ...danglingCondition(level, true), lastTransitionTime: now }] } };
 }

@@ -108,20 +108,20 @@ export class FlowControl {
 
   private decide(admission: Admission, verdict: Verdict, waitedMs: number): void {
     const { level, schema } = admission.route;
-    const { shown } = admission.client;
+    const { stats } = admission.client;
     this.metrics?.decided(admission, level.name, verdict, waitedMs);
-    shown.waitedMs += waitedMs;
-    if (verdict === 'dispatched' || waitedMs > 0) shown.dequeued++;
+    stats.waitedMs += waitedMs;
+    if (verdict === 'dispatched' || waitedMs > 0) stats.dequeued++;
     if (verdict === 'dispatched') return;
-    shown.rejected++;
+    stats.rejected++;
     admission.refusal = tooManyRequests(schema ? level.retryAfter.next(admission.arrivedMs + waitedMs) : 1);
   }
 
   private finish(admission: Admission): void {
     const { level } = admission.route;
     const durationMs = level.finish(admission);
-    admission.client.shown.finished++;
-    admission.client.shown.executedMs += durationMs;
+    admission.client.stats.finished++;
+    admission.client.stats.executedMs += durationMs;
     this.metrics?.finished(admission, level.name, durationMs);
   }
 }

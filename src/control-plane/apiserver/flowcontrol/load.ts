@@ -12,7 +12,7 @@ const POD_MEMORY_MS = 60_000;
 const LEAD_MAX = 20;
 
 export interface ClientCounts {
-  readonly shown: { -readonly [Key in Exclude<keyof load.ClientLoad, 'pods'>]: load.ClientLoad[Key] };
+  readonly stats: { -readonly [Key in Exclude<keyof load.ClientLoad, 'pods'>]: load.ClientLoad[Key] };
   /** When each pod was last seen. */
   readonly pods: Map<string, { seenMs: number }>;
   /**
@@ -37,7 +37,7 @@ export class ClientTable {
     const client =
       this.clients.get(key) ??
       addBounded(this.clients, CLIENTS_MAX, key, {
-        shown: {
+        stats: {
           user: user.name,
           level,
           flowSchema: '',
@@ -54,24 +54,24 @@ export class ClientTable {
         lead: 0,
         seenMs: 0,
       });
-    const { shown, pods } = client;
+    const { stats, pods } = client;
     const resource = info.resource || info.path;
     if (client.lead === 0) {
-      shown.verb = info.verb;
-      shown.resource = resource;
+      stats.verb = info.verb;
+      stats.resource = resource;
     }
-    client.lead = shown.verb === info.verb && shown.resource === resource ? Math.min(LEAD_MAX, client.lead + 1) : client.lead - 1;
+    client.lead = stats.verb === info.verb && stats.resource === resource ? Math.min(LEAD_MAX, client.lead + 1) : client.lead - 1;
     client.seenMs = arrivedMs;
-    shown.flowSchema = schema;
-    shown.requests++;
+    stats.flowSchema = schema;
+    stats.requests++;
     const pod = podOf(user);
     if (pod) (pods.get(pod) ?? addBounded(pods, PODS_MAX, pod, { seenMs: 0 })).seenMs = arrivedMs;
     return client;
   }
 
   list(nowMs: number): load.ClientLoad[] {
-    return [...this.clients.values()].map(({ shown, pods }) => ({
-      ...shown,
+    return [...this.clients.values()].map(({ stats, pods }) => ({
+      ...stats,
       pods: [...pods].filter(([, { seenMs }]) => nowMs - seenMs < POD_MEMORY_MS).map(([pod]) => pod),
     }));
   }

@@ -10,7 +10,14 @@ import type { Core } from '../core.ts';
 import { deleteObject } from '../registry/delete.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
-import { AUTO_UPDATE, defaultFlowSchemas, defaultPriorityLevels, isMandatory, isRetiredIn, reported } from './configuration.ts';
+import {
+  AUTO_UPDATE,
+  defaultFlowSchemas,
+  defaultPriorityLevels,
+  isMandatory,
+  isRetiredIn,
+  withDanglingCondition,
+} from './configuration.ts';
 import { flowControlKinds, STATUS_MANAGER } from './dangling.ts';
 
 export const UPKEEP_INTERVAL_MS = 60_000;
@@ -27,11 +34,11 @@ function autoUpdateOf({ metadata }: KubeObject): boolean | undefined {
 /** Returns a default object with its spec and autoupdate annotation brought up to date, or `stored` itself if nothing changes. */
 function revised(stored: Configuration, wanted: Configuration): Configuration {
   const { metadata } = stored;
-  const isOurs = isMandatory(metadata.name) || (autoUpdateOf(stored) ?? metadata.generation === 1);
+  const isAutoUpdated = isMandatory(metadata.name) || (autoUpdateOf(stored) ?? metadata.generation === 1);
   // Never overwrite the exempt level's spec, because the administrator may always change its shares.
-  const { spec } = isOurs && !('exempt' in wanted.spec!) ? wanted : stored;
-  if (autoUpdateOf(stored) === isOurs && deepEqual(spec, stored.spec)) return stored;
-  return { ...stored, metadata: { ...metadata, annotations: { ...metadata.annotations, [AUTO_UPDATE]: String(isOurs) } }, spec };
+  const { spec } = isAutoUpdated && !('exempt' in wanted.spec!) ? wanted : stored;
+  if (autoUpdateOf(stored) === isAutoUpdated && deepEqual(spec, stored.spec)) return stored;
+  return { ...stored, metadata: { ...metadata, annotations: { ...metadata.annotations, [AUTO_UPDATE]: String(isAutoUpdated) } }, spec };
 }
 
 async function correct(core: Core, kind: Kind, stored: Configuration, wanted: Configuration | undefined): Promise<void> {
@@ -62,7 +69,7 @@ export async function ensureFlowControl(core: Core): Promise<void> {
   const [schemaKind, levelKind] = flowControlKinds;
   const schemas = defaultFlowSchemas
     .filter(({ metadata }) => !isRetiredIn(core.config.release, metadata.name))
-    .map((schema) => reported(schema, now));
+    .map((schema) => withDanglingCondition(schema, now));
   const levels = defaultPriorityLevels.map((level) => ({ ...level, status: {} }));
   await Promise.all([maintain(core, schemaKind, schemas, STATUS_MANAGER), maintain(core, levelKind, levels)]);
 }

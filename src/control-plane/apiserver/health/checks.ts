@@ -72,7 +72,7 @@ interface CountedCheck {
   readonly name: string;
   readonly group: string;
   readonly probe: Probe;
-  isWell: boolean;
+  isHealthy: boolean;
   success: number;
   error: number;
 }
@@ -102,7 +102,7 @@ function outcomesText(checks: readonly CountedCheck[]): string {
   return [
     '# HELP kubernetes_healthcheck [STABLE] 1 if the check passed the last time.\n',
     '# TYPE kubernetes_healthcheck gauge\n',
-    ...all.map(([labels, { isWell }]) => `kubernetes_healthcheck{${labels}} ${isWell ? 1 : 0}\n`),
+    ...all.map(([labels, { isHealthy }]) => `kubernetes_healthcheck{${labels}} ${isHealthy ? 1 : 0}\n`),
     '# HELP kubernetes_healthchecks_total [STABLE] How many times each check has passed or failed.\n',
     '# TYPE kubernetes_healthchecks_total counter\n',
     ...totals,
@@ -113,7 +113,7 @@ async function runAll({ log }: HealthSources, name: string, checks: readonly Cou
   const excluded = query.getAll('exclude');
   const failed: CountedCheck[] = [];
   const count = (check: CountedCheck, problem: string | undefined): void => {
-    check.isWell = problem === undefined;
+    check.isHealthy = problem === undefined;
     if (problem === undefined) check.success++;
     else {
       check.error++;
@@ -178,7 +178,7 @@ export function createHealthChecks(sources: HealthSources): HealthChecks {
   ];
   const groups = new Map<string, CountedCheck[]>();
   for (const [group, probes] of Object.entries({ healthz: live, livez: live, readyz: ready })) {
-    const checks = probes.map(([name, probe]) => ({ name, group, probe, isWell: true, success: 0, error: 0 }));
+    const checks = probes.map(([name, probe]) => ({ name, group, probe, isHealthy: true, success: 0, error: 0 }));
     groups.set(group, checks);
   }
   return {

@@ -55,14 +55,14 @@ export function createOpenApiDocuments(
   const hashes = new Map<string, string>();
   let hashed: readonly Kind[] = [];
   let changedMs = startedMs;
-  const notice = (): void => {
+  const dropStaleHashes = (): void => {
     if (hashed === served.all) return;
     if (hashed.length > 0) changedMs = clock.wallMs();
     hashes.clear();
     hashed = served.all;
   };
   const hashOf = (name: string): string => {
-    notice();
+    dropStaleHashes();
     const known = hashes.get(name);
     if (known) return known;
     const kinds = served.all.filter((kind) => name === 'v2' || groupVersionOf(kind) === name);
@@ -81,8 +81,8 @@ export function createOpenApiDocuments(
   };
   const groupVersionsOf = (): string[] => [...new Set(served.all.map(groupVersionOf))].sort();
   const version2 = (): Promise<EncodedDocument> =>
-    encode('v2', (words) => {
-      const components = new Components('#/definitions/', words, release);
+    encode('v2', (texts) => {
+      const components = new Components('#/definitions/', texts, release);
       const writer = new PathWriter(components, false);
       for (const kind of served.all) writer.add(kind);
       for (const general of generalPaths(served.all)) Object.assign(writer.paths, generalPathItem(general, false));
@@ -93,7 +93,7 @@ export function createOpenApiDocuments(
       return [...groupVersionsOf(), ...generalPaths(served.all).map(({ path }) => path)].sort();
     },
     get changedMs() {
-      notice();
+      dropStaleHashes();
       return changedMs;
     },
     hashOf,
@@ -102,8 +102,8 @@ export function createOpenApiDocuments(
       const general = generalPaths(served.all).find(({ path }) => path === groupVersion);
       if (general) return encode(groupVersion, () => ({ openapi: '3.0.0', info, paths: generalPathItem(general, true) }));
       if (!groupVersionsOf().includes(groupVersion)) return undefined;
-      return encode(groupVersion, (words) => {
-        const components = new Components('#/components/schemas/', words, release);
+      return encode(groupVersion, (texts) => {
+        const components = new Components('#/components/schemas/', texts, release);
         const writer = new PathWriter(components, true);
         for (const kind of served.all) if (groupVersionOf(kind) === groupVersion) writer.add(kind);
         return { openapi: '3.0.0', info, paths: writer.paths, components: { schemas: components.schemas } };

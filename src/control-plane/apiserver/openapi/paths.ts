@@ -79,7 +79,7 @@ export class PathWriter {
   private operation(
     kind: Kind,
     verb: Verb,
-    about: { group: string; version: string; kind: string },
+    groupVersionKind: { group: string; version: string; kind: string },
     reference: Fields,
     suffix: string,
   ): Fields {
@@ -97,22 +97,22 @@ export class PathWriter {
       ...(sends && this.body(bodyReference, isPatch ? patchTypesOf(kind) : ['*/*'])),
       ...this.responses(reference),
       'x-kubernetes-action': action,
-      'x-kubernetes-group-version-kind': about,
+      'x-kubernetes-group-version-kind': groupVersionKind,
     };
   }
 
-  private place(
+  private addPath(
     path: string,
     kind: Kind,
     verbs: readonly Verb[],
-    about: { group: string; version: string; kind: string },
+    groupVersionKind: { group: string; version: string; kind: string },
     reference: Fields,
     suffix = '',
   ): void {
     const item: Fields = this.paths[path] ?? {};
     for (const verb of verbs) {
       const operation = operations[verb];
-      if (operation) item[operation.method] = this.operation(kind, verb, about, reference, suffix);
+      if (operation) item[operation.method] = this.operation(kind, verb, groupVersionKind, reference, suffix);
     }
     if (Object.keys(item).length === 0) return;
     const inPath = [...path.matchAll(/\{(\w+)\}/g)].map(([, name = '']) => parameter(name, 'path', this.isVersion3));
@@ -121,21 +121,25 @@ export class PathWriter {
   }
 
   private subresource(path: string, kind: Kind, subresource: Subresource): void {
-    const about = { group: subresource.group ?? kind.group, version: subresource.version ?? kind.version, kind: subresource.kind };
+    const groupVersionKind = {
+      group: subresource.group ?? kind.group,
+      version: subresource.version ?? kind.version,
+      kind: subresource.kind,
+    };
     const isParent = subresource.kind === kind.kind;
     const reference: Fields = isParent ? { $ref: `${this.components.root}${kind.schema}` } : { type: 'string' };
-    this.place(`${path}/${subresource.name}`, kind, subresource.verbs, about, reference, capital(subresource.name));
+    this.addPath(`${path}/${subresource.name}`, kind, subresource.verbs, groupVersionKind, reference, capital(subresource.name));
   }
 
   add(kind: Kind): void {
     const reference = this.components.addKind(kind);
     const { group, version } = kind;
-    const about = { group, version, kind: kind.kind };
+    const groupVersionKind = { group, version, kind: kind.kind };
     const collection = collectionPath(kind, '{namespace}');
     const has = (...verbs: Verb[]): Verb[] => verbs.filter((verb) => kind.verbs.includes(verb));
-    this.place(collection, kind, has('list', 'create', 'deletecollection'), about, reference);
-    this.place(`${collection}/{name}`, kind, has('get', 'update', 'patch', 'delete'), about, reference);
-    if (kind.scope === 'Namespaced') this.place(collectionPath(kind), kind, has('list'), about, reference, 'ForAllNamespaces');
+    this.addPath(collection, kind, has('list', 'create', 'deletecollection'), groupVersionKind, reference);
+    this.addPath(`${collection}/{name}`, kind, has('get', 'update', 'patch', 'delete'), groupVersionKind, reference);
+    if (kind.scope === 'Namespaced') this.addPath(collectionPath(kind), kind, has('list'), groupVersionKind, reference, 'ForAllNamespaces');
     for (const subresource of kind.subresources) this.subresource(`${collection}/{name}`, kind, subresource);
   }
 }

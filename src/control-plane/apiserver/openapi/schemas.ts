@@ -48,7 +48,7 @@ const scalars: Readonly<Record<string, Fields>> = {
 };
 
 /** Custom resources borrow the schemas for apiVersion, kind and metadata from this type. */
-const describedLike = 'io.k8s.api.core.v1.ConfigMap';
+const commonFieldsType = 'io.k8s.api.core.v1.ConfigMap';
 
 /** Keywords that are dropped for OpenAPI v2. */
 const onlyVersion3: ReadonlySet<string> = new Set(['oneOf', 'anyOf', 'not', 'allOf', 'nullable', 'default', 'x-kubernetes-validations']);
@@ -160,8 +160,8 @@ export class Components {
   addKind(kind: Pick<Kind, 'schema' | 'ownSchema' | 'group' | 'version' | 'kind' | 'listKind' | 'verbs'>): Fields {
     const { ownSchema, group, version } = kind;
     const name = ownSchema ? kind.schema : fullName(kind.schema);
-    const node = ownSchema ? schemaNamed(describedLike, this.release) : schemaNamed(kind.schema, this.release);
-    const reference = this.reference(name, () => (ownSchema ? this.defined(ownSchema) : this.struct(node)));
+    const node = ownSchema ? schemaNamed(commonFieldsType, this.release) : schemaNamed(kind.schema, this.release);
+    const reference = this.reference(name, () => (ownSchema ? this.customResourceSchema(ownSchema) : this.struct(node)));
     this.schemas[name]!['x-kubernetes-group-version-kind'] = [{ group, kind: kind.kind, version }];
     if (kind.verbs.includes('list')) {
       const listName = `${name}List`;
@@ -184,8 +184,8 @@ export class Components {
   }
 
   /** Returns a CRD's schema with apiVersion, kind and metadata added. */
-  private defined({ openApi }: OwnSchema): Fields {
-    const common = this.struct(schemaNamed(describedLike, this.release))['properties'] as Fields;
+  private customResourceSchema({ openApi }: OwnSchema): Fields {
+    const common = this.struct(schemaNamed(commonFieldsType, this.release))['properties'] as Fields;
     const { properties, ...schema } = this.root.includes('components') ? openApi : (withoutVersion3(openApi) as Fields);
     const { apiVersion, kind, metadata } = common;
     return { ...schema, type: 'object', properties: { apiVersion, kind, metadata, ...(properties as Fields | undefined) } };

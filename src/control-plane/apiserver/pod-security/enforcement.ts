@@ -4,7 +4,7 @@ import { invalidObject } from '#apimachinery';
 import { releaseNamed, removalWarning } from '#releases';
 import type { Core } from '../core.ts';
 import { detailText, levels, levelText, policyOf, violations, type LevelVersion } from './policy.ts';
-import { isAbout, refuse, type AdmissionAttributes } from '../admission/plugin.ts';
+import { targetsResource, refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 
 const pods = kindByGroupKind('', 'Pod')!;
 /** Resources with a pod template, by group. */
@@ -30,7 +30,7 @@ function warn(
   if (found.length > 0) attributes.warnings.add(`would violate PodSecurity "${levelText(level)}": ${detailText(found)}`);
 }
 
-function judgePod(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
+function checkPod(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
   const pod = attributes.object as Pod;
   const { policy } = policyOf(labels);
   const { annotations = {} } = pod.metadata;
@@ -46,7 +46,7 @@ function judgePod(core: Core, attributes: AdmissionAttributes, labels: Record<st
   warn(core, attributes, policy.warn, pod.spec, annotations);
 }
 
-function judgeWorkload(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
+function checkWorkload(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
   const { template, spec } = attributes.object as unknown as WithTemplate;
   const found = template ?? spec?.template ?? spec?.jobTemplate?.spec?.template;
   const { policy } = policyOf(labels);
@@ -54,7 +54,7 @@ function judgeWorkload(core: Core, attributes: AdmissionAttributes, labels: Reco
 }
 
 /** Returns warnings about existing pods that violate a namespace's new level. */
-function existingPods(core: Core, name: string, level: LevelVersion): string[] {
+function existingPodWarnings(core: Core, name: string, level: LevelVersion): string[] {
   const byReason = new Map<string, string[]>();
   for (const { object } of core.caches.of(pods).list({ namespace: name })) {
     const { spec, metadata } = object as Pod;
@@ -74,7 +74,7 @@ function existingPods(core: Core, name: string, level: LevelVersion): string[] {
   return texts.length > 0 ? [head, ...texts.sort()] : [];
 }
 
-function judgeNamespace(core: Core, attributes: AdmissionAttributes): void {
+function checkNamespace(core: Core, attributes: AdmissionAttributes): void {
   const namespace = attributes.object as Namespace;
   const { policy, errors } = policyOf(namespace.metadata.labels);
   const before = policyOf(attributes.old?.metadata.labels);
@@ -82,16 +82,17 @@ function judgeNamespace(core: Core, attributes: AdmissionAttributes): void {
     throw invalidObject(attributes.kind, namespace.metadata.name, errors);
   if (attributes.operation !== 'UPDATE' || errors.length > 0) return;
   const isStricter = levels.indexOf(policy.enforce.level) > levels.indexOf(before.policy.enforce.level);
-  const isOther = policy.enforce.version !== before.policy.enforce.version && policy.enforce.level !== 'privileged';
-  if (isStricter || isOther) for (const text of existingPods(core, namespace.metadata.name, policy.enforce)) attributes.warnings.add(text);
+  const isVersionChanged = policy.enforce.version !== before.policy.enforce.version && policy.enforce.level !== 'privileged';
+  if (isStricter || isVersionChanged)
+    for (const text of existingPodWarnings(core, namespace.metadata.name, policy.enforce)) attributes.warnings.add(text);
 }
 
 /** Enforces the Pod Security Standard for one write. `labels` are those of the object's namespace. */
 export function checkPodSecurity(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
   const { operation, kind, subresource } = attributes;
-  if (isAbout(attributes, '', 'namespaces')) return judgeNamespace(core, attributes);
+  if (targetsResource(attributes, '', 'namespaces')) return checkNamespace(core, attributes);
   // An existing pod is only checked again when its ephemeral containers change.
   const isNewContent = operation === 'CREATE' ? subresource === '' : subresource === 'ephemeralcontainers';
-  if (kind === pods) return isNewContent ? judgePod(core, attributes, labels) : undefined;
-  if (subresource === '' && workloads[kind.group]?.includes(kind.plural)) judgeWorkload(core, attributes, labels);
+  if (kind === pods) return isNewContent ? checkPod(core, attributes, labels) : undefined;
+  if (subresource === '' && workloads[kind.group]?.includes(kind.plural)) checkWorkload(core, attributes, labels);
 }

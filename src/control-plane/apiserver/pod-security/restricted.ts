@@ -61,8 +61,8 @@ function runAsNonRoot(spec: PodSpec): Finding {
     containersWhere(spec, (container) => ofContainer(container) === false),
   );
   if (setters.length > 0) return { reason, detail: `${setters.join(' and ')} must not set securityContext.runAsNonRoot=false` };
-  const silent = pod ? [] : containersWhere(spec, (container) => ofContainer(container) === undefined);
-  return silent.length > 0 ? { reason, detail: `pod or ${named(silent)} must set securityContext.runAsNonRoot=true` } : undefined;
+  const unset = pod ? [] : containersWhere(spec, (container) => ofContainer(container) === undefined);
+  return unset.length > 0 ? { reason, detail: `pod or ${named(unset)} must set securityContext.runAsNonRoot=true` } : undefined;
 }
 
 function runAsUser(spec: PodSpec): Finding {
@@ -86,9 +86,9 @@ function seccomp(spec: PodSpec): Finding {
     const types = sorted([pod, ...allContainers(spec).map(ofContainer)].filter(isBad) as string[]);
     return { reason, detail: `${setters.join(' and ')} must not set securityContext.seccompProfile.type to ${quoted(types)}` };
   }
-  const silent = pod ? [] : containersWhere(spec, (container) => ofContainer(container) === undefined);
-  return silent.length > 0
-    ? { reason, detail: `pod or ${named(silent)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"` }
+  const unset = pod ? [] : containersWhere(spec, (container) => ofContainer(container) === undefined);
+  return unset.length > 0
+    ? { reason, detail: `pod or ${named(unset)} must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"` }
     : undefined;
 }
 

@@ -12,7 +12,7 @@ import { rewriteLinks, throughProxy } from './html-links.ts';
 import { locationOf, type Location } from './location.ts';
 
 /** Matches the request headers that aren't forwarded: hop-by-hop headers and the caller's credentials. */
-const notSentOn =
+const droppedRequestHeaders =
   /^(connection|proxy-.*|keep-alive|te|trailer|transfer-encoding|content-length|authorization|impersonate-.*|x-remote-.*|x-bridge-identity|x-revision-floor)$/;
 /** A Go TLS server's response to plain HTTP. */
 const plainToTls: HttpAnswer = { status: 400, headers: [], body: 'Client sent an HTTP request to an HTTPS server.\n' };
@@ -20,7 +20,8 @@ const plainToTls: HttpAnswer = { status: 400, headers: [], body: 'Client sent an
  * Matches the response headers that are dropped: hop-by-hop headers, and CORS headers, which would let other origins read responses through
  * the API server.
  */
-const notSentBack = /^(connection|keep-alive|trailer|transfer-encoding|access-control-allow-(credentials|headers|methods|origin))$/;
+const droppedResponseHeaders =
+  /^(connection|keep-alive|trailer|transfer-encoding|access-control-allow-(credentials|headers|methods|origin))$/;
 
 const proxyPath = /^(\/+api\/+v1\/+(?:namespaces\/+[^/]+\/+)?(?:pods|services|nodes)\/+[^/]+\/+proxy)(.*)$/;
 
@@ -32,7 +33,7 @@ function splitProxyPath(path: string): { readonly prefix: string; readonly rest:
 
 function headersFor({ headers, peer }: Exchange, forwardedUri: string): HeaderPairs {
   const wantsUpgrade = header(headers, 'upgrade') !== undefined;
-  const kept = headers.filter(([name]) => !notSentOn.test(name) || (wantsUpgrade && name === 'connection'));
+  const kept = headers.filter(([name]) => !droppedRequestHeaders.test(name) || (wantsUpgrade && name === 'connection'));
   const forwarded = [header(headers, 'x-forwarded-for'), peer?.address].filter(Boolean).join(', ');
   return [
     ...kept.filter(([name]) => name !== 'x-forwarded-for' && name !== 'x-forwarded-uri'),
@@ -97,14 +98,14 @@ export async function serveProxy(core: Core, exchange: Exchange, kind: Kind): Pr
     return { status: 101, headers: response.headers, upgrade: (stream) => pump(stream, response.duplex).finally(close) };
   const hosts = [host, header(headers, 'host') ?? ''];
   const through = (link: string): string => throughProxy(link, prefix, hosts);
-  const answered = response.headers
-    .filter(([name]) => !notSentBack.test(name))
+  const responseHeaders = response.headers
+    .filter(([name]) => !droppedResponseHeaders.test(name))
     .map(([name, value]): [string, string] => [name, name === 'location' ? through(value) : value]);
   const isPage = /^text\/html\s*(;|$)/i.test(header(response.headers, 'content-type') ?? '');
   if (!isPage || header(response.headers, 'location') || header(response.headers, 'content-encoding'))
-    return { status: response.status, headers: answered, body: bodyOf(response, close) };
+    return { status: response.status, headers: responseHeaders, body: bodyOf(response, close) };
   const page = await response.text();
   close();
-  const headersOfPage = answered.filter(([name]) => name !== 'content-length' || info.method === 'HEAD');
+  const headersOfPage = responseHeaders.filter(([name]) => name !== 'content-length' || info.method === 'HEAD');
   return { status: response.status, headers: headersOfPage, body: rewriteLinks(page, through) };
 }

@@ -8,7 +8,7 @@ import { validateNew } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
 import { storeNew } from '../chain/7-storage.ts';
 import type { Core } from '../core.ts';
-import { needsPodPlace, POD_LIMIT_TEXT } from '../pod-limit.ts';
+import { needsPodSlot, POD_LIMIT_TEXT } from '../pod-limit.ts';
 import { draftOf } from '../store/codec.ts';
 import { fieldWriteOf, recordManagedFields, type WriteContext } from './write-context.ts';
 
@@ -39,14 +39,14 @@ async function createNamed(
   const named = { ...attributes, object, name: object.metadata.name };
   await admitValidating(core, named);
   if (object.metadata.resourceVersion) throw failure(500, '', 'resourceVersion should not be set on objects to be created');
-  if (!needsPodPlace(attributes)) return storeNew(core, kind, object, context.dryRun, named.linked);
-  const place = core.podLimit.take(storageKey(kind, object.metadata.name, attributes.namespace));
-  if (!place) throw refuse({ ...attributes, object }, POD_LIMIT_TEXT);
+  if (!needsPodSlot(attributes)) return storeNew(core, kind, object, context.dryRun, named.linked);
+  const settleSlot = core.podLimit.take(storageKey(kind, object.metadata.name, attributes.namespace));
+  if (!settleSlot) throw refuse({ ...attributes, object }, POD_LIMIT_TEXT);
   let stored: KubeObject | undefined;
   try {
     return (stored = await storeNew(core, kind, object, context.dryRun, named.linked));
   } finally {
-    place(stored && !context.dryRun ? Number(stored.metadata.resourceVersion) : undefined);
+    settleSlot(stored && !context.dryRun ? Number(stored.metadata.resourceVersion) : undefined);
   }
 }
 
@@ -93,8 +93,8 @@ export async function admitAndCreate(
     if (stored) return stored;
     const resource = { group: kind.group, resource: kind.plural };
     if (!isGenerated) {
-      const namesake = core.caches.of(kind).get(storageKey(kind, object.metadata.name, attributes.namespace));
-      throw alreadyExists(resource, object.metadata.name, Boolean(namesake?.object.metadata.deletionTimestamp));
+      const existing = core.caches.of(kind).get(storageKey(kind, object.metadata.name, attributes.namespace));
+      throw alreadyExists(resource, object.metadata.name, Boolean(existing?.object.metadata.deletionTimestamp));
     }
     if (attempt >= NAME_TRIES_MAX) throw generateNameConflict(resource, candidate.metadata.name, 1);
   }

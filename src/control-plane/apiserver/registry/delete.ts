@@ -12,7 +12,7 @@ import type { DeleteOptions } from './delete-options.ts';
 import type { WriteContext } from './write-context.ts';
 
 /** The resources whose immediate deletion returns the object instead of a Status. */
-const answersObject: ReadonlySet<string> = new Set([
+const returnsDeletedObject: ReadonlySet<string> = new Set([
   'pods',
   'services',
   'serviceaccounts',
@@ -98,11 +98,11 @@ function decideDeletion(kind: Kind, old: KubeObject, options: DeleteOptions, now
   if (kind.plural === 'namespaces' && kind.group === '') return decideNamespace(kind, object as Namespace, nowMs);
   const request = options.gracePeriodSeconds === undefined ? {} : { gracePeriodSeconds: options.gracePeriodSeconds };
   const grace = kind.strategy.gracePeriodSeconds?.(object, request);
-  const wasFinal = JSON.stringify(object.metadata.finalizers ?? []);
+  const oldFinalizersJson = JSON.stringify(object.metadata.finalizers ?? []);
   object.metadata.finalizers = finalizersFor(kind, object, requestedPolicy(options));
   if (!object.metadata.deletionTimestamp) kind.strategy.prepareForDelete?.(object, nowMs);
   if (object.metadata.finalizers.length === 0) delete object.metadata.finalizers;
-  const hasNewFinalizers = JSON.stringify(object.metadata.finalizers ?? []) !== wasFinal;
+  const hasNewFinalizers = JSON.stringify(object.metadata.finalizers ?? []) !== oldFinalizersJson;
   const isPending = Boolean(object.metadata.deletionTimestamp);
   if (isPending) {
     const remaining = object.metadata.deletionGracePeriodSeconds ?? 0;
@@ -167,7 +167,7 @@ export async function deleteObject(
   const object = await storeDecision(core, kind, key, decide, options);
   if (!isGone) return { object, isGone };
   if (!options.dryRun) await core.services.release(kind, object);
-  if (answersObject.has(kind.plural)) return { object, isGone };
+  if (returnsDeletedObject.has(kind.plural)) return { object, isGone };
   const details = {
     name,
     ...(kind.group && { group: kind.group }),

@@ -93,7 +93,7 @@ function expiredContinue(start: string): Error {
   return error;
 }
 
-async function continued(core: Core, kind: Kind, selection: Selection, options: ListOptions, floor: number): Promise<ListResult> {
+async function listNextPage(core: Core, kind: Kind, selection: Selection, options: ListOptions, floor: number): Promise<ListResult> {
   const { revision, start } = parseContinueToken(options.continueToken);
   if (options.resourceVersion && options.resourceVersion !== '0')
     throw badRequest('specifying resource version is not allowed when using continue');
@@ -108,7 +108,7 @@ async function continued(core: Core, kind: Kind, selection: Selection, options: 
 
 const listExpired = (): Error => expired('The resourceVersion for the provided list is too old.');
 
-async function exactly(core: Core, kind: Kind, selection: Selection, options: ListOptions): Promise<ListResult> {
+async function listAtRevision(core: Core, kind: Kind, selection: Selection, options: ListOptions): Promise<ListResult> {
   try {
     return await listFromEtcd(core, kind, selection, options, Number(options.resourceVersion), '');
   } catch (error) {
@@ -126,13 +126,13 @@ export async function listObjects(core: Core, exchange: Exchange, kind: Kind): P
   const options = listOptionsOf(exchange.info, false, core.config.release);
   const { resourceVersion, resourceVersionMatch, limit } = options;
   const { revisionFloor } = exchange;
-  if (options.continueToken) return continued(core, kind, selection, options, revisionFloor);
+  if (options.continueToken) return listNextPage(core, kind, selection, options, revisionFloor);
   if (revisionFloor > 0 && resourceVersion !== '')
     await ignoreFailure(core.caches.of(kind).waitFor(revisionFloor), 'the cache serves what it has while etcd is unavailable');
   if (resourceVersion === '0') return listFromCache(core, kind, selection, 0);
   const isExact = resourceVersionMatch === 'Exact' || (resourceVersionMatch === '' && limit > 0 && resourceVersion !== '');
   if (isExact && Number(resourceVersion) < revisionFloor) throw listExpired();
-  if (isExact) return exactly(core, kind, selection, options);
+  if (isExact) return listAtRevision(core, kind, selection, options);
   if (resourceVersion !== '') return listFromCache(core, kind, selection, Number(resourceVersion));
   // `of` starts the kind's watch cache if it isn't running. Do that before listing, so that a watch can resume from the list's revision.
   core.caches.of(kind);

@@ -29,7 +29,7 @@ import { header } from '#host';
 import { errorMessage, isObject } from '#stdlib';
 import type { Release } from '#releases';
 import { parseJsonBody } from '../chain/3-decoding.ts';
-import { faultsOf, strictText, type ParsedBody } from '../chain/strict-faults.ts';
+import { strictErrorsOf, strictText, type ParsedBody } from '../chain/strict-errors.ts';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
 import { parseYamlBody } from '../yaml-body.ts';
@@ -97,7 +97,7 @@ export function parsePatch(kind: Pick<Kind, 'schema'> & Kind, type: PatchType, t
   const { value } = body;
   if (type === 'json') {
     const operations = decodeJsonPatch(value);
-    const faults = faultsOf(body, unknownInOperations(operations), true).map((fault) => `json patch ${fault}`);
+    const faults = strictErrorsOf(body, unknownInOperations(operations), true).map((fault) => `json patch ${fault}`);
     return { type, value, faults, apply: (document) => applyJsonPatch(document, operations) as JsonObject };
   }
   const faults = body.duplicates.map(duplicateFieldText);
@@ -249,9 +249,9 @@ async function applyObject(
       make: (current) => {
         const merged = applyConfiguration(current && deepCopy(current), deepCopy(applied), schemaOf(kind, exchange.release), write);
         const object = decodeApplied(kind, merged, exchange.release);
-        const twice = `error converting YAML to JSON: yaml: unmarshal errors:\n  ${faults.join('\n  ')}`;
-        if (faults.length > 0 && options.fieldValidation === 'Strict') throw badRequest(`error strict decoding YAML: ${twice}`);
-        if (faults.length > 0 && options.fieldValidation === 'Warn') exchange.warnings.add(twice);
+        const duplicatesMessage = `error converting YAML to JSON: yaml: unmarshal errors:\n  ${faults.join('\n  ')}`;
+        if (faults.length > 0 && options.fieldValidation === 'Strict') throw badRequest(`error strict decoding YAML: ${duplicatesMessage}`);
+        if (faults.length > 0 && options.fieldValidation === 'Warn') exchange.warnings.add(duplicatesMessage);
         const { uid } = object.metadata;
         if (!current && uid) {
           const detail = `uid mismatch: the provided object specified uid ${uid}, and no existing object was found`;

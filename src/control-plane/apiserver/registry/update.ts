@@ -23,7 +23,7 @@ export interface UpdateRequest {
   /** Returns a new object without mutating `current`, which is only undefined with `mayCreate`. */
   make(current: KubeObject | undefined): KubeObject | Promise<KubeObject>;
   /** Set for PUT, where the body's UID is a precondition. In a patch, a different UID is a validation error. */
-  readonly isWhole?: boolean;
+  readonly isPut?: boolean;
   /** Whether to create the object if it's missing. */
   readonly mayCreate?: boolean;
   /** Set if `make` updates `managedFields` itself, as server-side apply does. */
@@ -48,7 +48,7 @@ export function uidConflict(kind: Kind, name: string, key: string, wanted: strin
 function checkPreconditions(request: UpdateRequest, key: string, object: KubeObject, current: KubeObject): void {
   const resource = { group: request.kind.group, resource: request.kind.plural };
   const { uid, resourceVersion } = object.metadata;
-  if (request.isWhole && uid && uid !== current.metadata.uid) throw uidConflict(request.kind, request.name, key, uid, current.metadata.uid);
+  if (request.isPut && uid && uid !== current.metadata.uid) throw uidConflict(request.kind, request.name, key, uid, current.metadata.uid);
   if (resourceVersion && resourceVersion !== '0' && resourceVersion !== current.metadata.resourceVersion)
     throw conflict(resource, request.name);
   if (!resourceVersion && request.kind.strategy.allowUnconditionalUpdate === false) {
@@ -67,7 +67,7 @@ function completesDeletion(object: KubeObject, old: KubeObject): boolean {
   return !deletionGracePeriodSeconds;
 }
 
-async function change(
+async function prepareUpdate(
   core: Core,
   request: UpdateRequest,
   key: string,
@@ -129,7 +129,7 @@ export async function updateObject(core: Core, request: UpdateRequest, context: 
     await settle();
     settle = () => Promise.resolve();
     if (!current) throw notFound({ group: kind.group, resource: kind.plural }, name);
-    const changed = await change(core, request, key, current, context);
+    const changed = await prepareUpdate(core, request, key, current, context);
     settle = changed.settle;
     keep = changed.keep;
     isGone = 'remove' in changed.decision;

@@ -37,7 +37,7 @@ class WatchStream implements Watcher {
   private ended = false;
   private isFirst = true;
   /** The latest processed revision, for bookmarks. */
-  private seen: number;
+  private lastRevision: number;
   /** The limit on queued lines. It only applies after the initial replay. */
   private backlogMax = Infinity;
   private stops: Stop[] = [];
@@ -55,7 +55,7 @@ class WatchStream implements Watcher {
     private readonly from: number,
   ) {
     this.scope = selection.scope;
-    this.seen = from;
+    this.lastRevision = from;
   }
 
   onChange(change: Change): void {
@@ -78,7 +78,7 @@ class WatchStream implements Watcher {
   }
 
   onProgress(revision: number): void {
-    if (revision > this.seen) this.seen = revision;
+    if (revision > this.lastRevision) this.lastRevision = revision;
   }
 
   onEnd(): void {
@@ -110,7 +110,7 @@ class WatchStream implements Watcher {
 
   bookmark(annotations?: Record<string, string>): void {
     // Use the cache's revision if it's newer: `lastRevision` doesn't advance for changes outside this watcher's scope.
-    const revision = Math.max(this.seen, this.cache.revision);
+    const revision = Math.max(this.lastRevision, this.cache.revision);
     const object = {
       kind: this.kind.kind,
       apiVersion: apiVersionOf(this.kind),

@@ -14,14 +14,14 @@ const FIRST_PAUSE_MS = 1_000;
 const PAUSE_GROWTH = 1.6;
 
 /** etcd's endpoints and TLS credentials. */
-export interface EtcdPlace {
+export interface EtcdDialOptions {
   readonly endpoints: readonly string[];
   readonly identity: Identity | undefined;
   readonly rootCas: readonly Certificate[];
 }
 
 /** Returns the endpoints as URLs. An endpoint without a scheme gets https if TLS credentials are configured, and otherwise http. */
-export function endpointUrls({ endpoints, identity, rootCas }: EtcdPlace): string[] {
+export function endpointUrls({ endpoints, identity, rootCas }: EtcdDialOptions): string[] {
   const scheme = identity || rootCas.length > 0 ? 'https' : 'http';
   return endpoints.map((endpoint) =>
     (/^https?:\/\//.test(endpoint) ? endpoint : `${scheme}://${endpoint}`).replace('//localhost:', '//127.0.0.1:'),
@@ -29,7 +29,7 @@ export function endpointUrls({ endpoints, identity, rootCas }: EtcdPlace): strin
 }
 
 /** Returns gRPC's error message if the endpoint is unreachable, and undefined on success. */
-async function dialError(network: Network, url: string, { identity, rootCas }: EtcdPlace): Promise<string | undefined> {
+async function dialError(network: Network, url: string, { identity, rootCas }: EtcdDialOptions): Promise<string | undefined> {
   const [, scheme, address = '', host = '', port = ''] = /^(https?):\/\/(([^:/]*)(?::(\d+))?)/.exec(url) ?? [];
   const dialling = (cause: string): string => `transport: Error while dialing: ${cause}`;
   if (!port) return dialling(`dial tcp: address ${address}: missing port in address`);
@@ -47,12 +47,17 @@ async function dialError(network: Network, url: string, { identity, rootCas }: E
 }
 
 /** Retries until an endpoint accepts a connection. Returns false on timeout. */
-export async function reachEtcd(network: Network, clock: Clock, place: EtcdPlace, log: (message: string) => void): Promise<boolean> {
+export async function reachEtcd(
+  network: Network,
+  clock: Clock,
+  options: EtcdDialOptions,
+  log: (message: string) => void,
+): Promise<boolean> {
   const beganMs = clock.monotonicMs();
   let pauseMs = FIRST_PAUSE_MS;
   let nextLogMs = beganMs;
   for (;;) {
-    const problems = await Promise.all(endpointUrls(place).map(async (url) => ({ url, why: await dialError(network, url, place) })));
+    const problems = await Promise.all(endpointUrls(options).map(async (url) => ({ url, why: await dialError(network, url, options) })));
     if (problems.some(({ why }) => why === undefined)) return true;
     const nowMs = clock.monotonicMs();
     if (nowMs >= nextLogMs) {

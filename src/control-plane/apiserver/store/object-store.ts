@@ -75,7 +75,7 @@ export interface ObjectStore {
   /** Returns etcd's current revision, using a linearizable read. */
   currentRevision(): Promise<number>;
   /** Returns a store for one request. It stops writing once `work` is aborted, and records each etcd call in `trace`. */
-  during(work: RequestWork, trace?: Trace): ObjectStore;
+  forRequest(work: RequestWork, trace?: Trace): ObjectStore;
 }
 
 interface Decoded {
@@ -108,7 +108,7 @@ class EtcdObjectStore implements ObjectStore {
     private readonly trace?: Trace,
   ) {}
 
-  during(work: RequestWork, trace?: Trace): ObjectStore {
+  forRequest(work: RequestWork, trace?: Trace): ObjectStore {
     return new EtcdObjectStore(
       this.etcd,
       this.clock,

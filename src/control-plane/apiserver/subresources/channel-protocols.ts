@@ -100,5 +100,5 @@ export function chooseReaderProtocol(offered: readonly string[]): string | undef
 }
 
 /** Encodes a chunk for a read-only WebSocket protocol. */
-export const readAs = (protocol: string, chunk: BodyChunk): BodyChunk =>
+export const encodeForReader = (protocol: string, chunk: BodyChunk): BodyChunk =>
   protocol === BASE64_READER ? encodeBase64(bytesOf(chunk)) : bytesOf(chunk);

@@ -45,7 +45,7 @@ const MAX_TRIES = 5;
 const budgetResource = { group: 'policy', resource: 'poddisruptionbudget' };
 
 const isReady = ({ status }: Pod): boolean => isConditionTrue(status?.conditions as Condition[] | undefined, 'Ready');
-const isOver = ({ metadata, status }: Pod): boolean =>
+const isFinishedOrTerminating = ({ metadata, status }: Pod): boolean =>
   status?.phase === 'Succeeded' || status?.phase === 'Failed' || metadata.deletionTimestamp !== undefined;
 
 function budgetsOf(core: Core, kind: Kind, pod: Pod): PodDisruptionBudget[] {
@@ -86,7 +86,7 @@ export function spend(budget: PodDisruptionBudget, pod: string, nowMs: number): 
 }
 
 /** Whether an unready pod can be evicted without using up the budget. */
-function isFreeToGo({ spec, status }: PodDisruptionBudget, pod: Pod): boolean {
+function canEvictUnready({ spec, status }: PodDisruptionBudget, pod: Pod): boolean {
   if (isReady(pod)) return false;
   if (spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow') return true;
   return status !== undefined && status.desiredHealthy > 0 && status.currentHealthy >= status.desiredHealthy;
@@ -103,7 +103,7 @@ async function checkBudget(core: Core, exchange: Exchange, pod: Pod, dryRun: boo
   if (budgets.length > 1)
     throw failure(500, '', 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.');
   if (!budgets[0]) return { isGuarded: false, name };
-  if (isFreeToGo(budgets[0], pod)) return { isGuarded: true, name };
+  if (canEvictUnready(budgets[0], pod)) return { isGuarded: true, name };
   await core.store.update(kind, storageKey(kind, name, pod.metadata.namespace), (current) => {
     if (!current) throw notFound({ group: 'policy', resource: 'poddisruptionbudgets' }, name);
     const spent = spend(deepCopy(current.object) as PodDisruptionBudget, pod.metadata.name, exchange.nowMs);
@@ -142,8 +142,10 @@ async function evict(core: Core, exchange: Exchange, kind: Kind, eviction: Evict
   const stored = await core.store.get(kind, storageKey(kind, name, namespace));
   if (!stored) throw notFound({ group: '', resource: 'pods' }, name);
   const pod = stored.object as Pod;
-  const isFree = isOver(pod) || pod.status?.phase === 'Pending';
-  const { isGuarded, name: budget } = isFree ? { isGuarded: !isOver(pod), name: '' } : await checkBudget(core, exchange, pod, dryRun);
+  const ignoresBudget = isFinishedOrTerminating(pod) || pod.status?.phase === 'Pending';
+  const { isGuarded, name: budget } = ignoresBudget
+    ? { isGuarded: !isFinishedOrTerminating(pod), name: '' }
+    : await checkBudget(core, exchange, pod, dryRun);
   const wanted = eviction.deleteOptions?.preconditions;
   // Add a resourceVersion precondition if the eviction is only allowed because the pod isn't ready, so that a pod that becomes ready isn't
   // deleted.

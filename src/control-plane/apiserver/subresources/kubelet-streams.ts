@@ -6,7 +6,14 @@ import { errorMessage } from '#stdlib';
 import { removalWarning } from '#releases';
 import type { Core, Exchange } from '../core.ts';
 import { isSet } from '../request-info.ts';
-import { chooseProtocol, chooseReaderProtocol, internalErrorMessage, isTranslated, readAs, adaptProtocol } from './channel-protocols.ts';
+import {
+  chooseProtocol,
+  chooseReaderProtocol,
+  internalErrorMessage,
+  isTranslated,
+  encodeForReader,
+  adaptProtocol,
+} from './channel-protocols.ts';
 import { attributesOf } from '../authorization/attributes.ts';
 
 const KUBELET_PORT = 10250;
@@ -119,7 +126,7 @@ function logOverMessages({ headers }: Exchange, log: HttpResponse): HttpAnswer {
     headers: upgradeHeaders(protocol),
     async upgrade(stream) {
       try {
-        for await (const chunk of log.chunks()) await stream.send(readAs(protocol, chunk));
+        for await (const chunk of log.chunks()) await stream.send(encodeForReader(protocol, chunk));
         stream.end();
       } catch {
         // One side disconnected, so cancel both.

@@ -93,7 +93,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   const request = (await decodeBody(exchange, tokenRequestKind, options.fieldValidation)) as TokenRequest;
   placeInNamespace(tokenRequestKind, request, namespace);
   const seconds = (request.spec.expirationSeconds ??= EXPIRATION_DEFAULT_SECONDS);
-  const metadata = recorded(request, exchange, options.manager);
+  const metadata = metadataWithManagedFields(request, exchange, options.manager);
   if (metadata.name && metadata.name !== name)
     throw invalidObject(tokenRequestKind, name, [
       invalid('metadata.name', metadata.name, 'must match the service account name if specified'),
@@ -167,7 +167,7 @@ function matchUid(
   warnings.add(refusalWarning(detail, 'TokenRequestServiceAccountUIDValidation'));
 }
 
-function recorded(request: TokenRequest, exchange: Exchange, manager: string): TokenRequest['metadata'] {
+function metadataWithManagedFields(request: TokenRequest, exchange: Exchange, manager: string): TokenRequest['metadata'] {
   const write = fieldWriteOf(
     tokenRequestKind,
     { name: 'token', kind: 'TokenRequest', verbs: ['create'] },

@@ -112,11 +112,11 @@ class Cache implements WatchCache {
       this.follow(synced);
     } catch {
       // etcd is unavailable, which the health checks report. Reads keep using the old snapshot.
-      this.later(() => void this.relist(synced));
+      this.retryLater(() => void this.relist(synced));
     }
   }
 
-  private later(act: () => void): void {
+  private retryLater(act: () => void): void {
     if (!this.stopped) this.retry = this.clock.after(RETRY_MS, act);
   }
 
@@ -133,7 +133,7 @@ class Cache implements WatchCache {
     this.isSynced = true;
     this.generation++;
     if (wasSynced) this.watchers.endAll();
-    this.reach(revision);
+    this.advanceTo(revision);
   }
 
   /** Watches etcd, starting after the cache's revision. It reconnects when the watch ends, and relists if that revision was compacted. */
@@ -145,22 +145,22 @@ class Cache implements WatchCache {
       {
         onResponse: (response) => {
           if (response.canceled) isCompacted ||= (response.compactRevision ?? 0) > 0;
-          else if (!response.created || response.events.length > 0) this.take(response);
+          else if (!response.created || response.events.length > 0) this.applyResponse(response);
         },
         onEnd: () => {
           this.watch = undefined;
-          this.later(() => (isCompacted ? void this.relist(synced) : this.follow(synced)));
+          this.retryLater(() => (isCompacted ? void this.relist(synced) : this.follow(synced)));
         },
       },
     );
   }
 
-  private take(response: etcd.WatchResponse): void {
+  private applyResponse(response: etcd.WatchResponse): void {
     for (const event of response.events) this.apply(event);
     const last = response.events.at(-1)?.kv.modRevision ?? response.header.revision;
     // Don't advance the cache's revision for a fragment, because more events of the same revision may follow.
     if (response.fragment) return;
-    this.reach(response.events.length > 0 ? last : response.header.revision);
+    this.advanceTo(response.events.length > 0 ? last : response.header.revision);
     if (response.events.length === 0) this.watchers.progress(this.revision);
   }
 
@@ -178,7 +178,7 @@ class Cache implements WatchCache {
     if (this.kind.kind === 'Event') after?.shrink();
   }
 
-  private reach(revision: number): void {
+  private advanceTo(revision: number): void {
     if (revision > this.revision) this.revision = revision;
     if (this.waiters.length === 0) return;
     const waiting = this.waiters;

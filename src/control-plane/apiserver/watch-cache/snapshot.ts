@@ -16,24 +16,24 @@ export interface Snapshot {
   readonly bytes: number;
 }
 
-type Shelf = Map<string, Map<string, StoredVersion>>;
+type Index = Map<string, Map<string, StoredVersion>>;
 
-function shelve(shelf: Shelf, name: string, version: StoredVersion): void {
+function addToIndex(index: Index, name: string, version: StoredVersion): void {
   if (!name) return;
-  const place = shelf.get(name) ?? new Map<string, StoredVersion>();
-  shelf.set(name, place.set(version.key, version));
+  const bucket = index.get(name) ?? new Map<string, StoredVersion>();
+  index.set(name, bucket.set(version.key, version));
 }
-function unshelve(shelf: Shelf, name: string, key: string): void {
-  const place = shelf.get(name);
-  place?.delete(key);
-  if (place?.size === 0) shelf.delete(name);
+function removeFromIndex(index: Index, name: string, key: string): void {
+  const bucket = index.get(name);
+  bucket?.delete(key);
+  if (bucket?.size === 0) index.delete(name);
 }
 const byKey = (a: StoredVersion, b: StoredVersion): number => (a.key < b.key ? -1 : a.key > b.key ? 1 : 0);
 
 export function createSnapshot(costs: ServerCosts): Snapshot {
   const all = new Map<string, StoredVersion>();
-  const namespaces: Shelf = new Map();
-  const nodes: Shelf = new Map();
+  const namespaces: Index = new Map();
+  const nodes: Index = new Map();
   /** The cached list of all objects, sorted by key. Every change discards it. */
   let sorted: StoredVersion[] | undefined;
   let bytes = 0;
@@ -42,8 +42,8 @@ export function createSnapshot(costs: ServerCosts): Snapshot {
     if (!old) return undefined;
     bytes -= old.bytes;
     costs.cached(-1, old.bytes);
-    unshelve(namespaces, old.namespace, key);
-    unshelve(nodes, old.nodeName, key);
+    removeFromIndex(namespaces, old.namespace, key);
+    removeFromIndex(nodes, old.nodeName, key);
     return old;
   };
   return {
@@ -53,8 +53,8 @@ export function createSnapshot(costs: ServerCosts): Snapshot {
       costs.cached(1, version.bytes);
       all.set(version.key, version);
       bytes += version.bytes;
-      shelve(namespaces, version.namespace, version);
-      shelve(nodes, version.nodeName, version);
+      addToIndex(namespaces, version.namespace, version);
+      addToIndex(nodes, version.nodeName, version);
       sorted = undefined;
       return old;
     },

@@ -2,7 +2,7 @@
  * The object versions and changes in a watch cache. A version keeps etcd's JSON, which is sent to watchers with the resourceVersion spliced
  * in. Superseded versions keep only that text.
  */
-import { dropOfOtherReleases, type Kind } from '#api';
+import { dropFieldsOfOtherReleases, type Kind } from '#api';
 import { formatJson, type KubeObject, type WatchEventType } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Release } from '#releases';
@@ -52,13 +52,13 @@ export class StoredVersion implements Version {
   constructor(
     private readonly kind: Kind,
     kv: StoredValue,
-    isLate: boolean,
+    isLazy: boolean,
     private readonly release: Release,
   ) {
     this.key = kv.key;
     this.revision = kv.modRevision;
     this.text = kv.value;
-    this.namespace = (isLate ? namespaceOfStored(kv.value) : undefined) ?? this.object.metadata.namespace ?? '';
+    this.namespace = (isLazy ? namespaceOfStored(kv.value) : undefined) ?? this.object.metadata.namespace ?? '';
     this.nodeName = nodeNameOf(this.decoded);
   }
 
@@ -69,7 +69,7 @@ export class StoredVersion implements Version {
   get object(): Readonly<KubeObject> {
     if (this.decoded) return this.decoded;
     this.decoded = decodeStored(this.kind, this.text, this.revision);
-    this.isServable = this.kind.ownSchema !== undefined || !dropOfOtherReleases(this.kind.schema, this.decoded, this.release);
+    this.isServable = this.kind.ownSchema !== undefined || !dropFieldsOfOtherReleases(this.kind.schema, this.decoded, this.release);
     return this.decoded;
   }
 

@@ -39,7 +39,7 @@ function bucketKey(scope: WatchScope): string {
 export function createWatcherIndex(): WatcherIndex {
   const buckets = new Map<string, Set<Watcher>>();
   let size = 0;
-  const show = (key: string, change: Change): void => {
+  const notify = (key: string, change: Change): void => {
     const bucket = buckets.get(key);
     if (bucket) for (const watcher of bucket) watcher.onChange(change);
   };
@@ -64,14 +64,14 @@ export function createWatcherIndex(): WatcherIndex {
       if (size === 0) return;
       const { metadata } = (change.after ?? change.before)!.object;
       const namespace = metadata.namespace ?? '';
-      show('all', change);
-      if (namespace) show(`namespace/${namespace}`, change);
-      show(`name/${namespace}/${metadata.name}`, change);
-      if (namespace) show(`name//${metadata.name}`, change);
+      notify('all', change);
+      if (namespace) notify(`namespace/${namespace}`, change);
+      notify(`name/${namespace}/${metadata.name}`, change);
+      if (namespace) notify(`name//${metadata.name}`, change);
       const nodeAfter = nodeNameOf(change.after?.object);
       const nodeBefore = nodeNameOf(change.before?.object);
-      if (nodeAfter) show(`node/${nodeAfter}`, change);
-      if (nodeBefore && nodeBefore !== nodeAfter) show(`node/${nodeBefore}`, change);
+      if (nodeAfter) notify(`node/${nodeAfter}`, change);
+      if (nodeBefore && nodeBefore !== nodeAfter) notify(`node/${nodeBefore}`, change);
     },
     progress: (revision) => each((watcher) => watcher.onProgress(revision)),
     endAll: () => each((watcher) => watcher.onEnd()),

@@ -23,20 +23,20 @@ function nodeError({ subject }: CertificateRequest): string | undefined {
 }
 
 /** Returns an error message, or undefined if the request can be signed. */
-type Judge = (request: CertificateRequest, usages: readonly string[]) => string | undefined;
+type RequestValidator = (request: CertificateRequest, usages: readonly string[]) => string | undefined;
 
 const hasNames = ({ dnsNames, ipAddresses }: CertificateRequest): boolean => dnsNames.length + ipAddresses.length > 0;
 
 /** The signer for kubelet client certificates. */
 export const KUBELET_CLIENT = 'kubernetes.io/kube-apiserver-client-kubelet';
 
-export const kubeletClientError: Judge = (request, usages) =>
+export const kubeletClientError: RequestValidator = (request, usages) =>
   nodeError(request) ??
   (hasNames(request) ? 'DNS, email, IP and URI subjectAltNames are not allowed' : undefined) ??
   usagesError(usages, 'client auth', clientUsages);
 
 /** The validator for each signer that is built into kube-controller-manager. */
-const signers: Readonly<Record<string, Judge>> = {
+const signers: Readonly<Record<string, RequestValidator>> = {
   'kubernetes.io/kube-apiserver-client': (_, usages) => usagesError(usages, 'client auth', clientUsages),
   [KUBELET_CLIENT]: kubeletClientError,
   'kubernetes.io/kubelet-serving': (request, usages) =>

@@ -6,9 +6,9 @@ import type { TimeZone } from '#stdlib';
 const SECOND_MS = 1_000;
 const MINUTE_MS = 60 * SECOND_MS;
 /** The most missed schedule times that are counted one by one. */
-const MOST_MISSED = 100;
+const MAX_MISSED = 100;
 
-export const isOver = ({ status }: Job): boolean =>
+export const isJobFinished = ({ status }: Job): boolean =>
   (status?.conditions ?? []).some(
     (condition) => (condition.type === 'Complete' || condition.type === 'Failed') && condition.status === 'True',
   );
@@ -38,9 +38,9 @@ export function dueTime(
   while (nextMs !== undefined && nextMs <= nowMs) {
     dueMs = nextMs;
     missed++;
-    nextMs = nextTime(schedule, missed > MOST_MISSED ? Math.max(nextMs, nowMs - MINUTE_MS) : nextMs, zone);
+    nextMs = nextTime(schedule, missed > MAX_MISSED ? Math.max(nextMs, nowMs - MINUTE_MS) : nextMs, zone);
   }
-  return { tooMany: missed > MOST_MISSED, ...(dueMs !== undefined && { dueMs }), ...(nextMs !== undefined && { nextMs }) };
+  return { tooMany: missed > MAX_MISSED, ...(dueMs !== undefined && { dueMs }), ...(nextMs !== undefined && { nextMs }) };
 }
 
 /** Builds the Job for a scheduled time. Its name ends with that time in minutes, so a retry can't create a duplicate. */
@@ -82,25 +82,25 @@ export function reviewJobs(
   for (const job of own) {
     const { name, uid } = job.metadata;
     const isKnown = known.some((reference) => reference.uid === uid);
-    if (!isKnown && !isOver(job))
+    if (!isKnown && !isJobFinished(job))
       events.push({
         type: 'Warning',
         reason: 'UnexpectedJob',
         message: `Saw a job that the controller did not create or forgot: ${name}`,
       });
-    if (isKnown && isOver(job))
+    if (isKnown && isJobFinished(job))
       events.push({
         type: 'Normal',
         reason: 'SawCompletedJob',
         message: `Saw completed job: ${name}, condition: ${hasFailed(job) ? 'Failed' : 'Complete'}`,
       });
-    const completed = isOver(job) && !hasFailed(job) ? (job.status?.completionTime as string | undefined) : undefined;
+    const completed = isJobFinished(job) && !hasFailed(job) ? (job.status?.completionTime as string | undefined) : undefined;
     if (completed && completed > (lastSuccessfulTime ?? '')) lastSuccessfulTime = completed;
   }
   const active = known.filter(({ name, uid }) => {
     const job = own.find(({ metadata }) => metadata.uid === uid);
     if (!job) events.push({ type: 'Normal', reason: 'MissingJob', message: `Active job went missing: ${name ?? ''}` });
-    return job !== undefined && !isOver(job);
+    return job !== undefined && !isJobFinished(job);
   });
   return { active, lastSuccessfulTime, events };
 }

@@ -3,11 +3,11 @@ import { parseSchedule, type CronJob, type Job, type Schedule } from '#api';
 import { asDouble, formatTime, isAlreadyExists, isControlledBy, isNotFound, parseTime, deepEqual } from '#apimachinery';
 import { resources, type EventRecorder, type ReconcileResult, type RestClient } from '#client';
 import { errorMessage, timeZoneNamed, type TimeZone } from '#stdlib';
-import { dueTime, hasFailed, isOver, jobOf, referenceOf, reviewJobs } from './plan.ts';
+import { dueTime, hasFailed, isJobFinished, jobOf, referenceOf, reviewJobs } from './plan.ts';
 import type { ManagerContext } from '../manager/settings.ts';
 
 /** The extra delay of a requeue, so that the scheduled time has definitely passed by then. */
-const AFTER_MS = 100;
+const REQUEUE_MARGIN_MS = 100;
 
 async function deleteJob(client: RestClient, events: EventRecorder, cronJob: CronJob, name: string): Promise<void> {
   try {
@@ -23,7 +23,7 @@ async function cleanUp(client: RestClient, events: EventRecorder, cronJob: CronJ
   const start = ({ status, metadata }: Job): string => status?.startTime ?? metadata.creationTimestamp ?? '';
   const { successfulJobsHistoryLimit = 3, failedJobsHistoryLimit = 1 } = cronJob.spec ?? {};
   for (const [limit, isKind] of [
-    [successfulJobsHistoryLimit, (job: Job) => isOver(job) && !hasFailed(job)],
+    [successfulJobsHistoryLimit, (job: Job) => isJobFinished(job) && !hasFailed(job)],
     [failedJobsHistoryLimit, hasFailed],
   ] as const) {
     const finished = jobs.filter(isKind).sort((a, b) => (start(a) < start(b) ? -1 : 1));
@@ -52,7 +52,7 @@ class Pass {
     public status: Status,
   ) {}
 
-  private warn(type: 'Normal' | 'Warning', reason: string, message: string): void {
+  private recordEvent(type: 'Normal' | 'Warning', reason: string, message: string): void {
     this.context.events.event(this.cronJob, type, reason, message);
   }
 
@@ -62,7 +62,7 @@ class Pass {
     const { concurrencyPolicy } = this.cronJob.spec!;
     const active = this.status.active ?? [];
     if (concurrencyPolicy === 'Forbid' && active.length > 0)
-      return this.warn(
+      return this.recordEvent(
         'Normal',
         'JobAlreadyActive',
         'Not starting job because prior execution is running and concurrency policy is Forbid',
@@ -75,28 +75,28 @@ class Pass {
     let made: Job;
     try {
       made = await client.create(resources.jobs, planned);
-      this.warn('Normal', 'SuccessfulCreate', `Created job ${made.metadata.name}`);
+      this.recordEvent('Normal', 'SuccessfulCreate', `Created job ${made.metadata.name}`);
     } catch (error) {
       if (!isAlreadyExists(error)) {
-        this.warn('Warning', 'FailedCreate', `Error creating job: ${errorMessage(error)}`);
+        this.recordEvent('Warning', 'FailedCreate', `Error creating job: ${errorMessage(error)}`);
         throw error;
       }
       // An earlier pass may have created the Job without recording it. If it has another owner, skip this run.
       made = await client.get(resources.jobs, planned.metadata.name, planned.metadata.namespace);
       if (!isControlledBy(made, this.cronJob)) return;
     }
-    const running = isOver(made) ? [] : [referenceOf(made)];
+    const running = isJobFinished(made) ? [] : [referenceOf(made)];
     this.status = { ...this.status, active: [...(this.status.active ?? []), ...running], lastScheduleTime: formatTime(dueMs) as never };
   }
 
   /** Starts a Job if one is due, and returns when to requeue. */
-  async keepTime(): Promise<ReconcileResult | undefined> {
+  async startDueJob(): Promise<ReconcileResult | undefined> {
     const found = scheduleOf(this.context.events, this.cronJob);
     if (!found || this.cronJob.spec?.suspend) return undefined;
     const nowMs = this.context.clock.wallMs();
     const { dueMs, tooMany, nextMs } = dueTime(this.cronJob, found.schedule, nowMs, found.zone);
     if (tooMany)
-      this.warn(
+      this.recordEvent(
         'Warning',
         'TooManyMissedTimes',
         'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
@@ -104,7 +104,7 @@ class Pass {
     const deadline = this.cronJob.spec?.startingDeadlineSeconds;
     const isPastDeadline = dueMs !== undefined && deadline !== undefined && dueMs + asDouble(deadline) * 1_000 < nowMs;
     if (isPastDeadline)
-      this.warn(
+      this.recordEvent(
         'Warning',
         'MissSchedule',
         `Missed scheduled time to start a job: ${new Date(dueMs).toUTCString().replace('GMT', '+0000')}`,
@@ -112,7 +112,7 @@ class Pass {
     const { lastScheduleTime } = this.status;
     const isDone = dueMs !== undefined && lastScheduleTime !== undefined && parseTime(String(lastScheduleTime)) === dueMs;
     if (dueMs !== undefined && !isPastDeadline && !isDone) await this.start(dueMs);
-    return nextMs === undefined ? undefined : { requeueAfterMs: nextMs - nowMs + AFTER_MS };
+    return nextMs === undefined ? undefined : { requeueAfterMs: nextMs - nowMs + REQUEUE_MARGIN_MS };
   }
 }
 
@@ -129,7 +129,7 @@ export async function syncCronJob(context: ManagerContext, cronJob: CronJob, own
   const reviewed = { ...cronJob.status, active: [...active], ...(lastSuccessfulTime && { lastSuccessfulTime }) } as Status;
   const pass = new Pass(context, cronJob, reviewed);
   try {
-    return await pass.keepTime();
+    return await pass.startDueJob();
   } finally {
     await writeStatus(client, cronJob, pass.status);
   }

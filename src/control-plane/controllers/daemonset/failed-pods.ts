@@ -1,8 +1,8 @@
 /** Exponential backoff for replacing failed DaemonSet pods, so that a node that rejects them doesn't cause a hot loop. */
 import type { Clock } from '#host';
 
-const FIRST_MS = 1_000;
-const MOST_MS = 15 * 60_000;
+const INITIAL_BACKOFF_MS = 1_000;
+const MAX_BACKOFF_MS = 15 * 60_000;
 
 /** Tracks the backoff for failed pods, separately for each DaemonSet, revision and node. */
 export interface FailedPods {
@@ -16,11 +16,11 @@ export function failedPods(clock: Pick<Clock, 'monotonicMs'>): FailedPods {
     waitMs(key) {
       const now = clock.monotonicMs();
       // The backoff resets after a long time without failures.
-      for (const [other, { sinceMs }] of waits) if (now - sinceMs > 2 * MOST_MS) waits.delete(other);
+      for (const [other, { sinceMs }] of waits) if (now - sinceMs > 2 * MAX_BACKOFF_MS) waits.delete(other);
       const last = waits.get(key);
       const leftMs = last ? last.sinceMs + last.ms - now : 0;
       if (leftMs > 0) return leftMs;
-      waits.set(key, { ms: last ? Math.min(last.ms * 2, MOST_MS) : FIRST_MS, sinceMs: now });
+      waits.set(key, { ms: last ? Math.min(last.ms * 2, MAX_BACKOFF_MS) : INITIAL_BACKOFF_MS, sinceMs: now });
       return 0;
     },
   };

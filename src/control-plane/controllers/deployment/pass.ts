@@ -10,7 +10,16 @@ import type { ManagerContext } from '../manager/settings.ts';
 import { newReplicas, sizeOf } from './plan.ts';
 import { findNewReplicaSet, newReplicaSet, newReplicaSetAnnotations, nextRevision, REVISION, sizeAnnotations } from './revisions.ts';
 import { expiredRevisions, hasReplicas, nextSizes, stageOf } from './stage.ts';
-import { finding, isComplete, pauseFinding, progressOf, statusOf, withFinding, type DeploymentStatus, type Finding } from './status.ts';
+import {
+  conditionFor,
+  isComplete,
+  pauseCondition,
+  progressOf,
+  statusOf,
+  withConditionUpdate,
+  type DeploymentStatus,
+  type ConditionUpdate,
+} from './status.ts';
 
 type Annotations = Readonly<Record<string, string>>;
 
@@ -34,7 +43,7 @@ export class DeploymentPass {
     const old = owned.filter((replicaset) => replicaset !== current);
     const stage = stageOf(this.#deployment, owned, () => old.some(hasReplicas) || havePods(old));
     if (stage !== 'deleting') {
-      await this.#reportProgress(pauseFinding(this.#deployment));
+      await this.#reportProgress(pauseCondition(this.#deployment));
       if (current) current = await this.#refreshCurrent(current, old);
       else if (stage === 'advancing') {
         current = await this.#createCurrent(old);
@@ -59,7 +68,7 @@ export class DeploymentPass {
     const current = await this.#amendReplicaSet(stored, annotations, 'minReadySeconds', this.#deployment.spec?.minReadySeconds ?? 0);
     await this.#copyRevision(current);
     if (!progressOf(this.#deployment))
-      await this.#reportProgress(finding('FoundNewReplicaSet', `Found new replica set "${current.metadata.name}"`));
+      await this.#reportProgress(conditionFor('FoundNewReplicaSet', `Found new replica set "${current.metadata.name}"`));
     return current;
   }
 
@@ -78,12 +87,12 @@ export class DeploymentPass {
     if (!current) return undefined;
     this.#recordScaling(current, 0, sizeOf(draft));
     await this.#copyRevision(current);
-    await this.#reportProgress(finding('NewReplicaSetCreated', `Created new replica set "${name}"`));
+    await this.#reportProgress(conditionFor('NewReplicaSetCreated', `Created new replica set "${name}"`));
     return current;
   }
 
   async #failCreation(name: string, error: unknown): Promise<never> {
-    const failure = finding('ReplicaSetCreateError', `Failed to create new replica set "${name}": ${errorMessage(error)}`);
+    const failure = conditionFor('ReplicaSetCreateError', `Failed to create new replica set "${name}": ${errorMessage(error)}`);
     await this.#report(failure);
     this.#context.events.event(this.#deployment, 'Warning', failure.reason, failure.message);
     throw error;
@@ -120,12 +129,14 @@ export class DeploymentPass {
   }
 
   /** Updates the Progressing condition, but only if the Deployment has progressDeadlineSeconds. */
-  async #reportProgress(found: Finding | undefined): Promise<void> {
+  async #reportProgress(found: ConditionUpdate | undefined): Promise<void> {
     if (found && this.#deployment.spec?.progressDeadlineSeconds !== undefined) await this.#report(found);
   }
 
-  #report(found: Finding): Promise<void> {
-    return this.#amendStatus({ conditions: withFinding(this.#deployment.status?.conditions ?? [], found, this.#context.clock.wallMs()) });
+  #report(found: ConditionUpdate): Promise<void> {
+    return this.#amendStatus({
+      conditions: withConditionUpdate(this.#deployment.status?.conditions ?? [], found, this.#context.clock.wallMs()),
+    });
   }
 
   #amendStatus(fields: DeploymentStatus): Promise<void> {

@@ -9,7 +9,7 @@ export type DeploymentStatus = NonNullable<Deployment['status']>;
 type Conditions = NonNullable<DeploymentStatus['conditions']>;
 
 /** A condition without its timestamps. */
-export type Finding = Readonly<Record<'type' | 'status' | 'reason' | 'message', string>>;
+export type ConditionUpdate = Readonly<Record<'type' | 'status' | 'reason' | 'message', string>>;
 
 /** With this `progressDeadlineSeconds`, a rollout never times out. */
 export const NO_DEADLINE = 2 ** 31 - 1;
@@ -29,7 +29,7 @@ const REASONS = {
 } as const;
 
 /** Builds a condition from a reason and a message, looking up its type and status. */
-export function finding(reason: keyof typeof REASONS, message: string): Finding {
+export function conditionFor(reason: keyof typeof REASONS, message: string): ConditionUpdate {
   const [type, status] = REASONS[reason];
   return { type, status, reason, message };
 }
@@ -38,7 +38,7 @@ export function finding(reason: keyof typeof REASONS, message: string): Finding 
  * Sets a condition, unless one with the same type, status and reason exists. ReplicaSetUpdated is always written, because the progress
  * deadline counts from its latest time.
  */
-export function withFinding(conditions: Conditions, found: Finding, nowMs: number): Conditions {
+export function withConditionUpdate(conditions: Conditions, found: ConditionUpdate, nowMs: number): Conditions {
   const isAdvance = found.reason === 'ReplicaSetUpdated';
   const isKnown = conditions.some(({ type, status, reason }) => type === found.type && status === found.status && reason === found.reason);
   if (isKnown && !isAdvance) return conditions;
@@ -57,11 +57,11 @@ export const isComplete = (deployment: Deployment, status: DeploymentStatus): bo
   [status.replicas, status.updatedReplicas, status.availableReplicas].every((count = 0) => count === desiredOf(deployment));
 
 /** Returns the Progressing condition for a pause or resume, if any. A pause doesn't overwrite ProgressDeadlineExceeded. */
-export function pauseFinding(deployment: Deployment): Finding | undefined {
+export function pauseCondition(deployment: Deployment): ConditionUpdate | undefined {
   const reason = progressOf(deployment)?.reason;
   if (deployment.spec?.paused)
-    return reason === 'ProgressDeadlineExceeded' ? undefined : finding('DeploymentPaused', 'Deployment is paused');
-  return reason === 'DeploymentPaused' ? finding('DeploymentResumed', 'Deployment is resumed') : undefined;
+    return reason === 'ProgressDeadlineExceeded' ? undefined : conditionFor('DeploymentPaused', 'Deployment is paused');
+  return reason === 'DeploymentPaused' ? conditionFor('DeploymentResumed', 'Deployment is resumed') : undefined;
 }
 
 /** Returns the counts that measure a rollout's progress. It has progressed if any of them rises. */
@@ -69,12 +69,12 @@ function measuresOf({ replicas = 0, updatedReplicas = 0, readyReplicas = 0, avai
   return [updatedReplicas, readyReplicas, availableReplicas, updatedReplicas - replicas];
 }
 
-function progressFinding(
+function progressCondition(
   deployment: Deployment,
   { stage, current }: Rollout,
   counts: DeploymentStatus,
   nowMs: number,
-): Finding | undefined {
+): ConditionUpdate | undefined {
   const deadline = deployment.spec?.progressDeadlineSeconds;
   if (deadline === undefined || stage === 'held' || stage === 'deleting') return undefined;
   const { reason, lastUpdateTime } = progressOf(deployment) ?? {};
@@ -82,15 +82,16 @@ function progressFinding(
   // Leave the condition alone after a finished rollout, even if pods fail or recover later.
   if (hadFinished && counts.replicas === counts.updatedReplicas) return undefined;
   const subject = current ? `ReplicaSet "${current.metadata.name}"` : `Deployment "${deployment.metadata.name}"`;
-  if (isComplete(deployment, counts)) return finding('NewReplicaSetAvailable', `${subject} has successfully progressed.`);
+  if (isComplete(deployment, counts)) return conditionFor('NewReplicaSetAvailable', `${subject} has successfully progressed.`);
   const before = measuresOf(deployment.status ?? {});
-  if (measuresOf(counts).some((measure, at) => measure > before[at]!)) return finding('ReplicaSetUpdated', `${subject} is progressing.`);
+  if (measuresOf(counts).some((measure, at) => measure > before[at]!))
+    return conditionFor('ReplicaSetUpdated', `${subject} is progressing.`);
   const stalledMs = nowMs - (maybeParseTime(lastUpdateTime) ?? nowMs);
   const isOverdue = !hadFinished && deadline !== NO_DEADLINE && stalledMs > deadline * 1000;
-  return isOverdue ? finding('ProgressDeadlineExceeded', `${subject} has timed out progressing.`) : undefined;
+  return isOverdue ? conditionFor('ProgressDeadlineExceeded', `${subject} has timed out progressing.`) : undefined;
 }
 
-function failureFinding(all: readonly ReplicaSet[]): Finding | undefined {
+function failureCondition(all: readonly ReplicaSet[]): ConditionUpdate | undefined {
   const failure = findCondition(
     all.flatMap(({ status }) => status?.conditions ?? []),
     'ReplicaFailure',
@@ -126,11 +127,11 @@ export function statusOf(deployment: Deployment, rollout: Rollout, release: Rele
   const counts = countsOf(deployment, rollout, release);
   const availability =
     (counts.availableReplicas ?? 0) >= rolloutRange(deployment).floor
-      ? finding('MinimumReplicasAvailable', 'Deployment has minimum availability.')
-      : finding('MinimumReplicasUnavailable', 'Deployment does not have minimum availability.');
-  const failure = failureFinding(replicaSetsOf(rollout));
+      ? conditionFor('MinimumReplicasAvailable', 'Deployment has minimum availability.')
+      : conditionFor('MinimumReplicasUnavailable', 'Deployment does not have minimum availability.');
+  const failure = failureCondition(replicaSetsOf(rollout));
   let conditions = (deployment.status?.conditions ?? []).filter(({ type }) => failure || type !== 'ReplicaFailure');
-  for (const found of [availability, progressFinding(deployment, rollout, counts, nowMs), failure])
-    if (found) conditions = withFinding(conditions, found, nowMs);
+  for (const found of [availability, progressCondition(deployment, rollout, counts, nowMs), failure])
+    if (found) conditions = withConditionUpdate(conditions, found, nowMs);
   return { ...counts, conditions };
 }

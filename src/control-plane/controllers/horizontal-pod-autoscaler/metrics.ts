@@ -8,11 +8,11 @@ import { proposeReplicas, type Behavior, type PodMetrics, type ResourceTarget } 
 type MetricSpec = NonNullable<NonNullable<HorizontalPodAutoscaler['spec']>['metrics']>[number];
 
 /** A metric's proposed replica count, or the reason that it failed. */
-export type Judged =
+export type MetricResult =
   | { readonly replicas: number; readonly subject: string; readonly status: object }
   | { readonly reason: string; readonly failure: string; readonly message: string };
 
-export interface Surroundings {
+export interface MetricContext {
   readonly client: RestClient;
   readonly namespace: string;
   /** The pod selector from the target's scale subresource. */
@@ -23,7 +23,7 @@ export interface Surroundings {
   readonly nowMs: number;
 }
 
-async function podMetrics({ client, namespace, selector }: Surroundings): Promise<readonly PodMetrics[]> {
+async function podMetrics({ client, namespace, selector }: MetricContext): Promise<readonly PodMetrics[]> {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${namespace}/pods?labelSelector=${encodeURIComponent(selector)}`;
   const failed = (cause: string): Error => new Error(`unable to fetch metrics from resource metrics API: ${cause}`);
   let items: readonly PodMetrics[];
@@ -39,7 +39,7 @@ async function podMetrics({ client, namespace, selector }: Surroundings): Promis
   return items;
 }
 
-export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings): Promise<Judged> {
+export async function evaluateMetric(metric: MetricSpec, metricContext: MetricContext): Promise<MetricResult> {
   const { type } = metric;
   const source = type === 'Resource' ? metric.resource : type === 'ContainerResource' ? metric.containerResource : undefined;
   if (!source) {
@@ -51,7 +51,7 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
   const container = 'container' in source ? (source.container as string) : undefined;
   const target: ResourceTarget = {
     name,
-    behavior: surroundings.behavior,
+    behavior: metricContext.behavior,
     ...(container && { container }),
     ...(wanted.averageUtilization === undefined
       ? { averageValue: String(wanted.averageValue ?? '') }
@@ -61,10 +61,10 @@ export async function judgeMetric(metric: MetricSpec, surroundings: Surroundings
   const kind = container ? 'container resource' : 'resource';
   const measure = isUtilization ? 'utilization' : container ? 'value' : 'usage';
   try {
-    const metrics = await podMetrics(surroundings).catch((error: unknown) => {
+    const metrics = await podMetrics(metricContext).catch((error: unknown) => {
       throw new Error(`unable to get metrics for resource ${name}: ${errorMessage(error)}`, { cause: error });
     });
-    const { replicas, current } = proposeReplicas(surroundings.pods, metrics, target, surroundings.replicas, surroundings.nowMs);
+    const { replicas, current } = proposeReplicas(metricContext.pods, metrics, target, metricContext.replicas, metricContext.nowMs);
     const field = container ? 'containerResource' : 'resource';
     return {
       replicas,

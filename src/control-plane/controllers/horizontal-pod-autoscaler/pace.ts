@@ -15,7 +15,7 @@ export interface Paced {
 }
 
 /** An autoscaler's recent recommendations and scaling events. */
-export interface Memory {
+export interface ScalingHistory {
   readonly recommendations: { readonly atMs: number; readonly replicas: number }[];
   readonly changes: { readonly atMs: number; readonly by: number }[];
 }
@@ -33,7 +33,7 @@ const MANY: ConditionReason = ['TooManyReplicas', 'the desired replica count is 
 const FEW: ConditionReason = ['TooFewReplicas', 'the desired replica count is less than the minimum replica count'];
 
 /** Returns the replica limit that the policies allow for scaling up (1) or down (-1). */
-function boundOf(rules: Rules | undefined, sign: 1 | -1, replicas: number, { changes }: Memory, nowMs: number): number {
+function boundOf(rules: Rules | undefined, sign: 1 | -1, replicas: number, { changes }: ScalingHistory, nowMs: number): number {
   if (rules?.selectPolicy === 'Disabled') return replicas;
   const bounds = (rules?.policies ?? []).map(({ type, value, periodSeconds }) => {
     const recent = changes.filter(({ atMs }) => atMs > nowMs - periodSeconds * 1000);
@@ -48,7 +48,13 @@ function boundOf(rules: Rules | undefined, sign: 1 | -1, replicas: number, { cha
 }
 
 /** Applies the stabilization windows: scaling up uses the lowest recommendation in its window, and scaling down uses the highest. */
-function stabilized(behavior: Behavior | undefined, replicas: number, wanted: number, { recommendations }: Memory, nowMs: number): number {
+function stabilized(
+  behavior: Behavior | undefined,
+  replicas: number,
+  wanted: number,
+  { recommendations }: ScalingHistory,
+  nowMs: number,
+): number {
   const within = (seconds: number): number[] =>
     recommendations.filter(({ atMs }) => atMs > nowMs - seconds * 1000).map((each) => each.replicas);
   const up = Math.min(wanted, ...within(behavior?.scaleUp?.stabilizationWindowSeconds ?? 0));
@@ -62,21 +68,21 @@ export function pace(
   spec: NonNullable<HorizontalPodAutoscaler['spec']>,
   replicas: number,
   wanted: number,
-  memory: Memory,
+  history: ScalingHistory,
   nowMs: number,
 ): Paced {
   const { behavior, minReplicas = 1, maxReplicas } = spec;
-  const steady = stabilized(behavior, replicas, wanted, memory, nowMs);
-  for (const list of [memory.recommendations, memory.changes]) while (list[0] && list[0].atMs < nowMs - REMEMBERED_MS) list.shift();
-  memory.recommendations.push({ atMs: nowMs, replicas: wanted });
+  const steady = stabilized(behavior, replicas, wanted, history, nowMs);
+  for (const list of [history.recommendations, history.changes]) while (list[0] && list[0].atMs < nowMs - REMEMBERED_MS) list.shift();
+  history.recommendations.push({ atMs: nowMs, replicas: wanted });
   const able: ConditionReason =
     steady === wanted
       ? READY
       : behavior && wanted >= replicas
         ? ['ScaleUpStabilized', 'recent recommendations were lower than current one, applying the lowest recent recommendation']
         : ['ScaleDownStabilized', 'recent recommendations were higher than current one, applying the highest recent recommendation'];
-  const fastest = behavior ? boundOf(behavior.scaleUp, 1, replicas, memory, nowMs) : Math.max(2 * replicas, 4);
-  const slowest = behavior ? boundOf(behavior.scaleDown, -1, replicas, memory, nowMs) : 0;
+  const fastest = behavior ? boundOf(behavior.scaleUp, 1, replicas, history, nowMs) : Math.max(2 * replicas, 4);
+  const slowest = behavior ? boundOf(behavior.scaleDown, -1, replicas, history, nowMs) : 0;
   const [most, tooMany] = fastest < maxReplicas ? [fastest, FAST_UP] : [maxReplicas, MANY];
   const [least, tooFew] = slowest > minReplicas ? [slowest, FAST_DOWN] : [minReplicas, FEW];
   if (steady > most) return { replicas: most, able, isLimited: true, limited: tooMany };

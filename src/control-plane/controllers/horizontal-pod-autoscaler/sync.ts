@@ -4,8 +4,8 @@ import { deepEqual, formatTime, isConflict, isNotFound, parseSelector, setCondit
 import { podKnownTo, resources } from '#client';
 import { kindByGroupKind } from '#api';
 import { errorMessage } from '#stdlib';
-import { judgeMetric, type Judged } from './metrics.ts';
-import { pace, type Memory, type Paced } from './pace.ts';
+import { evaluateMetric, type MetricResult } from './metrics.ts';
+import { pace, type ScalingHistory, type Paced } from './pace.ts';
 import type { ManagerContext } from '../manager/settings.ts';
 
 interface Scale {
@@ -25,7 +25,7 @@ function scalePath(autoscaler: HorizontalPodAutoscaler): string | undefined {
 }
 
 /** The replica counts and metrics that one reconcile writes to the autoscaler's status. */
-interface Found {
+interface PassResult {
   readonly current: number;
   readonly desired: number;
   readonly metrics?: readonly object[];
@@ -40,7 +40,7 @@ class Pass {
   constructor(
     private readonly context: ManagerContext,
     private readonly autoscaler: HorizontalPodAutoscaler,
-    private readonly memory: Memory,
+    private readonly memory: ScalingHistory,
     private readonly reportCondition: SetCondition,
     private readonly selectors: Selectors,
   ) {}
@@ -70,7 +70,10 @@ class Pass {
   }
 
   /** Evaluates all metrics and picks the highest proposal. `wanted` is absent if scaling isn't safe. */
-  private async judge(scale: Scale, replicas: number): Promise<{ wanted?: Judged & { replicas: number }; metrics: object[] }> {
+  private async evaluateMetrics(
+    scale: Scale,
+    replicas: number,
+  ): Promise<{ wanted?: MetricResult & { replicas: number }; metrics: object[] }> {
     const { client, clock, events, informers } = this.context;
     const { release } = this.context.settings;
     const { namespace = '' } = this.autoscaler.metadata;
@@ -84,13 +87,13 @@ class Pass {
     this.selectors.set(this.autoscaler.metadata.uid ?? '', chosen);
     if (this.reportAmbiguity(selector, pods)) return { metrics: [] };
     const behavior = release.has('HPAConfigurableTolerance') ? this.spec.behavior : undefined;
-    const surroundings = { client, namespace, selector, pods, replicas, behavior, nowMs: clock.wallMs() };
-    const judged = await Promise.all((this.spec.metrics ?? []).map((metric) => judgeMetric(metric, surroundings)));
-    const valid = judged.filter((each) => 'replicas' in each);
-    const invalid = judged.filter((each) => 'message' in each);
+    const metricContext = { client, namespace, selector, pods, replicas, behavior, nowMs: clock.wallMs() };
+    const evaluated = await Promise.all((this.spec.metrics ?? []).map((metric) => evaluateMetric(metric, metricContext)));
+    const valid = evaluated.filter((each) => 'replicas' in each);
+    const invalid = evaluated.filter((each) => 'message' in each);
     for (const { reason, message } of invalid) events.event(this.autoscaler, 'Warning', reason, message);
     // A failed metric gets a placeholder, because `kubectl get hpa` matches status and spec metrics by position.
-    const metrics = judged.map((each) => ('status' in each ? each.status : { type: '' }));
+    const metrics = evaluated.map((each) => ('status' in each ? each.status : { type: '' }));
     const wanted = valid.reduce<(typeof valid)[number] | undefined>(
       (most, each) => (most && most.replicas >= each.replicas ? most : each),
       undefined,
@@ -99,7 +102,7 @@ class Pass {
     // Don't scale down if a metric failed, since it might have required more replicas.
     if (first && (!wanted || wanted.replicas < replicas)) {
       this.reportCondition('ScalingActive', 'False', first.reason, `the HPA was unable to compute the replica count: ${first.message}`);
-      const counts = `${invalid.length} invalid out of ${judged.length}`;
+      const counts = `${invalid.length} invalid out of ${evaluated.length}`;
       const cause = `invalid metrics (${counts}), first error is: ${first.failure}: ${first.message}`;
       events.event(this.autoscaler, 'Warning', 'FailedComputeMetricsReplicas', cause);
       return { metrics };
@@ -114,7 +117,7 @@ class Pass {
     return paced;
   }
 
-  async run(path: string): Promise<Found> {
+  async run(path: string): Promise<PassResult> {
     const { client, clock, events } = this.context;
     const { minReplicas = 1, maxReplicas } = this.spec;
     const nowMs = clock.wallMs();
@@ -137,10 +140,10 @@ class Pass {
     let why = `Current number of replicas ${current > maxReplicas ? 'above Spec.MaxReplicas' : 'below Spec.MinReplicas'}`;
     let metrics: readonly object[] | undefined;
     if (desired === current) {
-      const judged = await this.judge(scale, current);
-      ({ metrics } = judged);
-      if (!judged.wanted) return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, metrics };
-      const { replicas, subject } = judged.wanted as { replicas: number; subject: string };
+      const evaluated = await this.evaluateMetrics(scale, current);
+      ({ metrics } = evaluated);
+      if (!evaluated.wanted) return { current, desired: this.autoscaler.status?.desiredReplicas ?? 0, metrics };
+      const { replicas, subject } = evaluated.wanted as { replicas: number; subject: string };
       const found = `the HPA was able to successfully calculate a replica count from ${subject}`;
       this.reportCondition('ScalingActive', 'True', 'ValidMetricFound', found);
       why = replicas > current ? `${subject} above target` : replicas < current ? 'All metrics below target' : '';
@@ -172,7 +175,7 @@ class Pass {
   }
 }
 
-function statusOf({ status }: HorizontalPodAutoscaler, found: Found, conditions: readonly Condition[], now: string): object {
+function statusOf({ status }: HorizontalPodAutoscaler, found: PassResult, conditions: readonly Condition[], now: string): object {
   const isRescaled = found.desired !== found.current && conditions.some(({ reason }) => reason === 'SucceededRescale');
   return {
     ...status,
@@ -187,7 +190,7 @@ function statusOf({ status }: HorizontalPodAutoscaler, found: Found, conditions:
 export async function syncAutoscaler(
   context: ManagerContext,
   autoscaler: HorizontalPodAutoscaler,
-  memory: Memory,
+  history: ScalingHistory,
   selectors: Selectors,
 ): Promise<void> {
   const { client, clock, events } = context;
@@ -196,12 +199,12 @@ export async function syncAutoscaler(
   const reportCondition: SetCondition = (type, status, reason, message) => {
     conditions = setCondition(conditions, { type, status, reason, message }, now);
   };
-  let found: Found = { current: autoscaler.status?.currentReplicas ?? 0, desired: autoscaler.status?.desiredReplicas ?? 0 };
+  let found: PassResult = { current: autoscaler.status?.currentReplicas ?? 0, desired: autoscaler.status?.desiredReplicas ?? 0 };
   try {
     const path = scalePath(autoscaler);
     const { kind, apiVersion = '' } = autoscaler.spec!.scaleTargetRef;
     if (path === undefined) throw new Error(`no matches for kind "${kind}" in group "${apiVersion}"`);
-    found = await new Pass(context, autoscaler, memory, reportCondition, selectors).run(path);
+    found = await new Pass(context, autoscaler, history, reportCondition, selectors).run(path);
   } catch (error) {
     reportCondition(
       'AbleToScale',

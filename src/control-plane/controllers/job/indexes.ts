@@ -50,16 +50,16 @@ export function nextIndexes(count: number, completions: number, taken: ReadonlyS
   return next;
 }
 
-const madeMs = (pod: Pod): number => maybeParseTime(pod.metadata.creationTimestamp) ?? 0;
+const createdMs = (pod: Pod): number => maybeParseTime(pod.metadata.creationTimestamp) ?? 0;
 
 /** Returns the active pods whose index is missing, out of range, finished or held by an older pod. */
-export function surplusPods(active: readonly Pod[], completions: number, over: ReadonlySet<number>): Pod[] {
+export function surplusPods(active: readonly Pod[], completions: number, finishedIndexes: ReadonlySet<number>): Pod[] {
   const seen = new Set<number>();
   return [...active]
-    .sort((a, b) => madeMs(a) - madeMs(b))
+    .sort((a, b) => createdMs(a) - createdMs(b))
     .filter((pod) => {
       const index = indexOf(pod);
-      if (index === undefined || index >= completions || over.has(index) || seen.has(index)) return true;
+      if (index === undefined || index >= completions || finishedIndexes.has(index) || seen.has(index)) return true;
       seen.add(index);
       return false;
     });

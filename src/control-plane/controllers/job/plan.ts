@@ -25,7 +25,7 @@ function isPastRestarts(job: Job, pods: readonly Pod[]): boolean {
   return limit === 0 ? restarts > 0 : restarts >= limit;
 }
 
-function judgeIndexes(job: Job, { succeededIndexes, failedIndexes }: Accounting): Verdict {
+function indexedJobVerdict(job: Job, { succeededIndexes, failedIndexes }: Accounting): Verdict {
   const { completions = 0, maxFailedIndexes } = job.spec ?? {};
   if (maxFailedIndexes !== undefined && failedIndexes.size > maxFailedIndexes)
     return failedFor('MaxFailedIndexesExceeded', 'Job has exceeded the specified maximal number of failed indexes');
@@ -35,7 +35,7 @@ function judgeIndexes(job: Job, { succeededIndexes, failedIndexes }: Accounting)
   return rule === undefined ? undefined : { type: 'Complete', reason: 'SuccessPolicy', message: `Matched rules at index ${rule}` };
 }
 
-export function judge(job: Job, accounting: Accounting, pods: readonly Pod[], nowMs: number): Verdict {
+export function jobVerdict(job: Job, accounting: Accounting, pods: readonly Pod[], nowMs: number): Verdict {
   const { succeeded, failed } = totalOf(accounting);
   const { completions, backoffLimit = 6, activeDeadlineSeconds } = job.spec ?? {};
   const ending = pods
@@ -48,7 +48,7 @@ export function judge(job: Job, accounting: Accounting, pods: readonly Pod[], no
   const started = job.status?.startTime as string | undefined;
   if (activeDeadlineSeconds && started && !job.spec?.suspend && nowMs - parseTime(started) >= asDouble(activeDeadlineSeconds) * 1000)
     return failedFor('DeadlineExceeded', 'Job was active longer than specified deadline');
-  const ofIndexes = isIndexed(job) ? judgeIndexes(job, accounting) : undefined;
+  const ofIndexes = isIndexed(job) ? indexedJobVerdict(job, accounting) : undefined;
   if (ofIndexes) return ofIndexes;
   const isDone = completions === undefined || completions === null ? succeeded > 0 && !pods.some(isPodActive) : succeeded >= completions;
   return isDone ? { type: 'Complete', reason: 'CompletionsReached', message: 'Reached expected number of succeeded pods' } : undefined;
@@ -115,13 +115,13 @@ function planIndexes(
 /** Plans pod creations and deletions for an unfinished Job. */
 export function planPods(job: Job, accounting: Accounting, pods: readonly Pod[], nowMs: number): PodPlan {
   const active = pods.filter(isPodActive);
-  const going = replacesOnlyFailed(job) ? pods.filter((pod) => pod.metadata.deletionTimestamp && !isFailed(pod, job)).length : 0;
-  const over = new Set([...accounting.succeededIndexes, ...accounting.failedIndexes]);
-  const surplus = isIndexed(job) ? surplusPods(active, job.spec?.completions ?? 0, over) : [];
+  const terminating = replacesOnlyFailed(job) ? pods.filter((pod) => pod.metadata.deletionTimestamp && !isFailed(pod, job)).length : 0;
+  const finishedIndexes = new Set([...accounting.succeededIndexes, ...accounting.failedIndexes]);
+  const surplus = isIndexed(job) ? surplusPods(active, job.spec?.completions ?? 0, finishedIndexes) : [];
   const kept = active.filter((pod) => !surplus.includes(pod));
   const difference = wantedPods(job, accounting, kept.length) - kept.length;
   if (difference <= 0) return { create: [], remove: difference < 0 ? [...surplus, ...kept.slice(difference)] : surplus, waitMs: 0 };
-  const count = Math.min(BURST_REPLICAS, Math.max(0, difference - going));
+  const count = Math.min(BURST_REPLICAS, Math.max(0, difference - terminating));
   const isPerIndex = job.spec?.backoffLimitPerIndex !== undefined;
   const waitMs = isPerIndex ? 0 : retryDelayMs(pods, totalOf(accounting).failed, nowMs);
   if (waitMs > 0) return { create: [], remove: surplus, waitMs };

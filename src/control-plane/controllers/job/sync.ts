@@ -5,7 +5,7 @@ import { resources, type ReconcileResult } from '#client';
 import { createPods, deletePods, isPodActive, type PodControl } from '../workloads/pod-control.ts';
 import type { ManagerContext } from '../manager/settings.ts';
 import { account, indexFields, TRACKING, type Accounting } from './accounting.ts';
-import { judge, planPods, type Verdict } from './plan.ts';
+import { jobVerdict, planPods, type Verdict } from './plan.ts';
 import { podOf } from './pod-of-job.ts';
 
 type JobStatus = NonNullable<Job['status']>;
@@ -106,7 +106,7 @@ export function jobSync(context: ManagerContext, control: PodControl) {
       reason: criteria.reason ?? '',
       message: criteria.message ?? '',
     };
-    const verdict = decided ?? judge(job, accounting, pods, now);
+    const verdict = decided ?? jobVerdict(job, accounting, pods, now);
     const plan = verdict ? { create: [], remove: active, waitMs: 0 } : planPods(job, accounting, pods, now);
     let error: unknown;
     if (mayAct && plan.create.length > 0)

@@ -26,7 +26,7 @@ export function observeNode(previous: NodeHealth | undefined, node: Node, lease:
 const MONITORED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'] as const;
 
 /** Sets an unresponsive node's monitored conditions to Unknown. Returns the same array if they already are. */
-export function silentConditions(node: Node, now: string): readonly NodeCondition[] {
+export function unknownConditions(node: Node, now: string): readonly NodeCondition[] {
   const current = node.status?.conditions ?? [];
   let next: NodeCondition[] = [...current];
   let changed = false;

@@ -6,7 +6,7 @@ import { readySince } from '../workloads/pod-control.ts';
 const seniority = (time: unknown): number => (typeof time === 'string' ? -Date.parse(time) : Infinity);
 
 /** Returns a pod's sort keys, the most important first. Pods with lower values are deleted first. */
-function worthOf(pod: Pod, podsOnNode: ReadonlyMap<string, number>): (number | string)[] {
+function deletionRankOf(pod: Pod, podsOnNode: ReadonlyMap<string, number>): (number | string)[] {
   const { metadata, spec, status } = pod;
   const ready = readySince(pod);
   return [
@@ -30,7 +30,7 @@ export function inDeletionOrder(pods: readonly Pod[], related: readonly Pod[]): 
   const podsOnNode = new Map<string, number>();
   for (const { spec } of related) if (spec?.nodeName) podsOnNode.set(spec.nodeName, (podsOnNode.get(spec.nodeName) ?? 0) + 1);
   return pods
-    .map((pod) => ({ pod, worth: worthOf(pod, podsOnNode) }))
+    .map((pod) => ({ pod, worth: deletionRankOf(pod, podsOnNode) }))
     .sort((one, other) => {
       const at = one.worth.findIndex((value, index) => value !== other.worth[index]);
       return one.worth[at]! < other.worth[at]! ? -1 : 1;

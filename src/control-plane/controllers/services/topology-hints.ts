@@ -40,14 +40,14 @@ function sharesOf(nodes: readonly Node[], count: number): Map<string, number> | 
     if (!zone || !cpu) return 'Insufficient Node information: allocatable CPU or zone not specified on one or more nodes';
     cpus.set(zone, (cpus.get(zone) ?? 0) + cpu);
   }
-  const figures = `(${count} endpoints, ${cpus.size} zones)`;
+  const countsText = `(${count} endpoints, ${cpus.size} zones)`;
   if (cpus.size < 2) return 'Nodes only ready in one zone';
-  if (cpus.size > count) return `Insufficient number of endpoints ${figures}`;
+  if (cpus.size > count) return `Insufficient number of endpoints ${countsText}`;
   const total = [...cpus.values()].reduce((sum, cpu) => sum + cpu);
   const shares = new Map([...cpus].map(([zone, cpu]) => [zone, (count * cpu) / total]));
   const needed = [...shares.values()].reduce((sum, share) => sum + Math.ceil(share / OVERLOAD), 0);
   return needed > count
-    ? `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${figures}`
+    ? `Unable to allocate minimum required endpoints to each zone without exceeding overload threshold ${countsText}`
     : shares;
 }
 

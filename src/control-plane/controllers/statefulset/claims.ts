@@ -10,11 +10,11 @@ type OwnerReferences = NonNullable<KubeObject['metadata']['ownerReferences']>;
 /** Returns a claim's desired owners. A condemned pod is outside the set's ordinal range. */
 export function claimOwners(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim, isCondemned: boolean): OwnerReferences {
   const { whenDeleted, whenScaled } = set.spec?.persistentVolumeClaimRetentionPolicy ?? {};
-  const isPods = whenScaled === 'Delete' && isCondemned;
-  const isSets = whenDeleted === 'Delete' && !isPods;
+  const isOwnedByPod = whenScaled === 'Delete' && isCondemned;
+  const isOwnedBySet = whenDeleted === 'Delete' && !isOwnedByPod;
   const current = claim.metadata.ownerReferences ?? [];
   const others = current.filter(({ uid }) => uid !== set.metadata.uid && uid !== pod.metadata.uid);
-  const own = isPods ? [newControllerRef(pod)] : isSets ? [newControllerRef(set)] : [];
+  const own = isOwnedByPod ? [newControllerRef(pod)] : isOwnedBySet ? [newControllerRef(set)] : [];
   return [...others, ...own];
 }
 

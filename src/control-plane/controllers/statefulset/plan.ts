@@ -11,7 +11,7 @@ export interface StatefulSetPlan {
   readonly waitMs?: number;
 }
 
-interface Situation {
+interface PodsByOrdinal {
   readonly byOrdinal: ReadonlyMap<number, Pod>;
   /** Pods outside the ordinal range, highest first. */
   readonly condemned: readonly Pod[];
@@ -19,7 +19,7 @@ interface Situation {
   readonly end: number;
 }
 
-function situationOf(set: StatefulSet, pods: readonly Pod[]): Situation {
+function groupByOrdinal(set: StatefulSet, pods: readonly Pod[]): PodsByOrdinal {
   const { start, end } = ordinalRange(set);
   const numbered = pods.flatMap((pod) => {
     const ordinal = ordinalOf(set, pod);
@@ -40,7 +40,7 @@ function situationOf(set: StatefulSet, pods: readonly Pod[]): Situation {
 const wait = (ms: number | undefined): StatefulSetPlan => ({ create: [], remove: [], ...(ms && { waitMs: ms }) });
 
 /** Plans the next step for podManagementPolicy OrderedReady, where the first missing or unavailable pod blocks all later ones. */
-function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: Situation, nowMs: number): StatefulSetPlan | undefined {
+function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: PodsByOrdinal, nowMs: number): StatefulSetPlan | undefined {
   const minReadySeconds = set.spec?.minReadySeconds ?? 0;
   for (let ordinal = start; ordinal < end; ordinal++) {
     const pod = byOrdinal.get(ordinal);
@@ -52,14 +52,14 @@ function planInOrder(set: StatefulSet, { byOrdinal, condemned, start, end }: Sit
   }
   const last = condemned[0];
   if (!last) return undefined;
-  const isWell = (pod: Pod): boolean => isRunningAndReady(pod) && untilAvailableMs(pod, minReadySeconds, nowMs) === 0;
+  const isHealthy = (pod: Pod): boolean => isRunningAndReady(pod) && untilAvailableMs(pod, minReadySeconds, nowMs) === 0;
   // When scaling down, an unhealthy pod is only deleted if no other surplus pod with a lower ordinal is unhealthy too.
-  const lowestUnwell = [...condemned].reverse().find((pod) => !isWell(pod));
-  return isTerminating(last) || (!isWell(last) && last !== lowestUnwell) ? wait(undefined) : { create: [], remove: [last] };
+  const lowestUnhealthy = [...condemned].reverse().find((pod) => !isHealthy(pod));
+  return isTerminating(last) || (!isHealthy(last) && last !== lowestUnhealthy) ? wait(undefined) : { create: [], remove: [last] };
 }
 
 /** Plans the next steps for podManagementPolicy Parallel, where no pod waits for another. */
-function planInParallel({ byOrdinal, condemned, start, end }: Situation): StatefulSetPlan | undefined {
+function planInParallel({ byOrdinal, condemned, start, end }: PodsByOrdinal): StatefulSetPlan | undefined {
   const create: number[] = [];
   for (let ordinal = start; ordinal < end && create.length < BURST_REPLICAS; ordinal++) if (!byOrdinal.has(ordinal)) create.push(ordinal);
   const remove = [...[...byOrdinal.values()].filter(hasEnded), ...condemned].filter((pod) => !isTerminating(pod));
@@ -67,7 +67,12 @@ function planInParallel({ byOrdinal, condemned, start, end }: Situation): Statef
 }
 
 /** Deletes the outdated pod with the highest ordinal, once all pods above it are available. */
-function planRollingUpdate(set: StatefulSet, { byOrdinal, start, end }: Situation, updateRevision: string, nowMs: number): StatefulSetPlan {
+function planRollingUpdate(
+  set: StatefulSet,
+  { byOrdinal, start, end }: PodsByOrdinal,
+  updateRevision: string,
+  nowMs: number,
+): StatefulSetPlan {
   if (set.spec?.updateStrategy?.type === 'OnDelete') return wait(undefined);
   const partition = set.spec?.updateStrategy?.rollingUpdate?.partition ?? 0;
   for (let ordinal = end - 1; ordinal >= start + partition; ordinal--) {
@@ -82,9 +87,9 @@ function planRollingUpdate(set: StatefulSet, { byOrdinal, start, end }: Situatio
 }
 
 export function planStatefulSet(set: StatefulSet, pods: readonly Pod[], updateRevision: string, nowMs: number): StatefulSetPlan {
-  const situation = situationOf(set, pods);
-  const scaling = set.spec?.podManagementPolicy === 'Parallel' ? planInParallel(situation) : planInOrder(set, situation, nowMs);
-  return scaling ?? planRollingUpdate(set, situation, updateRevision, nowMs);
+  const grouped = groupByOrdinal(set, pods);
+  const scaling = set.spec?.podManagementPolicy === 'Parallel' ? planInParallel(grouped) : planInOrder(set, grouped, nowMs);
+  return scaling ?? planRollingUpdate(set, grouped, updateRevision, nowMs);
 }
 
 export function statusOf(

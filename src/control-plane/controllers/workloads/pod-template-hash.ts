@@ -42,6 +42,6 @@ export function equalIgnoringHash(a: PodTemplateSpec, b: PodTemplateSpec, collis
     return normalizedTemplate({ ...template, metadata: { ...template.metadata, labels } }, release);
   };
   if (deepEqual(bare(a), bare(b))) return true;
-  const isMadeOfIt = a.metadata?.labels?.['pod-template-hash'] === podTemplateHash(b, collisionCount);
-  return isMadeOfIt && deepEqual(bare(a, releaseNamed()), bare(b, releaseNamed()));
+  const hasSameHash = a.metadata?.labels?.['pod-template-hash'] === podTemplateHash(b, collisionCount);
+  return hasSameHash && deepEqual(bare(a, releaseNamed()), bare(b, releaseNamed()));
 }

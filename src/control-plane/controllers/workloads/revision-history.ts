@@ -13,7 +13,7 @@ export interface HistoryPlan {
 }
 
 /** A workload with its current template and that template's hash. */
-export interface Revised {
+export interface WorkloadRevision {
   readonly owner: KubeObject;
   readonly template: PodTemplateSpec;
   /** The workload's spec.revisionHistoryLimit. */
@@ -25,7 +25,7 @@ export interface Revised {
 
 /** Plans the changes to a workload's ControllerRevisions. `inUse` has the hashes of existing pods, whose revisions are never pruned. */
 export function planHistory(
-  { owner, template, limit, hash, hashLabel }: Revised,
+  { owner, template, limit, hash, hashLabel }: WorkloadRevision,
   revisions: readonly ControllerRevision[],
   inUse: ReadonlySet<string>,
 ): HistoryPlan {

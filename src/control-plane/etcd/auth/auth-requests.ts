@@ -2,7 +2,7 @@
 import type { etcd } from '#contracts';
 
 /** A salted password hash. */
-export interface Secret {
+export interface PasswordHash {
   readonly salt: string;
   readonly hash: string;
 }
@@ -18,9 +18,9 @@ export type AuthChange =
   | { readonly enable: Record<string, never> }
   | { readonly disable: Record<string, never> }
   | { readonly authenticate: { readonly name: string; readonly token: string } }
-  | { readonly userAdd: { readonly name: string; readonly password?: Secret | undefined } }
+  | { readonly userAdd: { readonly name: string; readonly password?: PasswordHash | undefined } }
   | { readonly userDelete: { readonly name: string } }
-  | { readonly userChangePassword: { readonly name: string; readonly password: Secret | undefined } }
+  | { readonly userChangePassword: { readonly name: string; readonly password: PasswordHash | undefined } }
   | { readonly userGrantRole: { readonly user: string; readonly role: string } }
   | { readonly userRevokeRole: { readonly name: string; readonly role: string } }
   | { readonly roleAdd: { readonly name: string } }

@@ -1,7 +1,7 @@
 /** The replicated users, roles and permissions, modeled on etcd's AuthStore. Tokens are kept separately, in each member's memory. */
 import type { etcd } from '#contracts';
 import { etcdError } from '#etcd/errors';
-import type { AuthChange, AuthInfo, Secret } from './auth-requests.ts';
+import type { AuthChange, AuthInfo, PasswordHash } from './auth-requests.ts';
 import { isCovered, isSameRange, isValidRange, permissionOrder } from './permissions.ts';
 
 /** The name of both the root user and the root role, which may do everything. */
@@ -10,7 +10,7 @@ export const ROOT = 'root';
 interface User {
   readonly name: string;
   /** The password hash. A user without one can only authenticate with a certificate. */
-  readonly password: Secret | undefined;
+  readonly password: PasswordHash | undefined;
   /** The names of the user's roles, sorted. */
   readonly roles: readonly string[];
 }
@@ -79,7 +79,7 @@ export class AuthStore {
     return this.#users.get(user)?.roles.includes(role) ?? false;
   }
   /** Returns a user's password hash, or undefined if the user doesn't exist or has no password. Throws `authNotEnabled`. */
-  secretOf(name: string): Secret | undefined {
+  secretOf(name: string): PasswordHash | undefined {
     if (!this.#isEnabled) throw etcdError('authNotEnabled');
     return this.#users.get(name)?.password;
   }
@@ -151,7 +151,7 @@ export class AuthStore {
     if (!this.#users.get(name)?.password) throw etcdError('authFailed');
   }
 
-  #addUser({ name, password }: { readonly name: string; readonly password?: Secret | undefined }): void {
+  #addUser({ name, password }: { readonly name: string; readonly password?: PasswordHash | undefined }): void {
     if (name === '') throw etcdError('userEmpty');
     if (this.#users.has(name)) throw etcdError('userAlreadyExist');
     this.#users.set(name, { name, password, roles: [] });

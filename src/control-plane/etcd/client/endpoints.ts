@@ -79,10 +79,10 @@ export class Endpoint {
   }
 
   /** Whether the endpoint is in backoff. */
-  isResting(nowMs: number): boolean {
+  isInBackoff(nowMs: number): boolean {
     return nowMs < this.#backOffUntilMs;
   }
-  get restsUntilMs(): number {
+  get backoffEndsMs(): number {
     return this.#backOffUntilMs;
   }
 
@@ -112,13 +112,13 @@ export class Endpoint {
     this.#backOffMs = Math.min(Math.max(BACK_OFF_MS_MIN, this.#backOffMs * 2), BACK_OFF_MS_MAX);
     this.#backOffUntilMs = this.settings.clock.monotonicMs() + this.#backOffMs;
   }
-  worked(): void {
+  succeeded(): void {
     this.#backOffMs = 0;
     this.#backOffUntilMs = 0;
   }
 
   /** Marks a call as in flight until the returned function is called. Keepalive pings are sent while any call is in flight. */
-  waits(): () => void {
+  beginCall(): () => void {
     if (++this.#waiting === 1) this.#stopKeepAlive = this.settings.clock.every(this.settings.keepAliveMs ?? 30_000, () => this.#ping());
     let isDone = false;
     return () => {
@@ -132,7 +132,7 @@ export class Endpoint {
 
   #ping(): void {
     this.client.call('Maintenance/Status', {}, { timeoutMs: this.settings.keepAliveTimeoutMs ?? 10_000 }).then(
-      () => this.worked(),
+      () => this.succeeded(),
       (error: unknown) => {
         // Only a timeout or Unavailable counts as a failed ping. Any other RPC error shows that the server is alive.
         if (error instanceof RpcError && error.code !== 'DeadlineExceeded' && error.code !== 'Unavailable') return;
@@ -183,23 +183,23 @@ export class Endpoints {
    */
   pick(): Endpoint | Promise<Endpoint> {
     const nowMs = this.#clock.monotonicMs();
-    const awake = this.#endpoints.filter((endpoint) => !endpoint.isResting(nowMs));
+    const usable = this.#endpoints.filter((endpoint) => !endpoint.isInBackoff(nowMs));
     // Dial the disconnected endpoints in the background. One that fails goes into backoff, and a later call dials it again.
-    const dials = awake.filter(({ isConnected }) => !isConnected).map((endpoint) => endpoint.connect());
+    const dials = usable.filter(({ isConnected }) => !isConnected).map((endpoint) => endpoint.connect());
     for (let tried = 0; tried < this.#endpoints.length; tried++) {
       const endpoint = this.#endpoints[(this.#next + tried) % this.#endpoints.length]!;
-      if (endpoint.isResting(nowMs) || !endpoint.isConnected) continue;
+      if (endpoint.isInBackoff(nowMs) || !endpoint.isConnected) continue;
       this.#next = (this.#next + tried + 1) % this.#endpoints.length;
       return endpoint;
     }
-    const [soonest] = [...this.#endpoints].sort((one, other) => one.restsUntilMs - other.restsUntilMs);
+    const [soonest] = [...this.#endpoints].sort((one, other) => one.backoffEndsMs - other.backoffEndsMs);
     return firstConnected(dials.length > 0 ? dials : [soonest!.connect()]);
   }
 
   /** The time until any endpoint is out of backoff, or 0. */
-  get restMs(): number {
+  get remainingBackoffMs(): number {
     const nowMs = this.#clock.monotonicMs();
-    return Math.max(0, Math.min(...this.#endpoints.map((endpoint) => endpoint.restsUntilMs)) - nowMs);
+    return Math.max(0, Math.min(...this.#endpoints.map((endpoint) => endpoint.backoffEndsMs)) - nowMs);
   }
 
   close(): void {

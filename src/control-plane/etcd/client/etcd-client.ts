@@ -5,7 +5,7 @@ import { RpcError, type CallOptions, type Clock, type Random, type RpcStream } f
 import { Endpoints, NotSentError, type Endpoint, type EndpointSettings } from './endpoints.ts';
 import { createLogin, isTokenRefused, noLogin, type Credentials, type Login } from './login.ts';
 import { openWatch, type EtcdWatch, type WatchOptions } from './watch.ts';
-import { keepLeaseAlive, type LeaseKeeper } from './lease-keeper.ts';
+import { keepLeaseAlive, type LeaseRenewer } from './lease-renewer.ts';
 
 export interface EtcdClientOptions extends EndpointSettings {
   readonly random: Random;
@@ -40,7 +40,7 @@ export interface EtcdClient {
   /** Renews a lease once. A TTL of 0 in the response means that the lease is gone. */
   readonly leaseKeepAliveOnce: Call<{ readonly id: string }, etcd.LeaseKeepAliveResponse>;
   /** Keeps a lease alive every third of its TTL until stopped. */
-  keepLease(id: string, ttlSeconds: number): LeaseKeeper;
+  keepLease(id: string, ttlSeconds: number): LeaseRenewer;
   readonly memberList: Call<{ readonly linearizable?: boolean }, etcd.MemberListResponse>;
   readonly memberAdd: Call<
     { readonly peerUrls: readonly string[]; readonly isLearner?: boolean },
@@ -113,15 +113,15 @@ class Caller {
       let done: (() => void) | undefined;
       try {
         endpoint = await this.#connected(deadlineMs);
-        done = endpoint.waits();
+        done = endpoint.beginCall();
         const response = await endpoint.client.call<Response>(method, request, {
           ...options,
           timeoutMs: Math.max(1, deadlineMs - this.clock.monotonicMs()),
         });
-        endpoint.worked();
+        endpoint.succeeded();
         return response;
       } catch (error) {
-        if (endpoint) this.#note(endpoint, error);
+        if (endpoint) this.#recordFailure(endpoint, error);
         // If the deadline passes while dialing again, report the previous dial's error instead, as gRPC does.
         if (!endpoint && lastDialError && error instanceof RpcError && error.code === 'DeadlineExceeded') throw lastDialError;
         lastDialError = error instanceof NotSentError ? error : undefined;
@@ -150,11 +150,11 @@ class Caller {
 
   /** Avoids a hot retry loop by waiting briefly, and at least until one endpoint's backoff ends. */
   async #pause(deadlineMs: number, signal: AbortSignal | undefined): Promise<void> {
-    const pauseMs = Math.max(this.endpoints.restMs, RETRY_PAUSE_MS * (0.9 + this.random.next() / 5));
+    const pauseMs = Math.max(this.endpoints.remainingBackoffMs, RETRY_PAUSE_MS * (0.9 + this.random.next() / 5));
     await this.clock.sleep(Math.max(1, Math.min(pauseMs, deadlineMs - this.clock.monotonicMs())), signal);
   }
 
-  #note(endpoint: Endpoint, error: unknown): void {
+  #recordFailure(endpoint: Endpoint, error: unknown): void {
     if (!(error instanceof RpcError)) return;
     if (error.code === 'DeadlineExceeded' || (error.code === 'Unavailable' && !isFromEtcdServer(error))) endpoint.failed();
   }
@@ -168,7 +168,7 @@ class Caller {
         endpoint = await this.#connected(deadlineMs);
         return { stream: await endpoint.client.stream<In, Out>(method, { timeoutMs: this.timeoutMs, metadata }), endpoint };
       } catch (error) {
-        if (endpoint) this.#note(endpoint, error);
+        if (endpoint) this.#recordFailure(endpoint, error);
         if (!(error instanceof NotSentError) || this.clock.monotonicMs() >= deadlineMs) throw error;
       }
       if (attempt >= this.endpoints.count) await this.#pause(deadlineMs, undefined);
@@ -178,7 +178,7 @@ class Caller {
   async keepAliveOnce(id: string, options: EtcdCallOptions = {}): Promise<etcd.LeaseKeepAliveResponse> {
     const { stream, endpoint } = await this.stream<etcd.LeaseKeepAliveResponse, etcd.LeaseKeepAliveRequest>('Lease/LeaseKeepAlive');
     const stop = this.clock.after(options.timeoutMs ?? this.timeoutMs, () => stream.cancel());
-    const done = endpoint.waits();
+    const done = endpoint.beginCall();
     try {
       await stream.send({ id });
       const response = await stream.receive();
@@ -224,7 +224,7 @@ export function createEtcdClient(options: EtcdClientOptions): EtcdClient {
     compact: write('KV/Compact'),
     async watch(request, limits) {
       const { stream, endpoint } = await caller.stream<etcd.WatchResponse, etcd.WatchRequest>('Watch/Watch');
-      return openWatch(stream, endpoint.waits(), options.clock, request, { timeoutMs: caller.timeoutMs, ...limits });
+      return openWatch(stream, endpoint.beginCall(), options.clock, request, { timeoutMs: caller.timeoutMs, ...limits });
     },
     leaseGrant: write('Lease/LeaseGrant'),
     leaseRevoke: write('Lease/LeaseRevoke'),

@@ -6,4 +6,4 @@ export { createEtcdClient, type EtcdClient, type EtcdClientOptions } from './etc
 export type { Credentials } from './login.ts';
 export { NotSentError } from './endpoints.ts';
 export type { EtcdWatch } from './watch.ts';
-export type { LeaseKeeper } from './lease-keeper.ts';
+export type { LeaseRenewer } from './lease-renewer.ts';

@@ -28,7 +28,7 @@ export type WatchBatch =
   | { readonly kind: 'events'; readonly revision: number; readonly events: readonly StoreEvent[] }
   | { readonly kind: 'compacted'; readonly compactRevision: number };
 
-interface Notice {
+interface QueuedRevision {
   readonly revision: number;
   readonly events: readonly StoreEvent[];
 }
@@ -42,7 +42,7 @@ export interface Watcher {
 
 class HubWatcher implements Watcher {
   readonly range: KeyRange;
-  readonly queue: Notice[] = [];
+  readonly queue: QueuedRevision[] = [];
   isSynced = false;
   /** The lowest revision that the watcher wants. An unsynced watcher reads the log from here. */
   nextRevision: number;
@@ -214,7 +214,7 @@ export class WatchHub {
 }
 
 /** Takes whole revisions from the queue until the batch is full. */
-function takeQueued(queue: Notice[]): WatchBatch {
+function takeQueued(queue: QueuedRevision[]): WatchBatch {
   let count = 0;
   let taken = 0;
   while (taken < queue.length && (taken === 0 || count + queue[taken]!.events.length <= WATCH_BATCH_EVENTS))

@@ -8,7 +8,7 @@ import type { EtcdMember } from '../member.ts';
 const TOKEN_METADATA = 'token';
 
 /** A call with its authenticated caller, which is undefined while auth is off. */
-export interface GuardedCall extends RpcCall {
+export interface AuthenticatedCall extends RpcCall {
   readonly caller?: AuthInfo | undefined;
 }
 
@@ -25,12 +25,12 @@ export class Callers {
     this.#takesCertificates = takesCertificates;
   }
 
-  get isNeeded(): boolean {
+  get isAuthEnabled(): boolean {
     return this.#member.state.auth.isEnabled;
   }
 
   /** Identifies the caller from this member's current state. Throws `invalidAuthToken`. */
-  now({ metadata, peer }: RpcCall): AuthInfo | undefined {
+  identifyLocally({ metadata, peer }: RpcCall): AuthInfo | undefined {
     const { revision } = this.#member.state.auth;
     const token = metadata[TOKEN_METADATA];
     if (token !== undefined) {
@@ -46,6 +46,6 @@ export class Callers {
   async of(call: RpcCall): Promise<AuthInfo | undefined> {
     const token = call.metadata[TOKEN_METADATA];
     if (token !== undefined && this.#member.tokens.userOf(token) === undefined) await this.#member.linearize();
-    return this.now(call);
+    return this.identifyLocally(call);
   }
 }

@@ -5,7 +5,7 @@ import { RpcError, type RpcCall, type RpcService, type RpcStream } from '#host';
 import type { MemberCosts } from '../costs.ts';
 import type { EtcdMember } from '../member.ts';
 import { authMethods } from './auth.ts';
-import type { Callers, GuardedCall } from './callers.ts';
+import type { Callers, AuthenticatedCall } from './callers.ts';
 import { clusterMethods, type ClusterSettings } from './cluster.ts';
 import { kvMethods } from './kv.ts';
 import { leaseMethods, serveKeepAlive } from './lease.ts';
@@ -43,12 +43,12 @@ function guarded(member: EtcdMember, callers: Callers, methods: Unary): Unary {
       name,
       async (request: never, call: RpcCall): Promise<unknown> => {
         if (member.isLearner && !isServedByLearner(name, request)) throw etcdError('notSupportedForLearner');
-        if (!callers.isNeeded) return method(request, call);
+        if (!callers.isAuthEnabled) return method(request, call);
         // Logins and health checks need no credentials.
         if (name === 'Auth/Authenticate' || name === HEALTH_CHECK) return method(request, call);
         const caller = await callers.of(call);
         if (ADMIN_METHODS.has(name)) member.state.auth.checkAdmin(caller);
-        const guardedCall: GuardedCall = { ...call, caller };
+        const guardedCall: AuthenticatedCall = { ...call, caller };
         return method(request, guardedCall);
       },
     ]),
@@ -78,7 +78,7 @@ export function clientService(
       async 'Watch/Watch'(stream: RpcStream<etcd.WatchRequest, etcd.WatchResponse>, call: RpcCall): Promise<void> {
         checkLearner();
         await watch.serve(stream, (key, rangeEnd) => {
-          if (callers.isNeeded) member.state.auth.check(callers.now(call), 'READ', key, rangeEnd);
+          if (callers.isAuthEnabled) member.state.auth.check(callers.identifyLocally(call), 'READ', key, rangeEnd);
         });
       },
       async 'Lease/LeaseKeepAlive'(stream: RpcStream<etcd.LeaseKeepAliveRequest, etcd.LeaseKeepAliveResponse>): Promise<void> {
@@ -86,7 +86,7 @@ export function clientService(
         await serveKeepAlive(member, settings.leader, stream);
       },
       async 'Maintenance/Snapshot'(stream: RpcStream<never, etcd.SnapshotChunk>, call: RpcCall): Promise<void> {
-        if (callers.isNeeded) member.state.auth.checkAdmin(await callers.of(call));
+        if (callers.isAuthEnabled) member.state.auth.checkAdmin(await callers.of(call));
         await serveSnapshot(member, stream);
       },
     },

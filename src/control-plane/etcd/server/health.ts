@@ -65,7 +65,7 @@ async function health(member: EtcdMember, query: URLSearchParams): Promise<HttpA
     body: JSON.stringify({ health: String(isHealthy), reason }),
   });
   const excluded = query.getAll('exclude');
-  const alarm = member.state.alarms().find((standing) => !excluded.includes(standing.alarm));
+  const alarm = member.state.alarms().find((active) => !excluded.includes(active.alarm));
   if (alarm) return answer(false, `ALARM ${alarm.alarm}`);
   if (query.get('serializable') === 'true') return answer(true, '');
   if (member.leaderId === '0') return answer(false, 'RAFT NO LEADER');

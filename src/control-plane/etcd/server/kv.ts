@@ -7,11 +7,12 @@ import { applyTxn } from '../mvcc/apply-kv.ts';
 import { checkRangeRequest, executeRange } from '../mvcc/range-request.ts';
 import { checkDeleteRequest, checkPutRequest, checkTxnRequest, txnWrites } from '../mvcc/txn-check.ts';
 import { slowApplyWarning } from '../slow-work.ts';
-import type { GuardedCall } from './callers.ts';
+import type { AuthenticatedCall } from './callers.ts';
 import { proposeWithinQuota } from './quota.ts';
 
 /** Adds the authenticated caller to a request, if there is one. */
-const from = <Request extends object>(request: Request, { caller }: GuardedCall): Request => (caller ? { ...request, caller } : request);
+const withCaller = <Request extends object>(request: Request, { caller }: AuthenticatedCall): Request =>
+  caller ? { ...request, caller } : request;
 
 /** Whether every operation of a transaction is a serializable read, which is served locally without confirming with the leader. */
 const isSerializable = (request: etcd.TxnRequest): boolean =>
@@ -23,7 +24,7 @@ export function kvMethods(member: EtcdMember, costs: MemberCosts | undefined) {
   const write = <Response>(propose: () => Promise<Response>): Promise<Response> => costs?.propose()?.then(propose) ?? propose();
   const warnOfRead = slowApplyWarning(member);
   return {
-    async 'KV/Range'(request: etcd.RangeRequest, call: GuardedCall): Promise<etcd.RangeResponse> {
+    async 'KV/Range'(request: etcd.RangeRequest, call: AuthenticatedCall): Promise<etcd.RangeResponse> {
       checkRangeRequest(request);
       member.metrics.ranges.add();
       const startedMs = member.clock.monotonicMs();
@@ -40,18 +41,18 @@ export function kvMethods(member: EtcdMember, costs: MemberCosts | undefined) {
       }));
       return { header, ...outcome };
     },
-    async 'KV/Put'(request: etcd.PutRequest, call: GuardedCall): Promise<etcd.PutResponse> {
+    async 'KV/Put'(request: etcd.PutRequest, call: AuthenticatedCall): Promise<etcd.PutResponse> {
       checkPutRequest(request);
-      return write(() => proposeWithinQuota(member, from({ put: request }, call), call));
+      return write(() => proposeWithinQuota(member, withCaller({ put: request }, call), call));
     },
-    async 'KV/DeleteRange'(request: etcd.DeleteRangeRequest, call: GuardedCall): Promise<etcd.DeleteRangeResponse> {
+    async 'KV/DeleteRange'(request: etcd.DeleteRangeRequest, call: AuthenticatedCall): Promise<etcd.DeleteRangeResponse> {
       checkDeleteRequest(request);
-      return write(() => member.propose(from({ deleteRange: request }, call), call));
+      return write(() => member.propose(withCaller({ deleteRange: request }, call), call));
     },
-    async 'KV/Txn'(request: etcd.TxnRequest, call: GuardedCall): Promise<etcd.TxnResponse> {
+    async 'KV/Txn'(request: etcd.TxnRequest, call: AuthenticatedCall): Promise<etcd.TxnResponse> {
       checkTxnRequest(request);
       member.metrics.txns.add();
-      if (txnWrites(request)) return write(() => proposeWithinQuota(member, from({ txn: request }, call), call));
+      if (txnWrites(request)) return write(() => proposeWithinQuota(member, withCaller({ txn: request }, call), call));
       if (!isSerializable(request)) await member.linearize();
       if (member.disk.committing) await member.disk.committing;
       if (member.state.auth.isEnabled) checkTxnPermitted(member.state, call.caller, request);
@@ -61,7 +62,7 @@ export function kvMethods(member: EtcdMember, costs: MemberCosts | undefined) {
       if (work) await work;
       return response;
     },
-    async 'KV/Compact'(request: etcd.CompactionRequest, call: GuardedCall): Promise<etcd.CompactionResponse> {
+    async 'KV/Compact'(request: etcd.CompactionRequest, call: AuthenticatedCall): Promise<etcd.CompactionResponse> {
       return member.propose({ compaction: { revision: request.revision } }, call);
     },
   };

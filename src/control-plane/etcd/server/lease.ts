@@ -7,7 +7,7 @@ import { ROOT } from '../auth/auth-store.ts';
 import { LEASE_TTL_SECONDS_MAX } from '../lease/lessor.ts';
 import type { EtcdMember } from '../member.ts';
 import { NO_LEASE } from '../mvcc/version.ts';
-import type { GuardedCall } from './callers.ts';
+import type { AuthenticatedCall } from './callers.ts';
 import { proposeWithinQuota } from './quota.ts';
 
 /** Returns a client for the leader's peer port, or undefined if there is no leader or this member is the leader. */
@@ -32,11 +32,11 @@ async function forwardToLeader<Response>(
   leader: LeaderClient,
   method: string,
   request: unknown,
-  own: () => Promise<Response | undefined>,
+  serveLocally: () => Promise<Response | undefined>,
 ): Promise<Response> {
   const deadlineMs = member.clock.monotonicMs() + member.settings.requestTimeoutMs;
   for (;;) {
-    const answer = member.isLeader ? await own() : undefined;
+    const answer = member.isLeader ? await serveLocally() : undefined;
     if (answer !== undefined) return answer;
     const client = member.isLeader ? undefined : leader();
     if (client) {
@@ -91,7 +91,7 @@ export function timeToLiveHere(member: EtcdMember, request: etcd.LeaseTimeToLive
 
 export function leaseMethods(member: EtcdMember, leader: LeaderClient) {
   return {
-    async 'Lease/LeaseGrant'(request: etcd.LeaseGrantRequest, { peer }: GuardedCall): Promise<etcd.LeaseGrantResponse> {
+    async 'Lease/LeaseGrant'(request: etcd.LeaseGrantRequest, { peer }: AuthenticatedCall): Promise<etcd.LeaseGrantResponse> {
       if (request.ttl > LEASE_TTL_SECONDS_MAX) throw etcdError('leaseTtlTooLarge');
       const isChosen = request.id !== undefined && request.id !== '' && request.id !== NO_LEASE;
       const ttl = Math.max(Math.floor(request.ttl), leaseTtlSecondsMin(member.settings.electionMs));
@@ -105,12 +105,15 @@ export function leaseMethods(member: EtcdMember, leader: LeaderClient) {
       member.metrics.leasesGranted.add();
       return granted;
     },
-    async 'Lease/LeaseRevoke'({ id }: { readonly id: string }, { caller, peer }: GuardedCall): Promise<{ header: etcd.ResponseHeader }> {
+    async 'Lease/LeaseRevoke'(
+      { id }: { readonly id: string },
+      { caller, peer }: AuthenticatedCall,
+    ): Promise<{ header: etcd.ResponseHeader }> {
       const revoked = await member.propose<{ header: etcd.ResponseHeader }>({ leaseRevoke: { id }, ...(caller && { caller }) }, { peer });
       member.metrics.leasesRevoked.add();
       return revoked;
     },
-    async 'Lease/LeaseTimeToLive'(request: etcd.LeaseTimeToLiveRequest, call: GuardedCall): Promise<etcd.LeaseTimeToLiveResponse> {
+    async 'Lease/LeaseTimeToLive'(request: etcd.LeaseTimeToLiveRequest, call: AuthenticatedCall): Promise<etcd.LeaseTimeToLiveResponse> {
       const answer = await forwardToLeader(member, leader, 'Lease/LeaseTimeToLive', request, () =>
         Promise.resolve(timeToLiveHere(member, request)),
       );

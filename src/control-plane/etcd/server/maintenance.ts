@@ -63,7 +63,7 @@ async function changeAlarm(member: EtcdMember, request: AlarmRequest): Promise<A
     };
   const named = request.memberId === undefined || request.memberId === '0' ? undefined : request.memberId;
   // A DEACTIVATE request that names no member and no alarm type clears every active alarm.
-  const standing =
+  const activeAlarms =
     request.action === 'DEACTIVATE'
       ? member.state
           .alarms()
@@ -74,7 +74,7 @@ async function changeAlarm(member: EtcdMember, request: AlarmRequest): Promise<A
   const targets =
     request.action === 'ACTIVATE' && request.alarm !== undefined && request.alarm !== 'NONE'
       ? [{ memberId: named ?? member.settings.memberId, alarm: request.alarm }]
-      : standing;
+      : activeAlarms;
   const alarms: etcd.AlarmMember[] = [];
   for (const target of targets)
     alarms.push(...(await member.propose<AlarmResponse>({ alarm: { action: request.action, ...target } })).alarms);

@@ -39,19 +39,19 @@ export function peerService(member: EtcdMember, settings: ClusterSettings): RpcS
 /** A promise whose value can also be read synchronously once it's resolved. */
 export interface Deferred<Value> {
   readonly value: Value | undefined;
-  readonly whenThere: Promise<Value>;
+  readonly promise: Promise<Value>;
   resolve(value: Value): void;
 }
 
 export function deferred<Value>(): Deferred<Value> {
   let value: Value | undefined;
   let give: (value: Value) => void;
-  const whenThere = new Promise<Value>((resolve) => (give = resolve));
+  const promise = new Promise<Value>((resolve) => (give = resolve));
   return {
     get value() {
       return value;
     },
-    whenThere,
+    promise,
     resolve(given) {
       value = given;
       give(given);
@@ -73,6 +73,6 @@ export function peerServiceFrom(service: Deferred<RpcService>): RpcService {
     unary: Object.fromEntries(
       ['Raft/Members', 'Raft/HashKV', 'Lease/LeaseRenew', 'Lease/LeaseTimeToLive', 'Cluster/MemberPromote'].map(unary),
     ),
-    streaming: { 'Raft/Message': async (stream, call) => (await service.whenThere).streaming!['Raft/Message']!(stream, call) },
+    streaming: { 'Raft/Message': async (stream, call) => (await service.promise).streaming!['Raft/Message']!(stream, call) },
   };
 }

@@ -8,7 +8,7 @@ import type { NewRequest } from '../requests.ts';
 /** Raises this member's NOSPACE alarm, unless it's already active. */
 async function raiseNoSpace(member: EtcdMember): Promise<void> {
   const { memberId } = member.settings;
-  if (member.state.alarms().some((standing) => standing.memberId === memberId && standing.alarm === 'NOSPACE')) return;
+  if (member.state.alarms().some((active) => active.memberId === memberId && active.alarm === 'NOSPACE')) return;
   member.telemetry.log('warning', 'alarm raised', { alarm: 'NOSPACE', from: memberId });
   try {
     await member.propose({ alarm: { action: 'ACTIVATE', memberId, alarm: 'NOSPACE' } });

@@ -60,11 +60,11 @@ export function defaultPreemption(handle: Handle): Plugin {
         return { message: 'preemption: not eligible due to a terminating pod on the nominated node.' };
       }
       const candidates: Candidate[] = [];
-      const helpless = new Map<string, PluginStatus>();
+      const rejectedNodes = new Map<string, PluginStatus>();
       const budgets = handle.budgets.list();
       for (const node of nodes) {
         if (rejected.get(node.name)?.code !== 'Unschedulable') {
-          helpless.set(node.name, unresolvable('Preemption is not helpful for scheduling'));
+          rejectedNodes.set(node.name, unresolvable('Preemption is not helpful for scheduling'));
           continue;
         }
         const found = selectVictims(pod, node, budgets, (changed) =>
@@ -75,10 +75,10 @@ export function defaultPreemption(handle: Handle): Plugin {
           ),
         );
         if ('victims' in found) candidates.push(found);
-        else helpless.set(node.name, found);
+        else rejectedNodes.set(node.name, found);
       }
       const best = bestCandidate(candidates);
-      if (!best) return { message: `preemption: ${fitMessage(nodes.length, helpless)}` };
+      if (!best) return { message: `preemption: ${fitMessage(nodes.length, rejectedNodes)}` };
       await clearLowerNominations(pod, best.node.name);
       await Promise.all(best.victims.map((victim) => evict(victim, pod, best.node.name)));
       return { nominatedNodeName: best.node.name, message: '' };

@@ -55,7 +55,7 @@ function claimProblem(pod: Pod, name: string, claim: PersistentVolumeClaim | und
   return `PVC ${namespace}/${name} was not created for pod ${namespace}/${pod.metadata.name} (pod is not owner)`;
 }
 
-export function volumeBinding({ client, storage: { claims, volumes, classes, untilClaims } }: Handle): Plugin {
+export function volumeBinding({ client, storage: { claims, volumes, classes, waitForClaims: untilClaims } }: Handle): Plugin {
   const claimsOf = (pod: Pod): PersistentVolumeClaim[] =>
     claimNamesOf(pod).flatMap((name) => claims.get(`${pod.metadata.namespace ?? ''}/${name}`) ?? []);
   const isDelayed = ({ spec }: PersistentVolumeClaim): boolean =>

@@ -23,7 +23,7 @@ import {
   porter,
   serveHostname,
   testWebserver,
-} from '../../agnhost/small.ts';
+} from '../../agnhost/simple-commands.ts';
 import { webhook } from '../../agnhost/webhook.ts';
 import { userland } from '../../base/userland.ts';
 import { STRESS_FLAGS, vishStress } from './stress.ts';

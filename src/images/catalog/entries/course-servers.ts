@@ -102,7 +102,7 @@ const server = (repository: string, tags: readonly string[], program: Program, p
   programs: userland({ system: 'debian', with: ['curl'], own: { '/usr/local/bin/node': checkedServer(KUBIA, program) } }),
 });
 
-const hit = ({ env, hostname }: Process): string =>
+const kubiaGreeting = ({ env, hostname }: Process): string =>
   env['IMAGE_TAG'] === 'latest' ? `You've hit ${hostname}\n` : `This is ${env['IMAGE_TAG']} running in pod ${hostname}\n`;
 
 /** nginxdemos/hello responds with the server's address and name, as text or HTML. */
@@ -141,8 +141,8 @@ export const courseImages: readonly CatalogImage[] = [
   oneShot('docker.io/kodekloud/event-simulator', '/event-simulator', events),
   ubuntuSleeper,
   { ...ubuntuSleeper, repository: 'docker.io/kodekloud/ubuntu-sleeper' },
-  server('docker.io/luksa/kubia', ['latest', 'v1', 'v2', 'v3', 'v4'], kubia(false, hit)),
-  server('docker.io/luksa/kubia-unhealthy', ['latest'], kubia(true, hit)),
+  server('docker.io/luksa/kubia', ['latest', 'v1', 'v2', 'v3', 'v4'], kubia(false, kubiaGreeting)),
+  server('docker.io/luksa/kubia-unhealthy', ['latest'], kubia(true, kubiaGreeting)),
   server(
     'gcr.io/google-samples/node-hello',
     ['1.0'],

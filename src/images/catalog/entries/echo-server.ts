@@ -79,8 +79,8 @@ const ealenEcho: Program = async (process) => {
       environment: { ...process.env, HOSTNAME: process.hostname },
     };
     await process.stdout.write(`${JSON.stringify({ name: 'echo-server', hostname: process.hostname, ...answer.http, level: 30 })}\n`);
-    const said = query.get('echo_body');
-    return said === null ? json(answer, status) : json(said, status);
+    const echoBody = query.get('echo_body');
+    return echoBody === null ? json(answer, status) : json(echoBody, status);
   });
 };
 

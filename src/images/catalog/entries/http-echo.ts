@@ -11,10 +11,10 @@ const httpEcho: Program = withFlags(FLAGS, { dialect: 'go', keepsUnknown: true }
   const { clock } = process;
   const version = process.env['PRODUCT_VERSION'] ?? '1.0.0';
   if (flags.on('version')) return process.stderr.write(`http-echo v${version}\n`).then(() => 0);
-  const said = flags.get('text') ?? process.env['ECHO_TEXT'] ?? 'hello-world';
+  const echoText = flags.get('text') ?? process.env['ECHO_TEXT'] ?? 'hello-world';
   const address = flags.get('listen') ?? ':5678';
   const status = flags.number('status-code', 200);
-  if (!said) {
+  if (!echoText) {
     await process.stderr.write('Missing -text option!\n');
     return 127;
   }
@@ -23,9 +23,9 @@ const httpEcho: Program = withFlags(FLAGS, { dialect: 'go', keepsUnknown: true }
     const host = header(request.headers, 'host') ?? '';
     const agent = header(request.headers, 'user-agent') ?? '';
     await process.stdout.write(
-      `${goLogTime(clock.wallMs())} ${host} ${request.peer.address}:${request.peer.port} "${request.method} ${request.path} HTTP/1.1" ${status} ${said.length + 1} "${agent}" 0s\n`,
+      `${goLogTime(clock.wallMs())} ${host} ${request.peer.address}:${request.peer.port} "${request.method} ${request.path} HTTP/1.1" ${status} ${echoText.length + 1} "${agent}" 0s\n`,
     );
-    return text(`${said}\n`, status, [
+    return text(`${echoText}\n`, status, [
       ['x-app-name', 'http-echo'],
       ['x-app-version', version],
     ]);

@@ -2,7 +2,7 @@
  * docker.io/library/httpd, the Apache web server. It serves htdocs on port 80 and logs to standard output. Only the port is read from a
  * custom configuration.
  */
-import { costingCpu, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { withCpuCost, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
 import { ON_ALPINE, type CatalogImage } from '../catalog-image.ts';
 import { userland, type System } from '../../base/userland.ts';
 import { knownVersions } from '../official-versions.ts';
@@ -75,7 +75,7 @@ const httpdProgram: Program = async (process) => {
     process.network,
     portOf(process),
     {},
-    costingCpu(process, async (request) => {
+    withCpuCost(process, async (request) => {
       const given = answer(process, request);
       const bytes = given.body instanceof Uint8Array || typeof given.body === 'string' ? given.body.length : 0;
       await process.stdout.write(

@@ -17,7 +17,7 @@ import {
 const membersOf = ({ db }: CommandContext, key: string): ReadonlySet<string> => db.of(key, 'set')?.members ?? new Set<string>();
 
 /** Filters the first set's members against the other sets, for SINTER and SDIFF. */
-const together = (
+const filterMembers = (
   context: CommandContext,
   keys: readonly string[],
   keep: (member: string, others: readonly ReadonlySet<string>[]) => boolean,
@@ -54,8 +54,8 @@ const setCommandsOnly: CommandTable = {
     return howMany === undefined ? (taken[0] ?? null) : taken;
   }),
   srandmember: read(-2, (context, [key]) => [...membersOf(context, key!)][0] ?? null),
-  sinter: read(-2, (context, keys) => together(context, keys, (member, others) => others.every((other) => other.has(member)))),
-  sdiff: read(-2, (context, keys) => together(context, keys, (member, others) => !others.some((other) => other.has(member)))),
+  sinter: read(-2, (context, keys) => filterMembers(context, keys, (member, others) => others.every((other) => other.has(member)))),
+  sdiff: read(-2, (context, keys) => filterMembers(context, keys, (member, others) => !others.some((other) => other.has(member)))),
   sunion: read(-2, (context, keys) => [...new Set(keys.flatMap((key) => [...membersOf(context, key)]))]),
 };
 

@@ -6,13 +6,13 @@ import { float, formatFloat, integer, read, sliceOf, syntaxError, write, type Co
 
 const textOf = ({ db }: CommandContext, key: string): string | undefined => db.of(key, 'string')?.text;
 
-function demandSize(length: number): void {
+function checkSize(length: number): void {
   if (length > TEXT_LENGTH_MAX) throw new CommandError('ERR string exceeds maximum allowed size (proto-max-bulk-len)');
 }
 
 /** Sets a string value and keeps the key's expiry. */
 function put({ db }: CommandContext, key: string, text: string): void {
-  demandSize(text.length);
+  checkSize(text.length);
   const known = db.of(key, 'string');
   if (known) known.text = text;
   else db.set(key, { type: 'string', text });
@@ -103,7 +103,7 @@ export const stringCommands: CommandTable = {
     return text.slice(from, to);
   }),
   setrange: write(4, (context, [key, offset, more]) => {
-    demandSize(integer(offset));
+    checkSize(integer(offset));
     const before = (textOf(context, key!) ?? '').padEnd(integer(offset), '\0');
     const next = before.slice(0, integer(offset)) + more! + before.slice(integer(offset) + more!.length);
     put(context, key!, next);

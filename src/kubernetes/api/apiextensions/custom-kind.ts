@@ -232,9 +232,9 @@ export function kindsOfDefinition(crd: CustomResourceDefinition, storageVersionH
 
 /** Warns about new finalizers that could collide with those of another program. */
 function finalizerWarnings({ metadata }: KubeObject, old?: KubeObject): string[] {
-  const unremarkable = ['orphan', 'foregroundDeletion', ...(old?.metadata.finalizers ?? [])];
+  const exemptNames = ['orphan', 'foregroundDeletion', ...(old?.metadata.finalizers ?? [])];
   return (metadata.finalizers ?? [])
-    .filter((name) => !name.includes('/') && !unremarkable.includes(name))
+    .filter((name) => !name.includes('/') && !exemptNames.includes(name))
     .map((name) => {
       const advice = `prefer a domain-qualified finalizer name${name.includes('.') ? ' including a path (/)' : ''}`;
       return `metadata.finalizers: ${JSON.stringify(name)}: ${advice} to avoid accidental conflicts with other finalizer writers`;

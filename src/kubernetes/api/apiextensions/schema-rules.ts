@@ -186,7 +186,7 @@ function undeclaredRules(branch: SchemaAt, declared: JsonSchema | undefined, at:
   ];
 }
 
-interface Placed extends SchemaAt {
+interface NestedSchema extends SchemaAt {
   readonly where: Where;
   /** The lists and maps around the schema, the outermost first. */
   readonly collections: readonly SchemaAt[];
@@ -199,7 +199,7 @@ function* schemasIn(
   where: Where,
   collections: readonly SchemaAt[],
   mayListTypes = false,
-): Generator<Placed> {
+): Generator<NestedSchema> {
   yield { schema, at, where, collections };
   const nested = [...collections, { schema, at }];
   const below = (place: Where): Where => (where === 'inside' ? where : place);
@@ -225,7 +225,7 @@ function itemsRules({ items }: JsonSchema, at: FieldPath): FieldError[] {
 /** Validates a CRD's schema. `at` is its path in the CRD. */
 export function validateSchema(root: JsonSchema, at: FieldPath, regexps: Regexps): FieldError[] {
   const all = [...schemasIn(root, at, 'root', [])];
-  const check = (rules: (placed: Placed) => FieldError[]): FieldError[] => all.flatMap(rules);
+  const check = (rules: (nestedSchema: NestedSchema) => FieldError[]): FieldError[] => all.flatMap(rules);
   const errors = check(({ schema, at }) => [...ownRules(schema, at), ...itemsRules(schema, at), ...listRules(schema, at)]);
   if (root.nullable) errors.push(forbiddenField(at.child('nullable'), 'nullable cannot be true at the root'));
   // Skip the structural checks if the schema uses a keyword that structural schemas don't support.
@@ -241,5 +241,9 @@ export function validateSchema(root: JsonSchema, at: FieldPath, regexps: Regexps
   structural.sort((a, b) => (a.field < b.field ? -1 : 1));
   if (structural.length > 0) return [...structural, ...errors];
   const defaults = check(({ schema, at }) => defaultRules(schema, at, regexps));
-  return [...defaults, ...errors, ...check((placed) => ruleErrors(placed, placed.collections, regexps, placed.where === 'root'))];
+  return [
+    ...defaults,
+    ...errors,
+    ...check((nestedSchema) => ruleErrors(nestedSchema, nestedSchema.collections, regexps, nestedSchema.where === 'root')),
+  ];
 }

@@ -24,7 +24,7 @@ import type { ValidationContext } from '../kind.ts';
 import { budgetErrors, maxRunsOf, maxSizeOf } from './rule-budget.ts';
 
 const NAMES = ['self', 'oldSelf'] as const;
-const comparesVersions = ({ rule, messageExpression = '' }: ValidationRule): boolean => /\boldSelf\b/.test(`${rule} ${messageExpression}`);
+const usesOldSelf = ({ rule, messageExpression = '' }: ValidationRule): boolean => /\boldSelf\b/.test(`${rule} ${messageExpression}`);
 
 /** A value and its path. `old` is its value before an update, if the matching old value can be identified. */
 interface Subject {
@@ -62,7 +62,7 @@ function evaluateRule(rule: ValidationRule, { value, old, path, regexps, release
   const { type = 'object' } = schema;
   const [self, oldSelf] = [value, old].map((each) => celValueOf(each, schema));
   const previous = rule.optionalOldSelf ? celOptional(oldSelf) : oldSelf;
-  if (comparesVersions(rule) && previous === undefined) return [];
+  if (usesOldSelf(rule) && previous === undefined) return [];
   const evaluate = (expression: string): unknown =>
     compileCel(expression, NAMES, regexps).evaluate((name) => (name === 'self' ? self : previous));
   try {

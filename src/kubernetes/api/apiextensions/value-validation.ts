@@ -163,9 +163,9 @@ function compositeErrors(subject: Subject, { allOf, anyOf, oneOf, not }: JsonSch
   }
   if (oneOf?.length) {
     const all = failures(oneOf);
-    const held = all.filter((each) => each.length === 0).length;
-    if (held === 0) errors.push(mustError('validate one and only one schema (oneOf). Found none valid'), ...best(all));
-    else if (held > 1) errors.push(mustError(`validate one and only one schema (oneOf). Found ${held} valid alternatives`));
+    const matchCount = all.filter((each) => each.length === 0).length;
+    if (matchCount === 0) errors.push(mustError('validate one and only one schema (oneOf). Found none valid'), ...best(all));
+    else if (matchCount > 1) errors.push(mustError(`validate one and only one schema (oneOf). Found ${matchCount} valid alternatives`));
   }
   if (allOf?.length) {
     const all = failures(allOf);

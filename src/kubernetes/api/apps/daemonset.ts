@@ -7,7 +7,7 @@ import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
 import { equalAs } from '../schema/semantic-equality.ts';
 import type { DaemonSet } from '../types.ts';
-import { countOrPercent, invalidCount, validateCountOrPercent, validateNotMoreThanAll } from './rolling-update.ts';
+import { countOrPercent, invalidCount, validateCountOrPercent, validateAtMost100Percent } from './rolling-update.ts';
 import { validateDaemonTemplate, validateNotNegative, validateSelectorUnchanged, workloadColumns, type Workload } from './workload.ts';
 import { validateCollisionCount, validateCounters } from './status-validation.ts';
 import type { ValidationContext } from '../kind.ts';
@@ -48,8 +48,8 @@ function validateStrategy(object: DaemonSet): FieldError[] {
   const errors = [
     ...validateCountOrPercent(maxUnavailable, unavailableAt),
     ...validateCountOrPercent(maxSurge, surgeAt),
-    ...validateNotMoreThanAll(maxUnavailable, unavailableAt),
-    ...validateNotMoreThanAll(maxSurge, surgeAt),
+    ...validateAtMost100Percent(maxUnavailable, unavailableAt),
+    ...validateAtMost100Percent(maxSurge, surgeAt),
   ];
   const [hasUnavailable, hasSurge] = [countOrPercent(maxUnavailable) !== 0, countOrPercent(maxSurge) !== 0];
   if (hasUnavailable && hasSurge) errors.push(invalidCount(surgeAt, maxSurge, 'may not be set when maxUnavailable is non-zero'));

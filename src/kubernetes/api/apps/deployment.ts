@@ -15,7 +15,7 @@ import { goSyntax } from '../go/syntax.ts';
 import { clearStatus, keepOldStatus, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Deployment } from '../types.ts';
-import { countOrPercent, invalidCount, validateCountOrPercent, validateNotMoreThanAll } from './rolling-update.ts';
+import { countOrPercent, invalidCount, validateCountOrPercent, validateAtMost100Percent } from './rolling-update.ts';
 import {
   notNegative,
   scaleSubresource,
@@ -60,7 +60,7 @@ function validateRollingUpdate({
   ];
   if (countOrPercent(maxUnavailable) === 0 && countOrPercent(maxSurge) === 0)
     errors.push(invalidCount(at.child('maxUnavailable'), maxUnavailable, 'may not be 0 when `maxSurge` is 0'));
-  return [...errors, ...validateNotMoreThanAll(maxUnavailable, at.child('maxUnavailable'))];
+  return [...errors, ...validateAtMost100Percent(maxUnavailable, at.child('maxUnavailable'))];
 }
 
 function validateStrategy(object: Deployment): FieldError[] {

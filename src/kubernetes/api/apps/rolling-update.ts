@@ -22,7 +22,7 @@ export function validateCountOrPercent(value: IntOrString | undefined, at: Field
 }
 
 /** Rejects a percentage above 100%. */
-export function validateNotMoreThanAll(value: IntOrString | undefined, at: FieldPath): FieldError[] {
+export function validateAtMost100Percent(value: IntOrString | undefined, at: FieldPath): FieldError[] {
   if (typeof value !== 'string' || countOrPercent(value) <= 100) return [];
   return [invalidCount(at, value, 'must not be greater than 100%')];
 }

@@ -75,7 +75,7 @@ function validateSelected({ selector, template }: WorkloadSpec): FieldError[] {
 }
 
 /** Requires restartPolicy Always and no activeDeadlineSeconds, as long-running pods need. `noun` names the kind in the message. */
-export function validateLasting(template: PodTemplateSpec | undefined, noun: string): FieldError[] {
+export function validateLongRunningTemplate(template: PodTemplateSpec | undefined, noun: string): FieldError[] {
   const at = spec.child('template', 'spec');
   const { restartPolicy = '', activeDeadlineSeconds } = template?.spec ?? {};
   const errors = restartPolicy === 'Always' ? [] : [notSupported(at.child('restartPolicy'), restartPolicy, ['Always'])];
@@ -93,7 +93,7 @@ export function validateSelectorAndTemplate(object: Workload, release: Release):
     ...errors,
     ...validateSelected({ ...object.spec, template }),
     ...validateTemplate(template, spec.child('template'), release),
-    ...validateLasting(template, 'ReplicaSet'),
+    ...validateLongRunningTemplate(template, 'ReplicaSet'),
   ];
 }
 
@@ -116,7 +116,7 @@ export function validateStatefulTemplate(object: Workload, release: Release): Fi
       ),
     );
   }
-  return [...errors, ...validateLasting(template, 'StatefulSet')];
+  return [...errors, ...validateLongRunningTemplate(template, 'StatefulSet')];
 }
 
 export function validateDaemonTemplate(object: Workload, release: Release): FieldError[] {
@@ -125,7 +125,7 @@ export function validateDaemonTemplate(object: Workload, release: Release): Fiel
   if (!hasInvalidTerms(selector)) errors.push(...validateSelected({ ...object.spec, template }));
   if (selector && !Object.keys(selector.matchLabels ?? {}).length && !selector.matchExpressions?.length)
     errors.push(invalid(spec.child('selector'), shown(selector), 'empty selector is invalid for daemonset'));
-  return [...errors, ...validateTemplate(template, spec.child('template'), release), ...validateLasting(template, 'DaemonSet')];
+  return [...errors, ...validateTemplate(template, spec.child('template'), release), ...validateLongRunningTemplate(template, 'DaemonSet')];
 }
 
 export function validateSelectorUnchanged(object: Workload, old: Workload): FieldError[] {

@@ -39,12 +39,12 @@ function targetCell(metric: MetricSpec, status: MetricStatus | undefined): strin
 }
 
 /** The most metrics that a table cell lists. A count of the rest follows them. */
-const MOST_SHOWN = 2;
+const MAX_METRICS_SHOWN = 2;
 function targetsCell({ spec: wanted, status }: HorizontalPodAutoscaler): string {
   const metrics = wanted?.metrics ?? [];
   if (metrics.length === 0) return '<none>';
-  const shown = metrics.slice(0, MOST_SHOWN).map((metric, at) => targetCell(metric, status?.currentMetrics?.[at]));
-  return shown.join(', ') + (metrics.length > MOST_SHOWN ? ` + ${metrics.length - MOST_SHOWN} more...` : '');
+  const shown = metrics.slice(0, MAX_METRICS_SHOWN).map((metric, at) => targetCell(metric, status?.currentMetrics?.[at]));
+  return shown.join(', ') + (metrics.length > MAX_METRICS_SHOWN ? ` + ${metrics.length - MAX_METRICS_SHOWN} more...` : '');
 }
 
 const columns = [

@@ -90,7 +90,7 @@ function behaviorToV1({ scaleUp, scaleDown }: NonNullable<NonNullable<Horizontal
 }
 
 /** Parses a v1 annotation's JSON as the value of a v2 field. Like Kubernetes, it ignores a malformed annotation. */
-function annotated<T>(text: string | undefined, type: string, field: string, convert: (value: never) => unknown): T | undefined {
+function parseAnnotation<T>(text: string | undefined, type: string, field: string, convert: (value: never) => unknown): T | undefined {
   if (text === undefined) return undefined;
   const schema = schemaNamed(`autoscaling.v2.${type}`).field(field)!;
   try {
@@ -129,20 +129,20 @@ export function fromV1(object: HorizontalPodAutoscalerV1): HorizontalPodAutoscal
   const [specType, statusType] = ['HorizontalPodAutoscalerSpec', 'HorizontalPodAutoscalerStatus'];
   const metricsOf = (side: Side) => (list: object[]) => list.map((metric) => metricFromV1(metric, side));
   const metrics = [
-    ...(annotated<MetricSpec[]>(text('metrics'), specType, 'metrics', metricsOf('target')) ?? []),
+    ...(parseAnnotation<MetricSpec[]>(text('metrics'), specType, 'metrics', metricsOf('target')) ?? []),
     ...(percentage === undefined ? [] : [cpuMetric(percentage)]),
   ];
   const behaviorText = text('behavior');
-  const behavior = annotated(
+  const behavior = parseAnnotation(
     behaviorText && withInitials(behaviorText, (letter) => letter.toLowerCase()),
     specType,
     'behavior',
     (value) => value,
   );
   const currentMetrics =
-    annotated(text('current-metrics'), statusType, 'currentMetrics', metricsOf('current')) ??
+    parseAnnotation(text('current-metrics'), statusType, 'currentMetrics', metricsOf('current')) ??
     (current === undefined ? null : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: current } } }]);
-  const conditions = annotated(text('conditions'), statusType, 'conditions', (value) => value);
+  const conditions = parseAnnotation(text('conditions'), statusType, 'conditions', (value) => value);
   return {
     ...(object as KubeObject),
     apiVersion: 'autoscaling/v2',

@@ -6,7 +6,7 @@ interface PemBlock {
   readonly type: string;
   readonly hasHeaders: boolean;
   /** Whether the data starts with an ASN.1 SEQUENCE tag. */
-  readonly isStructured: boolean;
+  readonly isAsn1Sequence: boolean;
 }
 
 const SEQUENCE = 0x30;
@@ -17,7 +17,7 @@ export function pemBlocks(base64: string | undefined): PemBlock[] {
     const hasHeaders = body.includes(':');
     const data = (hasHeaders ? body.slice(body.search(/\n\s*\n/)) : body).replace(/\s/g, '');
     if (!/^[A-Za-z0-9+/]*={0,2}$/.test(data) || data.length % 4 !== 0) return [];
-    return [{ type, hasHeaders, isStructured: decodeBase64(data)[0] === SEQUENCE }];
+    return [{ type, hasHeaders, isAsn1Sequence: decodeBase64(data)[0] === SEQUENCE }];
   });
 }
 

@@ -14,7 +14,7 @@ import {
 } from '#apimachinery';
 import { validateFormat, validateRequired } from '../field-rules.ts';
 import type { Container, EnvVar, PodSpec } from '../types.ts';
-import { containersOf } from './placed-container.ts';
+import { containersOf } from './container-with-path.ts';
 
 type EnvSource = Required<NonNullable<EnvVar['valueFrom']>>;
 
@@ -87,11 +87,11 @@ function validateFileKeyRef({ key, volumeName, path }: EnvSource['fileKeyRef'], 
 
 /** Checks that each env file is in one of the pod's emptyDir volumes. */
 export function validateEnvFileVolumes(spec: PodSpec, at: FieldPath): FieldError[] {
-  return containersOf(spec, at).flatMap((placed) =>
-    (placed.container.env ?? []).flatMap(({ valueFrom }, index) => {
+  return containersOf(spec, at).flatMap((entry) =>
+    (entry.container.env ?? []).flatMap(({ valueFrom }, index) => {
       if (!valueFrom?.fileKeyRef) return [];
       const { volumeName } = valueFrom.fileKeyRef;
-      const field = placed.at.child('env').index(index).child('valueFrom', 'fileKeyRef', 'volumeName');
+      const field = entry.at.child('env').index(index).child('valueFrom', 'fileKeyRef', 'volumeName');
       const volume = spec.volumes?.findLast(({ name }) => name === volumeName);
       if (!volume) return [notFoundField(field, volumeName)];
       return volume.emptyDir ? [] : [invalid(field, volumeName, 'referenced volume must be of type emptyDir')];

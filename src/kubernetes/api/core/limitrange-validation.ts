@@ -29,7 +29,7 @@ const types: readonly string[] = ['Pod', 'Container', 'PersistentVolumeClaim'];
  * The ordering rules for a limit's quantities, such as min <= max. A row is [lower field, upper field, field that the error is reported on,
  * field whose value the error prints, lower field's name in the message, upper field's name in the message].
  */
-const orders: readonly (readonly [Part, Part, Part, Part, string, string])[] = [
+const orderingRules: readonly (readonly [Part, Part, Part, Part, string, string])[] = [
   ['min', 'max', 'min', 'min', 'min', 'max'],
   ['min', 'defaultRequest', 'defaultRequest', 'defaultRequest', 'min', 'default request'],
   ['defaultRequest', 'max', 'defaultRequest', 'defaultRequest', 'default request', 'max'],
@@ -58,7 +58,7 @@ function validateRatio(ratio: string | number, min: Quantity | undefined, max: Q
 
 function validateAmounts(item: Readonly<Partial<Record<Part, Amounts>>>, name: string, at: FieldPath): FieldError[] {
   const amountOf = (part: Part): Quantity | undefined => maybeParseQuantity(item[part]?.[name]);
-  const errors = orders.flatMap(([lower, upper, place, shown, low, high]) => {
+  const errors = orderingRules.flatMap(([lower, upper, place, shown, low, high]) => {
     const [left, right] = [amountOf(lower), amountOf(upper)];
     if (!left || !right || compareQuantity(left, right) <= 0) return [];
     const detail = `${low} value ${item[lower]![name]!} is greater than ${high} value ${item[upper]![name]!}`;
@@ -81,19 +81,19 @@ function validateItem(item: Item, at: FieldPath): FieldError[] {
   const errors: FieldError[] = [];
   const isPod = item.type === 'Pod';
   const validateName = isPod || item.type === 'Container' ? validateContainerResourceName : validateResourceName;
-  const namesOf = (part: Part): void => {
+  const validateNamesIn = (part: Part): void => {
     for (const name of Object.keys(given[part] ?? {})) errors.push(...validateName(name, at.child(part).key(name)));
   };
-  namesOf('max');
-  namesOf('min');
+  validateNamesIn('max');
+  validateNamesIn('min');
   for (const part of ['default', 'defaultRequest'] as const) {
-    if (!isPod) namesOf(part);
+    if (!isPod) validateNamesIn(part);
     else if (Object.keys(given[part] ?? {}).length)
       errors.push(forbiddenField(at.child(part), "may not be specified when `type` is 'Pod'"));
   }
   if (item.type === 'PersistentVolumeClaim' && given.min?.['storage'] === undefined && given.max?.['storage'] === undefined)
     errors.push(required(at.child('limits'), 'either minimum or maximum storage value is required, but neither was provided'));
-  namesOf('maxLimitRequestRatio');
+  validateNamesIn('maxLimitRequestRatio');
   const compared = isPod ? { ...given, default: {}, defaultRequest: {} } : given;
   const names = new Set(Object.values(compared).flatMap((amounts) => (typeof amounts === 'object' ? Object.keys(amounts) : [])));
   return [...errors, ...[...names].flatMap((name) => validateAmounts(compared, name, at))];

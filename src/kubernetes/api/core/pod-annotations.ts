@@ -3,7 +3,7 @@ import { deepEqual, forbiddenField, invalid, path, type FieldError, type FieldPa
 import type { StrategyContext } from '../kind.ts';
 import type { Container, Pod, PodSpec } from '../types.ts';
 import { validateLocalPath } from './mount-validation.ts';
-import { containersOf } from './placed-container.ts';
+import { containersOf } from './container-with-path.ts';
 
 type Annotations = Readonly<Record<string, string>>;
 type Profile = NonNullable<NonNullable<Container['securityContext']>['appArmorProfile']>;

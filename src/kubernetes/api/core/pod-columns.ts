@@ -6,7 +6,7 @@ import { ageColumn, nameColumn, textColumn } from '../tables.ts';
 import type { Container, ContainerStatus, Pod } from '../types.ts';
 
 /** The container statuses from which the READY, STATUS and RESTARTS columns are computed. */
-interface Shown {
+interface RowStatuses {
   /** The init container that the pod is waiting for. */
   readonly blocker: ContainerStatus | undefined;
   readonly isInitializing: boolean;
@@ -20,7 +20,7 @@ interface Shown {
 const sidecarsOf = (pod: Pod): Container[] => pod.spec?.initContainers?.filter(({ restartPolicy }) => restartPolicy === 'Always') ?? [];
 const hasSucceeded = ({ state }: ContainerStatus): boolean => state?.terminated?.exitCode === 0;
 
-function shownOf(pod: Pod): Shown {
+function rowStatusesOf(pod: Pod): RowStatuses {
   const all = pod.status?.initContainerStatuses ?? [];
   const isSidecar = (status: ContainerStatus): boolean => sidecarsOf(pod).some(({ name }) => name === status.name);
   const blocker = all.find((status) => !hasSucceeded(status) && !(status.started && isSidecar(status)));
@@ -39,7 +39,7 @@ const whyNotRunning = (status: ContainerStatus): string | undefined => status.st
 const isServing = (status: ContainerStatus): boolean => status.ready && Boolean(status.state?.running) && !whyNotRunning(status);
 
 function readyCell(pod: Pod): string {
-  const { sidecars, apps } = shownOf(pod);
+  const { sidecars, apps } = rowStatusesOf(pod);
   const readySidecars = sidecars.filter((status) => status.started && status.ready && !hasSucceeded(status));
   return `${apps.filter(isServing).length + readySidecars.length}/${(pod.spec?.containers?.length ?? 0) + sidecarsOf(pod).length}`;
 }
@@ -50,7 +50,7 @@ function deletionText({ metadata, status }: Pod): string | undefined {
   return status?.phase === 'Succeeded' || status?.phase === 'Failed' ? undefined : 'Terminating';
 }
 
-function initText(pod: Pod, { blocker, inits }: Shown): string | undefined {
+function initText(pod: Pod, { blocker, inits }: RowStatuses): string | undefined {
   if (!blocker) return undefined;
   const waiting = blocker.state?.waiting?.reason;
   const position = `${inits.length - 1}/${pod.spec?.initContainers?.length ?? 0}`;
@@ -63,15 +63,15 @@ function phaseText({ status }: Pod): string {
 }
 
 function statusCell(pod: Pod): string {
-  const shown = shownOf(pod);
-  const text = deletionText(pod) ?? shown.apps.map(whyNotRunning).find(Boolean) ?? initText(pod, shown) ?? phaseText(pod);
-  if (text !== 'Completed' || !shown.apps.some(isServing)) return text;
+  const rowStatuses = rowStatusesOf(pod);
+  const text = deletionText(pod) ?? rowStatuses.apps.map(whyNotRunning).find(Boolean) ?? initText(pod, rowStatuses) ?? phaseText(pod);
+  if (text !== 'Completed' || !rowStatuses.apps.some(isServing)) return text;
   // One container has completed while another is still serving, so don't show the pod as Completed.
   return isConditionTrue(pod.status?.conditions, 'Ready') ? 'Running' : 'NotReady';
 }
 
 function restartsCell(pod: Pod, nowMs: number): string {
-  const { isInitializing, inits, sidecars, apps } = shownOf(pod);
+  const { isInitializing, inits, sidecars, apps } = rowStatusesOf(pod);
   const counted = isInitializing ? inits : [...sidecars, ...apps];
   const total = counted.reduce((sum, { restartCount }) => sum + (restartCount ?? 0), 0);
   const exitsMs = counted.flatMap(({ lastState }) => maybeParseTime(lastState?.terminated?.finishedAt) ?? []);

@@ -6,7 +6,7 @@ import { goSyntax } from '../go/syntax.ts';
 import type { PodSpec, PodTemplateSpec } from '../types.ts';
 import { jsonDifference } from '../go/json.ts';
 
-const differenceIn = (release: Release): typeof goDifference => (release.has('printsValuesAsJson') ? jsonDifference : goDifference);
+const diffFormatterFor = (release: Release): typeof goDifference => (release.has('printsValuesAsJson') ? jsonDifference : goDifference);
 
 /** In Kubernetes' internal type, hostNetwork and the other namespace settings are part of the security context. */
 function internalSpec(spec: PodSpec): object {
@@ -15,7 +15,7 @@ function internalSpec(spec: PodSpec): object {
 }
 
 export function podSpecDifference(before: PodSpec, now: PodSpec, release: Release): string {
-  return differenceIn(release)('PodSpec', internalSpec(before), internalSpec(now));
+  return diffFormatterFor(release)('PodSpec', internalSpec(before), internalSpec(now));
 }
 
 /** Formats a pod template as an error's invalid value. */
@@ -24,5 +24,5 @@ export function goPodTemplate(template: PodTemplateSpec): GoValue {
 }
 
 export function claimSpecDifference(before: object, now: object, release: Release): string {
-  return differenceIn(release)('PersistentVolumeClaimSpec', before, now);
+  return diffFormatterFor(release)('PersistentVolumeClaimSpec', before, now);
 }

@@ -22,7 +22,7 @@ import type { Container, Pod, PodSpec } from '../types.ts';
 import { validateContainers, validateEphemeralContainers, validateInitContainers } from './container-validation.ts';
 import { validateAffinity, validateTolerations, validateTopologySpread } from './scheduling-validation.ts';
 import { validateVolumes } from './volume-validation.ts';
-import { containersOf } from './placed-container.ts';
+import { containersOf } from './container-with-path.ts';
 import { validatePodResources, validateResources } from './resource-validation.ts';
 import { validateHostProcess, validateOs, validatePodSecurity } from './security-validation.ts';
 import { validateAppArmorAgreement, validatePodAnnotations } from './pod-annotations.ts';
@@ -97,8 +97,8 @@ function validateHostAliases({ hostAliases = [] }: PodSpec, at: FieldPath): Fiel
 }
 
 function refuseDevices(spec: PodSpec, at: FieldPath): FieldError[] {
-  return containersOf(spec, at).flatMap((placed) =>
-    placed.container.volumeDevices ? [forbiddenField(placed.at.child('volumeDevices'), 'when `hostUsers` is false')] : [],
+  return containersOf(spec, at).flatMap((entry) =>
+    entry.container.volumeDevices ? [forbiddenField(entry.at.child('volumeDevices'), 'when `hostUsers` is false')] : [],
   );
 }
 

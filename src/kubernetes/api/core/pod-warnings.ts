@@ -2,7 +2,7 @@
 import { isDns1123Label, parseQuantity, path, type FieldPath, type KubeObject } from '#apimachinery';
 import type { Pod, PodSpec, PodTemplateSpec } from '../types.ts';
 import { nodeSelectorTermWarnings, renamedNodeLabel } from './node-label-warnings.ts';
-import { containersOf, type PlacedContainer } from './placed-container.ts';
+import { containersOf, type ContainerWithPath } from './container-with-path.ts';
 import { portWarnings } from './port-warnings.ts';
 import { ipWarnings } from '../address-rules.ts';
 import { annotationWarnings } from './pod-annotations.ts';
@@ -93,7 +93,7 @@ function listWarnings({ hostAliases, imagePullSecrets }: PodSpec, at: FieldPath)
 }
 
 /** Warns when a container defines an environment variable again, unless the new value extends the earlier one through `$(NAME)`. */
-function environmentWarnings({ container, at }: PlacedContainer): string[] {
+function environmentWarnings({ container, at }: ContainerWithPath): string[] {
   const seen = new Set<string>();
   return (container.env ?? []).flatMap(({ name, value = '', valueFrom }, index) => {
     const reference = `$(${name})`;
@@ -112,7 +112,7 @@ function fractionWarnings(amounts: Readonly<Record<string, string | number>> | u
 
 const byteResources = ['memory', 'ephemeral-storage'];
 
-function resourceWarnings({ container: { resources }, at }: PlacedContainer): string[] {
+function resourceWarnings({ container: { resources }, at }: ContainerWithPath): string[] {
   return byteResources.flatMap((name) =>
     (['limits', 'requests'] as const).flatMap((side) =>
       resources?.[side] ? fractionWarnings(resources[side], at.child('resources', side), name) : [],
@@ -137,7 +137,7 @@ function specWarnings(spec: PodSpec, annotations: Readonly<Record<string, string
   );
   spec.hostAliases?.forEach(({ ip }, index) => warnings.push(...ipWarnings(specAt.child('hostAliases').index(index).child('ip'), ip)));
   if (spec.overhead) warnings.push(...byteResources.flatMap((name) => fractionWarnings(spec.overhead, specAt.child('overhead'), name)));
-  for (const placed of containers) warnings.push(...resourceWarnings(placed), ...environmentWarnings(placed));
+  for (const entry of containers) warnings.push(...resourceWarnings(entry), ...environmentWarnings(entry));
   warnings.push(...portWarnings(containers));
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) {
     const place = specAt.child('terminationGracePeriodSeconds').toString();

@@ -1,8 +1,8 @@
 // Warnings about ports in a pod that share a number or a name, which validation allows (api/pod/warnings.go).
 import type { ContainerPort } from '../types.ts';
-import type { PlacedContainer } from './placed-container.ts';
+import type { ContainerWithPath } from './container-with-path.ts';
 
-interface PlacedPort {
+interface PortWithPath {
   readonly port: ContainerPort;
   readonly place: string;
 }
@@ -16,14 +16,14 @@ function clash(port: ContainerPort, other: ContainerPort): string | undefined {
   return hostPort === otherPort && (host === '') !== (otherHost === '') ? 'dangerously ambiguous' : undefined;
 }
 
-export function portWarnings(containers: readonly PlacedContainer[]): string[] {
+export function portWarnings(containers: readonly ContainerWithPath[]): string[] {
   const warnings: string[] = [];
-  const ports: PlacedPort[] = containers.flatMap(({ container, at }) =>
+  const ports: PortWithPath[] = containers.flatMap(({ container, at }) =>
     (container.ports ?? []).map((port, index) => ({ port, place: at.child('ports').index(index).toString() })),
   );
-  const byNumber = new Map<string, PlacedPort[]>();
-  for (const placed of ports) {
-    const { port, place } = placed;
+  const byNumber = new Map<string, PortWithPath[]>();
+  for (const entry of ports) {
+    const { port, place } = entry;
     const protocol = port.protocol ?? 'TCP';
     if (port.hostIP && !port.hostPort) {
       const text = `{Name:${port.name ?? ''} HostPort:0 ContainerPort:${port.containerPort} Protocol:${protocol} HostIP:${port.hostIP}}`;
@@ -35,7 +35,7 @@ export function portWarnings(containers: readonly PlacedContainer[]): string[] {
       const how = clash(port, other.port);
       if (how) warnings.push(`${place}: ${how} port definition with ${other.place}`);
     }
-    byNumber.set(key, [...others, placed]);
+    byNumber.set(key, [...others, entry]);
   }
   const byName = new Map<string, string>();
   for (const { port, place } of ports) {

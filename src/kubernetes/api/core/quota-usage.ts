@@ -36,11 +36,11 @@ function podUsage({ spec }: Pod): Usage {
 }
 
 /** Whether a pod counts against a quota, which it does until it has finished. */
-const counts = ({ status }: Pod): boolean => status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+const countsAgainstQuota = ({ status }: Pod): boolean => status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
 
 /** Returns one object's quota usage. */
 export function usageOf(group: string, plural: string, object: KubeObject): Usage {
-  if (plural === 'pods' && group === '' && !counts(object as Pod)) return {};
+  if (plural === 'pods' && group === '' && !countsAgainstQuota(object as Pod)) return {};
   const usage: Record<string, Quantity> = { [`count/${plural}${group === '' ? '' : `.${group}`}`]: one };
   if (group !== '') return usage;
   if (counted.has(plural)) usage[plural] = one;
@@ -111,9 +111,9 @@ export function usageUnder(quota: ResourceQuota, usage: Usage): Usage {
 /** Lists the requests and limits that the quota requires but containers omit, such as `limits.cpu for: web`. */
 export function missingAmounts(quota: ResourceQuota, pod: Pod): string[] {
   if (hasPodResources(pod.spec)) return [];
-  const computing = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
+  const computeResources = ['cpu', 'memory', 'requests.cpu', 'requests.memory', 'limits.cpu', 'limits.memory'];
   return Object.keys(quota.spec?.hard ?? {})
-    .filter((name) => computing.includes(name))
+    .filter((name) => computeResources.includes(name))
     .sort()
     .flatMap((name) => {
       const side = name.startsWith('limits.') ? 'limits' : 'requests';

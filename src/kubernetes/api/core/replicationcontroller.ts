@@ -1,6 +1,6 @@
 // ReplicationController: the older form of a ReplicaSet, with a plain map as selector (registry/core/replicationcontroller).
 import { invalid, path, required, selectorFromMap, type FieldError } from '#apimachinery';
-import { validateLasting, validateNotNegative, validateTemplate } from '../apps/workload.ts';
+import { validateLongRunningTemplate, validateNotNegative, validateTemplate } from '../apps/workload.ts';
 import { defineKind } from '../define-kind.ts';
 import { keepOldStatus, readWriteVerbs, statusSubresource } from '../status-subresource.ts';
 import { ageColumn, integerColumn, nameColumn, textColumn } from '../tables.ts';
@@ -31,7 +31,7 @@ function validate(object: ReplicationController, { release }: ValidationContext)
   if (Object.keys(selector).length > 0 && !selectorFromMap(selector).matches(labels))
     errors.push(invalid(spec.child('template', 'metadata', 'labels'), labels, '`selector` does not match template `labels`'));
   errors.push(...validateTemplate(template as PodTemplateSpec, spec.child('template'), release));
-  return [...errors, ...validateLasting(template as PodTemplateSpec, 'ReplicationController')];
+  return [...errors, ...validateLongRunningTemplate(template as PodTemplateSpec, 'ReplicationController')];
 }
 
 const containers = (object: ReplicationController) => object.spec?.template?.spec?.containers ?? [];

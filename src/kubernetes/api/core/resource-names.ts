@@ -21,9 +21,9 @@ const quotaNames: ReadonlySet<string> = new Set([
   'requests.storage',
   ...counted,
 ]);
-const wholeUnits = 1_000_000_000n;
+const nanosPerUnit = 1_000_000_000n;
 /** The amount, in nanounits, that overflows the int64 in which Kubernetes counts milliunits. */
-const uncountable = 2n ** 63n * 1_000_000n;
+const overflowNanos = 2n ** 63n * 1_000_000n;
 
 /** Matches names such as hugepages-2Mi. */
 export const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
@@ -65,7 +65,7 @@ export function validateAmount(name: string, amount: unknown, at: FieldPath): Fi
   const nanos = maybeParseQuantity(amount)?.nanos ?? 0n;
   const errors: FieldError[] = [];
   if (nanos < 0n) errors.push(invalid(at, String(amount), 'must be greater than or equal to 0'));
-  if ((counted.includes(name) || isExtended(name)) && (nanos % wholeUnits !== 0n || nanos >= uncountable))
+  if ((counted.includes(name) || isExtended(name)) && (nanos % nanosPerUnit !== 0n || nanos >= overflowNanos))
     errors.push(invalid(at, goSyntax('q', amount), 'must be an integer'));
   return errors;
 }

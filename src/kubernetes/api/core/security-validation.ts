@@ -14,7 +14,7 @@ import { validateEnum, validateFormat } from '../field-rules.ts';
 import { goSyntax } from '../go/syntax.ts';
 import type { Container, PodSpec } from '../types.ts';
 import { validateLocalPath } from './mount-validation.ts';
-import { containersOf } from './placed-container.ts';
+import { containersOf } from './container-with-path.ts';
 
 type SecurityContext = NonNullable<Container['securityContext']>;
 
@@ -158,7 +158,7 @@ export function validateHostProcess(spec: PodSpec, at: FieldPath): FieldError[] 
 const linuxFields = ['appArmorProfile', 'seLinuxOptions', 'seccompProfile'];
 const idFields = ['runAsUser', 'runAsGroup'];
 /** The security context fields that are forbidden for each value of `spec.os.name`. */
-const foreignFields = {
+const forbiddenFieldsByOs = {
   linux: { pod: ['windowsOptions'], container: ['windowsOptions'], detail: 'windows options cannot be set for a linux pod' },
   windows: {
     pod: [
@@ -190,12 +190,12 @@ export function validateOs(spec: PodSpec, at: FieldPath): FieldError[] {
   const { name } = spec.os;
   if (!name) return [required(at.child('os', 'name'), 'cannot be empty')];
   if (name !== 'linux' && name !== 'windows') return [notSupported(at.child('os'), name, ['linux', 'windows'])];
-  const { pod, container, detail } = foreignFields[name];
+  const { pod, container, detail } = forbiddenFieldsByOs[name];
   const refuse = (holder: object | undefined, fields: readonly string[], place: FieldPath): FieldError[] =>
     fields.flatMap((field) => (holder && field in holder ? [forbiddenField(place.child(field), detail)] : []));
   return [
     ...refuse(spec.securityContext, pod, at.child('securityContext')),
     ...refuse(spec, name === 'windows' ? ['hostUsers', 'hostPID', 'hostIPC', 'shareProcessNamespace'] : [], at),
-    ...containersOf(spec, at).flatMap((placed) => refuse(placed.container.securityContext, container, placed.at.child('securityContext'))),
+    ...containersOf(spec, at).flatMap((entry) => refuse(entry.container.securityContext, container, entry.at.child('securityContext'))),
   ];
 }

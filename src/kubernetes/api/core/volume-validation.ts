@@ -68,7 +68,7 @@ function validateDownward(items: Source<'downwardAPI'>['items'], at: FieldPath):
 function validateProjected({ defaultMode, sources }: Source<'projected'>, at: FieldPath): FieldError[] {
   const errors = validateMode(defaultMode, at.child('defaultMode'));
   const paths = new Set<string>();
-  const claimPaths = (items: readonly { path: string }[] | undefined, owner?: string): void => {
+  const checkDuplicatePaths = (items: readonly { path: string }[] | undefined, owner?: string): void => {
     for (const { path } of items ?? []) {
       if (path && paths.has(path)) errors.push(invalid(at, owner ?? path, 'conflicting duplicate paths'));
       paths.add(path);
@@ -79,10 +79,10 @@ function validateProjected({ defaultMode, sources }: Source<'projected'>, at: Fi
     for (const [name, source] of Object.entries({ secret, configMap })) {
       if (!source) continue;
       errors.push(...validateRequired(field.child(name, 'name'), source.name), ...validateItems(source.items, field.child(name)));
-      claimPaths(source.items, source.name);
+      checkDuplicatePaths(source.items, source.name);
     }
     errors.push(...validateDownward(downwardAPI?.items, field.child('downwardAPI')));
-    claimPaths(downwardAPI?.items);
+    checkDuplicatePaths(downwardAPI?.items);
     if (token) {
       const seconds = token.expirationSeconds ?? 3600;
       const expiration = field.child('serviceAccountToken', 'expirationSeconds');
@@ -158,7 +158,7 @@ cinder cephfs quobyte downwardAPI fc flexVolume configMap azureFile vsphereVolum
 projected scaleIO csi ephemeral image`.split(/\s/) as SourceName[];
 
 /** How the API server spells these sources in its error about a second volume source. The typo is the real server's. */
-const refusedAs: Partial<Record<SourceName, string>> = { downwardAPI: 'downwarAPI', cephfs: 'cephFS' };
+const spellingInErrors: Partial<Record<SourceName, string>> = { downwardAPI: 'downwarAPI', cephfs: 'cephFS' };
 
 /** Checks that an ephemeral volume's claim name, `POD-VOLUME`, is a valid object name. */
 function validateClaimName({ name, ephemeral }: Volume, podName: string | undefined, at: FieldPath): FieldError[] {
@@ -172,7 +172,7 @@ function validateSource(volume: Volume, at: FieldPath): FieldError[] {
   if (!first) return [required(at, 'must specify a volume type')];
   return [
     ...sourceChecks[first](volume[first] as never, at.child(first === 'gcePersistentDisk' ? 'persistentDisk' : first)),
-    ...others.map((name) => forbiddenField(at.child(refusedAs[name] ?? name), 'may not specify more than 1 volume type')),
+    ...others.map((name) => forbiddenField(at.child(spellingInErrors[name] ?? name), 'may not specify more than 1 volume type')),
   ];
 }
 

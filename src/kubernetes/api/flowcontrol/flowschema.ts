@@ -8,7 +8,7 @@ import { fixedSchemaSpec, validateFixedSpec } from './mandatory.ts';
 import { validateFlowRule } from './rules.ts';
 
 const spec = path('spec');
-const MOST_PRECEDENCE = 10_000;
+const MAX_PRECEDENCE = 10_000;
 const DEFAULT_PRECEDENCE = 1_000;
 
 function validate({ metadata, spec: wanted }: FlowSchema): FieldError[] {
@@ -19,8 +19,8 @@ function validate({ metadata, spec: wanted }: FlowSchema): FieldError[] {
   } = wanted ?? { priorityLevelConfiguration: { name: '' } };
   const errors: FieldError[] = [];
   if (matchingPrecedence <= 0) errors.push(invalid(spec.child('matchingPrecedence'), matchingPrecedence, 'must be a positive value'));
-  if (matchingPrecedence > MOST_PRECEDENCE)
-    errors.push(invalid(spec.child('matchingPrecedence'), matchingPrecedence, `must not be greater than ${MOST_PRECEDENCE}`));
+  if (matchingPrecedence > MAX_PRECEDENCE)
+    errors.push(invalid(spec.child('matchingPrecedence'), matchingPrecedence, `must not be greater than ${MAX_PRECEDENCE}`));
   if (matchingPrecedence === 1 && metadata.name !== 'exempt')
     errors.push(invalid(spec.child('matchingPrecedence'), 1, "only the schema named 'exempt' may have matchingPrecedence 1"));
   const type = distinguisherMethod?.type;

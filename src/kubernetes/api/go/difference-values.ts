@@ -3,7 +3,7 @@ import { quantityValue } from '#apimachinery';
 import { quoteGo } from '#stdlib';
 import { fittedBraces, MARGINS, OMITTED, type Item } from './difference-layout.ts';
 import { goTypeName, isStruct } from './types.ts';
-import { isCollection, isNil, isZero, membersOf, targetOf, type Member } from './values.ts';
+import { isCollection, isNil, isZero, membersOf, dereference, type Member } from './values.ts';
 
 /** The output limits for each nesting level below a changed value. */
 const LEVELS = [
@@ -45,7 +45,7 @@ export function formatMember(member: Member, margin: string, level: number, show
   const literal = (items: Item[]): Item => item((showsType && !isUnchanged ? goTypeName(type) : '') + fittedBraces(items, margin));
 
   if (isNil(member)) return item('nil');
-  if (type.startsWith('*')) return item(`&${formatMember(targetOf(member), margin, level, showsType).text}`);
+  if (type.startsWith('*')) return item(`&${formatMember(dereference(member), margin, level, showsType).text}`);
   if (type === 'b') return item(String(value ?? false));
   if (type === 'i' || type === 'i32') return item(String(value ?? 0));
   if (type === 'q' || type === 'I')

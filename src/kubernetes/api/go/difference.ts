@@ -4,7 +4,7 @@ import { compareQuantity, deepEqual, parseQuantity } from '#apimachinery';
 import { MARGINS, OMITTED, stackedBraces, type Item } from './difference-layout.ts';
 import { formatMember } from './difference-values.ts';
 import { goTypeName, isStruct } from './types.ts';
-import { entryOf, isCollection, isMap, isNil, isZero, membersOf, targetOf, type Member } from './values.ts';
+import { entryOf, isCollection, isMap, isNil, isZero, membersOf, dereference, type Member } from './values.ts';
 
 /** The number of unchanged members to show on each side of a changed one. */
 const NEIGHBORS = 2;
@@ -53,7 +53,7 @@ function changeOf([before, after]: Pair, showsType: boolean): Change | undefined
   if (isNil(before) || before.value === after.value) return undefined;
   const { type } = before;
   if (type.startsWith('*')) {
-    const change = changeOf([targetOf(before), targetOf(after)], showsType);
+    const change = changeOf([dereference(before), dereference(after)], showsType);
     return change && 'text' in change ? { text: `&${change.text}` } : change;
   }
   if (!isStruct(type) && !isCollection(type)) return isSameScalar(type, before.value, after.value) ? undefined : REPLACED;

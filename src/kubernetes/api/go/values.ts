@@ -29,7 +29,7 @@ export interface Member {
 }
 
 export const isNil = ({ type, value }: Member): boolean => (value === undefined || value === null) && canBeNil(type);
-export const targetOf = (pointer: Member): Member => ({ ...pointer, type: pointer.type.slice(1) });
+export const dereference = (pointer: Member): Member => ({ ...pointer, type: pointer.type.slice(1) });
 
 export function entryOf({ type, value }: Member, key: string): Member | undefined {
   const map = value as Fields;

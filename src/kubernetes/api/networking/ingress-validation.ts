@@ -60,9 +60,9 @@ function validatePath({ path: given = '', pathType, backend }: HttpPath, at: Fie
   if (pathType === undefined) return [required(at.child('pathType'), 'pathType must be specified')];
   const errors: FieldError[] = [];
   const wrong = (detail: string): void => void errors.push(invalid(at.child('path'), given, detail));
-  const isFree = pathType === 'ImplementationSpecific';
+  const isImplementationSpecific = pathType === 'ImplementationSpecific';
   if (!pathTypes.includes(pathType)) errors.push(notSupported(at.child('pathType'), pathType, pathTypes));
-  else if (!given.startsWith('/') && !(isFree && given === '')) wrong('must be an absolute path');
+  else if (!given.startsWith('/') && !(isImplementationSpecific && given === '')) wrong('must be an absolute path');
   if (pathType === 'Exact' || pathType === 'Prefix') {
     for (const text of badSequences) if (given.includes(text)) wrong(`must not contain '${text}'`);
     for (const text of badEnds) if (given.endsWith(text)) wrong(`cannot end with '${text}'`);

@@ -6,12 +6,14 @@ import type { Ingress } from '../types.ts';
 import { classAnnotation, ingressValidation } from './ingress-validation.ts';
 
 const LONGEST_ADDRESS = 16;
-const MOST_HOSTS = 3;
+const MAX_HOSTS_SHOWN = 3;
 
 function hostsCell(object: Ingress): string {
   const hosts = [...new Set((object.spec?.rules ?? []).map(({ host }) => host ?? '').filter(Boolean))];
   if (hosts.length === 0) return '*';
-  return hosts.length > MOST_HOSTS ? `${hosts.slice(0, MOST_HOSTS).join(',')} + ${hosts.length - MOST_HOSTS} more...` : hosts.join(',');
+  return hosts.length > MAX_HOSTS_SHOWN
+    ? `${hosts.slice(0, MAX_HOSTS_SHOWN).join(',')} + ${hosts.length - MAX_HOSTS_SHOWN} more...`
+    : hosts.join(',');
 }
 
 function addressCell(object: Ingress): string {

@@ -13,7 +13,7 @@ import {
   type FieldPath,
   type LabelSelector,
 } from '#apimachinery';
-import { validateCountOrPercent, validateNotMoreThanAll } from '../apps/rolling-update.ts';
+import { validateCountOrPercent, validateAtMost100Percent } from '../apps/rolling-update.ts';
 import { defineKind } from '../define-kind.ts';
 import { goSyntax } from '../go/syntax.ts';
 import { keepOldStatus, statusSubresource } from '../status-subresource.ts';
@@ -32,7 +32,7 @@ function validate(object: PodDisruptionBudget): FieldError[] {
   if (minAvailable !== undefined && maxUnavailable !== undefined)
     errors.push(invalid(at, goSyntax('policy.PodDisruptionBudgetSpec', object.spec), 'minAvailable and maxUnavailable cannot be both set'));
   for (const [name, value] of Object.entries({ minAvailable, maxUnavailable }))
-    errors.push(...validateCountOrPercent(value, at.child(name)), ...validateNotMoreThanAll(value, at.child(name)));
+    errors.push(...validateCountOrPercent(value, at.child(name)), ...validateAtMost100Percent(value, at.child(name)));
   errors.push(...validateLabelSelector(selector as LabelSelector | undefined, at.child('selector')));
   if (policy !== undefined && !evictionPolicies.includes(policy))
     errors.push(notSupported(at.child('unhealthyPodEvictionPolicy'), policy, evictionPolicies));

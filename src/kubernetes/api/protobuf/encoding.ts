@@ -139,7 +139,7 @@ function addValue(to: Message, number: number, value: unknown, node: SchemaNode)
 }
 
 function addStruct(to: Message, object: Fields, node: SchemaNode, type = node.structName): void {
-  for (const { number, field, isPart } of layoutOf(type)) {
+  for (const { number, field, isEmbedded: isPart } of layoutOf(type)) {
     if (isPart) to.message(number, (message) => addStruct(message, object, node, field));
     else {
       const schema = node.field(field);

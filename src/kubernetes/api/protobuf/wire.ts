@@ -51,7 +51,7 @@ export function* wireFields(bytes: Uint8Array): Generator<WireField> {
 export interface LayoutEntry {
   readonly number: number;
   readonly field: string;
-  readonly isPart: boolean;
+  readonly isEmbedded: boolean;
 }
 
 /** Returns the field numbers for a type such as "core.v1.Container", or none for an unknown type. */
@@ -60,7 +60,7 @@ export function layoutOf(type: string): readonly LayoutEntry[] {
   return Array.from(text.matchAll(/(\d+)(\*?)(\S+)/g), ([, number, part, field]) => ({
     number: Number(number),
     field: field!,
-    isPart: part !== '',
+    isEmbedded: part !== '',
   }));
 }
 

@@ -15,7 +15,7 @@ import type { ValidationContext } from '../kind.ts';
 import type { Added } from '../schema/added-types.ts';
 import {
   UNIQUE_NAMES,
-  UNIQUE_TEXTS,
+  UNIQUE_STRINGS,
   validateAttributeName,
   validateConfiguration,
   validateList,
@@ -84,7 +84,7 @@ export function validateReference(at: FieldPath, reference: string, { devices }:
 }
 
 export const validateReferences = (at: FieldPath, { requests }: { requests?: string[] }, spec: Spec): FieldError[] =>
-  validateList(at.child('requests'), requests, (each, reference) => validateReference(each, reference, spec), UNIQUE_TEXTS);
+  validateList(at.child('requests'), requests, (each, reference) => validateReference(each, reference, spec), UNIQUE_STRINGS);
 
 function validateConstraint(at: FieldPath, constraint: Added['resource.v1.DeviceConstraint']): FieldError[] {
   const field =

@@ -22,7 +22,14 @@ import { validateConditions } from '../policy/poddisruptionbudget.ts';
 import type { Added } from '../schema/added-types.ts';
 import type { ResourceClaim } from '../types.ts';
 import { validateAdminAccess, validateReference, validateReferences } from './claim-spec.ts';
-import { UNIQUE_TEXTS, validateConfiguration, validateJsonObject, validateLength, validateList, validatePoolName } from './device-rules.ts';
+import {
+  UNIQUE_STRINGS,
+  validateConfiguration,
+  validateJsonObject,
+  validateLength,
+  validateList,
+  validatePoolName,
+} from './device-rules.ts';
 import { isAllocated, type DeviceStatus, idOf, resultsOf } from './allocated-devices.ts';
 
 const MAX = { consumers: 256, configurations: 64, conditions: 8, addresses: 16, interfaceName: 256, hardwareAddress: 128 };
@@ -52,7 +59,7 @@ function validateDevice(at: FieldPath, device: DeviceStatus, claim: ResourceClai
       validateLength(at.child('networkData', field), network[field], MAX[field]),
     ),
     ...validateList(at.child('networkData', 'ips'), network.ips, (each, ip) => validateFormat(each, ip, isInterfaceAddress), {
-      ...UNIQUE_TEXTS,
+      ...UNIQUE_STRINGS,
       max: MAX.addresses,
     }),
   ];

@@ -30,7 +30,7 @@ interface ListRules<T> {
   readonly unique?: { readonly field?: string; key(item: T): unknown };
 }
 
-export const UNIQUE_TEXTS: ListRules<string> = { unique: { key: (text) => text } };
+export const UNIQUE_STRINGS: ListRules<string> = { unique: { key: (text) => text } };
 export const UNIQUE_NAMES: ListRules<{ name: string }> = { unique: { field: 'name', key: ({ name }) => name } };
 
 export function validateList<T>(

@@ -136,7 +136,7 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
       const first = MINORS.map((minor) => schema.before?.[minor]?.[field]).find(Boolean);
       if (first) traits.isRequired = first.startsWith('!');
       if (!schema.since && !traits.isPointer) Object.assign(traits, goTraitsOf(name, field));
-      fields.set(field, typed(isRequired ? type.slice(1) : type, traits));
+      fields.set(field, nodeOfType(isRequired ? type.slice(1) : type, traits));
     }
     return fields;
   };
@@ -156,17 +156,17 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
     );
   };
 
-  const typed = (type: string, traits: Traits): SchemaNode => {
+  const nodeOfType = (type: string, traits: Traits): SchemaNode => {
     const rest = type.slice(1);
     switch (type.charAt(0)) {
       case '@':
         return reference(rest, traits);
       case '[': {
-        const items = typed(rest, plainTraits);
+        const items = nodeOfType(rest, plainTraits);
         return new CompiledNode('list', `[]${items.goType}`, traits, { items });
       }
       case '{': {
-        const values = typed(rest, plainTraits);
+        const values = nodeOfType(rest, plainTraits);
         return new CompiledNode('map', values.scalar === 'quantity' ? 'v1.ResourceList' : `map[string]${values.goType}`, traits, {
           values,
         });

@@ -7,10 +7,10 @@ import { schemaNamed } from './compile.ts';
 import { stringTypeOf } from './string-types.ts';
 
 /** A value's location, as a step from its parent. It's formatted as a path only for errors and unknown fields. */
-type Place = { readonly around: Place; readonly holder: SchemaNode; step: string | number } | undefined;
+type ValueLocation = { readonly around: ValueLocation; readonly holder: SchemaNode; step: string | number } | undefined;
 
 /** Path with indexes and keys: spec.containers[0].image. */
-function pathOf(place: Place): string {
+function pathOf(place: ValueLocation): string {
   if (!place) return '';
   const { around, step } = place;
   if (typeof step === 'number') return `${pathOf(around)}[${step}]`;
@@ -18,7 +18,7 @@ function pathOf(place: Place): string {
 }
 
 /** Names a field as Go's errors do: the enclosing struct and the path without indexes, as in Container.spec.containers.image. */
-function goFieldOf(place: Place): string {
+function goFieldOf(place: ValueLocation): string {
   let struct = '';
   let path = '';
   for (let at = place; at; at = at.around) {
@@ -35,7 +35,7 @@ class Decoder {
   /** `isConverted` imitates Go's unstructured converter, which truncates an integer to 32 bits where the JSON parser rejects it. */
   constructor(private readonly isConverted: boolean) {}
 
-  value(raw: unknown, node: SchemaNode, place: Place): unknown {
+  value(raw: unknown, node: SchemaNode, place: ValueLocation): unknown {
     if (raw === null || raw === undefined) return undefined;
     if (node.type === 'scalar') return scalar(this.isConverted && node.scalar === 'int32' ? toInt32(raw) : raw, node, place);
     if (node.type === 'any') return untyped(raw, node, place);
@@ -45,12 +45,12 @@ class Decoder {
     return node.type === 'struct' ? this.struct(fields, node, place) : this.map(fields, node, place);
   }
 
-  private list(raw: readonly unknown[], holder: SchemaNode, around: Place): unknown[] {
+  private list(raw: readonly unknown[], holder: SchemaNode, around: ValueLocation): unknown[] {
     const items = holder.items ?? holder;
     return raw.map((item, step) => this.value(item, items, { around, holder, step }) ?? zeroOf(items));
   }
 
-  private struct(raw: Record<string, unknown>, holder: SchemaNode, around: Place): Record<string, unknown> {
+  private struct(raw: Record<string, unknown>, holder: SchemaNode, around: ValueLocation): Record<string, unknown> {
     const { fields } = holder;
     const place = { around, holder, step: '' };
     const out: Record<string, unknown> = {};
@@ -67,7 +67,7 @@ class Decoder {
     return out;
   }
 
-  private map(raw: Record<string, unknown>, holder: SchemaNode, around: Place): Record<string, unknown> {
+  private map(raw: Record<string, unknown>, holder: SchemaNode, around: ValueLocation): Record<string, unknown> {
     const values = holder.values ?? holder;
     const out: Record<string, unknown> = {};
     for (const step of Object.keys(raw).sort()) out[step] = this.value(raw[step], values, { around, holder, step }) ?? zeroOf(values);
@@ -86,7 +86,7 @@ function nestedSchema(raw: unknown, { goType }: SchemaNode): unknown {
 }
 
 /** Decodes a value that has no type in the published schema. Go still decodes some of these into specific types. */
-function untyped(raw: unknown, node: SchemaNode, place: Place): unknown {
+function untyped(raw: unknown, node: SchemaNode, place: ValueLocation): unknown {
   if (node.goType.startsWith('v1.JSONSchemaPropsOr')) return nestedSchema(raw, node);
   if (node.goType !== 'v1.CustomResourceSubresourceStatus') return raw;
   if (jsonTypeOf(raw) !== 'object') throw wrongType(raw, node, place);
@@ -118,13 +118,13 @@ function jsonTypeOf(raw: unknown): string {
 }
 
 /** Returns a value's Go type name. A string may have a named type, such as v1.ServiceType, depending on its field. */
-function goTypeAt(place: Place, goType: string): string {
+function goTypeAt(place: ValueLocation, goType: string): string {
   const at = place?.holder.type === 'list' ? place.around : place;
   if (!/^(\[\])?string$/.test(goType) || at?.holder.type !== 'struct') return goType;
   return goType.replace('string', stringTypeOf(at.holder.structName, String(at.step)));
 }
 
-function wrongType(raw: unknown, { goType }: Pick<SchemaNode, 'goType'>, place: Place, found = jsonTypeOf(raw)): Error {
+function wrongType(raw: unknown, { goType }: Pick<SchemaNode, 'goType'>, place: ValueLocation, found = jsonTypeOf(raw)): Error {
   const field = goFieldOf(place);
   return new Error(
     `json: cannot unmarshal ${found} into Go ${field ? `struct field ${field}` : 'value'} of type ${goTypeAt(place, goType)}`,
@@ -134,7 +134,7 @@ function wrongType(raw: unknown, { goType }: Pick<SchemaNode, 'goType'>, place: 
 /** The integer ranges. int64's upper bound is 2^63 - 1024, because that's the greatest double below 2^63. */
 const bounds = { int32: [-(2 ** 31), 2 ** 31 - 1], int64: [-(2 ** 63), 2 ** 63 - 1024] } as const;
 
-function scalar(raw: unknown, node: SchemaNode, place: Place): unknown {
+function scalar(raw: unknown, node: SchemaNode, place: ValueLocation): unknown {
   switch (node.scalar) {
     case 'string':
       if (typeof raw !== 'string') throw wrongType(raw, node, place);

@@ -63,5 +63,5 @@ function prune(value: unknown, steps: readonly Step[], depth: number): number {
 }
 
 /** Removes, in place, the fields that only other releases write. Returns whether anything was removed. */
-export const dropOfOtherReleases = (type: string, object: object, release: Release): boolean =>
+export const dropFieldsOfOtherReleases = (type: string, object: object, release: Release): boolean =>
   prune(object, stepsOf(shortNameOf(type), release.minor), 0) > 0;

@@ -42,11 +42,14 @@ function validate(object: CSINode): FieldError[] {
 
 /** Validates an update. Drivers can be added and removed, but an existing entry is immutable. */
 function validateUpdate(object: CSINode, old: CSINode, { release }: ValidationContext): FieldError[] {
-  const fixed = (driver: Driver): Driver => (release.has('MutableCSINodeAllocatableCount') ? { ...driver, allocatable: {} } : driver);
+  const immutablePart = (driver: Driver): Driver =>
+    release.has('MutableCSINodeAllocatableCount') ? { ...driver, allocatable: {} } : driver;
   const stored = new Map(driversOf(old).map((driver) => [driver.name, driver]));
   return [
     ...validate(object),
-    ...driversOf(object).flatMap((driver) => validateImmutable(at, fixed(driver), fixed(stored.get(driver.name) ?? driver))),
+    ...driversOf(object).flatMap((driver) =>
+      validateImmutable(at, immutablePart(driver), immutablePart(stored.get(driver.name) ?? driver)),
+    ),
   ];
 }
 

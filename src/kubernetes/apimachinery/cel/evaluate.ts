@@ -102,7 +102,7 @@ class Evaluation {
   }
 
   /** Charges for a new string or list by its length, so that repeated doubling soon hits the cost limit. */
-  private paid(result: unknown): unknown {
+  private chargeForSize(result: unknown): unknown {
     if (typeof result === 'string' || Array.isArray(result)) this.spend(result.length >> 4);
     return result;
   }
@@ -123,9 +123,9 @@ class Evaluation {
       case 'index':
         return this.maybe(node.isOptional, () => item(this.value(node.of, variables), this.value(node.key, variables)));
       case 'operator':
-        return this.paid(this.operate(node.operator, node.operands, variables));
+        return this.chargeForSize(this.operate(node.operator, node.operands, variables));
       case 'call':
-        return this.paid(this.call(node, variables));
+        return this.chargeForSize(this.call(node, variables));
     }
   }
 
@@ -141,14 +141,14 @@ class Evaluation {
     }
   }
 
-  private truth(node: Expression, variables: Variables): boolean {
+  private evaluateBoolean(node: Expression, variables: Variables): boolean {
     const found = this.value(node, variables);
     if (typeof found !== 'boolean') throw new CelError('no such overload');
     return found;
   }
 
   /** Evaluates && or ||. If any operand has the `deciding` value (false for &&, true for ||), errors in the others are ignored. */
-  private either(deciding: boolean, sides: readonly (() => boolean)[]): boolean {
+  private shortCircuit(deciding: boolean, sides: readonly (() => boolean)[]): boolean {
     let failure: unknown;
     for (const side of sides) {
       try {
@@ -165,12 +165,12 @@ class Evaluation {
   private operate(operator: string, operands: readonly Expression[], variables: Variables): unknown {
     const [first, second, third] = operands as [Expression, Expression, Expression];
     if (operator === '&&' || operator === '||')
-      return this.either(
+      return this.shortCircuit(
         operator === '||',
-        operands.map((operand) => () => this.truth(operand, variables)),
+        operands.map((operand) => () => this.evaluateBoolean(operand, variables)),
       );
-    if (operator === '?:') return this.value(this.truth(first, variables) ? second : third, variables);
-    if (operator === '!') return !this.truth(first, variables);
+    if (operator === '?:') return this.value(this.evaluateBoolean(first, variables) ? second : third, variables);
+    if (operator === '!') return !this.evaluateBoolean(first, variables);
     const left = this.value(first, variables);
     if (operator === 'negate') return left instanceof Double ? new Double(-left.value) : arithmetic('-', 0, left);
     const right = this.value(second, variables);
@@ -180,9 +180,10 @@ class Evaluation {
   private call(node: Extract<Expression, { type: 'call' }>, variables: Variables): unknown {
     const { name, of, parameters } = node;
     if (!of && name === 'has') return this.has(parameters[0], variables);
-    if (of && macros.includes(name) && parameters.length > 1 && parameters[0]?.type === 'name') return this.visit(node, of, variables);
+    if (of && macros.includes(name) && parameters.length > 1 && parameters[0]?.type === 'name')
+      return this.evaluateMacro(node, of, variables);
     if (of?.type === 'name' && of.name === 'optional') return this.optional(name, parameters, variables);
-    if (of && (name === 'optMap' || name === 'optFlatMap')) return this.mapped(name, of, parameters, variables);
+    if (of && (name === 'optMap' || name === 'optFlatMap')) return this.mapOptional(name, of, parameters, variables);
     const values = (of ? [of, ...parameters] : parameters).map((each) => this.value(each, variables));
     if (takesPattern(name, of !== undefined))
       return callWithPattern(name, values, parameters[of ? 0 : 1]?.type === 'literal', this.regexps);
@@ -212,16 +213,16 @@ class Evaluation {
     return new Optional(name === 'ofNonZeroValue' && isZero ? undefined : value);
   }
 
-  private mapped(name: string, of: Expression, [variable, body]: readonly Expression[], variables: Variables): unknown {
+  private mapOptional(name: string, of: Expression, [variable, body]: readonly Expression[], variables: Variables): unknown {
     const from = this.value(of, variables);
     if (!(from instanceof Optional) || variable?.type !== 'name' || !body) throw new CelError('no such overload');
     if (!from.isPresent) return from;
-    const made = this.value(body, (asked) => (asked === variable.name ? from.value : variables(asked)));
+    const made = this.value(body, (variableName) => (variableName === variable.name ? from.value : variables(variableName)));
     return name === 'optMap' ? new Optional(made) : made;
   }
 
   /** Evaluates a macro over a list's items or a map's keys. The two-variable form binds the index or key, and the value. */
-  private visit({ name, parameters }: Extract<Expression, { type: 'call' }>, of: Expression, variables: Variables): unknown {
+  private evaluateMacro({ name, parameters }: Extract<Expression, { type: 'call' }>, of: Expression, variables: Variables): unknown {
     const range = this.value(of, variables);
     if (!Array.isArray(range) && !isMap(range)) throw new CelError('no such overload');
     const names = parameters.flatMap((each) => (each.type === 'name' ? [each.name] : []));
@@ -232,16 +233,16 @@ class Evaluation {
       : Object.entries(range);
     const scopes = pairs.map(([key, each]): Variables => {
       const single = Array.isArray(range) ? each : key;
-      return (asked) => {
-        if (asked === names[0]) return hasPair ? key : single;
-        return hasPair && asked === names[1] ? each : variables(asked);
+      return (variableName) => {
+        if (variableName === names[0]) return hasPair ? key : single;
+        return hasPair && variableName === names[1] ? each : variables(variableName);
       };
     });
-    const test = (scope: Variables): boolean => this.truth(bodies[0]!, scope);
+    const test = (scope: Variables): boolean => this.evaluateBoolean(bodies[0]!, scope);
     switch (name) {
       case 'all':
       case 'exists':
-        return this.either(
+        return this.shortCircuit(
           name === 'exists',
           scopes.map((scope) => () => test(scope)),
         );

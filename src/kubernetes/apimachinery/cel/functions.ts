@@ -6,7 +6,7 @@ import { networkFunctions, networkMethods } from './networks.ts';
 import { Double } from './syntax.ts';
 import { urlFunctions, urlMethods } from './urls.ts';
 import {
-  Amount,
+  CelQuantity,
   CelError,
   compare,
   Duration,
@@ -39,8 +39,8 @@ function int(value: unknown): number {
   return number;
 }
 
-function amount(value: unknown): Amount {
-  if (!(value instanceof Amount)) throw noOverload();
+function amount(value: unknown): CelQuantity {
+  if (!(value instanceof CelQuantity)) throw noOverload();
   return value;
 }
 
@@ -65,7 +65,7 @@ function size(value: unknown): number {
   throw noOverload();
 }
 
-function best(values: unknown, sign: number): unknown {
+function minOrMax(values: unknown, sign: number): unknown {
   const items = listOf(values);
   if (items.length === 0) throw new CelError(`${sign < 0 ? 'min' : 'max'} called on empty list`);
   return items.reduce((found, item) => ((compare(item, found) ?? 0) * sign > 0 ? item : found));
@@ -129,7 +129,7 @@ export const globalFunctions: Readonly<Record<string, CelFunction>> = Object.fre
     value instanceof Duration ? value : new Duration(converted(tryParseDuration(stringOf(value)), 'google.protobuf.Duration')),
   timestamp: (value: unknown) =>
     value instanceof Timestamp ? value : new Timestamp(converted(maybeParseTime(stringOf(value)), 'google.protobuf.Timestamp')),
-  quantity: (value: unknown) => new Amount(parseQuantity(stringOf(value))),
+  quantity: (value: unknown) => new CelQuantity(parseQuantity(stringOf(value))),
   isQuantity: (value: unknown) => maybeParseQuantity(stringOf(value)) !== undefined,
   isTimestamp: (value: unknown) => maybeParseTime(stringOf(value)) !== undefined,
 });
@@ -173,8 +173,8 @@ export const methods: Readonly<Record<string, CelFunction>> = Object.freeze({
   reverse: (value: unknown) => (typeof value === 'string' ? [...value].reverse().join('') : [...listOf(value)].reverse()),
   isSorted: (values: unknown) => listOf(values).every((item, index, all) => index === 0 || (compare(all[index - 1], item) ?? 0) <= 0),
   sum,
-  min: (values: unknown) => best(values, -1),
-  max: (values: unknown) => best(values, 1),
+  min: (values: unknown) => minOrMax(values, -1),
+  max: (values: unknown) => minOrMax(values, 1),
   isGreaterThan: (a: unknown, b: unknown) => compare(amount(a), amount(b)) === 1,
   isLessThan: (a: unknown, b: unknown) => compare(amount(a), amount(b)) === -1,
   compareTo: (a: unknown, b: unknown) => compare(amount(a), amount(b)),
@@ -182,9 +182,10 @@ export const methods: Readonly<Record<string, CelFunction>> = Object.freeze({
   isInteger: (value: unknown) => amount(value).quantity.nanos % 1_000_000_000n === 0n,
   asApproximateFloat: (value: unknown) => new Double(Number(amount(value).quantity.nanos) / 1e9),
   sign: (value: unknown) => Math.sign(Number(amount(value).quantity.nanos)),
-  add: (a: unknown, b: unknown) => new Amount(addQuantity(amount(a).quantity, b instanceof Amount ? b.quantity : parseQuantity(int(b)))),
+  add: (a: unknown, b: unknown) =>
+    new CelQuantity(addQuantity(amount(a).quantity, b instanceof CelQuantity ? b.quantity : parseQuantity(int(b)))),
   sub: (a: unknown, b: unknown) =>
-    new Amount(subtractQuantity(amount(a).quantity, b instanceof Amount ? b.quantity : parseQuantity(int(b)))),
+    new CelQuantity(subtractQuantity(amount(a).quantity, b instanceof CelQuantity ? b.quantity : parseQuantity(int(b)))),
   hasValue: (value: unknown) => value instanceof Optional && value.isPresent,
   value(value: unknown) {
     if (value instanceof Optional && value.isPresent) return value.value;

@@ -17,7 +17,7 @@ export class Timestamp {
   constructor(readonly ms: number) {}
 }
 /** CEL's kubernetes.Quantity, such as 500m or 1Gi. */
-export class Amount {
+export class CelQuantity {
   constructor(readonly quantity: Quantity) {}
 }
 /** An IP address, or a CIDR if it has a prefix length. */
@@ -66,7 +66,7 @@ export function typeOf(value: unknown): string {
   if (value instanceof Double) return 'double';
   if (value instanceof Duration) return 'google.protobuf.Duration';
   if (value instanceof Timestamp) return 'google.protobuf.Timestamp';
-  if (value instanceof Amount) return 'kubernetes.Quantity';
+  if (value instanceof CelQuantity) return 'kubernetes.Quantity';
   if (value instanceof Network) return value.prefixLength === undefined ? 'net.IP' : 'net.CIDR';
   if (value instanceof Optional) return 'optional_type';
   if (typeof value === 'boolean') return 'bool';
@@ -80,7 +80,7 @@ export function compare(a: unknown, b: unknown): number | undefined {
   if (typeof a === 'string' && typeof b === 'string') return a < b ? -1 : a > b ? 1 : 0;
   if (typeof a === 'boolean' && typeof b === 'boolean') return Number(a) - Number(b);
   if ((a instanceof Duration && b instanceof Duration) || (a instanceof Timestamp && b instanceof Timestamp)) return Math.sign(a.ms - b.ms);
-  return a instanceof Amount && b instanceof Amount ? compareQuantity(a.quantity, b.quantity) : undefined;
+  return a instanceof CelQuantity && b instanceof CelQuantity ? compareQuantity(a.quantity, b.quantity) : undefined;
 }
 
 /** CEL's `==`. Ints and doubles compare by numeric value. */

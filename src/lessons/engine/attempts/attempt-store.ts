@@ -73,7 +73,7 @@ export class AttemptStore {
    * saved since.
    */
   readonly #basedOn = new Map<string, number | undefined>();
-  #lastTurn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
 
   /**
    * `onOvertaken` is called if another tab has saved a newer version of an attempt. That happens if the browser froze this tab, and the
@@ -90,7 +90,7 @@ export class AttemptStore {
 
   /** Resolves when all queued changes have finished. */
   get settled(): Promise<void> {
-    return this.#lastTurn;
+    return this.#queue;
   }
 
   /** Reads an attempt. Resolves to undefined if it's missing, damaged or in another format, and rejects if storage fails. */
@@ -107,7 +107,7 @@ export class AttemptStore {
    * other attempts to stay within ATTEMPTS_MAX.
    */
   begin(key: string, from: AttemptHead | undefined): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const unstored = this.#unstored.get(key)?.head;
       if (!unstored) this.#basedOn.set(key, from?.atMs);
       const head = unstored ?? (await this.#storedHead(key));
@@ -119,7 +119,7 @@ export class AttemptStore {
   /** Queues a write, which `read` sees immediately. Without an attempt, it only retries failed writes. */
   write(attempt?: StoredAttempt): Promise<void> {
     if (attempt) this.#unstored.set(attempt.head.key, attempt);
-    return this.#inTurn(() =>
+    return this.#enqueue(() =>
       forAll(this.#unstored, async ([key, each]) => {
         await this.#store(each);
         if (this.#unstored.get(key) === each) this.#unstored.delete(key);
@@ -128,7 +128,7 @@ export class AttemptStore {
   }
 
   delete(isObsolete: (head: AttemptHead) => boolean): Promise<void> {
-    return this.#inTurn(async () => forAll((await this.#heads()).filter(isObsolete), ({ key }) => this.#delete(key)));
+    return this.#enqueue(async () => forAll((await this.#heads()).filter(isObsolete), ({ key }) => this.#delete(key)));
   }
 
   recover({ title, given }: Pick<AttemptHead, 'title' | 'given'>, files: readonly HomeFile[]): Promise<void> {
@@ -138,8 +138,8 @@ export class AttemptStore {
     );
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    return (this.#lastTurn = this.#lastTurn.then(async () => {
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    return (this.#queue = this.#queue.then(async () => {
       const before = this.problem;
       this.problem = await work().then(() => (this.isUnsaved ? before : ''), errorMessage);
       if (this.problem !== before) this.listener.onChange();

@@ -1,7 +1,7 @@
 /** Opens, saves and resumes the learner's attempts at lessons, tasks and exam tasks. One attempt is open at a time. */
 import { errorMessage } from '#stdlib';
 import { AttemptStore, type StoredAttempt } from './attempt-store.ts';
-import { OpenAttempt, type AttemptHost, type Subject } from './open-attempt.ts';
+import { OpenAttempt, type AttemptHost, type AttemptSubject } from './open-attempt.ts';
 
 const RETRY_AFTER_MS = 10_000;
 
@@ -76,7 +76,7 @@ export class Attempts {
     return !head.hasWork || ((await this.host.device.mayReplace?.(head.title)) ?? true);
   }
 
-  open(subject: Subject): OpenAttempt {
+  open(subject: AttemptSubject): OpenAttempt {
     this.end();
     const previous = this.#ending.get(subject.key);
     previous?.attempt.writePostponed();

@@ -17,7 +17,7 @@ const LAST_WRITE_AFTER_MS = 3_000;
 const IDLE_SAVES = { everyMs: 30_000, count: 12 };
 
 /** The lesson or task that an attempt saves. */
-export interface Subject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'fingerprint'> {
+export interface AttemptSubject extends Pick<AttemptHead, 'key' | 'title' | 'seed' | 'fingerprint'> {
   readonly lab: Lab;
   readonly isResumed: boolean;
   /** The metadata of the stored attempt that is being resumed, if any. */
@@ -75,14 +75,14 @@ export class OpenAttempt {
   /** The learner's files that no snapshot has yet. They're copied to "Recovered files" if the attempt ends now. */
   #unsavedFiles: readonly HomeFile[] = [];
   #cancelTimer: (() => void) | undefined;
-  #lastTurn: Promise<void>;
+  #queue: Promise<void>;
   readonly #cleanups: (() => void)[] = [];
   /** Stops waiting for the current save, whose call to the cluster would never settle if the cluster closes. */
-  #giveUp: (() => void) | undefined;
+  #abandonSave: (() => void) | undefined;
 
   /** Creates the attempt. `previous` resolves when the earlier attempt with the same key has released its lock. */
   constructor(
-    readonly subject: Subject,
+    readonly subject: AttemptSubject,
     private readonly host: AttemptHost,
     resets: number,
     previous: Promise<void>,
@@ -92,7 +92,7 @@ export class OpenAttempt {
     this.head = { key, seed, resets, atMs: 0, hasWork: false, given: {}, view: {}, ...from, title, fingerprint };
     this.status = keepsAttempts || isExamKey(key) ? 'kept' : 'temporary';
     // Take the attempt's lock, except for an exam task, because the exam holds one lock for all of its tasks.
-    this.#lastTurn = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;
+    this.#queue = keepsAttempts && !isExamKey(key) ? previous.then(() => this.#lock()) : previous;
   }
 
   /** Whether a reload at this instant would lose a change. */
@@ -147,7 +147,7 @@ export class OpenAttempt {
     this.#cleanups.push(lab.on('change', onWork), lab.on('restore', onRestore));
     cluster.onDiscard = (files) => this.host.store.recover(this.head, files);
     this.#summary = JSON.stringify(this.subject.summary());
-    void this.#inTurn(async () => {
+    void this.#enqueue(async () => {
       const files = await given;
       if (files) this.head = { ...this.head, given: Object.fromEntries(files.map(({ path, modifiedMs }) => [path, modifiedMs])) };
       if (this.status === 'kept') await this.host.store.begin(this.head.key, from);
@@ -194,7 +194,7 @@ export class OpenAttempt {
    * attempt is opening.
    */
   save(reason?: 'leaving'): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       const canSave = this.status === 'kept' && this.subject.isAtRest?.() !== false;
       if (canSave) await this.#takeSnapshot(reason === 'leaving');
       else this.#saveAfter(SAVE_AGAIN_AFTER_MS);
@@ -252,10 +252,10 @@ export class OpenAttempt {
     this.#onLastWrite?.();
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
+  #enqueue(work: () => Promise<void>): Promise<void> {
     const unlessEnded = (): Promise<void> | undefined =>
-      this.#phase === 'working' ? Promise.race([work(), new Promise<void>((resolve) => (this.#giveUp = resolve))]) : undefined;
-    return (this.#lastTurn = this.#lastTurn.then(unlessEnded).catch((error: unknown) => {
+      this.#phase === 'working' ? Promise.race([work(), new Promise<void>((resolve) => (this.#abandonSave = resolve))]) : undefined;
+    return (this.#queue = this.#queue.then(unlessEnded).catch((error: unknown) => {
       this.problem = errorMessage(error);
       this.host.onChange();
     }));
@@ -265,9 +265,9 @@ export class OpenAttempt {
   async end(): Promise<void> {
     this.#phase = 'ended';
     this.#cancelTimer?.();
-    this.#giveUp?.();
+    this.#abandonSave?.();
     for (const cleanup of this.#cleanups) cleanup();
-    await Promise.all([this.#lastTurn, this.host.store.recover(this.head, this.#unsavedFiles)]);
+    await Promise.all([this.#queue, this.host.store.recover(this.head, this.#unsavedFiles)]);
     if (this.#writeLast) await new Promise<void>((resolve) => (this.#onLastWrite = resolve));
     await this.host.store.settled;
     await this.#claim?.release();

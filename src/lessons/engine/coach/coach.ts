@@ -16,7 +16,7 @@ import { isAttempt, onlyReads } from '../command-lines/calls.ts';
 import { differencesOf, isSameCommand } from '../command-lines/compare.ts';
 import { requestOf } from '../requests.ts';
 import { EarlyLines } from './early-lines.ts';
-import { hasBackgroundJob, linesOf, waysOf } from './footprint.ts';
+import { hasBackgroundJob, linesOf, solutionPlaysOf } from './footprint.ts';
 import { TAKES_DOWN } from './machines.ts';
 import { rejectionOf, type Rejection } from './manifests.ts';
 import { Path, type PathMark } from './path.ts';
@@ -143,7 +143,7 @@ export class Coach {
    */
   isChangeMissing(position: number): boolean {
     const at = this.#index;
-    if (!stepAt(this.#lesson, at) || this.#typed.hasOwnWayIn(at)) return false;
+    if (!stepAt(this.#lesson, at) || this.#typed.hasOwnSolutionIn(at)) return false;
     const { given } = planOf(this.#lesson, at, this.textOf, true);
     return given.some((call) => call.id.startsWith(`#${position}.`) && !onlyReads(call) && !hasRun(call, this.#typed.ranIn(at)));
   }
@@ -154,7 +154,7 @@ export class Coach {
     const before = isFresh && index === this.#index ? index : index - 1;
     this.#index = index;
     this.#typed.ranIn(index).clear();
-    this.#path.noteSpare(this.#typed.leftovers);
+    this.#path.markDeletable(this.#typed.leftovers);
     if (!step) return this.#forget();
     this.#path.begin(index, step, isFresh);
     this.#tainted.delete(index);
@@ -253,7 +253,7 @@ export class Coach {
   /** Called when a command starts in one of the learner's terminals. */
   noteStart(): void {
     this.#started = { open: this.#index, shown: this.#shown, rejection: this.#rejection };
-    this.#path.noteSpare(this.#typed.leftovers);
+    this.#path.markDeletable(this.#typed.leftovers);
     this.#typed.noteStart();
     this.#early.noteStart(stepAt(this.#lesson, this.#shown));
   }
@@ -328,7 +328,7 @@ export class Coach {
   /** Returns the step's next command to suggest, or undefined if the learner's own changes may keep it from working. */
   #nextLine(): string | undefined {
     const [typed, at] = [this.#typed, this.#path.mark.step];
-    if (typed.hasOwnWayIn(at) || this.#mismatch?.advice || this.#path.departures().length > 0) return undefined;
+    if (typed.hasOwnSolutionIn(at) || this.#mismatch?.advice || this.#path.departures().length > 0) return undefined;
     if (this.#next) return this.#next.line;
     const { given } = planOf(this.#lesson, at, this.textOf, true);
     const last = given.findLastIndex((call) => hasRun(call, typed.ranIn(at)));
@@ -338,23 +338,23 @@ export class Coach {
     return this.#next.line;
   }
 
-  #nextThing(step: Step, { answer, hasActed, checks }: Situation): Fix | undefined {
+  #nextAction(step: Step, { answer, hasActed, checks }: Situation): Fix | undefined {
     if (this.#lab.time.rate === 0) return { do: 'resume' };
     if (step.guess && answer === undefined) return { do: 'predict' };
     if (checks.length === 0) return undefined;
     const next = this.#nextLine();
-    const [wait] = (waysOf(step)[0] ?? []).filter((play) => play.do === 'wait' && play.ms >= LONG_WAIT_MS);
+    const [wait] = (solutionPlaysOf(step)[0] ?? []).filter((play) => play.do === 'wait' && play.ms >= LONG_WAIT_MS);
     const isButtonFirst = step.act && !hasActed && !step.text.slice(0, step.before.act).some(({ kind }) => kind === 'commands');
     if (next !== undefined && !isButtonFirst) return { do: 'run', line: next };
     // Suggest the button, unless the learner is working on a file or their own solution, which the button may be meant to test.
-    if (step.act && !hasActed) return step.scene?.file || this.#typed.hasOwnWayIn(this.#index) ? undefined : { do: 'act' };
+    if (step.act && !hasActed) return step.scene?.file || this.#typed.hasOwnSolutionIn(this.#index) ? undefined : { do: 'act' };
     return wait && checks.some(({ passed }) => passed) && this.#lab.time.rate <= 1 ? { do: 'fast-forward', play: wait } : undefined;
   }
 
   /** Returns advice if the learner has skipped the step's button, unless they may have done its work by hand. */
   #skippedButton({ hasActed, isActing, checks }: Situation): Advice | undefined {
     if (!this.#isPastButton || hasActed || isActing || checks.some(({ passed }) => passed)) return undefined;
-    if (this.#path.hasOtherOutages || this.#typed.hasOwnWayIn(this.#index)) return undefined;
+    if (this.#path.hasOtherOutages || this.#typed.hasOwnSolutionIn(this.#index)) return undefined;
     // If the button prepares the cluster and the learner has already created objects, it's too late for the button, so advise a reset. A
     // button that only waits or ends a fault prepares nothing.
     const prepares = this.#step?.act?.plays.some((play) => play.do !== 'wait' && play.do !== 'end');
@@ -380,7 +380,7 @@ export class Coach {
     const isIdle = this.#realNowMs() - this.#activeMs >= IDLE_MS;
     const said = this.advice?.kind === 'idle' ? this.advice.fix : undefined;
     if (situation.isActing || (!isIdle && !said)) return undefined;
-    const fix = this.#nextThing(step, situation);
+    const fix = this.#nextAction(step, situation);
     // Keep an idle hint that is already shown, or it would disappear as the learner tries to click it.
     if (!fix || (!isIdle && JSON.stringify(said) !== JSON.stringify(fix))) return undefined;
     return { kind: 'idle', fix };

@@ -3,12 +3,12 @@ import { hasTerm, hostOf, onlyReads, WORKSTATION, type Call } from '../command-l
 import { sourceOf } from '../command-lines/compare.ts';
 import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
 import { valuesOf } from '../command-lines/terms.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { errorOf, failureOf, noMatchOf, reasonOf } from './failures.ts';
 import { fixFor, hasOtherTarget, isInTheWay, type Leftovers } from './fixes.ts';
 import { expectedPieces, headlineOf, merged, typedPieces } from './marked-lines.ts';
-import { areSwapped, isMisspelling, type Slip } from './near-miss.ts';
+import { areSwapped, isMisspelling, type NearMiss } from './near-miss.ts';
 import { misreadingOf, note, noteOn } from './notes.ts';
 import { objectKey } from './objects.ts';
 import type { Plan } from './plan.ts';
@@ -19,7 +19,7 @@ export interface TypedLine extends Verdict {
   readonly command: FinishedCommand;
   readonly step: number;
   readonly plan: Plan;
-  readonly requests: readonly SeenRequest[];
+  readonly requests: readonly RequestRecord[];
   /** Whether the line's step has passed since the line ran. */
   readonly hasPassed?: boolean;
 }
@@ -41,24 +41,25 @@ export function effectsOf({ requests, command }: TypedLine): Effect[] {
 }
 
 /** Whether the mistyped call changed anything. In a chain such as `a && b`, it may have done so even though a later call failed. */
-export function hasTakenEffect({ hasFailed, calls, command }: TypedLine, { typed }: Slip): boolean {
+export function hasTakenEffect({ hasFailed, calls, command }: TypedLine, { typed }: NearMiss): boolean {
   if (!hasFailed) return !/^No resources found|\(no change\)/.test(command.output);
   const isFollowed = calls.some(({ pos, isPiped }) => pos > typed.pos && !isPiped);
   const blamed = [typed.program, ...valuesOf(typed.terms, '>'), ...valuesOf(typed.terms, '>>')];
   return isFollowed && typed.verb === '' && !blamed.some((name) => command.output.includes(`${name}:`));
 }
 
-function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
+function nearMissAdvice(line: TypedLine, nearMiss: NearMiss, leftovers: Leftovers): Advice {
   const { command, hasFailed, skipped, matched, plan, step } = line;
-  const { typed, expected } = slip;
+  const { typed, expected } = nearMiss;
   const rest = hasFailed ? matched.filter((call) => plan.given.indexOf(call) > plan.given.indexOf(expected)) : [];
   const needsReset = [...skipped, expected].some(({ id }) => leftovers.spoiled.has(id));
-  const shown = merged(slip);
+  const shown = merged(nearMiss);
   const headline = headlineOf(shown);
   // Use milder wording if the command may be fine: the learner may only be exploring, or may have chosen a value that the checks accept.
   const isLook = onlyReads(typed) && typed.program !== 'sed' && command.exitCode === 0 && !isEmpty(command.output);
-  const mayBeValid = line.hasPassed || slip.isUncertain || slip.differences.every(({ key }) => key === 'host');
-  const works = !hasFailed && !slip.differences.some(isMisspelling) && (onlyReads(typed) && slip !== line.nearDue ? isLook : mayBeValid);
+  const mayBeValid = line.hasPassed || nearMiss.isUncertain || nearMiss.differences.every(({ key }) => key === 'host');
+  const works =
+    !hasFailed && !nearMiss.differences.some(isMisspelling) && (onlyReads(typed) && nearMiss !== line.nearDue ? isLook : mayBeValid);
   const milder = headline.is === 'missing' ? 'shorter' : headline.is === 'changed' ? 'varied' : headline.is;
   return {
     kind: 'slip',
@@ -67,14 +68,14 @@ function slipAdvice(line: TypedLine, slip: Slip, leftovers: Leftovers): Advice {
     expected: expectedPieces(shown, expected.host !== WORKSTATION && hostOf(command.login) === expected.host),
     effect: effectsOf(line)[0],
     count: new Set(effectsOf(line).map(objectKey)).size,
-    hasOtherTarget: hasOtherTarget(slip),
+    hasOtherTarget: hasOtherTarget(nearMiss),
     deletesFirst: !needsReset && leftovers.created.some((each) => isInTheWay(each, expected, leftovers.namespace)),
     error: hasFailed ? errorOf(command.output, !onlyReads(typed)) : '',
     fix: needsReset ? { do: 'reset', step } : fixFor([...skipped, expected, ...rest], leftovers),
   };
 }
 
-function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Advice {
+function doubtAdvice(line: TypedLine, doubt: NearMiss<Call>, namespace: string): Advice {
   const { key, typed, expected } = doubt.differences[0]!;
   const [own, wanted] =
     key === 'kind' ? [sourceOf(doubt.typed, typed!), kindOf(expected!.value)] : [typed?.value ?? namespace, expected!.value];
@@ -100,12 +101,12 @@ function doubtAdvice(line: TypedLine, doubt: Slip<Call>, namespace: string): Adv
 }
 
 /** Returns advice that highlights the suspect word in the learner's command, without revealing the solution. */
-function nearSolutionAdvice({ nearSolution: slip, command, hasFailed }: TypedLine): Advice | undefined {
-  if (!slip) return undefined;
-  const { is, found } = headlineOf(slip);
+function nearSolutionAdvice({ nearSolution: nearMiss, command, hasFailed }: TypedLine): Advice | undefined {
+  if (!nearMiss) return undefined;
+  const { is, found } = headlineOf(nearMiss);
   const about = is === 'machine' ? 'place' : found ? 'differs' : 'incomplete';
   const error = hasFailed ? errorOf(command.output, true) : '';
-  return { kind: 'doubt', about, found, wanted: '', typed: typedPieces(slip), effect: undefined, error, fix: { do: 'nothing' } };
+  return { kind: 'doubt', about, found, wanted: '', typed: typedPieces(nearMiss), effect: undefined, error, fix: { do: 'nothing' } };
 }
 
 /** Detects `--user` where the step needs a ServiceAccount of that name. */
@@ -127,18 +128,18 @@ function leftoverAdvice({ matched, command }: TypedLine, leftovers: Leftovers): 
 export function fallbackOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {
   if (!line.nearDue) return line.otherKind && doubtAdvice(line, line.otherKind, leftovers.namespace);
   const created = [...leftovers.created, ...effectsOf(line).filter(({ did }) => did === 'created')];
-  return slipAdvice(line, line.nearDue, { ...leftovers, created });
+  return nearMissAdvice(line, line.nearDue, { ...leftovers, created });
 }
 
 export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefined {
-  const { command, plan, calls, unknown, matched, skipped, slip, doubt, hasFailed } = line;
-  const onSlip = slip && slipAdvice(line, slip, leftovers);
+  const { command, plan, calls, unknown, matched, skipped, nearMiss, doubt, hasFailed } = line;
+  const onNearMiss = nearMiss && nearMissAdvice(line, nearMiss, leftovers);
   const [misreading] = unknown.flatMap((call) => misreadingOf(call, plan) ?? []);
-  if (misreading) return { ...misreading, fix: onSlip?.fix ?? misreading.fix };
+  if (misreading) return { ...misreading, fix: onNearMiss?.fix ?? misreading.fix };
   const { reason, name } = reasonOf(command.output);
   // A flag conflicts with an environment variable. Report that error rather than the difference from the step's command.
-  if (onSlip && reason === 'variable') return { kind: 'failed', reason, name, namespace: '', error: '', fix: onSlip.fix };
-  if (onSlip) return onSlip;
+  if (onNearMiss && reason === 'variable') return { kind: 'failed', reason, name, namespace: '', error: '', fix: onNearMiss.fix };
+  if (onNearMiss) return onNearMiss;
   const leftover = hasFailed && leftoverAdvice(line, leftovers);
   if (leftover) return leftover;
   const first = skipped.find(({ verb }) => reason === 'held' && verb === 'unhold') ?? skipped[0];
@@ -160,7 +161,8 @@ export function adviceOn(line: TypedLine, leftovers: Leftovers): Advice | undefi
   if (failure && failure.kind !== 'failed') return failure;
   if (doubt) return doubtAdvice(line, doubt, leftovers.namespace);
   // If the learner used the wrong subcommand, point to the step's subcommand instead of explaining the error.
-  if (hasFailed && line.nearDue && line.nearDue.typed.verb !== line.nearDue.expected.verb) return slipAdvice(line, line.nearDue, leftovers);
+  if (hasFailed && line.nearDue && line.nearDue.typed.verb !== line.nearDue.expected.verb)
+    return nearMissAdvice(line, line.nearDue, leftovers);
   const isVague = /^(?:other|unreachable|invalid)$/.test(failure?.reason ?? reason);
   if (hasFailed) return (isVague ? nearSolutionAdvice(line) : undefined) ?? failure;
   if (line.undoesUndo) return note('secondUndo');

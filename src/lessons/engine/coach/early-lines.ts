@@ -41,7 +41,7 @@ export class EarlyLines {
     const call = line.matched.findLast(({ isPiped }) => !isPiped);
     const command = this.#unready.find((_, at) => call?.id.startsWith(`#${at}.`));
     this.#unready = [];
-    if (!call || line.slip || line.skipped.length > 0) return;
+    if (!call || line.nearMiss || line.skipped.length > 0) return;
     const isOpen = !ran.has(call.id) || this.#lines.some((each) => each.call.id === call.id);
     this.#lines = this.#lines.filter((each) => each.line.step === line.step && each.call.line !== call.line);
     if (command && isOpen) this.#lines.push({ line, call, command });

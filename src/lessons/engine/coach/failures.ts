@@ -5,7 +5,7 @@ import { isClusterWide, KIND_NAMES, kindOf } from '../command-lines/kinds.ts';
 import { GRAMMARS } from '../command-lines/programs.ts';
 import { corrected } from '../command-lines/spelling.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 import type { Advice, FailureReason, FinishedCommand } from './advice.ts';
 import type { Plan } from './plan.ts';
 
@@ -93,7 +93,7 @@ const REASONS: readonly (readonly [FailureReason, RegExp])[] = [
 ];
 
 /** The failures that a learner may be causing on purpose, such as "forbidden" when testing RBAC. */
-const ANSWERS: readonly FailureReason[] = ['forbidden', 'unreachable', 'unverified', 'no-host', 'refused', 'other'];
+const DELIBERATE_FAILURES: readonly FailureReason[] = ['forbidden', 'unreachable', 'unverified', 'no-host', 'refused', 'other'];
 const UNKNOWN_NAMES: readonly FailureReason[] = [
   'no-command',
   'usage',
@@ -123,7 +123,7 @@ export function reasonOf(output: string): { readonly reason: FailureReason; read
   return { reason: 'other', name: '' };
 }
 
-export const isTypingMistake = (output: string): boolean => !ANSWERS.includes(reasonOf(output).reason);
+export const isTypingMistake = (output: string): boolean => !DELIBERATE_FAILURES.includes(reasonOf(output).reason);
 
 /** Returns the output line that reports an error, or an empty string. With `orLastLine`, it falls back to the last line of output. */
 export function errorOf(output: string, orLastLine = false): string {
@@ -221,7 +221,7 @@ function refined(
 }
 
 /** Returns the namespace that a solution uses for this object. A computed name matches any object of its kind. */
-function namespaceOfSolution({ resource, name }: SeenRequest, { secret }: Plan): string | undefined {
+function namespaceOfSolution({ resource, name }: RequestRecord, { secret }: Plan): string | undefined {
   const isAbout = ({ terms }: Call): boolean =>
     terms.some(
       ({ key, value, isComputed }) => key === 'name' && (value === name || (isComputed && valuesOf(terms, 'kind')[0] === resource)),
@@ -234,7 +234,7 @@ export function failureOf(
   command: FinishedCommand,
   calls: readonly Call[],
   plan: Plan,
-  requests: readonly SeenRequest[],
+  requests: readonly RequestRecord[],
 ): Advice | undefined {
   const { output, login } = command;
   if (login && output.includes('connection to the server localhost:8080'))
@@ -251,7 +251,7 @@ export function failureOf(
   const isOtherPort = port && port !== '80' && plan.secret.length > 0 && !plan.named.has(port);
   if (reason === 'unreachable' && isOtherPort && !plan.known.some(({ line }) => line.includes(port)))
     return { kind: 'failed', reason: 'refused', name: port, namespace: '', error, fix: { do: 'nothing' } };
-  const isAnswer = ANSWERS.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
+  const isAnswer = DELIBERATE_FAILURES.includes(reason) && !(/^(?:no-host|refused)$/.test(reason) && plan.secret.length > 0);
   // Give no advice if the failure is probably a deliberate test: a connection test, or a read with a program that the lesson expects to
   // fail.
   const isTest = !call?.verb || call.verb === 'exec' || plan.meantToFail.some(({ program }) => program === call.program);

@@ -4,7 +4,7 @@ import { sourceOf } from '../command-lines/compare.ts';
 import { isClusterWide, kindOf } from '../command-lines/kinds.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import type { Effect, PasteFix } from './advice.ts';
-import { TARGETS, type Slip } from './near-miss.ts';
+import { TARGETS, type NearMiss } from './near-miss.ts';
 import type { GivenCall } from './plan.ts';
 import { namesOf } from './verdict.ts';
 
@@ -30,25 +30,25 @@ export function isInTheWay({ resource, name, namespace }: Effect, call: Call, cu
 }
 
 /** The subcommands that need no reset if mistyped: they do no harm on the wrong target, or only create an object that can be deleted. */
-const ADDS =
+const HARMLESS_IF_MISTYPED =
   /^(?:create|run|expose|autoscale|apply|annotate|put|pull|enable|start|restart|update|hold|unhold|daemon-reload|token create|snapshot save|repo .*|config .*)$/;
 /** Verbs for which the correct command simply overwrites an earlier mistake on the same object. */
 const OVERWRITES = /^(?:scale|label|set .*|install|upgrade|exec|move-leader|drain|cordon|uncordon|port-forward|proxy)$/;
 
 /** Whether a mistyped command targeted a different object or machine than the step's command. */
-export const hasOtherTarget = ({ typed, expected, differences }: Slip<Call>): boolean =>
+export const hasOtherTarget = ({ typed, expected, differences }: NearMiss<Call>): boolean =>
   differences.some(({ key }) => TARGETS.includes(key) || key === '.metadata.name' || key === 'verb') ||
   (typed.program === 'helm' && valuesOf(typed.terms, 'argument')[0] !== valuesOf(expected.terms, 'argument')[0]);
 
 /** Whether running the correct command is enough to repair a mistyped one that took effect. If not, the step needs a reset. */
-export function isRepairable(slip: Slip): boolean {
-  const { typed, expected, differences } = slip;
+export function isRepairable(nearMiss: NearMiss): boolean {
+  const { typed, expected, differences } = nearMiss;
   if (onlyReads(typed) || sourceOf(typed, typed).includes(' phase preflight')) return true;
   if (hasTerm(typed, '>>') || (hasTerm(expected, '>>') && hasTerm(typed, '>'))) return false;
-  if (ADDS.test(typed.verb) || (typed.program === 'helm' && typed.verb === 'install')) return true;
+  if (HARMLESS_IF_MISTYPED.test(typed.verb) || (typed.program === 'helm' && typed.verb === 'install')) return true;
   // A read that was redirected changed only a file, which the correct command writes again.
   if (onlyReads({ ...typed, terms: typed.terms.filter(({ key }) => key !== '>') })) return true;
-  if (hasOtherTarget(slip) || differences.some(({ key }) => key === '--container' || key === '--selector')) return false;
+  if (hasOtherTarget(nearMiss) || differences.some(({ key }) => key === '--container' || key === '--selector')) return false;
   const fieldsOf = ({ terms }: Call): string =>
     String(valuesOf(terms, typed.verb === 'patch' ? '--patch' : 'argument')).replace(/=[^,:]*/g, '');
   if (typed.verb === 'patch' || typed.verb === 'taint') return fieldsOf(typed) === fieldsOf(expected);

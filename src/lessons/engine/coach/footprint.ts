@@ -13,7 +13,7 @@ const unfilled: TextOf = (template) => template.map((part) => (typeof part === '
 /**
  * Returns each way to complete a step (its solutions, and its button) as a list of actions, with `act` expanded to the button's actions.
  */
-export function waysOf({ solutions, act }: Step): Play[][] {
+export function solutionPlaysOf({ solutions, act }: Step): Play[][] {
   return [...solutions, [{ do: 'act' } as const]].map((plays) => plays.flatMap((play) => (play.do === 'act' ? (act?.plays ?? []) : play)));
 }
 
@@ -28,7 +28,7 @@ function linesOfPlays(plays: readonly Play[], textOf: TextOf): string[] {
 
 /** The commands and requests of a step, with current values filled in. */
 export function linesOf(step: Step & { readonly setup?: readonly Play[] }, textOf: TextOf): string[] {
-  const plays = [...(step.setup ?? []), ...waysOf(step).flat()];
+  const plays = [...(step.setup ?? []), ...solutionPlaysOf(step).flat()];
   return [...commandsOf(step).map(({ text }) => filled(text, textOf)), ...linesOfPlays(plays, textOf)];
 }
 

@@ -7,7 +7,7 @@ import { sourceOf, type Difference } from '../command-lines/compare.ts';
 import { KIND_NAMES, resourceOf } from '../command-lines/kinds.ts';
 import { PROGRAM_ALIASES } from '../command-lines/programs.ts';
 import { valuesOf, type Term } from '../command-lines/terms.ts';
-import type { Ending } from './near-miss.ts';
+import type { LineResult } from './near-miss.ts';
 
 /** Pairs of programs that learners mix up, as `typed/expected`. */
 const CONFUSED = ['docker/crictl', 'kubectl/etcdctl', 'kubectl/kubeadm', 'kubeadm/kubectl', 'kubectl/helm', 'kubectl/crictl'];
@@ -39,7 +39,7 @@ export function textDifference(typed: Call, expected: Call): Difference | undefi
 }
 
 /** Whether a failed call is a garbled version of `wanted`: all of its words occur there, but are quoted, split or ordered differently. */
-export function isGarbled(own: Call, wanted: Call, { hasFailed, foundNothing, reason }: Ending): boolean {
+export function isGarbled(own: Call, wanted: Call, { hasFailed, foundNothing, reason }: LineResult): boolean {
   if (wanted.line.includes('<<')) return false;
   if (foundNothing && [own, wanted].every(({ program, verb }) => program === 'etcdctl' && verb === 'get')) {
     const [one, other] = [own, wanted].map(({ terms }) => valuesOf(terms, 'argument')[0]?.split('/').findLast(Boolean));

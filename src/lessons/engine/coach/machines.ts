@@ -3,7 +3,7 @@ import { quorumOf, type LabFault, type MachineInfo } from '#lab';
 import { blocksText } from '../file/plain-text.ts';
 import type { Play, Step } from '../file/lesson.ts';
 import type { Departure } from './advice.ts';
-import { checkTexts, linesOf, waysOf, type TextOf } from './footprint.ts';
+import { checkTexts, linesOf, solutionPlaysOf, type TextOf } from './footprint.ts';
 
 /** A machine or component that is down, or an active fault. `key` identifies it for as long as it lasts. */
 export interface Outage {
@@ -77,7 +77,7 @@ export interface Intent {
 const takesDown = (play: Play): boolean => play.do === 'remove' || (play.do === 'fault' && TAKES_DOWN.includes(play.name));
 
 export function intentOf(step: Step & { readonly setup?: readonly Play[] }, textOf: TextOf): Intent {
-  const ways = waysOf(step).map((plays) => [...(step.setup ?? []), ...plays]);
+  const ways = solutionPlaysOf(step).map((plays) => [...(step.setup ?? []), ...plays]);
   const faults = ways.flat().filter((play): play is Extract<Play, { do: 'fault' | 'end' }> => play.do === 'fault' || play.do === 'end');
   const lines = linesOf(step, textOf);
   const shutdowns = new Set(lines.filter((line) => /\b(?:poweroff|shutdown|reboot|halt)\b/.test(line))).size;

@@ -5,7 +5,7 @@ import type { Term } from '../command-lines/terms.ts';
 import type { Headline, Piece } from './advice.ts';
 import { normalized } from './footprint.ts';
 import { textDifference } from './garbled.ts';
-import type { Slip } from './near-miss.ts';
+import type { NearMiss } from './near-miss.ts';
 
 type Range = Pick<Term, 'pos' | 'end'>;
 
@@ -18,7 +18,7 @@ const LINES_MAX = 4;
 const MERGED_MAX = 4;
 
 /** Returns a difference if the typed line equals the expected one except for a missing pair of quotes. */
-function lostQuotes({ typed: { line }, expected }: Slip): Difference | undefined {
+function lostQuotes({ typed: { line }, expected }: NearMiss): Difference | undefined {
   const quoted = [...expected.line.matchAll(/'[^']+'|"[^"]+"/g)].find(
     ([text]) => normalized(expected.line.replace(text, () => text.slice(1, -1))) === normalized(line) && line.includes(text.slice(1, -1)),
   );
@@ -29,22 +29,23 @@ function lostQuotes({ typed: { line }, expected }: Slip): Difference | undefined
 }
 
 /** Merges the differences that come from a single mistake, such as `job report` for `job/report`, or a missing `kubectl`. */
-export function merged(slip: Slip): Slip {
-  const { typed, expected, differences } = slip;
-  const quotes = typed.host === expected.host && lostQuotes(slip);
-  if (quotes) return { ...slip, differences: [quotes] };
+export function merged(nearMiss: NearMiss): NearMiss {
+  const { typed, expected, differences } = nearMiss;
+  const quotes = typed.host === expected.host && lostQuotes(nearMiss);
+  if (quotes) return { ...nearMiss, differences: [quotes] };
   const text = textDifference(typed, expected);
-  if (!text || differences.some(({ key }) => key === 'host' || key === 'backslash' || key[0] === '.') || typed.verb === 'run') return slip;
+  if (!text || differences.some(({ key }) => key === 'host' || key === 'backslash' || key[0] === '.') || typed.verb === 'run')
+    return nearMiss;
   const [own = [], wanted = []] = [text.typed, text.expected].map((term) => term?.value.split(' ').sort());
   const isOne =
     differences[0]!.key === 'order'
       ? own.length !== wanted.length
       : differences.length > 1 && (own.length + wanted.length <= MERGED_MAX || typed.program !== expected.program);
-  return isOne ? { ...slip, differences: [text] } : slip;
+  return isOne ? { ...nearMiss, differences: [text] } : nearMiss;
 }
 
 /** Returns the character ranges to highlight for a difference, in the typed line and in the expected line. */
-function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Range | undefined, Range | undefined] {
+function rangesOf({ typed, expected }: NearMiss<Call>, difference: Difference): [Range | undefined, Range | undefined] {
   // If an item of a comma-separated list is missing from one line, highlight that line's whole list.
   const listIn = (call: Call, other: Call, term: Term): Term | undefined =>
     sourceOf(other, term).includes(',') ? call.terms.find(({ key }) => key === term.key) : undefined;
@@ -65,7 +66,7 @@ function rangesOf({ typed, expected }: Slip<Call>, difference: Difference): [Ran
 }
 
 /** Returns where to mark a missing word in the typed line: after the word that precedes it in the expected line. */
-function gapFor({ typed, expected }: Slip<Call>, missing: Range): Range {
+function gapFor({ typed, expected }: NearMiss<Call>, missing: Range): Range {
   const before = expected.terms.filter(({ end }) => end <= missing.pos).sort((a, b) => b.end - a.end);
   const [same] = before.flatMap((term) => typed.terms.filter(({ key, value }) => key === term.key && value === term.value));
   const pos = same?.end ?? typed.end;
@@ -88,22 +89,22 @@ function piecesOf(line: string, ranges: readonly Range[], shown: Range = { pos: 
   return [...pieces, { text: shortened(line.slice(at, shown.end)) }];
 }
 
-export function typedPieces(slip: Slip<Call>): Piece[] {
-  const ranges = slip.differences.map((each) => rangesOf(slip, each));
+export function typedPieces(nearMiss: NearMiss<Call>): Piece[] {
+  const ranges = nearMiss.differences.map((each) => rangesOf(nearMiss, each));
   // Skip differences with nothing to highlight, such as a wrong machine that neither line names, and gaps that another difference covers.
   const shown = ranges.filter(([own, wanted]) =>
     own ? own.end > 0 || wanted?.end !== 0 : !ranges.some(([a, b]) => a && b?.end === wanted?.end),
   );
   return piecesOf(
-    slip.typed.line,
-    shown.map(([own, wanted]) => own ?? gapFor(slip, wanted!)),
+    nearMiss.typed.line,
+    shown.map(([own, wanted]) => own ?? gapFor(nearMiss, wanted!)),
   );
 }
 
 /** Returns the expected line with its differences highlighted. The `ssh` prefix is left out if the learner is logged in to that machine. */
-export function expectedPieces(slip: Slip<Call>, isLoggedIn: boolean): Piece[] {
-  const ranges = slip.differences.flatMap((each) => rangesOf(slip, each)[1] ?? []).filter(({ end }) => end > 0);
-  return piecesOf(slip.expected.line, ranges, isLoggedIn ? slip.expected : undefined);
+export function expectedPieces(nearMiss: NearMiss<Call>, isLoggedIn: boolean): Piece[] {
+  const ranges = nearMiss.differences.flatMap((each) => rangesOf(nearMiss, each)[1] ?? []).filter(({ end }) => end > 0);
+  return piecesOf(nearMiss.expected.line, ranges, isLoggedIn ? nearMiss.expected : undefined);
 }
 
 /** Describes a manifest field that was set at the wrong path. If one path's parent contains the other's, it's an indentation mistake. */
@@ -116,12 +117,12 @@ function pathHeadline(found: string, wanted: string): Headline {
   return isNested && parent ? { is: 'indentation', found: key.split('[')[0]!, wanted: parent } : { is: 'changed', found, wanted };
 }
 
-export function headlineOf(slip: Slip<Call>): Headline {
-  const { typed, expected, differences } = slip;
+export function headlineOf(nearMiss: NearMiss<Call>): Headline {
+  const { typed, expected, differences } = nearMiss;
   const first = differences.find(({ key }) => key === 'host' || key === 'backslash') ?? differences[0]!;
   const { key } = first;
   if (key === 'host' && !first.typed?.end) return { is: 'machine', found: typed.host, wanted: expected.host };
-  const [own, other] = rangesOf(slip, first);
+  const [own, other] = rangesOf(nearMiss, first);
   const [found, wanted] = [own ? sourceOf(typed, own) : '', other ? sourceOf(expected, other) : ''];
   if (key === 'backslash' || key === 'order' || key === 'quotes') return { is: key, found, wanted };
   if (key === 'host' && !wanted) return { is: 'machine', found: typed.host, wanted: expected.host };

@@ -1,6 +1,6 @@
 /** Turns the explanation of a failing check into advice, if the learner has made a mistake that waiting won't repair. */
 import { objectOf, type Finding } from '../findings/finding.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 import type { Advice } from './advice.ts';
 import { deletionOf } from './objects.ts';
 
@@ -13,10 +13,10 @@ export function isLessonsImage({ miss, stuck }: Finding, lines: readonly string[
 }
 
 /** Builds the advice. The fix deletes the faulty object if the learner `created` it in this step, and otherwise resets the step. */
-export function mismatchOf(check: string, { miss, otherKind, stuck }: Finding, created: readonly SeenRequest[], step: number): Advice {
+export function mismatchOf(check: string, { miss, otherKind, stuck }: Finding, created: readonly RequestRecord[], step: number): Advice {
   const object = (objectOf(miss.item) ?? stuck?.pod)?.metadata;
   const owners = miss.source === 'endpointslices' ? /^services$/ : /^(?:deployments|statefulsets|daemonsets|jobs|cronjobs)$/;
-  const owns = ({ name, namespace, resource }: SeenRequest): boolean =>
+  const owns = ({ name, namespace, resource }: RequestRecord): boolean =>
     object?.ownerReferences !== undefined && namespace === object.namespace && object.name.startsWith(`${name}-`) && owners.test(resource);
   const culprit = otherKind ?? created.find(({ uid }) => uid === object?.uid) ?? created.find(owns);
   const pod = stuck?.pod.metadata;

@@ -7,7 +7,7 @@ import { substitutionOf } from '../command-lines/values.ts';
 import type { FailureReason } from './advice.ts';
 import type { GivenCall } from './plan.ts';
 
-export interface Slip<Expected extends Call = GivenCall> {
+export interface NearMiss<Expected extends Call = GivenCall> {
   readonly typed: Call;
   readonly expected: Expected;
   readonly differences: readonly Difference[];
@@ -16,7 +16,7 @@ export interface Slip<Expected extends Call = GivenCall> {
 }
 
 /** The outcome of a typed line, along with the kubectl namespace and the variables that were in effect. */
-export interface Ending {
+export interface LineResult {
   readonly hasFailed: boolean;
   readonly foundNothing: boolean;
   readonly output: string;
@@ -35,7 +35,7 @@ const COSMETIC =
 const ENABLING = namesIn(`--overwrite --force --ignore-daemonsets --delete-emptydir-data --allow-change-held-packages --cacert --cert --key
   --endpoints --insecure --`);
 /** Extra terms that change what a command does. Any other extra flag is considered harmless. */
-const REDIRECTING = namesIn('--namespace --dry-run --as backslash');
+const SIGNIFICANT_EXTRAS = namesIn('--namespace --dry-run --as backslash');
 /** Flags that select objects or changes in a different way. A command that adds one is an alternative solution, not a typo. */
 const OTHER_FORMS = namesIn('--all --all-namespaces --selector --filename --patch --patch-file --from-file --to-revision --server');
 /** The term keys whose values must match exactly, even in a command whose other words may vary, such as a script. */
@@ -72,8 +72,8 @@ function isSameEdit(typed: Term, expected: Term): boolean {
   return !!from && !!longFrom && longFrom.replace(from, to) === longTo;
 }
 
-function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, ending: Ending): boolean {
-  const { hasFailed, error, output, exports } = ending;
+function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted: Call, result: LineResult): boolean {
+  const { hasFailed, error, output, exports } = result;
   if (key[0] === '$' && !typed && exports.some((line) => line.includes(expected!.value))) return false;
   if (typed && expected && own.program === 'sed' && key === 'argument' && isSameEdit(typed, expected)) return false;
   if (typed && /etcdctl/i.test(own.line) && typed.value.replace('https://', '') === expected?.value && typed.value !== expected.value)
@@ -87,7 +87,7 @@ function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted
   const isBlamed = hasFailed && typed !== undefined && (error.includes(typed.key) || /unknown shorthand/.test(error));
   if (isBlamed || (isTypo && hasFailed)) return true;
   if (COSMETIC.includes(key) || (key === '--output' && !onlyReads(wanted) && !hasTerm(wanted, '>'))) return false;
-  if (!expected && isFlag({ key })) return REDIRECTING.includes(key) || hasTerm(wanted, key);
+  if (!expected && isFlag({ key })) return SIGNIFICANT_EXTRAS.includes(key) || hasTerm(wanted, key);
   if (hasFailed) return true;
   if (!expected) return !/^[.$>]/.test(key);
   if (!typed && key[0] === '$') return !own.line.includes(expected.value);
@@ -100,8 +100,8 @@ function matters({ key, typed, expected, isTypo }: Difference, own: Call, wanted
 }
 
 /** The differences that can explain why the typed call hasn't done what the expected one does. */
-export function relevantDifferences(own: Call, wanted: Call, ending: Ending): Difference[] {
-  const all = differencesOf(own, wanted, ending.namespace).filter((each) => matters(each, own, wanted, ending));
+export function relevantDifferences(own: Call, wanted: Call, result: LineResult): Difference[] {
+  const all = differencesOf(own, wanted, result.namespace).filter((each) => matters(each, own, wanted, result));
   // If the `--` before an inner command is missing, report only that. The other differences follow from it.
   const dashes = own.verb === wanted.verb ? all.find(({ key, typed }) => key === '--' && !typed) : undefined;
   const inner = wanted.terms.find(({ isInner }) => isInner);
@@ -112,7 +112,7 @@ export function relevantDifferences(own: Call, wanted: Call, ending: Ending): Di
   return all.filter((each, at) => !all.slice(0, at).some((earlier) => repeats(each, earlier)));
 }
 
-function isOtherVerbMeant(own: Call, wanted: Call, count: number, { hasFailed, reason }: Ending): boolean {
+function isOtherVerbMeant(own: Call, wanted: Call, count: number, { hasFailed, reason }: LineResult): boolean {
   if (reason === 'usage' && count === 1 && !onlyReads(wanted) && hasTerm(wanted, 'argument')) return true;
   if (onlyReads(own) || onlyReads(wanted)) return false;
   const hasSameName = valuesOf(own.terms, 'name').some((name) => valuesOf(wanted.terms, 'name').includes(name));
@@ -144,7 +144,7 @@ function isMisread({ key, typed, expected, isTypo }: Difference, own: Call, foun
 }
 
 /** Detects mistyped commands that exit successfully, and would otherwise pass as another valid way to do the step. */
-function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[], isDue: boolean): boolean {
+function isSilentNearMiss(own: Call, wanted: Call, differences: readonly Difference[], isDue: boolean): boolean {
   if (own.verb === wanted.verb && /^(?:label|annotate)$/.test(own.verb))
     return differences.every(({ key, typed, expected }) => TARGETS.includes(key) && typed && expected);
   const { key, typed, expected, isTypo } = differences[0]!;
@@ -163,20 +163,20 @@ function isSilentSlip(own: Call, wanted: Call, differences: readonly Difference[
 }
 
 /** Whether the call `own` was a mistyped attempt at `wanted`. `isDue` means that `wanted` is the step's next command. */
-export function isNearMiss(own: Call, wanted: Call, differences: readonly Difference[], ending: Ending, isDue: boolean): boolean {
-  const { hasFailed, foundNothing } = ending;
-  if (!hasFailed && isSilentSlip(own, wanted, differences, isDue)) return true;
+export function isNearMiss(own: Call, wanted: Call, differences: readonly Difference[], result: LineResult, isDue: boolean): boolean {
+  const { hasFailed, foundNothing } = result;
+  if (!hasFailed && isSilentNearMiss(own, wanted, differences, isDue)) return true;
   const deliberate = differences.filter(({ isTypo, key }) => !isTypo && key !== 'backslash');
   const differs = (key: string): boolean => deliberate.some((each) => each.key === key && each.typed && each.expected);
   if (differences.length > DIFFERENCES_MAX + (hasFailed ? 1 : 0) || differs('program') || hasTerm(own, '--help')) return false;
   if (differs('verb') || (!hasFailed && own.verb !== wanted.verb && differences.some(({ key }) => key === 'verb')))
-    return isOtherVerbMeant(own, wanted, differences.length, ending);
-  const isLook = onlyReads(own) && !(isDue && hasFailed && ending.reason === 'not-found');
+    return isOtherVerbMeant(own, wanted, differences.length, result);
+  const isLook = onlyReads(own) && !(isDue && hasFailed && result.reason === 'not-found');
   if (differs('kind') && (differs('name') || !hasTerm(own, 'name') || !hasTerm(wanted, 'name') || isLook)) return false;
   if ((differs('name') || differs('.metadata.name') || differs('.kind')) && deliberate.length > 1) return false;
   const words = deliberate.filter(({ key }) => /^(?:program|verb|kind|name|argument)$/.test(key));
   if (words.length > 1) return false;
-  const isIncomplete = words.every(({ typed }) => !typed) && /^error/i.test(ending.error);
+  const isIncomplete = words.every(({ typed }) => !typed) && /^error/i.test(result.error);
   const wantedWords = new Set(wanted.terms.flatMap(({ value }) => value.split(/[^\w-]+/)));
   const isAboutSame = isDue && words.some(({ typed }) => wantedWords.has(/[\w-]+/.exec(typed?.value ?? '')?.[0] ?? ' '));
   const isClose = (words.length === 0 || isIncomplete) && (deliberate.length < 2 || own.program !== 'kubectl');
@@ -184,7 +184,7 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   const isMisnamed =
     isDue &&
     deliberate.length === 1 &&
-    words.some(({ typed, expected }) => expected && (/not found/.test(ending.error) || endOf(typed) === endOf(expected)));
+    words.some(({ typed, expected }) => expected && (/not found/.test(result.error) || endOf(typed) === endOf(expected)));
   if (hasFailed) return !onlyReads(own) || isClose || isAboutSame || isMisnamed;
   if (own.program !== wanted.program) return false;
   if (onlyReads(own)) {
@@ -199,11 +199,11 @@ export function isNearMiss(own: Call, wanted: Call, differences: readonly Differ
   }
   // Don't flag a script or file command for different wording, because it can still have the same effect.
   const isFreeText = (own.verb === '' || own.verb === 'exec') && deliberate.some(({ key }) => !EXACT.includes(key));
-  return !isFreeText && !isOtherWay(own, wanted, differences);
+  return !isFreeText && !isAlternativeSolution(own, wanted, differences);
 }
 
 /** Whether a call that has succeeded may do the work of `wanted` in another form, or be a part of it. */
-export function isOtherWay(own: Call, wanted: Call, differences: readonly Difference[]): boolean {
+export function isAlternativeSolution(own: Call, wanted: Call, differences: readonly Difference[]): boolean {
   // Accept a dry run, which may be producing a manifest, and an apt command that handles only some of the packages.
   if (hasTerm(own, '--dry-run') || (own.program.startsWith('apt') && differences.every(({ typed, expected }) => !typed || !expected)))
     return true;

@@ -2,14 +2,14 @@
 import { isClusterWide, resourceOf } from '../command-lines/kinds.ts';
 import { isTypo } from '../command-lines/spelling.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 import type { Departure, Fix } from './advice.ts';
 import { tokensOf } from './footprint.ts';
 
 /** An object that the learner wrongly deleted or misnamed in `step`. */
 export interface StrayObject {
   readonly step: number;
-  readonly request: SeenRequest;
+  readonly request: RequestRecord;
   /** For a misnamed object, the name that the lesson expects. It's undefined for a deleted object. */
   readonly wanted?: string;
 }
@@ -30,7 +30,7 @@ export interface Expected {
   readonly isCleanup: boolean;
 }
 
-export const objectKey = ({ resource, namespace, name }: Pick<SeenRequest, 'resource' | 'namespace' | 'name'>): string =>
+export const objectKey = ({ resource, namespace, name }: Pick<RequestRecord, 'resource' | 'namespace' | 'name'>): string =>
   `${resource}/${isClusterWide(resource) ? '' : namespace}/${name}`;
 
 const isKind = (word: string, resource: string): boolean => resourceOf(word) === resource;
@@ -48,7 +48,7 @@ function namesCreatedBy(line: string, resource: string): string[] {
   return pairs.flatMap(([kind, name]) => (isKind(kind!, resource) && !name!.endsWith('-') ? name! : []));
 }
 
-function deletes(line: string, { resource, name }: SeenRequest): boolean {
+function deletes(line: string, { resource, name }: RequestRecord): boolean {
   if (!/\b(?:delete|DELETE|drain|reset|uninstall|disable)\b|\breplace\b.*--force|--rm\b/.test(line)) return false;
   const words = tokensOf([line]);
   if (words.has('token') && name.startsWith('bootstrap-token-')) return true;
@@ -57,7 +57,7 @@ function deletes(line: string, { resource, name }: SeenRequest): boolean {
   return (words.has(name) && (namesKind || resource === 'pods')) || (namesKind && / -l ?|--all|--(?:field-)?selector|\$/.test(line));
 }
 
-function strayOf(request: SeenRequest, { step, lines, naming, known, needed, created }: Expected): StrayObject | undefined {
+function strayOf(request: RequestRecord, { step, lines, naming, known, needed, created }: Expected): StrayObject | undefined {
   const { verb, resource, name, namespace } = request;
   if (verb === 'delete') {
     // A deletion matters only for a node, a kube-system object or an object that a later step names. kube-system pods get recreated.
@@ -76,7 +76,7 @@ function strayOf(request: SeenRequest, { step, lines, naming, known, needed, cre
 }
 
 /** Updates the list of wrongly deleted or misnamed objects after a successful create or delete request. */
-export function straysAfter(strays: readonly StrayObject[], request: SeenRequest, expected: Expected): readonly StrayObject[] {
+export function straysAfter(strays: readonly StrayObject[], request: RequestRecord, expected: Expected): readonly StrayObject[] {
   const isRepaired = ({ request: old, wanted }: StrayObject): boolean =>
     old.resource === request.resource &&
     // Don't compare namespaces for a Namespace object: its create request has none, while its delete request has its own name.
@@ -89,7 +89,7 @@ export function straysAfter(strays: readonly StrayObject[], request: SeenRequest
 }
 
 /** Returns a fix that deletes the object that a request created. */
-export function deletionOf({ path, resource, name }: SeenRequest): Fix {
+export function deletionOf({ path, resource, name }: RequestRecord): Fix {
   const target = path.endsWith(`/${resource}`) ? `${path}/${encodeURIComponent(name)}` : path;
   // Without these options, a pod would keep its name for 30 seconds, and a Job would leave its pods behind.
   const body = { gracePeriodSeconds: 0, propagationPolicy: 'Background' };

@@ -165,7 +165,7 @@ export class Path {
   }
 
   /** Marks objects that were created by mistake as safe to delete. */
-  noteSpare(objects: readonly Effect[]): void {
+  markDeletable(objects: readonly Effect[]): void {
     const spare = objects.map((each) => [objectKey(each), Infinity] as const);
     this.mark = { ...this.mark, deletable: new Map([...(this.mark.deletable ?? []), ...spare]) };
   }

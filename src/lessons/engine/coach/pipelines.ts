@@ -4,7 +4,7 @@ import { differencesOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import { textDifference } from './garbled.ts';
 import type { GivenCall } from './plan.ts';
-import type { Slip } from './near-miss.ts';
+import type { NearMiss } from './near-miss.ts';
 
 const filesOf = (calls: readonly Call[]): string[] => calls.flatMap(({ terms }) => valuesOf(terms, '>'));
 const isSameStage = (own: Call, wanted: Call): boolean => differencesOf(own, wanted).every(({ key }) => key === '>');
@@ -13,7 +13,7 @@ export function droppedStageOf(
   calls: readonly Call[],
   given: readonly GivenCall[],
   isDone: (call: GivenCall) => boolean,
-): Slip | undefined {
+): NearMiss | undefined {
   const [first] = calls;
   const heads = given.filter((call) => first && !call.isPiped && isSameStage(first, call));
   const [head] = heads;

@@ -3,7 +3,7 @@ import { callsOf, WORKSTATION, type Call } from '../command-lines/calls.ts';
 import { commandsIn } from '../file/commands.ts';
 import { stepAt, type Lesson, type Step } from '../file/lesson.ts';
 import { blocksText, lineText } from '../file/plain-text.ts';
-import { checkTexts, commandsOf, linesOf, waysOf, type TextOf } from './footprint.ts';
+import { checkTexts, commandsOf, linesOf, solutionPlaysOf, type TextOf } from './footprint.ts';
 
 /** A command that the step's text shows to the learner. */
 export interface GivenCall extends Call {
@@ -47,7 +47,7 @@ function givenCalls(blocks: Step['text'], { act, before }: Step, textOf: TextOf)
 export function failingLines(step: Step, textOf: TextOf): string[] {
   const templates = [
     ...commandsOf(step).flatMap(({ text, output }) => (output?.fails ? [text] : [])),
-    ...waysOf(step).flatMap((plays) => plays.flatMap((play) => (play.do === 'run' && play.mayFail ? [play.line] : []))),
+    ...solutionPlaysOf(step).flatMap((plays) => plays.flatMap((play) => (play.do === 'run' && play.mayFail ? [play.line] : []))),
   ];
   return templates.flatMap((template) => textOf(template) ?? []);
 }

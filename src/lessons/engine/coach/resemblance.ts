@@ -1,7 +1,7 @@
 /** Recognizes a mistyped command of any program by textual similarity. Such a match is uncertain, so the advice on it is worded mildly. */
 import { hasTerm, onlyReads, type Call } from '../command-lines/calls.ts';
 import { isFlag, type Difference } from '../command-lines/compare.ts';
-import { isOtherWay, relevantDifferences, type Ending, type Slip } from './near-miss.ts';
+import { isAlternativeSolution, relevantDifferences, type LineResult, type NearMiss } from './near-miss.ts';
 
 const partsOf = (value: string): string[] => value.toLowerCase().match(/[a-z\d]+/g) ?? [];
 
@@ -11,7 +11,7 @@ function areAlike(one: string, other: string): boolean {
 }
 
 /** Whether a difference looks like an accident. A very different word counts as intentional. */
-function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { hasFailed, foundNothing, error }: Ending): boolean {
+function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { hasFailed, foundNothing, error }: LineResult): boolean {
   const isFruitless = hasFailed || (foundNothing && onlyReads(own));
   // A different argument order counts only if the command failed or copies files, because many programs accept any order.
   if (key === 'order') return isFruitless || /^(?:mv|cp|scp)$/.test(own.verb || own.program);
@@ -26,11 +26,12 @@ function isAccident({ key, typed, expected, isTypo }: Difference, own: Call, { h
   return key === 'host' || (/^(?:mv|cp|scp|sed)$/.test(own.program) ? isTypo === true : isAlike || own.program === 'sh');
 }
 
-export function tryAt<Expected extends Call>(typed: Call, expected: Expected, ending: Ending): Slip<Expected> | undefined {
+export function resemblanceOf<Expected extends Call>(typed: Call, expected: Expected, result: LineResult): NearMiss<Expected> | undefined {
   if (typed.program !== expected.program || typed.verb !== expected.verb || typed.isPiped !== expected.isPiped) return undefined;
-  const differences = relevantDifferences(typed, expected, ending);
+  const differences = relevantDifferences(typed, expected, result);
   const count = differences[0]?.key === 'order' ? 1 : differences.length;
   if (count === 0 || count > Math.max(1, expected.terms.length / 3) || hasTerm(typed, '--help')) return undefined;
-  if (!ending.hasFailed && (onlyReads(typed) !== onlyReads(expected) || isOtherWay(typed, expected, differences))) return undefined;
-  return differences.every((each) => isAccident(each, typed, ending)) ? { typed, expected, differences, isUncertain: true } : undefined;
+  if (!result.hasFailed && (onlyReads(typed) !== onlyReads(expected) || isAlternativeSolution(typed, expected, differences)))
+    return undefined;
+  return differences.every((each) => isAccident(each, typed, result)) ? { typed, expected, differences, isUncertain: true } : undefined;
 }

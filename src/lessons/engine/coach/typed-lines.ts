@@ -3,7 +3,7 @@ import { hasTerm, onlyReads, WORKSTATION, type Call } from '../command-lines/cal
 import { isFlag, sourceOf } from '../command-lines/compare.ts';
 import { valuesOf } from '../command-lines/terms.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 import type { Advice, Effect, FinishedCommand } from './advice.ts';
 import { adviceOn, effectsOf, fallbackOn, hasTakenEffect, type TypedLine } from './command-advice.ts';
 import { hasOtherTarget, isRepairable, type Leftovers } from './fixes.ts';
@@ -23,20 +23,20 @@ const REFUSALS_MIN = 2;
 
 const isSameObject = (a: Effect, b: Effect): boolean => a.resource === b.resource && a.name === b.name && a.namespace === b.namespace;
 const writes = ({ calls }: TypedLine): boolean => !calls.every(onlyReads);
-const spoils = (line: TypedLine): boolean => !!line.slip && hasTakenEffect(line, line.slip) && !isRepairable(line.slip);
-const names = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argument').some((each) => each.split('=')[0] === name);
+const spoils = (line: TypedLine): boolean => !!line.nearMiss && hasTakenEffect(line, line.nearMiss) && !isRepairable(line.nearMiss);
+const hasArgument = ({ terms }: Call, name: string): boolean => valuesOf(terms, 'argument').some((each) => each.split('=')[0] === name);
 
 /**
  * Whether to keep a line's advice after its step passes. A step can pass despite a typo or a missing flag, and its text may then not match
  * the result.
  */
-function outlastsStep({ slip, nearDue, hasFailed, unknown, plan }: TypedLine): boolean {
+function outlastsStep({ nearMiss, nearDue, hasFailed, unknown, plan }: TypedLine): boolean {
   // For a failed line, keep the advice if the learner has yet to see the output or error that the text describes.
-  if (hasFailed) return slip !== undefined && (onlyReads(slip.expected) || isMeantToFail(slip.expected, plan));
+  if (hasFailed) return nearMiss !== undefined && (onlyReads(nearMiss.expected) || isMeantToFail(nearMiss.expected, plan));
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
   if (nearDue) return nearDue.typed.terms.every(({ key, value }) => valuesOf(nearDue.expected.terms, key).includes(value));
-  if (!slip || (slip.isUncertain && !slip.differences.some(isMisspelling))) return false;
-  const { typed, expected, differences } = slip;
+  if (!nearMiss || (nearMiss.isUncertain && !nearMiss.differences.some(isMisspelling))) return false;
+  const { typed, expected, differences } = nearMiss;
   const hasOwnFlag = typed.terms.some((term) => isFlag(term) && !hasTerm(expected, term.key));
   const isPlain = !hasOwnFlag && differences.every(({ key }) => key === 'text' || (isFlag({ key }) && key !== '--patch'));
   return onlyReads(typed) || isPlain || differences.some(isMisspelling);
@@ -52,7 +52,7 @@ export class TypedLines {
   /** The lines that advice can be about, newest first: the last line, and earlier ones whose mistakes are still uncorrected. */
   #recent: TypedLine[] = [];
   #advice: Advice | undefined;
-  #requests: SeenRequest[] = [];
+  #requests: RequestRecord[] = [];
   #hasStarted = false;
   /** How often each pod's eviction has been refused, by `namespace/name`. */
   #refusals = new Map<string, number>();
@@ -73,7 +73,7 @@ export class TypedLines {
    */
   changedIn(step: number): Effect | undefined {
     const line = this.#lines.findLast(({ hasFailed }) => !hasFailed);
-    return line?.step === step && line.matched.length === 0 && !line.slip
+    return line?.step === step && line.matched.length === 0 && !line.nearMiss
       ? effectsOf(line).find(({ did }) => did !== 'deleted')
       : undefined;
   }
@@ -82,8 +82,8 @@ export class TypedLines {
   get leftovers(): Effect[] {
     return this.#lines.reduce<Effect[]>((left, line) => {
       const effects = effectsOf(line);
-      const kept = left.filter((old) => !effects.some((each) => isSameObject(each, old) && (each.did !== 'changed' || !line.slip)));
-      return line.slip || line.doubt ? [...kept, ...effects.filter(({ did }) => did === 'created')] : kept;
+      const kept = left.filter((old) => !effects.some((each) => isSameObject(each, old) && (each.did !== 'changed' || !line.nearMiss)));
+      return line.nearMiss || line.doubt ? [...kept, ...effects.filter(({ did }) => did === 'created')] : kept;
     }, []);
   }
 
@@ -93,11 +93,14 @@ export class TypedLines {
   }
 
   /** Whether the learner has changed something that may have replaced one of the step's commands. */
-  hasOwnWayIn(step: number): boolean {
+  hasOwnSolutionIn(step: number): boolean {
     const replaces = (call: Call): boolean => !onlyReads(call) && call.verb !== 'delete' && call.verb !== 'update';
     return this.#lines.some(
       (line) =>
-        line.step === step && !line.hasFailed && !line.slip && line.calls.filter(replaces).length > line.matched.filter(replaces).length,
+        line.step === step &&
+        !line.hasFailed &&
+        !line.nearMiss &&
+        line.calls.filter(replaces).length > line.matched.filter(replaces).length,
     );
   }
 
@@ -122,7 +125,7 @@ export class TypedLines {
     [this.#requests, this.#hasStarted] = [[], true];
   }
 
-  noteRequest(request: SeenRequest): void {
+  noteRequest(request: RequestRecord): void {
     const { verb, resource, name, namespace, code, user, agent } = request;
     if (agent !== 'kubectl' || COMPONENT_USERS.test(user) || (/^(?:get|list|watch)$/.test(verb) && code !== 404)) return;
     const pod = `${namespace}/${name}`;
@@ -137,17 +140,17 @@ export class TypedLines {
   noteEnd(command: FinishedCommand, step: number, plan: Plan, hasOwnFault = false): TypedLine {
     const ran = this.ranIn(step);
     const done = this.#lines.filter(({ hasFailed }) => !hasFailed);
-    const strayCalls = done.flatMap(({ slip, doubt = slip, unknown }) =>
+    const strayCalls = done.flatMap(({ nearMiss, doubt = nearMiss, unknown }) =>
       doubt && hasOtherTarget(doubt) ? doubt.typed : unknown.filter(({ verb }) => /^(?:run|create|expose|apply)$/.test(verb)),
     );
     const earlier = this.#lines.flatMap((line) =>
-      !line.hasFailed ? line.calls : line.slip && hasTakenEffect(line, line.slip) ? [line.slip.typed] : [],
+      !line.hasFailed ? line.calls : line.nearMiss && hasTakenEffect(line, line.nearMiss) ? [line.nearMiss.typed] : [],
     );
     const verdict = verdictOf(command, plan, {
       ran,
       strayCalls,
       earlier,
-      hasOwnWay: hasOwnFault || this.hasOwnWayIn(step),
+      hasOwnSolution: hasOwnFault || this.hasOwnSolutionIn(step),
       namespace: this.namespace,
     });
     const line = { ...verdict, command, step, plan, requests: this.#requests };
@@ -156,7 +159,7 @@ export class TypedLines {
     if (!line.hasFailed && !(isInterrupted(command) && writes(line))) this.#noteSuccess(line, ran);
     else {
       // Mark the calls before the failed one as run, because they probably succeeded.
-      const failedAt = line.slip ? line.calls.indexOf(line.slip.typed) : line.calls.findLastIndex(({ isPiped }) => !isPiped);
+      const failedAt = line.nearMiss ? line.calls.indexOf(line.nearMiss.typed) : line.calls.findLastIndex(({ isPiped }) => !isPiped);
       for (const { id } of line.matched.slice(0, Math.max(0, failedAt))) ran.add(id);
     }
     if (writes(line)) this.#lines = [...this.#lines.slice(1 - LINES_MAX), line];
@@ -164,14 +167,14 @@ export class TypedLines {
     const stays = (old: TypedLine): boolean => {
       if (old.step !== step) return false;
       // The terminal shows no error for a selector that matched nothing, so that advice stays until the learner tries again.
-      if (!old.slip && writes(old) && old.command.output.startsWith('No resources found'))
+      if (!old.nearMiss && writes(old) && old.command.output.startsWith('No resources found'))
         return line.calls[0]?.verb !== old.calls[0]?.verb;
-      if (!old.slip) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
+      if (!old.nearMiss) return !writes(line) && writes(old) && (!old.hasFailed || old.skipped.length > 0 || old.doubt !== undefined);
       if (line.hasFailed && spoils(old)) return true;
-      const { id } = old.slip.expected;
-      if (line.matched.some((call) => call.id === id) || line.slip?.expected.id === id) return false;
+      const { id } = old.nearMiss.expected;
+      if (line.matched.some((call) => call.id === id) || line.nearMiss?.expected.id === id) return false;
       // Keep the advice on the mistake, unless this line is a change of the learner's own that may have cleaned it up.
-      return isLogout || (!onlyReads(old.slip.expected) && (line.hasFailed || line.unknown.every(onlyReads)));
+      return isLogout || (!onlyReads(old.nearMiss.expected) && (line.hasFailed || line.unknown.every(onlyReads)));
     };
     this.#recent = [line, ...this.#recent.filter(stays).slice(0, 2)];
     this.#advise();
@@ -180,14 +183,14 @@ export class TypedLines {
 
   #noteSuccess(line: TypedLine, ran: Set<string>): void {
     // Mark the matched calls as run, except the later stages of a mistyped pipeline, which have to run again.
-    for (const { id, isPiped } of line.matched) if (!line.slip || !isPiped) ran.add(id);
+    for (const { id, isPiped } of line.matched) if (!line.nearMiss || !isPiped) ran.add(id);
     if (writes(line)) this.#refusals.clear();
     for (const call of line.calls) {
       const { verb, host, program, terms } = call;
       if (verb === 'config set-context' && hasTerm(call, '--namespace')) this.namespace = valuesOf(terms, '--namespace')[0] || 'default';
-      if (program === 'apt-get' && verb === 'install' && names(call, 'kubelet')) this.#restart = { machine: host, isOverdue: false };
+      if (program === 'apt-get' && verb === 'install' && hasArgument(call, 'kubelet')) this.#restart = { machine: host, isOverdue: false };
       else if (host === this.#restart?.machine) {
-        if (program === 'reboot' || program === 'service' || (/^(?:restart|stop)$/.test(verb) && names(call, 'kubelet')))
+        if (program === 'reboot' || program === 'service' || (/^(?:restart|stop)$/.test(verb) && hasArgument(call, 'kubelet')))
           this.#restart = undefined;
       } else if (this.#restart && program === 'kubectl') this.#restart = { ...this.#restart, isOverdue: true };
     }
@@ -202,12 +205,12 @@ export class TypedLines {
 
   #leftoversIn(step: number): Leftovers {
     const misapplied = new Set<string>();
-    for (const { slip, matched, calls } of this.#lines.filter((line) => line.step === step && !line.hasFailed)) {
+    for (const { nearMiss, matched, calls } of this.#lines.filter((line) => line.step === step && !line.hasFailed)) {
       if (calls.some(({ verb }) => verb === 'uninstall')) misapplied.clear();
       for (const { id } of matched) misapplied.delete(id);
-      if (slip && !hasOtherTarget(slip)) misapplied.add(slip.expected.id);
+      if (nearMiss && !hasOtherTarget(nearMiss)) misapplied.add(nearMiss.expected.id);
     }
-    const spoiled = this.#lines.flatMap((line) => (line.step === step && spoils(line) ? line.slip!.expected.id : []));
+    const spoiled = this.#lines.flatMap((line) => (line.step === step && spoils(line) ? line.nearMiss!.expected.id : []));
     return { created: this.leftovers, misapplied, spoiled: new Set(spoiled), namespace: this.namespace };
   }
 
@@ -219,7 +222,7 @@ export class TypedLines {
       // If this line is blocked by an earlier mistake that only a reset can undo, give advice on that mistake instead.
       const blocked = [...skipped, ...(line.hasFailed ? line.matched : [])].filter((call) => !hasRun(call, this.ranIn(line.step)));
       const cause = this.#lines.find(
-        (old) => old.step === line.step && spoils(old) && blocked.some(({ id }) => id === old.slip!.expected.id),
+        (old) => old.step === line.step && spoils(old) && blocked.some(({ id }) => id === old.nearMiss!.expected.id),
       );
       return adviceOn(cause ?? { ...line, skipped }, leftovers) ?? [];
     });
@@ -240,9 +243,9 @@ export class TypedLines {
   #unread(): Advice | undefined {
     const calls = this.#lines.flatMap((line) => (line.hasFailed ? [] : line.calls));
     const last = this.#recent.find(writes)?.calls.at(-1);
-    if (last?.verb !== 'restart' || !names(last, 'kubelet')) return undefined;
+    if (last?.verb !== 'restart' || !hasArgument(last, 'kubelet')) return undefined;
     const edits = (call: Call): boolean => filesWrittenBy(call).includes('/etc/containerd/config.toml');
-    const reloads = (call: Call): boolean => !onlyReads(call) && (names(call, 'containerd') || call.program === 'reboot');
+    const reloads = (call: Call): boolean => !onlyReads(call) && (hasArgument(call, 'containerd') || call.program === 'reboot');
     const latest = calls.findLast((call) => call.host === last.host && (edits(call) || reloads(call)));
     return latest && edits(latest) ? note('unread') : undefined;
   }
@@ -251,7 +254,7 @@ export class TypedLines {
   #unfinished(): Advice | undefined {
     const line = this.#recent.find(writes);
     const last = line?.matched.at(-1);
-    if (!line || !last || line.hasFailed || line.command.login || this.hasOwnWayIn(line.step)) return undefined;
+    if (!line || !last || line.hasFailed || line.command.login || this.hasOwnSolutionIn(line.step)) return undefined;
     const next = line.plan.given[line.plan.given.indexOf(last) + 1];
     const isLeft = next?.line === last.line && next.pos > last.pos && !next.isPiped && !hasRun(next, this.ranIn(line.step));
     return isLeft && !isInterrupted(line.command) ? note('unfinished', sourceOf(next, next)) : undefined;

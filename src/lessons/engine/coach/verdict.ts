@@ -7,17 +7,17 @@ import type { FinishedCommand } from './advice.ts';
 import { errorOf, isTypingMistake, reasonOf } from './failures.ts';
 import { normalized } from './footprint.ts';
 import { isGarbled, textDifference } from './garbled.ts';
-import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type Ending, type Slip } from './near-miss.ts';
+import { areSwapped, isMisspelling, isNearMiss, relevantDifferences, TARGETS, type LineResult, type NearMiss } from './near-miss.ts';
 import { droppedStageOf } from './pipelines.ts';
 import { isMeantToFail, tokensIn, type GivenCall, type Plan } from './plan.ts';
-import { tryAt } from './resemblance.ts';
+import { resemblanceOf } from './resemblance.ts';
 
 /** The learner's commands so far. */
 export interface Progress {
   /** The IDs of the step's commands that have run. State saved by earlier releases has whole lines instead. */
   readonly ran: ReadonlySet<string>;
   /** Whether the learner has made a change with a command of their own, which may have replaced one of the step's commands. */
-  readonly hasOwnWay: boolean;
+  readonly hasOwnSolution: boolean;
   /** The learner's calls that created an extra object, or changed a different object than the step's command does. */
   readonly strayCalls: readonly Call[];
   /** The recent calls that have succeeded in changing something, in any step. */
@@ -32,17 +32,17 @@ export interface Verdict {
   readonly matched: readonly GivenCall[];
   /** The line's calls that aren't in the lesson. */
   readonly unknown: readonly Call[];
-  readonly slip: Slip | undefined;
+  readonly nearMiss: NearMiss | undefined;
   /** Set if the line differs from the step's hidden solution by a typo, or in a value that the step's text specifies. */
-  readonly doubt: Slip<Call> | undefined;
+  readonly doubt: NearMiss<Call> | undefined;
   /** Set if the line failed or found nothing, and resembles a command of the step's hidden solution. */
-  readonly nearSolution: Slip<Call> | undefined;
+  readonly nearSolution: NearMiss<Call> | undefined;
   /**
    * Two weak matches, used only if there is no other advice. `nearDue` is set if the line names the same object as the step's next command,
    * and `otherKind` if it makes the solution's change to the wrong kind of object.
    */
-  readonly nearDue: Slip | undefined;
-  readonly otherKind: Slip<Call> | undefined;
+  readonly nearDue: NearMiss | undefined;
+  readonly otherKind: NearMiss<Call> | undefined;
   readonly skipped: readonly GivenCall[];
   readonly undoesUndo: boolean;
 }
@@ -70,7 +70,7 @@ export const namesOf = ({ terms }: Call): string[] => [
 ];
 
 /** Whether a command that looks mistyped is really the learner undoing an earlier mistake, such as by deleting a misnamed object. */
-function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: Progress): boolean {
+function isCleanup({ typed, differences }: NearMiss<Call>, { strayCalls, earlier }: Progress): boolean {
   const isThere = ({ host, program }: Call): boolean => host === typed.host && program === typed.program;
   const editOf = ({ terms }: Call): string[] => substitutionOf(valuesOf(terms, 'argument')[0]);
   const [from] = editOf(typed);
@@ -85,7 +85,7 @@ function isCleanup({ typed, differences }: Slip<Call>, { strayCalls, earlier }: 
  * Whether the typed and the expected call differ in both their subcommand and the node that they run on. The line then wasn't an attempt at
  * the step's command.
  */
-const isUnrelated = ({ typed, expected }: Slip): boolean =>
+const isUnrelated = ({ typed, expected }: NearMiss): boolean =>
   typed.verb !== expected.verb && new Set([typed.host, expected.host, WORKSTATION]).size === 3;
 
 function undoesUndo(call: Call, { earlier }: Progress): boolean {
@@ -94,29 +94,29 @@ function undoesUndo(call: Call, { earlier }: Progress): boolean {
   return isPlainUndo && last?.verb === call.verb && namesOf(last)[0] === namesOf(call)[0];
 }
 
-const weightOf = ({ differences }: Pick<Slip, 'differences'>): number =>
+const weightOf = ({ differences }: Pick<NearMiss, 'differences'>): number =>
   differences.reduce((sum, { isTypo, key }) => sum + (key === 'order' ? 0.25 : isTypo ? 1 : 2), 0);
 const distance = (call: Call, other: Call): number => weightOf({ differences: differencesOf(call, other) });
 
-function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], ending: Ending, due?: Call): Slip<Expected>[] {
+function nearMisses<Expected extends Call>(typed: Call, among: readonly Expected[], result: LineResult, due?: Call): NearMiss<Expected>[] {
   return among
     .filter((expected) => expected.isPiped === typed.isPiped)
-    .map((expected) => ({ typed, expected, differences: relevantDifferences(typed, expected, ending) }))
-    .filter(({ expected, differences }) => differences.length > 0 && isNearMiss(typed, expected, differences, ending, expected === due))
+    .map((expected) => ({ typed, expected, differences: relevantDifferences(typed, expected, result) }))
+    .filter(({ expected, differences }) => differences.length > 0 && isNearMiss(typed, expected, differences, result, expected === due))
     .sort((a, b) => weightOf(a) - weightOf(b));
 }
 
-function garbledOf(typed: Call, among: readonly GivenCall[], ending: Ending): Slip[] {
-  const sizeOf = ({ differences: [only] }: Slip): number => (only!.typed?.value.length ?? 0) + (only!.expected?.value.length ?? 0);
+function garbledOf(typed: Call, among: readonly GivenCall[], result: LineResult): NearMiss[] {
+  const sizeOf = ({ differences: [only] }: NearMiss): number => (only!.typed?.value.length ?? 0) + (only!.expected?.value.length ?? 0);
   return among
-    .filter((expected) => expected.isPiped === typed.isPiped && isGarbled(typed, expected, ending))
+    .filter((expected) => expected.isPiped === typed.isPiped && isGarbled(typed, expected, result))
     .map((expected) => ({ typed, expected, differences: [textDifference(typed, expected) ?? []].flat() }))
     .filter(({ differences }) => differences.length > 0)
     .sort((a, b) => sizeOf(a) - sizeOf(b));
 }
 
 /** Whether the learner wanted the error: to confirm a deletion, or because the task asks for a refused request. */
-function expectsError(call: Call, { secret, meantToFail }: Plan, { earlier }: Progress, { error, reason }: Ending): boolean {
+function expectsError(call: Call, { secret, meantToFail }: Plan, { earlier }: Progress, { error, reason }: LineResult): boolean {
   const last = earlier.findLast((each) => namesOf(each).some((name) => error.includes(`"${name}" not found`)));
   if (onlyReads(call)) return last?.verb === 'delete';
   const isAskedFor = secret.some(({ line, verb }) => verb === call.verb && meantToFail.some((each) => each.line === line));
@@ -134,24 +134,25 @@ export function tokensOnlyIn(one: string, other: string): string[] {
  * Compares a call with the step's hidden solutions. A different value counts only if the step's text specifies it, and not if the solution
  * chose it freely, such as a RoleBinding's name.
  */
-function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Call> | undefined {
-  if (onlyReads(typed) && !ending.hasFailed) return undefined;
+function doubtOf(typed: Call, { secret, named }: Plan, result: LineResult): NearMiss<Call> | undefined {
+  if (onlyReads(typed) && !result.hasFailed) return undefined;
   const isFree = (call: Call, { key, value }: Term): boolean => key === 'name' && call.verb === 'create' && !named.has(value);
   const open = secret.map((call) => ({
     ...call,
     terms: call.terms.map((term) => (isFree(call, term) ? { ...term, isComputed: true } : term)),
   }));
-  if (open.some((call) => relevantDifferences(typed, call, ending).length === 0)) return undefined;
-  const [slip] = nearMisses(typed, open, ending);
-  if (slip && areSwapped(slip.differences) && slip.differences.every((each) => named.has(each.expected!.value))) return slip;
-  const differences = slip?.differences.filter((difference) => {
+  if (open.some((call) => relevantDifferences(typed, call, result).length === 0)) return undefined;
+  const [nearMiss] = nearMisses(typed, open, result);
+  if (nearMiss && areSwapped(nearMiss.differences) && nearMiss.differences.every((each) => named.has(each.expected!.value)))
+    return nearMiss;
+  const differences = nearMiss?.differences.filter((difference) => {
     const { key, typed: own, expected, isTypo } = difference;
     if (key === 'kind')
       return (
         !!own &&
         !!expected &&
-        ending.reason === 'not-found' &&
-        slip.differences.every((each) => each === difference || !TARGETS.includes(each.key))
+        result.reason === 'not-found' &&
+        nearMiss.differences.every((each) => each === difference || !TARGETS.includes(each.key))
       );
     if (!expected || (own ? own.key !== key : key !== '--namespace') || /^(?:program|verb|--patch|--filename)$/.test(key)) return false;
     const [wanted, found] = [tokensOnlyIn(expected.value, own?.value ?? ''), tokensOnlyIn(own?.value ?? '', expected.value)];
@@ -159,12 +160,12 @@ function doubtOf(typed: Call, { secret, named }: Plan, ending: Ending): Slip<Cal
     // Don't flag `kubectl run` with another name. It probably starts a test pod, which the solution doesn't need.
     if (key === 'name' && !isTypo && typed.verb === 'run') return false;
     // Don't flag a different name in a successful command: it may be a valid choice, and a check that needs the name reports that itself.
-    if (!ending.hasFailed && (key.endsWith('.name') || typed.verb === 'certificate approve')) return false;
+    if (!result.hasFailed && (key.endsWith('.name') || typed.verb === 'certificate approve')) return false;
     const mustMatch = typed.verb === 'label' || own?.value.toLowerCase() === expected.value.toLowerCase();
-    if (isMisspelling(difference) && found.length === 1 && (mustMatch || ending.error.includes(`"${found[0]!}" not found`))) return true;
+    if (isMisspelling(difference) && found.length === 1 && (mustMatch || result.error.includes(`"${found[0]!}" not found`))) return true;
     return wanted.length > 0 && wanted.every((word) => named.has(word)) && (isPlace || found.some((word) => !named.has(word)));
   });
-  return differences?.length ? { ...slip!, differences } : undefined;
+  return differences?.length ? { ...nearMiss!, differences } : undefined;
 }
 
 export const filesWrittenBy = (call: Call): string[] =>
@@ -173,20 +174,20 @@ export const filesWrittenBy = (call: Call): string[] =>
   );
 
 /** Detects that the learner created the file that the solution passes to a flag, but then passed a different file. */
-function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { hasFailed }: Ending): Slip<Call> | undefined {
+function otherFileOf(typed: Call, { secret }: Plan, { earlier }: Progress, { hasFailed }: LineResult): NearMiss<Call> | undefined {
   const files = earlier.flatMap(filesWrittenBy);
   const isInput = (key: string): boolean => isFlag({ key }) && key !== '--out' && (hasFailed || key !== '--filename');
   const isMixedUp = ({ key, typed: own, expected }: Difference): boolean =>
     own?.key === key && isInput(key) && !!expected && files.includes(expected.value);
   const same = secret.filter(({ program, verb }) => program === typed.program && verb === typed.verb);
-  const slips = same.map((expected) => ({ typed, expected, differences: differencesOf(typed, expected) }));
-  const [closest] = slips.sort((a, b) => weightOf(a) - weightOf(b));
+  const candidates = same.map((expected) => ({ typed, expected, differences: differencesOf(typed, expected) }));
+  const [closest] = candidates.sort((a, b) => weightOf(a) - weightOf(b));
   const difference = onlyReads(typed) ? undefined : closest?.differences.find(isMixedUp);
   return difference && { ...closest!, differences: [{ ...difference, key: 'file' }] };
 }
 
 /** Detects `systemctl start` on the wrong machine, which succeeds silently if the service is already running there. */
-function otherMachineOf(typed: Call, { secret, named }: Plan, { earlier }: Progress): Slip<Call> | undefined {
+function otherMachineOf(typed: Call, { secret, named }: Plan, { earlier }: Progress): NearMiss<Call> | undefined {
   const [unit = ''] = valuesOf(typed.terms, 'argument');
   const isOfUnit = ({ program, terms }: Call): boolean => program === 'systemctl' && valuesOf(terms, 'argument').includes(unit);
   const starts = (call: Call): boolean => isOfUnit(call) && /^(?:start|restart|enable)$/.test(call.verb);
@@ -196,19 +197,21 @@ function otherMachineOf(typed: Call, { secret, named }: Plan, { earlier }: Progr
   return { typed, expected, differences: differencesOf(typed, expected).filter(({ key }) => key === 'host') };
 }
 
-const doubtsOf = (calls: readonly Call[], plan: Plan, progress: Progress, ending: Ending): Slip<Call>[] =>
+const doubtsOf = (calls: readonly Call[], plan: Plan, progress: Progress, result: LineResult): NearMiss<Call>[] =>
   calls.flatMap(
-    (call) => doubtOf(call, plan, ending) ?? otherFileOf(call, plan, progress, ending) ?? otherMachineOf(call, plan, progress) ?? [],
+    (call) => doubtOf(call, plan, result) ?? otherFileOf(call, plan, progress, result) ?? otherMachineOf(call, plan, progress) ?? [],
   );
 
 /** Detects a command with the same verb as every solution command, but for a different kind of object. */
-function otherKindOf(typed: Call, { secret }: Plan): Slip<Call> | undefined {
-  const slips = secret.map((expected) => ({
+function otherKindOf(typed: Call, { secret }: Plan): NearMiss<Call> | undefined {
+  const candidates = secret.map((expected) => ({
     typed,
     expected,
     differences: differencesOf(typed, expected).filter((each) => each.key === 'kind' && each.typed && each.expected),
   }));
-  return slips.every(({ expected, differences }) => expected.verb === typed.verb && differences.length > 0) ? slips[0] : undefined;
+  return candidates.every(({ expected, differences }) => expected.verb === typed.verb && differences.length > 0)
+    ? candidates[0]
+    : undefined;
 }
 
 /** Whether skipping the command `earlier` may have changed the result of the successful `call`. */
@@ -232,7 +235,7 @@ function skippedBefore(
   last: GivenCall,
   plan: Plan,
   isDone: (call: GivenCall) => boolean,
-  { hasFailed, foundNothing, error }: Ending,
+  { hasFailed, foundNothing, error }: LineResult,
 ): GivenCall[] {
   const before = plan.given.slice(0, plan.given.indexOf(last));
   const open = before.filter((call) => !isDone(call) && !onlyReads(call) && !isMeantToFail(call, plan));
@@ -243,7 +246,7 @@ function skippedBefore(
   return open.filter((call) => !onlyPrepares(call) && (lacksError || dependsOn(last, call, foundNothing)));
 }
 
-function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace, earlier }: Progress): Ending {
+function lineResultOf(command: FinishedCommand, calls: readonly Call[], { namespace, earlier }: Progress): LineResult {
   const error = errorOf(command.output);
   // Detect a failure that the exit code hides, because a pipeline or list exits with the code of its last command.
   const isMasked =
@@ -276,11 +279,11 @@ function endingOf(command: FinishedCommand, calls: readonly Call[], { namespace,
   };
 }
 
-function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call> | undefined {
-  if (!ending.hasFailed && !(ending.foundNothing && onlyReads(call))) return undefined;
+function nearSolutionOf(call: Call, { secret }: Plan, result: LineResult): NearMiss<Call> | undefined {
+  if (!result.hasFailed && !(result.foundNothing && onlyReads(call))) return undefined;
   // Don't blame the command if the API server is unreachable, because the solution would fail too.
-  if (call.program === 'kubectl' && call.verb !== 'exec' && ending.reason === 'unreachable' && !hasTerm(call, '--server')) return undefined;
-  const [closest] = secret.flatMap((each) => tryAt(call, each, ending) ?? []).sort((a, b) => weightOf(a) - weightOf(b));
+  if (call.program === 'kubectl' && call.verb !== 'exec' && result.reason === 'unreachable' && !hasTerm(call, '--server')) return undefined;
+  const [closest] = secret.flatMap((each) => resemblanceOf(call, each, result) ?? []).sort((a, b) => weightOf(a) - weightOf(b));
   return closest?.differences.length === 1 ? closest : undefined;
 }
 
@@ -288,21 +291,21 @@ function nearSolutionOf(call: Call, { secret }: Plan, ending: Ending): Slip<Call
 const subjectsOf = ({ terms }: Call): string[] =>
   terms.flatMap(({ key, value }) => (/^(?:name|argument|--filename|--(?:field-)?selector)$/.test(key) && value !== '-' ? value : []));
 
-function nearDueOf(typed: Call, expected: GivenCall | undefined, ending: Ending): Slip | undefined {
+function nearDueOf(typed: Call, expected: GivenCall | undefined, result: LineResult): NearMiss | undefined {
   if (typed.program !== expected?.program || onlyReads(typed) !== onlyReads(expected)) return undefined;
   // Skip commands that may validly differ from the step's: scripts, file operations, package installs and dry runs.
   const isFree = /^(?:exec)?$/.test(typed.verb) || typed.program.startsWith('apt') || hasTerm(typed, '--dry-run', '--help');
   const isRemoval = (TAKES_BACK.test(typed.verb) && typed.verb !== expected.verb) || subjectsOf(typed).some((each) => each.endsWith('-'));
-  const isLook = onlyReads(typed) && (typed.verb !== expected.verb || !(ending.hasFailed || ending.foundNothing));
+  const isLook = onlyReads(typed) && (typed.verb !== expected.verb || !(result.hasFailed || result.foundNothing));
   const alsoStarts = typed.verb === 'enable' && hasTerm(typed, '--now');
   if (isFree || isRemoval || isLook || alsoStarts) return undefined;
   const isShared = [...subjectsOf(typed), ...valuesOf(typed.terms, '--namespace')].some((each) => subjectsOf(expected).includes(each));
-  const differences = relevantDifferences(typed, expected, ending);
+  const differences = relevantDifferences(typed, expected, result);
   return isShared && differences.length > 0 ? { typed, expected, differences, isUncertain: true } : undefined;
 }
 
 /** Detects a change with the solution's verb and values, but made to the wrong kind of object. */
-function changedKindOf(typed: Call, plan: Plan): Slip<Call> | undefined {
+function changedKindOf(typed: Call, plan: Plan): NearMiss<Call> | undefined {
   const hasValues = ({ terms }: Call): boolean => {
     const values = terms.filter(({ key }) => !TARGETS.includes(key) && !/^(?:program|verb|--all|--selector|--overwrite)$/.test(key));
     return values.length > 0 && values.every(({ key, value }) => valuesOf(typed.terms, key).includes(value));
@@ -321,8 +324,8 @@ function dueOf(ahead: readonly GivenCall[], calls: readonly Call[], hasFailed: b
 
 export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progress): Verdict {
   const calls = callsOf(command.line.trim(), hostOf(command.login)).slice(0, CALLS_MAX);
-  const ending = endingOf(command, calls, progress);
-  const isLike = (call: Call) => (other: Call) => call.program === other.program && relevantDifferences(call, other, ending).length === 0;
+  const result = lineResultOf(command, calls, progress);
+  const isLike = (call: Call) => (other: Call) => call.program === other.program && relevantDifferences(call, other, result).length === 0;
   const matched: GivenCall[] = [];
   const isDone = (call: GivenCall): boolean => hasRun(call, progress.ran) || matched.includes(call);
   const openFirst = (): GivenCall[] => plan.given.toSorted((a, b) => Number(isDone(a)) - Number(isDone(b)));
@@ -330,52 +333,54 @@ export function verdictOf(command: FinishedCommand, plan: Plan, progress: Progre
   // A call matches despite extra flags, unless it failed and those flags belong to a more similar command of the step.
   const passesFor = (call: Call, other: Call, closest: Call | undefined): boolean =>
     isLike(call)(other) &&
-    !(ending.hasFailed && closest && call.terms.some((term) => isFlag(term) && hasTerm(closest, term.key) && !hasTerm(other, term.key)));
+    !(result.hasFailed && closest && call.terms.some((term) => isFlag(term) && hasTerm(closest, term.key) && !hasTerm(other, term.key)));
   const others = calls.filter((call) => {
     // Check for typos first, or a call with a misspelled flag would match a shorter command that lacks the flag.
     const closest = closestTo(call);
-    const isMistyped = closest && relevantDifferences(call, closest, ending).some(isMisspelling);
+    const isMistyped = closest && relevantDifferences(call, closest, result).some(isMisspelling);
     const same = isMistyped ? undefined : openFirst().find((each) => passesFor(call, each, closest));
     if (same) matched.push(same);
     return !same;
   });
   const unknown = others.filter((call) => !plan.known.some(isLike(call)));
-  const isWanted = unknown.some((call) => expectsError(call, plan, progress, ending));
+  const isWanted = unknown.some((call) => expectsError(call, plan, progress, result));
   const mayFail = (call: Call): boolean => !call.isPiped && plan.meantToFail.some((each) => passesFor(call, each, closestTo(call)));
   // Detect that the learner skipped the `source` command that sets etcdctl's variables. etcdctl then uses its default address, or no TLS.
   const lacksVariables =
     /127\.0\.0\.1:2379|to an HTTPS server/.test(command.output) && plan.given.some((call) => call.program === 'source' && !isDone(call));
-  const isMeant = isWanted || (ending.hasFailed && !lacksVariables && calls.some(mayFail));
-  const hasFailed = ending.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0 || calls.at(-1)?.program === 'tee');
+  const isMeant = isWanted || (result.hasFailed && !lacksVariables && calls.some(mayFail));
+  const hasFailed = result.hasFailed && !isMeant && (command.exitCode !== 0 || unknown.length > 0 || calls.at(-1)?.program === 'tee');
   const due = dueOf(plan.given.slice(plan.given.findLastIndex((call) => !call.isPiped && isDone(call)) + 1), calls, hasFailed);
-  const slipsOf = (call: Call): Slip[] => [
-    ...nearMisses(call, openFirst(), ending, due),
-    ...garbledOf(call, openFirst(), ending),
+  const nearMissesOf = (call: Call): NearMiss[] => [
+    ...nearMisses(call, openFirst(), result, due),
+    ...garbledOf(call, openFirst(), result),
     ...plan.given
       .filter((each) => !isDone(each) && (each === due || hasFailed || call.isPiped || !onlyReads(call)))
-      .flatMap((each) => tryAt(call, each, ending) ?? []),
+      .flatMap((each) => resemblanceOf(call, each, result) ?? []),
   ];
-  const counts = (slip: Slip<Call>): boolean =>
-    !isWanted && ((ending.hasFailed && (slip.typed.verb !== 'delete' || slip.expected === due)) || !isCleanup(slip, progress));
-  const [nearMiss] = (hasFailed ? others : unknown)
+  const counts = (nearMiss: NearMiss<Call>): boolean =>
+    !isWanted && ((result.hasFailed && (nearMiss.typed.verb !== 'delete' || nearMiss.expected === due)) || !isCleanup(nearMiss, progress));
+  const [closestMiss] = (hasFailed ? others : unknown)
     .filter(({ program }) => hasFailed || program !== 'ssh')
-    .flatMap((call) => slipsOf(call).slice(0, 1))
+    .flatMap((call) => nearMissesOf(call).slice(0, 1))
     .filter(({ typed, expected }) => !typed.isPiped || matched.some(({ line }) => line === expected.line))
-    .filter((each) => !isUnrelated(each) && counts(each) && (!isDone(each.expected) || (ending.hasFailed && onlyReads(each.expected))));
+    .filter((each) => !isUnrelated(each) && counts(each) && (!isDone(each.expected) || (result.hasFailed && onlyReads(each.expected))));
   const isAccepted = plan.known.some(({ line }) => normalized(line) === normalized(command.line));
-  const slip =
-    (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? nearMiss;
-  const doubt = isWanted ? otherKindOf(unknown[0]!, plan) : doubtsOf(unknown, plan, progress, ending).find(counts);
-  const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, ending) ?? []).find(counts);
+  const nearMiss =
+    (command.login || isAccepted ? undefined : droppedStageOf(calls, plan.given, (call) => hasRun(call, progress.ran))) ?? closestMiss;
+  const doubt = isWanted ? otherKindOf(unknown[0]!, plan) : doubtsOf(unknown, plan, progress, result).find(counts);
+  const nearSolution = unknown.flatMap((call) => nearSolutionOf(call, plan, result) ?? []).find(counts);
   // If the learner's own test can't connect, look for skipped commands before the last step command that they ran.
-  const tested = hasFailed && ending.reason === 'unreachable' ? plan.given.findLast(isDone) : undefined;
-  const last = slip?.expected ?? matched.findLast(({ isPiped }) => !isPiped) ?? tested;
+  const tested = hasFailed && result.reason === 'unreachable' ? plan.given.findLast(isDone) : undefined;
+  const last = nearMiss?.expected ?? matched.findLast(({ isPiped }) => !isPiped) ?? tested;
   // A `source` command from an earlier step doesn't count as skipped, because its variables are still set.
   const isInEffect = (call: Call): boolean => call.program === 'source' && progress.earlier.some(isLike(call)) && !lacksVariables;
   const skipped =
-    last && !progress.hasOwnWay ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...ending, hasFailed }) : [];
-  const nearDue = unknown.flatMap((call) => nearDueOf(call, due, ending) ?? []).find((each) => !slip && !isUnrelated(each) && counts(each));
+    last && !progress.hasOwnSolution ? skippedBefore(last, plan, (call) => isDone(call) || isInEffect(call), { ...result, hasFailed }) : [];
+  const nearDue = unknown
+    .flatMap((call) => nearDueOf(call, due, result) ?? [])
+    .find((each) => !nearMiss && !isUnrelated(each) && counts(each));
   const otherKind = unknown.flatMap((call) => changedKindOf(call, plan) ?? []).find(counts);
   const isSecondUndo = calls.some((call) => undoesUndo(call, progress));
-  return { calls, hasFailed, matched, unknown, slip, doubt, nearSolution, nearDue, otherKind, skipped, undoesUndo: isSecondUndo };
+  return { calls, hasFailed, matched, unknown, nearMiss, doubt, nearSolution, nearDue, otherKind, skipped, undoesUndo: isSecondUndo };
 }

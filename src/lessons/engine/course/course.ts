@@ -89,7 +89,7 @@ export class Course implements Lessons {
       progress,
       attempts,
       language: () => this.#language,
-      leaveLesson: () => this.#giveUp(),
+      leaveLesson: () => this.#cancelLesson(),
       onChange,
     });
     this.review = new Review(progress, realWallMs, hasBuiltIn(options));
@@ -214,7 +214,7 @@ export class Course implements Lessons {
 
   async state(): ReturnType<Lessons['state']> {
     await this.#session();
-    return publicStateOf(this.#demandOpen(), this.#language);
+    return publicStateOf(this.#requireOpen(), this.#language);
   }
 
   async guess(answer: Answer): Promise<void> {
@@ -240,12 +240,12 @@ export class Course implements Lessons {
   }
 
   async reset(): Promise<void> {
-    await this.open(this.#demandOpen().lesson.id, 1);
+    await this.open(this.#requireOpen().lesson.id, 1);
   }
 
   /** Resets a step, by default the open one. Step numbers start at 1, and "Your turn" counts as the step after the last. */
   async resetStep(step?: number): Promise<void> {
-    const { lesson, seed, session } = this.#demandOpen();
+    const { lesson, seed, session } = this.#requireOpen();
     const { passed, yourTurn } = session.state;
     const last = passed.length + (passed.length < lesson.steps.length || !['none', 'closed'].includes(yourTurn) ? 1 : 0);
     const at = (step ?? last) - 1;
@@ -257,7 +257,7 @@ export class Course implements Lessons {
   }
 
   /** Opens "Your turn". If the lesson `id` isn't open, its guided steps are replayed first, and the learner's results in them are kept. */
-  async yourTurn(id = this.#demandOpen().lesson.id): Promise<void> {
+  async yourTurn(id = this.#requireOpen().lesson.id): Promise<void> {
     const kept = this.progress.all.lessons.get(id);
     const lesson = id === this.#present?.lesson.id ? this.#present.lesson : await this.lesson(id, kept?.seed);
     if (!lesson.yourTurn) throw new Error(`the lesson "${id}" has no "Your turn"`);
@@ -269,7 +269,7 @@ export class Course implements Lessons {
     );
   }
 
-  #giveUp(): void {
+  #cancelLesson(): void {
     this.#requests++;
     this.#leave();
     this.#standby?.drop();
@@ -281,7 +281,7 @@ export class Course implements Lessons {
     const isLatest = this.practice.request();
     if (this.attempts.current) await this.attempts.current.save();
     if (request !== this.#requests || !isLatest()) return;
-    this.#giveUp();
+    this.#cancelLesson();
     this.practice.leave();
     const shown = this.#options.classroom.show(undefined);
     this.#changed();
@@ -373,14 +373,14 @@ export class Course implements Lessons {
     this.#onLeft?.();
   }
 
-  #demandOpen(): OpenLesson {
+  #requireOpen(): OpenLesson {
     if (!this.#present) throw new Error('no lesson is open');
     return this.#present;
   }
 
   async #session(): Promise<LessonSession> {
     await this.#opening;
-    const { session } = this.#demandOpen();
+    const { session } = this.#requireOpen();
     if (session.state.phase === 'failed') throw new Error(session.state.problem);
     return session;
   }

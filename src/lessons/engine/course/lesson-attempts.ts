@@ -2,7 +2,7 @@
 import { matchesVersion, neededVersion } from '#spec';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
-import type { Subject } from '../attempts/open-attempt.ts';
+import type { AttemptSubject } from '../attempts/open-attempt.ts';
 import { type Lesson } from '../file/lesson.ts';
 import { latestOf, type LessonProgress } from '../progress/lessons.ts';
 import type { ProgressStore } from '../progress/store.ts';
@@ -14,7 +14,7 @@ import { fingerprintOf, matchesFingerprint } from '../attempts/fingerprint.ts';
 export interface Opening extends Attempt {
   readonly from: Beginning;
   readonly stored?: StoredAttempt<StoredMark>;
-  readonly loss?: Subject['loss'];
+  readonly loss?: AttemptSubject['loss'];
 }
 
 /**
@@ -31,7 +31,7 @@ interface LessonSource {
   newSeed(id: string): number;
 }
 
-export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, { lab, session }: StartedLesson): Subject => ({
+export const subjectOf = (key: string, { lesson, seed, stored, loss }: Opening, { lab, session }: StartedLesson): AttemptSubject => ({
   key,
   title: lesson.title,
   seed,

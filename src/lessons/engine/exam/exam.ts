@@ -43,7 +43,7 @@ export class Exam {
   #claim: Claim | undefined;
   #cancelTimer: (() => void) | undefined;
   #isGrading = false;
-  #lastTurn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(options: ExamOptions) {
     this.#options = options;
@@ -105,8 +105,8 @@ export class Exam {
     const seed = Math.floor(realWallMs());
     const items = kind === 'architecture' ? questionItems(questions, seed) : await taskItems(kind, practice, seed);
     if (items.length === 0) throw new Error('there is nothing to draw this exam from');
-    await this.#inTurn(async () => {
-      await this.#take();
+    await this.#enqueue(async () => {
+      await this.#acquireLock();
       if (this.running) return;
       await this.#store.deleteTasks();
       this.#save({ kind, startedMs: Math.floor(realWallMs()), at: 0, items });
@@ -116,9 +116,9 @@ export class Exam {
 
   /** Opens the running exam where it was, or continues to grade it. It also retries after a failure. */
   async resume(): Promise<void> {
-    await this.#inTurn(async () => {
+    await this.#enqueue(async () => {
       if (!this.isOpen) this.#read();
-      if (this.running) await this.#take();
+      if (this.running) await this.#acquireLock();
       if (!this.running) this.#release();
     });
     await this.#show();
@@ -158,7 +158,7 @@ export class Exam {
 
   /** Saves the work and closes the exam in this tab. The clock keeps running. */
   leave(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       this.isLeaving = true;
       await this.clusters.close().finally(() => (this.isLeaving = false));
       if (this.isOpen) this.#release();
@@ -167,10 +167,10 @@ export class Exam {
 
   /** Deletes the running exam and its clusters, without a result. */
   discard(): Promise<void> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       if (!this.isOpen) this.#read();
       if (!this.running && !this.#recordProblem) return;
-      await this.#take();
+      await this.#acquireLock();
       await this.clusters.close();
       const exam = this.running;
       this.#save(undefined);
@@ -179,13 +179,13 @@ export class Exam {
     });
   }
 
-  #inTurn(work: () => Promise<void>): Promise<void> {
-    const turn = this.#lastTurn.then(work);
-    this.#lastTurn = ignoreFailure(turn, 'the caller gets the error');
+  #enqueue(work: () => Promise<void>): Promise<void> {
+    const turn = this.#queue.then(work);
+    this.#queue = ignoreFailure(turn, 'the caller gets the error');
     return turn;
   }
 
-  async #take(): Promise<void> {
+  async #acquireLock(): Promise<void> {
     if (this.isOpen) return;
     const claim = await this.#options.device.claim('exam');
     await claim.takeOver();
@@ -247,7 +247,7 @@ export class Exam {
       while (this.isOpen && this.running?.endedMs !== undefined) {
         const exam = this.running;
         const at = exam.items.findIndex(isUngraded);
-        if (at < 0) return await this.#inTurn(() => this.#finish(exam));
+        if (at < 0) return await this.#enqueue(() => this.#finish(exam));
         const { answer, choice } = exam.items[at]!;
         const grade = exam.kind === 'architecture' ? undefined : await this.clusters.grade(exam, at);
         if (this.isOpen && this.running?.startedMs === exam.startedMs)

@@ -31,10 +31,10 @@ const FACTS = [
 const KNOWN = [...FACTS, ...RESOURCES.keys()];
 
 /** The longest expression. A longer chain of operators could overflow the stack. */
-const LETTERS_MAX = 5_000;
+const EXPRESSION_LENGTH_MAX = 5_000;
 
 function compile(text: string, place: Place): CelProgram {
-  if (text.length > LETTERS_MAX) throw new LessonError(place, `an expression has at most ${LETTERS_MAX} characters`);
+  if (text.length > EXPRESSION_LENGTH_MAX) throw new LessonError(place, `an expression has at most ${EXPRESSION_LENGTH_MAX} characters`);
   try {
     return compileCel(text.trim(), [...KNOWN, ...(place.resources ?? [])], createRegexps());
   } catch (error) {

@@ -125,7 +125,7 @@ export class Field {
 const DEPTH_MAX = 60;
 
 /** Rejects deep nesting, aliases (which could expand to gigabytes) and duplicate keys (the parser's own check for them is quadratic). */
-function demandPlain(source: Source): void {
+function checkPlainYaml(source: Source): void {
   const fail = (node: unknown, reason: string): never => new Field(node as Node, source, '', 0).fail(reason);
   visit(source.document, {
     Node(_key, node, above) {
@@ -162,6 +162,6 @@ export function readFields(text: string, place: Place, name: string): Field {
       `this isn't valid YAML: ${wrong.message.split('\n')[0]!}. If a text contains ": " or starts with a symbol, put it in quotes`,
     );
   const source = { document, place, lines };
-  demandPlain(source);
+  checkPlainYaml(source);
   return new Field(document.contents, source, name, 0);
 }

@@ -2,9 +2,9 @@
 import { LessonError, type Place } from './lesson-error.ts';
 
 /** The maximum file length, in characters. */
-export const LETTERS_MAX = 200_000;
+export const FILE_LENGTH_MAX = 200_000;
 /** The limits on a paragraph's size and on nesting. The Markdown parser's time is quadratic in each. */
-const PARAGRAPH_LETTERS_MAX = 50_000;
+const PARAGRAPH_LENGTH_MAX = 50_000;
 const PARAGRAPH_LINES_MAX = 500;
 const TOO_DEEP = /^(?:[ \t]*(?:>|[-+*][ \t]|\d+[.)][ \t])){40}/;
 
@@ -23,7 +23,8 @@ interface Piece {
 /** Removes the byte order mark and normalizes line endings. Throws LessonError if the text is too long or isn't UTF-8. */
 export function plainText(saved: string, file: string): string {
   const { length } = withoutImages(saved);
-  if (length > LETTERS_MAX) throw new LessonError({ file, line: 1 }, `a lesson has at most ${LETTERS_MAX} characters, not ${length}`);
+  if (length > FILE_LENGTH_MAX)
+    throw new LessonError({ file, line: 1 }, `a lesson has at most ${FILE_LENGTH_MAX} characters, not ${length}`);
   // Also replace no-break spaces, which come with text copied from a web page. Neither YAML nor a shell treats them as whitespace.
   const text = saved
     .replace(/^\uFEFF/, '')
@@ -53,7 +54,7 @@ export function splitFile(saved: string, file: string): { readonly head: Piece; 
 }
 
 /** Throws for text that would take the Markdown parser too long. */
-export function demandReadable({ text, place }: Piece): void {
+export function checkParserLimits({ text, place }: Piece): void {
   const fail = (at: number, reason: string): never => {
     throw new LessonError({ file: place.file, line: place.line + at }, reason);
   };
@@ -63,8 +64,8 @@ export function demandReadable({ text, place }: Piece): void {
     const [, fence, name = ''] = /^ {0,3}(`{3,}|~{3,})([^`~]*)$/.exec(line) ?? [];
     open = open && fence?.startsWith(open) && name.trim() === '' ? undefined : (open ?? fence);
     [letters, lines] = open || /^ *$/.test(line) ? [0, 0] : [letters + line.length, lines + 1];
-    if (letters > PARAGRAPH_LETTERS_MAX || lines > PARAGRAPH_LINES_MAX)
-      fail(at, `a paragraph has at most ${PARAGRAPH_LETTERS_MAX} characters and ${PARAGRAPH_LINES_MAX} lines: split it`);
+    if (letters > PARAGRAPH_LENGTH_MAX || lines > PARAGRAPH_LINES_MAX)
+      fail(at, `a paragraph has at most ${PARAGRAPH_LENGTH_MAX} characters and ${PARAGRAPH_LINES_MAX} lines: split it`);
     if (!open && TOO_DEEP.test(line) && /[^-*\s]/.test(line)) fail(at, 'these quotes or lists are nested too deeply');
   }
 }

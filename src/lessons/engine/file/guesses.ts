@@ -20,7 +20,7 @@ function readChoices(field: Field): Choice[] {
  * Reads the correct answer, and checks that it's among the choices. An answer that is computed from the cluster can't be checked
  * until the lesson runs.
  */
-function demandChoice(truth: Field, choices: readonly Choice[]): Template {
+function readCorrectChoice(truth: Field, choices: readonly Choice[]): Template {
   const template = truthOf(truth);
   const [only] = template;
   if (typeof only === 'string' && template.length === 1 && !choices.some(({ id }) => id === only))
@@ -59,7 +59,7 @@ export function readGuess(field: Field): Guess {
     const choices = readChoices(need('choices'));
     const rows = fields.rows.entries().map(([id, row]) => {
       const parts = row.fields('says', 'truth');
-      return { id, says: line(row.need(parts, 'says')), truth: demandChoice(row.need(parts, 'truth'), choices) };
+      return { id, says: line(row.need(parts, 'says')), truth: readCorrectChoice(row.need(parts, 'truth'), choices) };
     });
     return { ...common, kind: 'rows', choices, rows };
   }
@@ -88,6 +88,6 @@ export function readGuess(field: Field): Guess {
     kind: 'one',
     choices,
     ...((fields.ordered?.flag() ?? hasNaturalOrder(choices)) && { isOrdered: true }),
-    truth: demandChoice(need('truth'), choices),
+    truth: readCorrectChoice(need('truth'), choices),
   };
 }

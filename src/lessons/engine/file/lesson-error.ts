@@ -27,9 +27,9 @@ export interface Place {
 }
 
 /** A long error message, such as one that quotes the file, is shortened to this many characters from each end. */
-const END_LETTERS = 200;
+const KEPT_END_LENGTH = 200;
 const shortened = (text: string): string =>
-  text.length > 2 * END_LETTERS ? `${text.slice(0, END_LETTERS)} … ${text.slice(-END_LETTERS)}` : text;
+  text.length > 2 * KEPT_END_LENGTH ? `${text.slice(0, KEPT_END_LENGTH)} … ${text.slice(-KEPT_END_LENGTH)}` : text;
 
 export interface Problem {
   readonly file: string;

@@ -123,7 +123,7 @@ function yourTurnOf(sections: readonly Section[], last: Step): YourTurn | undefi
 }
 
 /** Reports duplicate check IDs across steps, because events, results and `lab.lessons.state()` identify a check by its ID alone. */
-function demandUniqueChecks(steps: readonly Section[]): void {
+function reportDuplicateChecks(steps: readonly Section[]): void {
   const lines = new Map<string, number>();
   const blocks = steps.flatMap((section) => fieldsOf(section, 'checks'));
   for (const [id, { place }] of blocks.flatMap((block) => readOptional(block, () => block.entries()) ?? [])) {
@@ -162,7 +162,7 @@ export function readLesson(text: string, file: string, seed = 0): Lesson {
 function readPlain(text: string, start: Place): Omit<Lesson, 'warnings'> {
   if (isTaskFile(text, start.file)) throw new LessonError(start, 'this file has "kind: task", so open it as a task');
   const { head, firstHeading, introduction, steps: sections, resources } = readSections(text, start);
-  demandUniqueChecks(sections);
+  reportDuplicateChecks(sections);
   const fields = readOptional(head, (all) => headFields(all, HEAD)) ?? {};
   const lessonHead = headOf(fields, readCommonHead(fields, text, start.file, firstHeading));
   const scene = readOptional(fields.scene, readScene);

@@ -6,7 +6,7 @@ import { fnv1a } from '#stdlib';
 import { readFields, type Field } from './fields.ts';
 import { LessonError } from './lesson-error.ts';
 import type { Variant } from './lesson.ts';
-import { LETTERS_MAX, plainText } from './file-text.ts';
+import { FILE_LENGTH_MAX, plainText } from './file-text.ts';
 
 /** The entry with default values for all variants. */
 const ALL = 'all';
@@ -68,7 +68,7 @@ function filled(lines: readonly Line[], values: Values, file: string): Line[] {
       const written = typeof item === 'string' && !quote ? item : JSON.stringify(item ?? null);
       const next = text.slice(0, found.index) + written + text.slice(found.index + whole.length);
       letters += next.length;
-      if (++replacements > REPLACEMENTS_MAX || letters > LETTERS_MAX)
+      if (++replacements > REPLACEMENTS_MAX || letters > FILE_LENGTH_MAX)
         throw new LessonError({ file, line }, `"${name}" makes the lesson too long; does a value name itself?`);
       return fill({ text: next, line: value.line ?? line });
     });

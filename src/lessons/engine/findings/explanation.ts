@@ -7,7 +7,7 @@ import { ANY_ITEM, fieldAt, pathText } from './field-path.ts';
 import { objectOf, type Explained, type Finding } from './finding.ts';
 import type { Miss } from './misses.ts';
 import { phrasesIn, type Phrases } from './phrases.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 
 export interface Explanation {
   readonly found: string;
@@ -66,7 +66,7 @@ function itemText({ source, item }: Pick<Miss, 'source' | 'item'>, phrases: Phra
   if (object)
     return `${kindOf(source)}/${object.name}${(object.namespace ?? 'default') === 'default' ? '' : filled(phrases.inNamespace, object.namespace!)}`;
   if (source === 'requests' && item) {
-    const { verb, resource, name } = item as SeenRequest;
+    const { verb, resource, name } = item as RequestRecord;
     return filled(phrases.sources.requests, `${verb} ${resource} ${name}`.trim());
   }
   if (source.startsWith('machine') && item) return (item as { name: string }).name;

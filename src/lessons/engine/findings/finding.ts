@@ -3,7 +3,7 @@ import { deepEqual, type CelProgram } from '#apimachinery';
 import { editDistance } from '#stdlib';
 import { readsGuess, type Check } from '../file/lesson.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
-import type { SeenRequest } from '../requests.ts';
+import type { RequestRecord } from '../requests.ts';
 import { isTrue, type Values } from '../values.ts';
 import { INTERNAL_SOURCES, MissFinder, type Candidate, type Miss } from './misses.ts';
 import { fieldAt } from './field-path.ts';
@@ -43,7 +43,7 @@ export interface Finding {
   /** The failed comparison on the probe's output. It's set even if `miss` is about something else. */
   readonly probeMiss?: Miss | undefined;
   /** The request in which the learner created an object with the expected name, but of the wrong kind. */
-  readonly otherKind?: SeenRequest | undefined;
+  readonly otherKind?: RequestRecord | undefined;
   /** The wrong namespace, if all of the learner's changes to objects of this kind were made there. */
   readonly otherNamespace?: string | undefined;
   /** A pod that the check waits for, but that can't start. `detail` is its image, or the message from Kubernetes. */
@@ -71,14 +71,14 @@ export const objectOf = (item: unknown): ApiObject | undefined =>
   (item as ApiObject | undefined)?.metadata?.name ? (item as ApiObject) : undefined;
 
 /** Returns the requests with which the learner has created or deleted objects in this step. */
-const ownWrites = (values: Values): SeenRequest[] =>
-  (values('requests') as SeenRequest[]).filter(
+const ownWrites = (values: Values): RequestRecord[] =>
+  (values('requests') as RequestRecord[]).filter(
     ({ user, code, verb, name, resource }) =>
       !COMPONENT_USERS.test(user) && name !== '' && !resource.includes('/') && (code === 201 || (verb === 'delete' && code < 300)),
   );
 
 /** Returns the requests that created those of the learner's objects that still exist. */
-export const ownObjects = (values: Values): SeenRequest[] =>
+export const ownObjects = (values: Values): RequestRecord[] =>
   [...new Map(ownWrites(values).map((each) => [[each.resource, each.namespace, each.name].join(), each])).values()].filter(
     ({ verb }) => verb !== 'delete',
   );
@@ -96,22 +96,22 @@ function isPlain({ source, item, field, relation, origin, keys = [] }: Miss): bo
 }
 
 /** Whether a 404 is only kubectl's own lookup, which it does before creating an object and after deleting one. */
-const isLookup = ({ verb, code, resource, name }: SeenRequest, values: Values): boolean =>
+const isLookup = ({ verb, code, resource, name }: RequestRecord, values: Values): boolean =>
   verb === 'get' && code === 404 && ownWrites(values).some((each) => each.resource === resource && each.name === name);
 
 const isSimilar = (name: string, wanted: string): boolean => editDistance(name, wanted) <= wanted.length / 2;
 
-function mayBeMeant(
+function mayBeIntendedItem(
   { source, item, keys, others, isSelected }: Candidate,
   values: Values,
-  created: readonly SeenRequest[],
+  created: readonly RequestRecord[],
   siblings: readonly Explained[],
 ): boolean {
   const lacks = (...fields: string[]): Miss | undefined => keys.find(({ field }) => fields.includes(field));
   // Skip a request or call that failed the check's comparison with `since`, which means that it came too early to count.
   if (others.some(({ field, origin }) => field === 'seconds' && origin?.source === 'since')) return false;
   if (source === 'requests')
-    return !COMPONENT_USERS.test((item as SeenRequest).user) && !lacks('resource', 'verb') && !isLookup(item as SeenRequest, values);
+    return !COMPONENT_USERS.test((item as RequestRecord).user) && !lacks('resource', 'verb') && !isLookup(item as RequestRecord, values);
   const passesWith = ({ when }: Explained, fetches: unknown[]): boolean =>
     isTrue(when, (name) => (name === source ? fetches : values(name)));
   // Skip an HTTP request that passes another of the step's checks, because it was meant for that one.
@@ -150,7 +150,7 @@ function troubleOf(pod: Pod): Finding['stuck'] {
  * Finds a pod that the check waits for but that can't start. Pods that existed before the step are ignored, because they may be the fault
  * that the learner must find.
  */
-function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values, created: readonly SeenRequest[]): Finding['stuck'] {
+function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Values, created: readonly RequestRecord[]): Finding['stuck'] {
   const wantsFailure = isNegated || /^(?:Pending|Failed|false|0)$/i.test(String(expected));
   const awaited = WORKLOADS.includes(source) && READINESS.test(field) && !wantsFailure && objectOf(item)?.metadata;
   const owners = awaited
@@ -172,9 +172,9 @@ function stuckPod({ source, item, field, expected, isNegated }: Miss, values: Va
 
 function otherKindOf(
   { source, keys = [] }: Miss,
-  created: readonly SeenRequest[],
+  created: readonly RequestRecord[],
   siblings: readonly Explained[],
-): SeenRequest | undefined {
+): RequestRecord | undefined {
   const wanted = keys.find(({ field, relation }) => field === 'metadata.name' && relation === '==')?.expected;
   // Look only among similar kinds, because unrelated objects often share a name, as a Service does with its Deployment.
   const family = [
@@ -191,7 +191,7 @@ function otherKindOf(
 
 function otherNamespaceOf({ source, item }: Miss, values: Values): string | undefined {
   const wanted = objectOf(item)?.metadata.namespace;
-  const changed = (values('requests') as SeenRequest[])
+  const changed = (values('requests') as RequestRecord[])
     .filter(
       ({ user, verb, code, resource }) =>
         resource === source && code < 300 && ['create', 'update', 'patch'].includes(verb) && !COMPONENT_USERS.test(user),
@@ -235,7 +235,7 @@ export function violationOf({ never }: Check, values: Values): Finding | undefin
 export function findingOf(check: Explained, values: Values, siblings: readonly Explained[]): Finding | undefined {
   if (readsGuess(check.when)) return undefined;
   const created = ownObjects(values);
-  const finder = new MissFinder((candidate) => mayBeMeant(candidate, values, created, siblings));
+  const finder = new MissFinder((candidate) => mayBeIntendedItem(candidate, values, created, siblings));
   const missesOf = (program: CelProgram | undefined): Miss[] =>
     program ? finder.missesOf(program.tree(), new Scope(program, values)) : [];
   const own = missesOf(check.when);

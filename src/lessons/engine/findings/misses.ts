@@ -176,9 +176,9 @@ export class MissFinder {
     const lacksItems = isCount ? wanted && (relation === '>' || Number(found) < Number(expected)) : found === undefined && !place.item;
     const nearest = filter && lacksItems ? this.#nearest(filter, scope, true) : [];
     // If some items match, reporting their count is more useful than reporting a missing item.
-    const isTelling =
+    const isMoreUseful =
       nearest[0] && (!found || (nearest[0].relation !== 'exists' && !KEYS.test(nearest[0].field) && !nearest[0].path.includes(ANY_ITEM)));
-    return isTelling ? nearest : [{ ...place, relation, isNegated: !wanted, found, expected, isCount }];
+    return isMoreUseful ? nearest : [{ ...place, relation, isNegated: !wanted, found, expected, isCount }];
   }
 
   #itemScopes({ list, name }: Search, scope: Scope): Scope[] {

@@ -2,7 +2,7 @@
 import type { LabEvents, MachineInfo } from '#lab';
 import { etcdCallOf } from '../etcd-calls.ts';
 import { COMPONENT_USERS } from '../inspections.ts';
-import type { Seen } from '../object-lists.ts';
+import type { ObservedObject } from '../object-lists.ts';
 import { BOUND_TO_MACHINE, NOT_RUNNING } from '../practice/damage.ts';
 import { requestOf } from '../requests.ts';
 import type { EventName } from './sentences.ts';
@@ -59,8 +59,8 @@ interface ContainerState {
   readonly terminated?: { readonly reason?: string; readonly exitCode: number; readonly finishedAt?: string };
 }
 
-interface Pod extends Seen {
-  readonly metadata: Seen['metadata'] & { readonly deletionTimestamp?: string };
+interface Pod extends ObservedObject {
+  readonly metadata: ObservedObject['metadata'] & { readonly deletionTimestamp?: string };
   readonly status?: {
     readonly containerStatuses?: readonly { readonly name: string; readonly state?: ContainerState; readonly lastState?: ContainerState }[];
   };

@@ -5,7 +5,7 @@ import type { Lab, MachineInfo } from '#lab';
 import { ignoreFailure } from '#stdlib';
 import { endWallMsOf } from '../history.ts';
 import type { ClusterState } from '../practice/cluster-state.ts';
-import { works } from '../practice/damage.ts';
+import { isWorking } from '../practice/damage.ts';
 import { RESUMED_WITHIN_MS } from '../waits.ts';
 import { changeIn, crashesOf, machineFacts, type Fact, type IncidentEvent } from './events.ts';
 import type { EventName } from './sentences.ts';
@@ -111,7 +111,7 @@ export class IncidentRecorder {
     const { pods = [], nodes = [] } = state.objects;
     this.#previous = { ...state, objects: { ...this.#previous?.objects, ...state.objects } };
     for (const { fact, wallMs } of pods.flatMap(crashesOf)) if (wallMs > this.events[0]!.wallMs) this.#add(fact, wallMs);
-    for (const node of nodes) this.#noteHealth(node.metadata.name, works('nodes', node), 'ready', 'notReady');
+    for (const node of nodes) this.#noteHealth(node.metadata.name, isWorking('nodes', node), 'ready', 'notReady');
     for (const [id, isMet] of goals) this.#noteHealth(id, isMet, 'passing', 'failing');
   }
 

@@ -14,14 +14,14 @@ const kindOf = (name: EventName): TimelineEntry['kind'] =>
   name === 'cause' ? name : CHANGES.includes(name) ? 'change' : name === 'passing' ? 'recovery' : 'consequence';
 
 /** Drops the events of a check that passed for less than its `holds` duration, because that wasn't a real recovery. */
-function withoutLulls(events: readonly IncidentEvent[], { checks }: Task, nowMs: number): IncidentEvent[] {
-  const lulls = checks.flatMap(({ id, holdsMs }) => {
+function withoutBriefRecoveries(events: readonly IncidentEvent[], { checks }: Task, nowMs: number): IncidentEvent[] {
+  const briefRecoveries = checks.flatMap(({ id, holdsMs }) => {
     const own = events.filter(({ fact }) => fact[1] === id && OF_GOALS.includes(fact[0]));
     return own.flatMap(({ fact, wallMs }, at) =>
       holdsMs && fact[0] === 'passing' && (own[at + 1]?.wallMs ?? nowMs) - wallMs < holdsMs ? own.slice(at, at + 2) : [],
     );
   });
-  return events.filter((event) => !lulls.includes(event));
+  return events.filter((event) => !briefRecoveries.includes(event));
 }
 
 interface Group {
@@ -69,7 +69,7 @@ function countRepeats(groups: readonly Group[]): Group[] {
 
 /** Builds the timeline's entries. Pass the `task` as translated into `language`. */
 export function timelineOf(events: readonly IncidentEvent[], task: Task, nowMs: number, language: string, fill?: Fill): TimelineEntry[] {
-  const single = withoutLulls(events, task, nowMs).map(({ fact: [name, ...values], wallMs }) => ({
+  const single = withoutBriefRecoveries(events, task, nowMs).map(({ fact: [name, ...values], wallMs }) => ({
     name,
     values: values.map((value) => [value]),
     count: 1,

@@ -1,7 +1,7 @@
 /** Reads the state that a task is graded on, as plain JSON: objects, machines and etcd. */
 import type { Lab } from '#lab';
 import { withCrashLoops } from '../crash-loops.ts';
-import { customPathOf, DEFINITIONS, ObjectLists, type Seen } from '../object-lists.ts';
+import { customPathOf, DEFINITIONS, ObjectLists, type ObservedObject } from '../object-lists.ts';
 import { factsOf, type MachineFacts } from '../observer.ts';
 import { RESOURCES } from '../resources.ts';
 import { isInventoried, READ_IN_FULL, type Lists } from './damage.ts';
@@ -24,7 +24,12 @@ interface DiscoveredGroup {
 const DISCOVERY = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 const METADATA_ONLY = 'application/json;g=meta.k8s.io;v=v1;as=PartialObjectMetadataList,application/json';
 
-async function list<T = Seen>(lab: Lab, path: string, signal: AbortSignal, accept = 'application/json'): Promise<readonly T[] | undefined> {
+async function list<T = ObservedObject>(
+  lab: Lab,
+  path: string,
+  signal: AbortSignal,
+  accept = 'application/json',
+): Promise<readonly T[] | undefined> {
   const headers = { accept, 'x-user-agent': 'tabernetes-lesson' };
   // Don't fail if the API server is down. That's a valid state to grade, so the list is just missing.
   const [listed] = await Promise.allSettled([
@@ -83,7 +88,7 @@ export async function watchKinds(lab: Lab, kinds: Kinds, work: (lists: ObjectLis
   const names = (): string[] => [...kinds.keys(), ...lists.peek(DEFINITIONS).map(({ metadata }) => metadata.name)];
   const followAll = (): void => names().forEach((kind) => lists.follow(kind));
   const lists: ObjectLists = new ObjectLists(lab, followAll, kinds);
-  const stop = lab.on('span', () => lists.nudge());
+  const stop = lab.on('span', () => lists.retryDue());
   try {
     followAll();
     await work(lists);

@@ -1,14 +1,14 @@
 /** Finds collateral damage: objects, machines and components that existed or were healthy when a task began, and no longer are. Pure. */
 import type { Damage } from '#lab';
 import { compileGlob } from '#stdlib';
-import { DEFINITIONS, type Seen } from '../object-lists.ts';
+import { DEFINITIONS, type ObservedObject } from '../object-lists.ts';
 import type { MachineFacts } from '../observer.ts';
 
 /** Maps each object, machine and component to whether it's healthy. */
 export type Inventory = Readonly<Record<string, boolean>>;
 
 /** Objects by kind. A list is missing if the API server didn't return it. */
-export type Lists = Readonly<Record<string, readonly Seen[]>>;
+export type Lists = Readonly<Record<string, readonly ObservedObject[]>>;
 
 type Machines = MachineFacts['machines'];
 
@@ -35,8 +35,8 @@ export const kindsIn = (inventory: Inventory): Set<string> => new Set(Object.key
 /** The kinds that must be fetched in full. For all others, `isManaged` and `isWorking` need only the metadata. */
 export const READ_IN_FULL: readonly string[] = ['secrets', 'jobs', 'nodes', 'daemonsets', 'deployments', 'statefulsets'];
 
-interface Inspected extends Seen {
-  readonly metadata: Seen['metadata'] & {
+interface Inspected extends ObservedObject {
+  readonly metadata: ObservedObject['metadata'] & {
     readonly labels?: Readonly<Record<string, string>>;
     readonly annotations?: Readonly<Record<string, string>>;
     readonly ownerReferences?: readonly unknown[];
@@ -55,7 +55,7 @@ interface Inspected extends Seen {
  * Whether a controller, a tool or the API server manages this object's lifetime, so that its deletion isn't damage. Default RBAC roles
  * aren't included, because the API server recreates them only when it restarts.
  */
-const comesAndGoes = ({ metadata, spec, type = '' }: Inspected): boolean =>
+const isManaged = ({ metadata, spec, type = '' }: Inspected): boolean =>
   (metadata.ownerReferences?.length ?? 0) > 0 ||
   /^(?:bootstrap\.kubernetes\.io|helm\.sh)\//.test(type) ||
   spec?.ttlSecondsAfterFinished !== undefined ||
@@ -63,7 +63,7 @@ const comesAndGoes = ({ metadata, spec, type = '' }: Inspected): boolean =>
   metadata.annotations?.['apf.kubernetes.io/autoupdate-spec'] === 'true' ||
   metadata.name === 'kubeadm-certs';
 
-export function works(plural: string, { status }: Inspected): boolean {
+export function isWorking(plural: string, { status }: Inspected): boolean {
   if (plural === 'nodes') return status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') ?? false;
   if (plural === 'daemonsets') return (status?.numberAvailable ?? 0) > 0;
   return plural === 'deployments' || plural === 'statefulsets' ? (status?.availableReplicas ?? 0) > 0 : true;
@@ -73,12 +73,12 @@ export function works(plural: string, { status }: Inspected): boolean {
 export const BOUND_TO_MACHINE = ['kubelet', 'containerd', 'etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
 export const NOT_RUNNING = ['stopped', 'exited', 'frozen'];
 
-export function inventoryOf(lists: Lists, machines: Machines, isIgnored: (object: Inspected) => boolean = comesAndGoes): Inventory {
+export function inventoryOf(lists: Lists, machines: Machines, isIgnored: (object: Inspected) => boolean = isManaged): Inventory {
   const inventory: Record<string, boolean> = {};
   for (const [plural, objects] of Object.entries(lists))
     for (const object of objects as readonly Inspected[]) {
       const { namespace, name, deletionTimestamp } = object.metadata;
-      if (!isIgnored(object) && !deletionTimestamp) inventory[[plural, namespace ?? [], name].flat().join('/')] = works(plural, object);
+      if (!isIgnored(object) && !deletionTimestamp) inventory[[plural, namespace ?? [], name].flat().join('/')] = isWorking(plural, object);
     }
   for (const { name, state, components } of machines) {
     inventory[`machines/${name}`] = state === 'running';

@@ -17,7 +17,7 @@ import type { Grade } from './grade.ts';
 import { TaskSession, type Baseline } from './task-session.ts';
 import type { StoredAttempt } from '../attempts/attempt-store.ts';
 import { type Attempts } from '../attempts/attempts.ts';
-import type { Subject } from '../attempts/open-attempt.ts';
+import type { AttemptSubject } from '../attempts/open-attempt.ts';
 import type { ProgressStore } from '../progress/store.ts';
 import { timeAfter } from '../progress/records.ts';
 import { fingerprintOf, matchesFingerprint } from '../attempts/fingerprint.ts';
@@ -53,7 +53,7 @@ interface TaskBeginning {
   readonly examKey?: string;
   /** A stored attempt to continue instead of running the setup. */
   readonly from?: StoredTask | undefined;
-  readonly loss?: Subject['loss'];
+  readonly loss?: AttemptSubject['loss'];
   /** A session that is still in memory, to continue instead of the stored cluster. */
   readonly parked?: TaskSession | undefined;
 }
@@ -79,7 +79,7 @@ export class Practice implements Tasks {
   /** Counts the calls that open or close a task, so that a later call supersedes an earlier one. */
   #requests = 0;
   /** Serializes opening, grading and solving. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
   /**
    * Rejects when the learner leaves the open task. Calls to its cluster are raced against it, because they never settle once the cluster
    * closes.
@@ -99,7 +99,7 @@ export class Practice implements Tasks {
 
   /** Resolves when all pending open, grade and solve calls have settled. */
   get settled(): Promise<unknown> {
-    return this.#turn;
+    return this.#queue;
   }
 
   heads(language = this.host.language()): Promise<readonly TaskHead[]> {
@@ -184,7 +184,7 @@ export class Practice implements Tasks {
           matchesVersion(from.snapshot.state.spec, this.options.kubernetesVersion) ? { from } : { loss: 'version' },
         ];
       }
-      const number = wanted ?? (from ? from.head.seed + 1 : (this.#droppedSeed(id) ?? this.#nextSeed(id)));
+      const number = wanted ?? (from ? from.head.seed + 1 : (this.#unfinishedSeed(id) ?? this.#nextSeed(id)));
       const isGone = this.options.device.keepsAttempts && progress.all.help.has(`${id}/${number}`);
       return [await this.task(id, number), number, { loss: isGone ? 'gone' : undefined }];
     };
@@ -192,7 +192,7 @@ export class Practice implements Tasks {
   }
 
   /** Returns the seed of the variant that the learner last worked on, if they have neither solved the task nor seen that solution. */
-  #droppedSeed(id: string): number | undefined {
+  #unfinishedSeed(id: string): number | undefined {
     const { help, tasks } = this.host.progress.all;
     const [key, last] = [...help].find(([each]) => each.startsWith(`${id}/`)) ?? [];
     const { points = 0, of } = tasks.get(id)?.best ?? {};
@@ -215,7 +215,7 @@ export class Practice implements Tasks {
     const isLatest = this.request();
     const opening = read().then((found) => this.#start(found, isLatest));
     // Discard the results, or the promise chain would keep every earlier task's cluster in memory.
-    this.#turn = Promise.allSettled([this.#turn, opening]).then(() => undefined);
+    this.#queue = Promise.allSettled([this.#queue, opening]).then(() => undefined);
     return opening;
   }
 
@@ -260,7 +260,7 @@ export class Practice implements Tasks {
     return this.#present;
   }
 
-  #subjectOf({ task, seed, session }: OpenTask, { examKey, from, loss }: TaskBeginning): Subject {
+  #subjectOf({ task, seed, session }: OpenTask, { examKey, from, loss }: TaskBeginning): AttemptSubject {
     const key = examKey ?? this.host.attempts.keyOf('task', task.id);
     const summary = (): Omit<TaskState, 'baseline'> => {
       const { grade, hints, isRevealed } = this.#present!;
@@ -297,7 +297,7 @@ export class Practice implements Tasks {
   }
 
   async timeline(): Promise<TimelineEntry[]> {
-    await this.#turn;
+    await this.#queue;
     if (!this.#present?.task.incident) throw new Error('no incident is open');
     const timeline = shownTimeline(this.#present, this.host.language());
     if (!timeline) throw new Error('the timeline names the cause, so it needs full points or a revealed solution');
@@ -332,7 +332,7 @@ export class Practice implements Tasks {
   }
 
   #during<T>(phase: 'grading' | 'solving', work: (present: OpenTask) => Promise<T>): Promise<T> {
-    const done = this.#turn.then(async () => {
+    const done = this.#queue.then(async () => {
       const present = this.#present;
       if (!present) throw new Error('no task is open');
       if (present.phase === 'failed') throw new Error(present.problem);
@@ -340,7 +340,7 @@ export class Practice implements Tasks {
       this.#update(present.session, { phase });
       return Promise.race([work(present), this.#left]).finally(() => this.#update(present.session, { phase: 'working' }));
     });
-    this.#turn = ignoreFailure(done, 'the caller gets the error');
+    this.#queue = ignoreFailure(done, 'the caller gets the error');
     return done;
   }
 

@@ -117,7 +117,7 @@ export class TaskSession {
       const values: Values = (name) => (name === 'seed' ? this.seed : observer.value(name));
       // Wait for all etcd members to report, which can take longer than a resumed cluster takes to become ready.
       await this.#waits.until(() => observer.isEtcdWhole, RESUMED_WITHIN_MS);
-      const kinds = await this.#inTime((signal) => discoverKinds(this.lab, signal));
+      const kinds = await this.#withTimeout((signal) => discoverKinds(this.lab, signal));
       const watched = await watchKinds(this.lab, kinds, async (lists) => {
         await this.#waits.until(() => lists.isListed, LISTED_WITHIN_MS);
         await observer.begin();
@@ -131,13 +131,13 @@ export class TaskSession {
       this.#recorder?.watchCluster(state.machines);
       await this.#playAll(incident.cause, 'lesson', values);
       // Wait for the machines' batched reports, so that the cause's last change isn't recorded as the learner's first.
-      await this.#letPass(REPORTED_WITHIN_MS);
+      await this.#fastForward(REPORTED_WITHIN_MS);
     });
   }
 
   /** Runs a solution, or a wrong solution (a "trick") that a test expects to fail. Rejects if a command fails. */
   play(plays: readonly Play[]): Promise<void> {
-    const atStart = this.#valuesIn(this.#demandBaseline().before);
+    const atStart = this.#valuesIn(this.#requireBaseline().before);
     return this.#observing(this.#pluralsIn(plays), async (observer) => {
       await observer.begin();
       await this.#playAll(plays, 'solution', (name) => (name === 'before' || name === 'seed' ? atStart(name) : observer.value(name)));
@@ -146,7 +146,7 @@ export class TaskSession {
 
   async #playAll(plays: readonly Play[], session: string, values: Values): Promise<void> {
     for (const play of plays) {
-      this.#demandOpen();
+      this.#throwIfClosed();
       if (play.do === 'guess' || play.do === 'act' || play.do === 'cluster') throw new Error(`a task can't use the action "${play.do}"`);
       await doPlay(play, { lab: this.lab, values, session, until: (isMet) => this.#waits.until(isMet) });
     }
@@ -212,13 +212,13 @@ export class TaskSession {
    */
   grade(task = this.task, language = 'en'): Promise<Grade> {
     return this.#atHighRate(async () => {
-      const first = await this.#look(task, language);
+      const first = await this.#gradeWithoutSampling(task, language);
       if (first.points === first.of) return first;
-      await this.#letPass(SETTLE_MS);
-      const second = await this.#look(task, language);
+      await this.#fastForward(SETTLE_MS);
+      const second = await this.#gradeWithoutSampling(task, language);
       if (second.damage.every(({ what }) => what === 'deleted')) return second;
-      await this.#letPass(RECOVER_MS);
-      return this.#look(task, language);
+      await this.#fastForward(RECOVER_MS);
+      return this.#gradeWithoutSampling(task, language);
     });
   }
 
@@ -228,12 +228,12 @@ export class TaskSession {
     return this.#valuesIn(state);
   }
 
-  #letPass(ms: number): Promise<void> {
+  #fastForward(ms: number): Promise<void> {
     return this.#playAll([{ do: 'wait', ms }], 'solution', () => undefined);
   }
 
   /** Grades once, pausing an incident's background sampling in the meantime, because both run the same probe commands. */
-  async #look(task: Task, language: string): Promise<Grade> {
+  async #gradeWithoutSampling(task: Task, language: string): Promise<Grade> {
     const recorder = this.#recorder;
     if (!recorder) return this.#gradeOnce(task, language);
     recorder.isGrading = true;
@@ -242,13 +242,13 @@ export class TaskSession {
   }
 
   async #gradeOnce(task: Task, language: string): Promise<Grade> {
-    const { inventory } = this.#demandBaseline();
+    const { inventory } = this.#requireBaseline();
     const [state, listed] = await this.#read([...new Set([...EXPLAINING, ...this.#pluralsIn(task.checks)])], kindsIn(inventory));
     const failed = await this.#failuresOf(task.checks, state);
     this.#recorder?.note(sampleOf(task.checks, state, failed));
     const met = task.checks.filter((check) => !failed.has(check));
     for (const [check, values] of await this.#hold(met, state)) failed.set(check, values);
-    this.#demandOpen();
+    this.#throwIfClosed();
     const details: Record<string, CheckDetails> = {};
     for (const [check, values] of failed) if (values) details[check.id] = explainCheck(check, task, values, language);
     const passed = new Set(task.checks.filter((check) => !failed.has(check)).map(({ id }) => id));
@@ -280,7 +280,7 @@ export class TaskSession {
     const startMs = this.lab.time.now;
     const isOpen = (check: TaskCheck): boolean => !failed.has(check) && this.lab.time.now - startMs < (check.holdsMs ?? 0);
     for (let open = checks.filter(isOpen); open.length > 0; open = open.filter(isOpen)) {
-      await this.#letPass(HOLD_STEP_MS);
+      await this.#fastForward(HOLD_STEP_MS);
       const state = await this.#readState(this.#pluralsIn(open));
       for (const [check, values] of await this.#failuresOf(open, state, from)) failed.set(check, values);
       this.#recorder?.note(sampleOf(open, state, failed));
@@ -288,7 +288,7 @@ export class TaskSession {
     return failed;
   }
 
-  #valuesIn(state: ClusterState, earlier = this.#demandBaseline().before): Values {
+  #valuesIn(state: ClusterState, earlier = this.#requireBaseline().before): Values {
     const before = flattened(earlier);
     const known: Record<string, unknown> = { ...flattened(state), before, seed: this.seed, faults: this.lab.faults.list() };
     return (name) => {
@@ -299,11 +299,11 @@ export class TaskSession {
 
   /** Reads `plurals` for the task's expressions, and `kinds` for the inventory. */
   #read(plurals: readonly string[], kinds?: ReadonlySet<string>): Promise<[ClusterState, Lists]> {
-    return Promise.all([this.#readState(plurals), this.#inTime((signal) => listKinds(this.lab, signal, kinds))]);
+    return Promise.all([this.#readState(plurals), this.#withTimeout((signal) => listKinds(this.lab, signal, kinds))]);
   }
 
   #readState(plurals: readonly string[]): Promise<ClusterState> {
-    return this.#inTime(async (signal) => {
+    return this.#withTimeout(async (signal) => {
       let state = await readState(this.lab, plurals, signal);
       for (let left = this.task.incident ? LIST_RETRIES.count : 0; left > 0 && !signal.aborted; left--) {
         const missing = plurals.filter((plural) => !state.objects[plural]);
@@ -318,10 +318,12 @@ export class TaskSession {
 
   async #probe({ id, probe }: TaskCheck, values: Values): Promise<Printed> {
     const line = probe && textOf(probe, values);
-    return line === undefined ? NOT_PRINTED : this.#inTime((signal) => runProbe(this.lab, id, `${IN_DEFAULT_NAMESPACE}; ${line}`, signal));
+    return line === undefined
+      ? NOT_PRINTED
+      : this.#withTimeout((signal) => runProbe(this.lab, id, `${IN_DEFAULT_NAMESPACE}; ${line}`, signal));
   }
 
-  async #inTime<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
+  async #withTimeout<T>(work: (signal: AbortSignal) => Promise<T>): Promise<T> {
     const aborter = new AbortController();
     let isDone = false;
     void this.#waits.until(() => isDone, ANSWER_WITHIN_MS).then(() => isDone || aborter.abort());
@@ -332,12 +334,12 @@ export class TaskSession {
     }
   }
 
-  #demandBaseline(): Baseline {
+  #requireBaseline(): Baseline {
     if (!this.#baseline) throw new Error("the task's cluster isn't ready");
     return this.#baseline;
   }
 
-  #demandOpen(): void {
+  #throwIfClosed(): void {
     if (this.#isClosed) throw new Error('the task was closed');
   }
 

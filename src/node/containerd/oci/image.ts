@@ -127,12 +127,12 @@ export function sizeOf({ image, release }: ResolvedImage): number {
   return release.sizeBytes ?? image.sizeBytes;
 }
 
-const REGISTRY_ANSWER_MS = 180;
+const REGISTRY_LATENCY_MS = 180;
 const REGISTRY_BYTES_PER_MS = 100_000;
 
 /** The pull time in lab milliseconds: the registry's latency plus the download at 100 MB/s. */
 export function pullDurationMs(resolved: ResolvedImage): number {
-  return resolved.image.pullMs ?? REGISTRY_ANSWER_MS + Math.round(sizeOf(resolved) / REGISTRY_BYTES_PER_MS);
+  return resolved.image.pullMs ?? REGISTRY_LATENCY_MS + Math.round(sizeOf(resolved) / REGISTRY_BYTES_PER_MS);
 }
 
 export function environmentOf({ image, release }: ResolvedImage): Record<string, string> {

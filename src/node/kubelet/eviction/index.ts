@@ -14,7 +14,7 @@ import {
   CONDITION_OF,
   evictionMessage,
   metThresholds,
-  ranked,
+  rankForEviction,
   type Availability,
   type ContainerUsage,
   type Rejection,
@@ -102,7 +102,7 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
     if (!threshold) return;
     const { shortage } = threshold;
     recorder.event(nodeSubject, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${shortage}`);
-    const [first] = ranked(
+    const [first] = rankForEviction(
       activePods().map((pod) => ({
         pod,
         usage: usageOf(pod),

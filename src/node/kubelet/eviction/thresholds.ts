@@ -63,7 +63,7 @@ function requestOf(pod: Pod, container: string | undefined, shortage: Shortage):
 }
 
 /** Sorts pods for eviction: those that exceed their requests first, then by priority, then by the size of the excess. */
-export function ranked<T extends { readonly pod: Pod; readonly usage: readonly ContainerUsage[]; readonly volumeBytes?: number }>(
+export function rankForEviction<T extends { readonly pod: Pod; readonly usage: readonly ContainerUsage[]; readonly volumeBytes?: number }>(
   pods: readonly T[],
   shortage: Shortage,
 ): T[] {

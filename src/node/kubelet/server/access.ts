@@ -32,7 +32,7 @@ const ANONYMOUS: Caller = Object.freeze({ username: 'system:anonymous', groups: 
 export function createAccess({ client, process, settings }: KubeletContext): (request: IncomingRequest) => Promise<HttpAnswer | undefined> {
   const remembered = new Map<string, { readonly untilMs: number; readonly answer: Promise<unknown> }>();
   /** Sends a review to the API server and caches the result. */
-  const ask = <T>(group: string, kind: string, spec: object): Promise<T | undefined> => {
+  const sendReview = <T>(group: string, kind: string, spec: object): Promise<T | undefined> => {
     if (!client) return Promise.resolve(undefined);
     const now = process.clock.monotonicMs();
     for (const [key, { untilMs }] of remembered) if (untilMs <= now) remembered.delete(key);
@@ -52,7 +52,7 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     if (subject) return { username: subject.commonName, groups: subject.organizations };
     const token = /^Bearer (.+)$/i.exec(header(request.headers, 'authorization') ?? '')?.[1];
     if (!token || !settings.acceptsTokens) return settings.allowsAnonymous ? ANONYMOUS : undefined;
-    const review = await ask<{ authenticated?: boolean; user?: Caller }>('authentication.k8s.io', 'TokenReview', { token });
+    const review = await sendReview<{ authenticated?: boolean; user?: Caller }>('authentication.k8s.io', 'TokenReview', { token });
     return review?.authenticated ? review.user : undefined;
   };
   return async (request) => {
@@ -65,7 +65,7 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     const { username: user, uid, groups } = caller;
     const resourceAttributes = { verb, version: 'v1', resource: 'nodes', subresource, name: settings.nodeName };
     const spec = { user, ...(uid && { uid }), groups, resourceAttributes };
-    const review = await ask<{ allowed?: boolean }>('authorization.k8s.io', 'SubjectAccessReview', spec);
+    const review = await sendReview<{ allowed?: boolean }>('authorization.k8s.io', 'SubjectAccessReview', spec);
     if (review?.allowed) return undefined;
     return text(403, `Forbidden (user=${user}, verb=${verb}, resource=nodes, subresource(s)=[${subresource}])`);
   };

@@ -38,11 +38,11 @@ const identityIn = ({ files, crypto }: Process, certificatePath: string, keyPath
  */
 function requestedIdentity({ process, settings }: KubeletContext, client: RestClient): () => Identity | undefined {
   const { crypto, clock, telemetry } = process;
-  const chance = process.random.fork('serving certificate');
+  const jitter = process.random.fork('serving certificate');
   let identity = identityIn(process, CURRENT, CURRENT);
   const rotate = async (): Promise<never> => {
     for (;;) {
-      if (identity?.chain[0]) await untilRenewal(clock, identity.chain[0], chance.next());
+      if (identity?.chain[0]) await untilRenewal(clock, identity.chain[0], jitter.next());
       const key = crypto.generateKey();
       try {
         saveCertificate(process, await requestCertificate(process, client, settings.nodeName, key, settings.nodeIp), key, 'server');

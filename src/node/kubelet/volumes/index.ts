@@ -10,7 +10,7 @@ import { podDirectory, type KubeletContext } from '../context.ts';
 import type { NodeFacts } from '../field-values.ts';
 import { writeProjection } from './atomic-writer.ts';
 import { callDriver, driverSpec, expandOnNode, reportDrivers, whyUnregistered } from './csi.ts';
-import { applyFsGroup, giveToGroup } from './ownership.ts';
+import { applyFsGroup, setGroupOwnership } from './ownership.ts';
 import { volumeContent, type VolumeContent } from './volume-files.ts';
 
 /** A volume could not be set up; its text is the message of the FailedMount event. */
@@ -169,7 +169,7 @@ export function createVolumes(context: KubeletContext): Volumes {
     if (files.stat(path)) return;
     files.makeDirectory(path.slice(0, path.lastIndexOf('/')), { recursive: true });
     files.makeDirectory(path, { mode: isTmpfs(volume) ? 0o1777 : 0o777 });
-    if (fsGroup !== undefined) giveToGroup(files, path, fsGroup, volume.emptyDir === undefined);
+    if (fsGroup !== undefined) setGroupOwnership(files, path, fsGroup, volume.emptyDir === undefined);
   };
   const setUpClaim = async (pod: Pod, volume: Volume): Promise<void> => {
     const mounted = claims.get(claimKey(pod, volume)) ?? (await mountClaim(context, pod, volume));

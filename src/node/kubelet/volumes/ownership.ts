@@ -10,14 +10,14 @@ export function groupMode(mode: number, isDirectory: boolean, isReadOnly: boolea
 }
 
 /** Recursively sets the group and its permissions. */
-export function giveToGroup(files: Files, path: string, gid: number, isReadOnly: boolean): void {
+export function setGroupOwnership(files: Files, path: string, gid: number, isReadOnly: boolean): void {
   const stat = files.stat(path, { follow: false });
   if (!stat) return;
   if (stat.gid !== gid) files.changeOwner(path, { uid: stat.uid, gid }, { follow: false });
   if (stat.kind === 'symlink') return;
   const mode = groupMode(stat.mode, stat.kind === 'directory', isReadOnly);
   if (mode !== stat.mode) files.changeMode(path, mode);
-  if (stat.kind === 'directory') for (const name of files.list(path)) giveToGroup(files, `${path}/${name}`, gid, isReadOnly);
+  if (stat.kind === 'directory') for (const name of files.list(path)) setGroupOwnership(files, `${path}/${name}`, gid, isReadOnly);
 }
 
 /**
@@ -28,5 +28,5 @@ export function applyFsGroup(files: Files, path: string, { spec }: Pod, isReadOn
   const { fsGroup, fsGroupChangePolicy } = spec?.securityContext ?? {};
   if (fsGroup === undefined) return;
   const root = fsGroupChangePolicy === 'OnRootMismatch' ? files.stat(path) : undefined;
-  if (root?.gid !== fsGroup || root.mode !== groupMode(root.mode, true, isReadOnly)) giveToGroup(files, path, fsGroup, isReadOnly);
+  if (root?.gid !== fsGroup || root.mode !== groupMode(root.mode, true, isReadOnly)) setGroupOwnership(files, path, fsGroup, isReadOnly);
 }

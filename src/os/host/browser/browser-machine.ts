@@ -121,17 +121,17 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   // For a resumed machine, backdate the boot by the saved uptime, so that its monotonic clock continues where it stopped.
   const driver = createTimeDriver(() => machine, options.nowLabMs - (start.resume?.uptimeMs ?? 0), turns);
   const assets = new Map<string, Promise<string>>();
-  const atTheRightTime = (callback: () => void) => (): void => {
+  const withClockUpdate = (callback: () => void) => (): void => {
     driver.onWork();
     callback();
   };
   // Update the clock before the callback runs, except inside a message handler, where that already happened when the message arrived.
-  const soonAfter = (callback: () => void) => (turns.isInMessage() ? callback : atTheRightTime(callback));
+  const withClockUpdateUnlessInMessage = (callback: () => void) => (turns.isInMessage() ? callback : withClockUpdate(callback));
   const machineOptions = { ...options, ...start };
   const machine: Machine = createMachine(machineOptions, {
-    turn: (callback) => turns.turn(atTheRightTime(callback)),
-    settled: (callback) => turns.settled(soonAfter(callback)),
-    soon: (callback) => void Promise.resolve().then(soonAfter(callback)),
+    turn: (callback) => turns.turn(withClockUpdate(callback)),
+    settled: (callback) => turns.settled(withClockUpdateUnlessInMessage(callback)),
+    soon: (callback) => void Promise.resolve().then(withClockUpdateUnlessInMessage(callback)),
     afterRealTime: (ms, run) => (ms === 0 ? turns.turn(run) : void setTimeout(run, ms)),
     disk,
     readDisk: () => disk.logsAndRecords(),

@@ -102,7 +102,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     void a.remote.connect(b.boot.machine, b.boot.address, b.boot.incarnation, Comlink.transfer(port1, [port1]));
     void b.remote.connect(a.boot.machine, a.boot.address, a.boot.incarnation, Comlink.transfer(port2, [port2]));
   };
-  const cut = (name: string, reason = `${name} was switched off`, keepsWorker = false): void => {
+  const stopMachine = (name: string, reason = `${name} was switched off`, keepsWorker = false): void => {
     const machine = running.get(name);
     if (!machine) return;
     running.delete(name);
@@ -122,7 +122,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
   };
   const die = (name: string, worker: Worker, reason: string): void => {
     if (running.get(name)?.pooled.worker !== worker) return;
-    cut(name, `${name} died: ${reason}`);
+    stopMachine(name, `${name} died: ${reason}`);
     onDied(name, reason);
   };
   const startMachine = ({ machine, role }: Boot): PooledWorker => {
@@ -139,7 +139,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     async powerOn(requested: Boot): Promise<Management> {
       const { machine: name } = requested;
       const requestedLabMs = clock.time.status().labMs;
-      cut(name);
+      stopMachine(name);
       const boot: Boot = disks.isInMemory(requested.disk) ? { ...requested, storage: 'memory' } : requested;
       const pooled = startMachine(boot);
       const remote = pooled.remote as unknown as Comlink.Remote<WorkerMachine<Boot>>;
@@ -156,7 +156,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       };
       running.set(name, machine);
       const isOn = (): boolean => running.get(name) === machine;
-      const demandPower = (): void => {
+      const throwIfOff = (): void => {
         if (!isOn()) throw new Error(machine.endReason ?? `${name} was switched off`);
       };
       void clock.expect(name);
@@ -175,7 +175,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       const ports = { time: time.port1, telemetry: telemetry.port2 };
       try {
         const bootedLabMs = await withinDeadline(clock.askLabMs(), 'the keeper of time');
-        demandPower();
+        throwIfOff();
         await withinDeadline(
           calls.track(
             remote.boot(
@@ -190,10 +190,10 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
           ),
           `${name} boots`,
         );
-        demandPower();
+        throwIfOff();
       } catch (error) {
         // Stop the failed worker, so that the time keeper doesn't wait for it.
-        if (isOn()) cut(name);
+        if (isOn()) stopMachine(name);
         throw error;
       }
       machine.hasBooted = true;
@@ -202,9 +202,9 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
       for (const peer of running.values()) if (peer !== machine && !machine.links.has(peer.boot.address)) connect(machine, peer);
       return machine.management;
     },
-    powerOff: (name: string): void => cut(name),
+    powerOff: (name: string): void => stopMachine(name),
     // Stops the machine and keeps its worker for reuse. A worker that is still booting is terminated, because it may be opening its disk.
-    retire: (name: string): void => cut(name, undefined, running.get(name)?.hasBooted),
+    retire: (name: string): void => stopMachine(name, undefined, running.get(name)?.hasBooted),
     warmUp(machines: readonly Pick<BootLike, 'machine' | 'role'>[], writesDisks: boolean): void {
       pool.warmUp(machines.map(({ machine, role }) => [entryOf(role), machine]));
       if (writesDisks) disks.warmUp();
@@ -218,7 +218,7 @@ export function createBrowserDataCentre<Boot extends BootLike, Management extend
     writeDisk: disks.write,
     wipe: disks.wipe,
     close(): void {
-      for (const name of [...running.keys()]) cut(name);
+      for (const name of [...running.keys()]) stopMachine(name);
       clock.leave();
       disks.close();
       if (pool !== options.workers) pool.clear();

@@ -21,11 +21,11 @@ export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => 
     calls.fail(new Error(reason));
   };
   /** Throws once the store is closed, because another tab may own the stored cluster by then. */
-  const demandOpen = (): void => {
+  const throwIfClosed = (): void => {
     if (isClosed) throw new Error('the lab was closed');
   };
   const disks = (): Comlink.Remote<MemoryDisks> => {
-    demandOpen();
+    throwIfClosed();
     if (!started) {
       const worker = connect();
       // Forget a worker whose script couldn't be downloaded, so that the next call tries again.
@@ -58,7 +58,7 @@ export function createDiskStore(storage: 'indexeddb' | 'memory', connect: () => 
         isInMemory(machine) ? disks().write(machine, { disk, files }) : disks().writeStored(cluster, machine, { disk, files, memory }),
       ),
     async wipe(cluster: string, machines: readonly string[]): Promise<void> {
-      demandOpen();
+      throwIfClosed();
       if (started) await calls.track(started.disks.forget(machines));
       for (const machine of machines) fallenBack.delete(machine);
       if (storage === 'indexeddb') await Promise.all(machines.map((machine) => deleteDisk(cluster, machine)));

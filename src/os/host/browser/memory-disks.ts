@@ -10,7 +10,7 @@ import { readStoredDisk, writeStoredDisk, type BrowserDisk } from './indexeddb-d
 import { diskImageOf, type DiskContents } from '../snapshot/machine-image.ts';
 
 /** Creates the storage of one disk. All operations are synchronous. */
-function createPlatter() {
+function createDiskStorage() {
   const logs = new Map<string, LogBatch[]>();
   const sets = new Map<string, Map<string, string>>();
   const setOf = (name: string): Map<string, string> => {
@@ -52,8 +52,8 @@ function createPlatter() {
   };
 }
 
-type Platter = ReturnType<typeof createPlatter>;
-type Operation = keyof Platter;
+type DiskStorage = ReturnType<typeof createDiskStorage>;
+type Operation = keyof DiskStorage;
 
 interface Request {
   readonly id: number;
@@ -81,38 +81,38 @@ export interface MemoryDisks {
 
 /** Creates the collection of in-memory disks. Each disk is created when it's first opened. */
 export function createMemoryDisks(): MemoryDisks {
-  const platters = new Map<string, Platter>();
+  const diskStorages = new Map<string, DiskStorage>();
   const ports = new Map<string, MessagePort>();
   return {
     open(machine, port) {
-      const platter = platters.get(machine) ?? createPlatter();
-      platters.set(machine, platter);
+      const diskStorage = diskStorages.get(machine) ?? createDiskStorage();
+      diskStorages.set(machine, diskStorage);
       ports.get(machine)?.close();
       ports.set(machine, port);
       port.onmessage = ({ data: { id, operation, args } }: MessageEvent<Request>) => {
-        const perform = platter[operation] as (...args: readonly unknown[]) => unknown;
+        const perform = diskStorage[operation] as (...args: readonly unknown[]) => unknown;
         port.postMessage({ id, value: perform(...args) } satisfies Answer);
       };
     },
-    read: (machine) => withoutJournal((platters.get(machine) ?? createPlatter()).image()),
+    read: (machine) => withoutJournal((diskStorages.get(machine) ?? createDiskStorage()).image()),
     write(machine, contents) {
       const { batches, records } = diskImageOf(contents);
-      const platter = createPlatter();
-      for (const { log, ...batch } of batches) platter.append(log, batch);
-      for (const { set, key, value } of records) platter.put(set, { [key]: value });
-      platters.set(machine, platter);
+      const diskStorage = createDiskStorage();
+      for (const { log, ...batch } of batches) diskStorage.append(log, batch);
+      for (const { set, key, value } of records) diskStorage.put(set, { [key]: value });
+      diskStorages.set(machine, diskStorage);
     },
     readStored: (cluster, machine) => readStoredDisk(cluster, machine).then(withoutJournal),
     writeStored: (cluster, machine, contents) => writeStoredDisk(cluster, machine, diskImageOf(contents)),
     close() {
       for (const port of ports.values()) port.close();
-      platters.clear();
+      diskStorages.clear();
     },
     forget(machines) {
       for (const machine of machines) {
         ports.get(machine)?.close();
         ports.delete(machine);
-        platters.delete(machine);
+        diskStorages.delete(machine);
       }
     },
   };
@@ -127,13 +127,13 @@ export function connectMemoryDisk(port: MessagePort): BrowserDisk {
     waiting.get(id)?.(value);
     waiting.delete(id);
   };
-  const request = <O extends Operation>(operation: O, ...args: Parameters<Platter[O]>): Promise<ReturnType<Platter[O]>> =>
+  const request = <O extends Operation>(operation: O, ...args: Parameters<DiskStorage[O]>): Promise<ReturnType<DiskStorage[O]>> =>
     new Promise((resolve) => {
       const id = ++lastId;
       waiting.set(id, resolve as (value: unknown) => void);
       port.postMessage({ id, operation, args } satisfies Request);
     });
-  const write = async <O extends Operation>(operation: O, ...args: Parameters<Platter[O]>): Promise<void> => {
+  const write = async <O extends Operation>(operation: O, ...args: Parameters<DiskStorage[O]>): Promise<void> => {
     admitWrite(fault);
     await request(operation, ...args);
   };

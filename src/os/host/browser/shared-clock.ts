@@ -8,7 +8,7 @@ import type { TimeKeeper, TimeStatus } from './time-keeper.ts';
 import { realNowMs } from './time-protocol.ts';
 
 /** The clock's state for one data center. */
-interface Seat {
+interface ClockClient {
   /** Whether this data center wants to fast-forward. The clock does so while any data center does. */
   isFastForwarding: boolean;
   /** Whether this data center wants the clock paused. The clock is paused while any data center does. */
@@ -33,31 +33,31 @@ function unlessMissing(worker: Comlink.Endpoint): <T>(call: Promise<T>) => Promi
 /** Connects to the clock that runs in `worker`. The worker is terminated when the last data center has left. */
 export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'terminate'>) {
   const keeper = Comlink.wrap<TimeKeeper & { referenceWork(): number }>(worker);
-  const answerOf = unlessMissing(worker);
-  const seats = new Set<Seat>();
+  const rejectIfWorkerMissing = unlessMissing(worker);
+  const clients = new Set<ClockClient>();
   let joined = 0;
   // Start in `granted` mode, in which lab time isn't extrapolated from real time. The clock worker's first status may take seconds to
   // arrive.
   let status: TimeStatus = { labMs: 0, realMs: realNowMs(), rate: 1, mode: 'granted', trueRate: 1, stuck: [] };
   const takeStatus = (fresh: TimeStatus): void => {
     status = fresh;
-    for (const seat of seats) seat.onStatus?.(fresh);
+    for (const client of clients) client.onStatus?.(fresh);
   };
   void keeper.onStatus(Comlink.proxy(takeStatus));
   /** Returns the latest status, with lab time extrapolated in `free` mode. */
   const statusNow = (): TimeStatus =>
     status.mode === 'free' ? { ...status, labMs: status.labMs + (realNowMs() - status.realMs) * status.rate } : status;
   const notifyAfter = async (change: Promise<void>): Promise<void> => {
-    await answerOf(change);
+    await rejectIfWorkerMissing(change);
     takeStatus(await keeper.status());
   };
   const syncFastForward = (): Promise<void> =>
-    notifyAfter(keeper.setFastForward([...seats].some(({ isFastForwarding }) => isFastForwarding)));
-  const syncHeld = (): Promise<void> => notifyAfter(keeper.setHeld([...seats].some(({ isHeld }) => isHeld)));
+    notifyAfter(keeper.setFastForward([...clients].some(({ isFastForwarding }) => isFastForwarding)));
+  const syncHeld = (): Promise<void> => notifyAfter(keeper.setHeld([...clients].some(({ isHeld }) => isHeld)));
 
   const join = () => {
-    const seat: Seat = { isFastForwarding: false, isHeld: false };
-    seats.add(seat);
+    const client: ClockClient = { isFastForwarding: false, isHeld: false };
+    clients.add(client);
     // Prefix the machine names, because different data centers use the same ones.
     const prefix = `${++joined}/`;
     const own = (reported: TimeStatus): TimeStatus => ({
@@ -69,30 +69,30 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
       attach: (name: string, port: MessagePort): Promise<void> => keeper.attach(prefix + name, Comlink.transfer(port, [port])),
       detach: (name: string): Promise<void> => keeper.detach(prefix + name),
       referenceWork: async (): Promise<void> => void (await keeper.referenceWork()),
-      askLabMs: async (): Promise<number> => (await answerOf(keeper.status())).labMs,
+      askLabMs: async (): Promise<number> => (await rejectIfWorkerMissing(keeper.status())).labMs,
       time: {
         setRate(rate: number): Promise<void> {
-          for (const other of seats) if (other !== seat) other.onRate?.(rate);
+          for (const other of clients) if (other !== client) other.onRate?.(rate);
           return notifyAfter(keeper.setRate(rate));
         },
         setFastForward(isFastForwarding: boolean): Promise<void> {
-          seat.isFastForwarding = isFastForwarding;
+          client.isFastForwarding = isFastForwarding;
           return syncFastForward();
         },
         setHeld(isHeld: boolean): Promise<void> {
-          seat.isHeld = isHeld;
+          client.isHeld = isHeld;
           return syncHeld();
         },
         step: (ms: number): Promise<void> => notifyAfter(keeper.step(ms)),
         status: (): TimeStatus => own(statusNow()),
-        onStatus: (listener: (status: TimeStatus) => void): void => void (seat.onStatus = (reported) => listener(own(reported))),
-        onRate: (listener: (rate: number) => void): void => void (seat.onRate = listener),
+        onStatus: (listener: (status: TimeStatus) => void): void => void (client.onStatus = (reported) => listener(own(reported))),
+        onRate: (listener: (rate: number) => void): void => void (client.onRate = listener),
       },
       leave(): void {
-        seats.delete(seat);
-        if (seats.size === 0) return worker.terminate();
-        if (seat.isFastForwarding) void syncFastForward();
-        if (seat.isHeld) void syncHeld();
+        clients.delete(client);
+        if (clients.size === 0) return worker.terminate();
+        if (client.isFastForwarding) void syncFastForward();
+        if (client.isHeld) void syncHeld();
       },
     };
   };

@@ -6,7 +6,7 @@ import type { RecordedSpan, Recorder } from '../machine/recorder.ts';
 import type { ComponentFacts } from '../machine/telemetry.ts';
 
 /** The longest delay before a notable record is sent, in real milliseconds. */
-const NEWS_MS = 100;
+const NOTABLE_DELAY_MS = 100;
 const ROUTINE_MS = 1_000;
 /** How many entries an etcd member may apply before that counts as notable. The cluster map doesn't show a lag of so few entries. */
 const ROUTINE_ENTRIES = 2;
@@ -44,7 +44,7 @@ export function paceTelemetry(recorder: Recorder, { isRealTime, isRoutineSpan }:
     if (isRoutine && timer !== undefined) return;
     clearTimeout(timer);
     isPrompt = !isRoutine;
-    timer = setTimeout(flush, isRoutine ? ROUTINE_MS - (Date.now() % ROUTINE_MS) : NEWS_MS);
+    timer = setTimeout(flush, isRoutine ? ROUTINE_MS - (Date.now() % ROUTINE_MS) : NOTABLE_DELAY_MS);
   });
   return () => {
     if (timer === undefined) return;

@@ -7,7 +7,7 @@ import type { Turn } from '../machine/run-queue.ts';
 import { ForcedGc } from './forced-gc.ts';
 
 /** The number of extra listeners per port. Each runs one callback, and further callbacks wait for a new message, so other tasks can run. */
-const MOMENTS_PER_MESSAGE = 24;
+const EXTRA_LISTENERS_PER_PORT = 24;
 
 export interface BrowserTurns {
   /** Runs a callback in a new macrotask, which isn't subject to the browser's timer throttling. */
@@ -24,35 +24,35 @@ export interface BrowserTurns {
 
 export function createTurns(): BrowserTurns {
   const { port1, port2 } = new MessageChannel();
-  const forTurn: (() => void)[] = [];
-  const forMoment: (() => void)[] = [];
+  const macrotaskQueue: (() => void)[] = [];
+  const listenerQueue: (() => void)[] = [];
   const forcedGc = new ForcedGc();
-  let momentsLeft = 0;
+  let listenersLeft = 0;
   const turn: Turn = (callback) => {
-    forTurn.push(callback);
+    macrotaskQueue.push(callback);
     port2.postMessage(undefined);
   };
-  const moment = (event: Event): void => {
-    const next = forMoment.shift();
-    momentsLeft = next ? momentsLeft - 1 : 0;
+  const runNextCallback = (event: Event): void => {
+    const next = listenerQueue.shift();
+    listenersLeft = next ? listenersLeft - 1 : 0;
     if (next) next();
     else event.stopImmediatePropagation();
   };
   const listen: BrowserTurns['listen'] = (port, take) => {
     port.onmessage = ({ data }) => {
-      momentsLeft = MOMENTS_PER_MESSAGE;
+      listenersLeft = EXTRA_LISTENERS_PER_PORT;
       forcedGc.add();
       take(data);
     };
-    for (let at = 0; at < MOMENTS_PER_MESSAGE; at++) port.addEventListener('message', (event) => moment(event));
+    for (let at = 0; at < EXTRA_LISTENERS_PER_PORT; at++) port.addEventListener('message', (event) => runNextCallback(event));
   };
-  listen(port1, () => forTurn.shift()?.());
+  listen(port1, () => macrotaskQueue.shift()?.());
   return {
     turn,
     listen,
-    settled: (callback) => (forMoment.length < momentsLeft ? void forMoment.push(callback) : turn(callback)),
-    atEndOfWork: (callback) => (forMoment.length < momentsLeft ? void forMoment.push(callback) : queueMicrotask(callback)),
+    settled: (callback) => (listenerQueue.length < listenersLeft ? void listenerQueue.push(callback) : turn(callback)),
+    atEndOfWork: (callback) => (listenerQueue.length < listenersLeft ? void listenerQueue.push(callback) : queueMicrotask(callback)),
     close: () => port1.close(),
-    isInMessage: () => momentsLeft > 0,
+    isInMessage: () => listenersLeft > 0,
   };
 }

@@ -15,7 +15,7 @@ const ROUNDS = { ping: 2, suspect: 3, report: 6 } as const;
  * How many runs of the CPU benchmark (reference-work.ts) must finish before a suspect worker is reported. They take about a second on a
  * laptop.
  */
-const REFERENCE_PIECES = 20;
+const BENCHMARK_RUNS = 20;
 
 export interface WatchdogOptions {
   /** Calls back once, after `ms` or any time later. */
@@ -35,12 +35,14 @@ export interface Watchdog {
 interface Watched {
   readonly ping: () => void;
   silentRounds: number;
-  piecesDone: number;
+  benchmarkRuns: number;
 }
 
-const isSilent = ({ silentRounds, piecesDone }: Watched): boolean => silentRounds >= ROUNDS.report && piecesDone >= REFERENCE_PIECES;
+const isSilent = ({ silentRounds, benchmarkRuns: piecesDone }: Watched): boolean =>
+  silentRounds >= ROUNDS.report && piecesDone >= BENCHMARK_RUNS;
 
-const needsWork = ({ silentRounds, piecesDone }: Watched): boolean => silentRounds >= ROUNDS.suspect && piecesDone < REFERENCE_PIECES;
+const needsWork = ({ silentRounds, benchmarkRuns: piecesDone }: Watched): boolean =>
+  silentRounds >= ROUNDS.suspect && piecesDone < BENCHMARK_RUNS;
 
 /** Creates the watchdog. Its timer runs only while it has workers to watch. */
 export function createWatchdog({ after, work, report }: WatchdogOptions): Watchdog {
@@ -53,7 +55,7 @@ export function createWatchdog({ after, work, report }: WatchdogOptions): Watchd
     try {
       for (let waiting = suspects(); waiting.length > 0; waiting = suspects()) {
         await work();
-        for (const worker of waiting) worker.piecesDone++;
+        for (const worker of waiting) worker.benchmarkRuns++;
       }
     } finally {
       isWorking = false;
@@ -77,7 +79,7 @@ export function createWatchdog({ after, work, report }: WatchdogOptions): Watchd
   return {
     recordActivity(name, ping) {
       const before = workers.get(name);
-      workers.set(name, { ping, silentRounds: 0, piecesDone: 0 });
+      workers.set(name, { ping, silentRounds: 0, benchmarkRuns: 0 });
       schedule();
       if (before && isSilent(before)) report(name, false);
     },

@@ -16,16 +16,16 @@ export interface OomHost {
 const adjustmentOf = ({ leaf }: ProcessAccount): number => leaf.parent!.settings.oomScoreAdj ?? 0;
 const nameOf = ({ owner }: ProcessAccount): string => owner.identity().name.slice(0, NAME_LENGTH_MAX);
 
-function logKill(host: OomHost, full: ControlGroup, asking: ProcessAccount, victim: ProcessAccount, bytes: number): void {
+function logKill(host: OomHost, full: ControlGroup, allocating: ProcessAccount, victim: ProcessAccount, bytes: number): void {
   const { pid, uid } = victim.owner.identity();
   const [name, kib] = [nameOf(victim), Math.floor(bytes / 1024)];
   const [constraint, scope, title, mask] = full.parent
     ? ['MEMCG', `oom_memcg=${full.path}`, 'Memory cgroup out of memory', '0xcc0(GFP_KERNEL)']
     : ['NONE', 'global_oom', 'Out of memory', '0x1100cca(GFP_HIGHUSER_MOVABLE)'];
-  host.log('warning', `${nameOf(asking)} invoked oom-killer: gfp_mask=${mask}, order=0, oom_score_adj=${adjustmentOf(asking)}`);
+  host.log('warning', `${nameOf(allocating)} invoked oom-killer: gfp_mask=${mask}, order=0, oom_score_adj=${adjustmentOf(allocating)}`);
   host.log(
     'info',
-    `oom-kill:constraint=CONSTRAINT_${constraint},nodemask=(null),cpuset=${asking.leaf.parent!.settings.name},mems_allowed=0,${scope},task_memcg=${victim.leaf.parent!.path},task=${name},pid=${pid},uid=${uid}`,
+    `oom-kill:constraint=CONSTRAINT_${constraint},nodemask=(null),cpuset=${allocating.leaf.parent!.settings.name},mems_allowed=0,${scope},task_memcg=${victim.leaf.parent!.path},task=${name},pid=${pid},uid=${uid}`,
   );
   host.log(
     'error',
@@ -46,14 +46,14 @@ function chargedTo(host: OomHost, group: ControlGroup): ProcessAccount[] {
 }
 
 /** Kills the process with the highest score: its size, plus a thousandth of the limit for each point of its oom_score_adj. */
-function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, neededBytes: number): void {
+function killOne(host: OomHost, full: ControlGroup, allocating: ProcessAccount, neededBytes: number): void {
   const limitBytes = full.settings.memoryLimitBytes!;
   // Count only the part of the triggering allocation that fits within the limit.
   const sizeOf = (account: ProcessAccount): number =>
-    Math.max(0, account.leaf.memoryBytes + (account === asking ? limitBytes - full.memoryBytes : 0));
+    Math.max(0, account.leaf.memoryBytes + (account === allocating ? limitBytes - full.memoryBytes : 0));
   const scoreOf = (account: ProcessAccount): number => sizeOf(account) + (adjustmentOf(account) * limitBytes) / 1000;
-  const victim = chargedTo(host, full).reduce((worst, account) => (scoreOf(account) > scoreOf(worst) ? account : worst), asking);
-  logKill(host, full, asking, victim, sizeOf(victim));
+  const victim = chargedTo(host, full).reduce((worst, account) => (scoreOf(account) > scoreOf(worst) ? account : worst), allocating);
+  logKill(host, full, allocating, victim, sizeOf(victim));
   const group = victim.leaf.parent!;
   group.settings.onOutOfMemory?.(neededBytes);
   for (const account of group.settings.onOutOfMemory ? host.accountsIn(group) : [victim]) {
@@ -66,14 +66,14 @@ function killOne(host: OomHost, full: ControlGroup, asking: ProcessAccount, need
  * Kills processes until the allocating process's control groups and the machine are within their memory limits. A group whose limit is
  * below `minimumBytes`, the least that the program needs to run, also counts as over its limit. That check doesn't apply to the machine.
  */
-export function enforceMemoryLimits(host: OomHost, asking: ProcessAccount, minimumBytes: number): void {
-  for (let group = asking.leaf.parent; group; group = group.parent) {
+export function enforceMemoryLimits(host: OomHost, allocating: ProcessAccount, minimumBytes: number): void {
+  for (let group = allocating.leaf.parent; group; group = group.parent) {
     const limitBytes = group.settings.memoryLimitBytes || Infinity;
-    while (Math.max(minimumBytes, group.memoryBytes) > limitBytes && !asking.isClosed) {
+    while (Math.max(minimumBytes, group.memoryBytes) > limitBytes && !allocating.isClosed) {
       const chargedBytes = chargedTo(host, group).reduce((sum, { leaf }) => sum + leaf.memoryBytes, 0);
       const neededBytes = group.parent ? Math.max(minimumBytes, chargedBytes) : group.memoryBytes;
       if (neededBytes <= limitBytes) break;
-      killOne(host, group, asking, neededBytes);
+      killOne(host, group, allocating, neededBytes);
     }
   }
 }

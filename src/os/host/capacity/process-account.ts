@@ -7,7 +7,7 @@ import type { ControlGroup } from './control-group.ts';
 import type { CpuWork, ProcessUsage, ResourceUsage } from './usage.ts';
 
 /** The limit on pending work items. Further work is merged into the longest item, and finishes or is canceled with it. */
-const PIECES_MAX = 10_000;
+const WORK_ITEMS_MAX = 10_000;
 /** Work that would finish within this time counts as done. Otherwise rounding errors could set timers that never advance the clock. */
 const TOLERANCE_MS = 1e-3;
 const NO_USAGE: ResourceUsage = { cpuMillis: 0, memoryBytes: 0 };
@@ -34,7 +34,7 @@ export interface AccountHost {
   release(account: ProcessAccount): void;
 }
 
-interface Piece {
+interface WorkItem {
   markMs: number;
   readonly work: CpuWork;
   readonly resolve: () => void;
@@ -45,7 +45,7 @@ export class ProcessAccount {
   #declared = NO_USAGE;
   #heldBytes = 0;
   /** The pending work items, sorted so that the next to finish is last. */
-  #pieces: Piece[] = [];
+  #workItems: WorkItem[] = [];
   #progressMs = 0;
   #waitedMs = 0;
   #advancedMs = 0;
@@ -67,7 +67,7 @@ export class ProcessAccount {
   /** When the next pending work item finishes. */
   get dueMs(): number {
     const speed = this.#speed();
-    return speed > 0 ? this.#advancedMs + (this.#pieces.at(-1)!.markMs - this.#progressMs) / speed : Infinity;
+    return speed > 0 ? this.#advancedMs + (this.#workItems.at(-1)!.markMs - this.#progressMs) / speed : Infinity;
   }
 
   declare(usage: ResourceUsage = NO_USAGE): void {
@@ -97,7 +97,7 @@ export class ProcessAccount {
   finishDueWork(): void {
     this.#advance();
     const reachedMs = this.#progressMs + this.#speed() * TOLERANCE_MS;
-    while (this.#pieces.length > 0 && this.#pieces.at(-1)!.markMs <= reachedMs) this.#pieces.pop()!.resolve();
+    while (this.#workItems.length > 0 && this.#workItems.at(-1)!.markMs <= reachedMs) this.#workItems.pop()!.resolve();
     this.#updateDemand();
   }
 
@@ -105,7 +105,7 @@ export class ProcessAccount {
     const { nowMs } = this.host.timers;
     return {
       cpuMs: this.leaf.timesAt(nowMs).cpuMs,
-      cpuWaitMs: this.#waitedMs + (this.#pieces.length > 0 ? nowMs - this.#advancedMs : 0),
+      cpuWaitMs: this.#waitedMs + (this.#workItems.length > 0 ? nowMs - this.#advancedMs : 0),
       busyCpus: Math.min(this.host.cpus, this.leaf.busyCpusAt(nowMs)),
       memoryBytes: this.leaf.memoryBytes,
     };
@@ -115,53 +115,53 @@ export class ProcessAccount {
   close(): void {
     if (this.isClosed) return;
     this.isClosed = true;
-    this.#pieces = [];
+    this.#workItems = [];
     this.#updateDemand();
     this.leaf.addMemory(-this.leaf.memoryBytes);
     this.host.release(this);
   }
 
   #enqueue(ms: number): CpuWork {
-    const pieces = this.#pieces;
-    if (pieces.length >= PIECES_MAX) {
-      pieces[0]!.markMs += ms;
-      return pieces[0]!.work;
+    const items = this.#workItems;
+    if (items.length >= WORK_ITEMS_MAX) {
+      items[0]!.markMs += ms;
+      return items[0]!.work;
     }
     this.#advance();
     let resolve!: () => void;
     const done = this.owner.scope.guard(new Promise<void>((settle) => (resolve = settle)));
-    const piece: Piece = { markMs: this.#progressMs + ms, work: Object.assign(done, { cancel: () => this.#cancel(piece) }), resolve };
-    const index = pieces.findIndex(({ markMs }) => markMs <= piece.markMs);
-    pieces.splice(index < 0 ? pieces.length : index, 0, piece);
+    const item: WorkItem = { markMs: this.#progressMs + ms, work: Object.assign(done, { cancel: () => this.#cancel(item) }), resolve };
+    const index = items.findIndex(({ markMs }) => markMs <= item.markMs);
+    items.splice(index < 0 ? items.length : index, 0, item);
     this.#updateDemand();
-    return piece.work;
+    return item.work;
   }
 
-  #cancel(piece: Piece): void {
-    const index = this.#pieces.indexOf(piece);
+  #cancel(item: WorkItem): void {
+    const index = this.#workItems.indexOf(item);
     if (index < 0) return;
     this.#advance();
-    this.#pieces.splice(index, 1);
+    this.#workItems.splice(index, 1);
     this.#updateDemand();
-    piece.resolve();
+    item.resolve();
   }
 
   /** The number of threads doing pending work. As in a Go program, there's at most one per CPU. */
   #threads(): number {
-    return Math.min(this.#pieces.length, this.host.cpus);
+    return Math.min(this.#workItems.length, this.host.cpus);
   }
 
   /** The share of a CPU that each pending work item gets. */
   #speed(): number {
     const { rate, wanted } = this.leaf;
-    return wanted && ((rate / wanted) * this.#threads()) / this.#pieces.length;
+    return wanted && ((rate / wanted) * this.#threads()) / this.#workItems.length;
   }
 
   /** Updates the work's progress to the present. Call it before anything changes the speed. */
   #advance(): void {
     const passedMs = this.host.timers.nowMs - this.#advancedMs;
     this.#advancedMs = this.host.timers.nowMs;
-    if (this.#pieces.length === 0) return void (this.#progressMs = 0);
+    if (this.#workItems.length === 0) return void (this.#progressMs = 0);
     this.#progressMs += this.#speed() * passedMs;
     this.#waitedMs += passedMs;
   }
@@ -171,7 +171,7 @@ export class ProcessAccount {
     this.#advance();
     const steady = wholeAmount(this.#declared.cpuMillis) + wholeAmount(owner.baseUsage?.cpuMillis ?? 0);
     const wanted = this.isClosed || owner.scope.state !== 'running' ? 0 : steady + this.#threads() * 1000;
-    if (this.#pieces.length > 0) host.waiting.add(this);
+    if (this.#workItems.length > 0) host.waiting.add(this);
     else if (!host.waiting.delete(this) && wanted === leaf.wanted) return;
     if (wanted !== leaf.wanted) leaf.addDemand(wanted - leaf.wanted, host.timers.nowMs);
     host.reschedule();

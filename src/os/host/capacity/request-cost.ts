@@ -9,7 +9,7 @@ const CLIENT_CLOSED_REQUEST = 499;
  * Returns a handler that charges each request to its process, and waits if the process is short of CPU. A request whose client leaves
  * during that wait is dropped, so clients that time out and retry can't build an endless backlog.
  */
-export const costingCpu =
+export const withCpuCost =
   (process: Process, handler: HttpHandler): HttpHandler =>
   (request) => {
     const work = process.spendCpu(REQUEST_CPU_MS);

@@ -6,7 +6,7 @@ import { ecdsa as ecdsaOver, weierstrass } from '@noble/curves/abstract/weierstr
 import { p256 as curve } from '@noble/curves/nist.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { memoize } from '#stdlib';
-import { createNewest, type Newest } from './newest.ts';
+import { createBoundedCache, type BoundedCache } from './bounded-cache.ts';
 
 /** The length of the random seed for a key. It's longer than the 32-byte key, so that the modulo bias is negligible. */
 export const SECRET_SEED_BYTES = 48;
@@ -49,21 +49,21 @@ const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => 
 
 // These caches hold results of pure functions, so all machines and labs in a thread can share them.
 /** Public keys by secret. */
-const publicKeys = createNewest<Uint8Array>();
+const publicKeys = createBoundedCache<Uint8Array>();
 /** Signatures by hash and secret. */
-const signatures = createNewest<Uint8Array>();
+const signatures = createBoundedCache<Uint8Array>();
 /**
  * The private key behind each signature made in this thread, by hash and signature. Verifying such a signature only takes a key comparison.
  */
-const signers = createNewest<Uint8Array>();
+const signers = createBoundedCache<Uint8Array>();
 
 /**
  * Verification results by hash, signature and public key. They're cached because a restored cluster checks the same certificates and tokens
  * again.
  */
-const verdicts = createNewest<boolean>();
+const verdicts = createBoundedCache<boolean>();
 
-function cached(cache: Newest<Uint8Array>, key: string, compute: () => Uint8Array): Uint8Array {
+function cached(cache: BoundedCache<Uint8Array>, key: string, compute: () => Uint8Array): Uint8Array {
   const value = cache.get(key) ?? compute();
   cache.set(key, value);
   return value.slice();

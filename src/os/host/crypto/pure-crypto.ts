@@ -11,7 +11,7 @@ import { generateRsa, isRsa, rsaPublicKeyOf, signRsa, verifyRsa } from './rsa.ts
 import { derNull } from './signatures.ts';
 import { makeCertificateRequest, parseCertificateRequest } from './certificate-request.ts';
 import { derPublicKey, isSignedBy, issueCertificate, parseCertificate, publicKeyOf } from './x509.ts';
-import { createNewest } from './newest.ts';
+import { createBoundedCache } from './bounded-cache.ts';
 
 export const toPem = (label: string, bytes: Uint8Array): string =>
   `-----BEGIN ${label}-----\n${encodeBase64(bytes).replace(/.{64}(?=.)/g, '$&\n')}\n-----END ${label}-----\n`;
@@ -36,7 +36,7 @@ function keyOf(secret: Uint8Array, publicKey?: Uint8Array): PrivateKey {
 }
 
 /** Extracts the private key, and the public key if present, from PKCS #1, PKCS #8 or SEC 1 PEM. */
-function halvesFromPem(pem: string): readonly [secret?: Uint8Array, publicKey?: Uint8Array | undefined] {
+function keyPairFromPem(pem: string): readonly [secret?: Uint8Array, publicKey?: Uint8Array | undefined] {
   const [rsa] = fromPem(pem, 'RSA PRIVATE KEY');
   if (rsa) return [rsa];
   const [wrapped] = fromPem(pem, 'PRIVATE KEY');
@@ -83,7 +83,7 @@ const rsaKeyGenerators = (random: Random): Pick<Crypto, 'generateRsaKey' | 'gene
 /** Creates cryptography that draws its keys and serial numbers from `random`. */
 export function createCrypto(random: Random): Crypto {
   // Cache parsed certificates, because a node's components read the same few CA files dozens of times while they start.
-  const parsed = createNewest<readonly Certificate[]>();
+  const parsed = createBoundedCache<readonly Certificate[]>();
   return {
     generateKey: () => keyOf(ecdsa.secretFrom(random.bytes(SECRET_SEED_BYTES))),
     ...rsaKeyGenerators(random),
@@ -131,7 +131,7 @@ export function createCrypto(random: Random): Crypto {
             ),
           ),
     keyFromPem(pem) {
-      const [secret, publicKey] = decoding(() => halvesFromPem(pem));
+      const [secret, publicKey] = decoding(() => keyPairFromPem(pem));
       if (!secret) throw new PemError('tls: failed to find any PEM data in key input');
       return decoding(() => keyOf(secret, publicKey));
     },

@@ -36,7 +36,7 @@ export function derName({ commonName, organizations, attributes }: Distinguished
   const all = attributes ?? [...organizations.map((organization) => ['O', organization] as const), ['CN', commonName] as const];
   return der(
     TAG.sequence,
-    ...all.map(([letters, text]) => der(TAG.set, der(TAG.sequence, derOid(ATTRIBUTES[letters] ?? letters), derText(text)))),
+    ...all.map(([shortName, text]) => der(TAG.set, der(TAG.sequence, derOid(ATTRIBUTES[shortName] ?? shortName), derText(text)))),
   );
 }
 
@@ -117,13 +117,13 @@ export function readName(value: DerValue): DistinguishedName {
     readDer(set.content).map((attribute) => {
       const [oid, text] = readDer(attribute.content);
       const dotted = oidText(oid!.content);
-      const letters = Object.keys(ATTRIBUTES).find((name) => ATTRIBUTES[name] === dotted) ?? dotted;
-      return [letters, new TextDecoder().decode(text!.content)] as const;
+      const shortName = Object.keys(ATTRIBUTES).find((name) => ATTRIBUTES[name] === dotted) ?? dotted;
+      return [shortName, new TextDecoder().decode(text!.content)] as const;
     }),
   );
-  const organizations = attributes.flatMap(([letters, text]) => (letters === 'O' ? [text] : []));
-  const commonName = attributes.findLast(([letters]) => letters === 'CN')?.[1] ?? '';
-  const isPlain = attributes.every(([letters], at) => letters === (at === attributes.length - 1 ? 'CN' : 'O'));
+  const organizations = attributes.flatMap(([shortName, text]) => (shortName === 'O' ? [text] : []));
+  const commonName = attributes.findLast(([shortName]) => shortName === 'CN')?.[1] ?? '';
+  const isPlain = attributes.every(([shortName], at) => shortName === (at === attributes.length - 1 ? 'CN' : 'O'));
   return { commonName, organizations, ...(!isPlain && { attributes }) };
 }
 

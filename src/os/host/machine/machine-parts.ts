@@ -2,7 +2,7 @@
 import { countingDisk, createPendingCounter } from '../storage/counted-disk.ts';
 import { BackedFiles } from '../storage/backed-files.ts';
 import { Capacity } from '../capacity/capacity.ts';
-import { ByNumber } from './by-number.ts';
+import { IntegerMap } from './integer-map.ts';
 import { loadingOnce } from './lazy-loading.ts';
 import type { management } from '#contracts';
 import type { Crypto } from '../crypto/crypto.ts';
@@ -15,7 +15,7 @@ import type { MachineFacts } from './kernel.ts';
 import { createNetworkCard } from '../network/network-card.ts';
 import { createNetworkStack, type NetworkStack } from '../network/network-stack.ts';
 import type { Address } from '../network/network.ts';
-import type { MachineBody } from './machine-body.ts';
+import type { MachinePlatform } from './machine-platform.ts';
 import { KERNEL_PARAMETERS, readParameter } from './kernel-parameters.ts';
 import { createSpaceLedger, type SpaceLedger } from '../storage/file-space.ts';
 import type { RunningProcess } from './running-process.ts';
@@ -52,8 +52,8 @@ const DEFAULT_CPUS = 4;
 const DEFAULT_MEMORY_BYTES = 8 * 1024 ** 3;
 const DEFAULT_STORAGE_BYTES = 100 * 1024 ** 3;
 
-interface Table {
-  readonly processes: ByNumber<RunningProcess>;
+interface ProcessTable {
+  readonly processes: IntegerMap<RunningProcess>;
   nextPid: number;
   /** Maps an executable file's text to its program. */
   ofFile: Process['machineProgram'];
@@ -61,7 +61,7 @@ interface Table {
 
 export interface Parts {
   readonly load: Process['load'];
-  readonly body: MachineBody;
+  readonly platform: MachinePlatform;
   readonly queue: RunQueue;
   readonly timers: TimerHeap;
   readonly random: Random;
@@ -73,7 +73,7 @@ export interface Parts {
   readonly disk: Disk;
   readonly diskQueue: DiskQueue;
   readonly stores: BackedFiles;
-  readonly table: Table;
+  readonly table: ProcessTable;
   readonly capacity: Capacity;
   readonly checkpoints: Checkpoints;
   readonly autosave: Autosave | undefined;
@@ -118,7 +118,7 @@ const factsOf = (options: MachineOptions, files: Files, bootId: string, hostname
 
 export function createParts(
   options: MachineOptions,
-  body: MachineBody,
+  platform: MachinePlatform,
   memory: ReadonlyMap<string, string>,
   state: Pick<SavedMachine, 'values' | 'volatileFiles'>,
 ) {
@@ -131,26 +131,26 @@ export function createParts(
       layerBytes: () => space.measure().usedBytes - durable.usedBytes,
       clock: () => ({ ...clock, uptimeMs: Math.ceil(timers.nowMs) }),
       flush: () => durable.flush(),
-      put: (records) => underWay.count(body.disk.records(FILES).put(records)),
-      after: body.afterRealTime,
+      put: (records) => pendingOperations.count(platform.disk.records(FILES).put(records)),
+      after: platform.afterRealTime,
       afterLabTime: (ms, run) => void timers.set(ms, run),
-      nextTurn: () => underWay.count(new Promise((resolve) => body.afterRealTime(0, resolve))),
+      nextTurn: () => pendingOperations.count(new Promise((resolve) => platform.afterRealTime(0, resolve))),
       onFault: (error) => recorder.fault(error),
     });
-  const timers = createTimerHeap(() => body.onTimerSet());
+  const timers = createTimerHeap(() => platform.onTimerSet());
   timers.moveTo(options.resume?.uptimeMs ?? 0);
   const recorder = createRecorder(() => timers.nowMs, autosave?.noteChange);
-  const queue = createRunQueue(body, (error) => recorder.fault(error), body.idleWatch);
+  const queue = createRunQueue(platform, (error) => recorder.fault(error), platform.idleWatch);
   const wallMs = (): number => clock.bootedWallMs + timers.nowMs + clock.skewMs;
   const random = seededRandom(`${options.seed}/${options.name}/${options.incarnation}`);
   const crypto = createCrypto(random.fork('crypto'));
-  const underWay = createPendingCounter(() => queue.checkIdle());
-  const load = loadingOnce(body.load ?? ((importer) => underWay.count(importer())));
-  const counted = countingDisk(body.disk, underWay);
+  const pendingOperations = createPendingCounter(() => queue.checkIdle());
+  const load = loadingOnce(platform.load ?? ((importer) => pendingOperations.count(importer())));
+  const counted = countingDisk(platform.disk, pendingOperations);
   const { diskQueue, writeBack } = diskOf(counted, queue, timers, autosave);
   // After a failed write-back, the paths stay dirty and are retried with the next change. Callers of `sync` see the error.
   const flushLater = (): void => void timers.set(WRITE_BACK_MS, () => void durable.flush().catch(recorder.fault));
-  const tracker = new DiskTracker(writeBack, () => body.readDisk(), saved !== undefined);
+  const tracker = new DiskTracker(writeBack, () => platform.readDisk(), saved !== undefined);
   const stores = new BackedFiles({
     disk: tracker.disk,
     nowMs: wallMs,
@@ -164,20 +164,24 @@ export function createParts(
     queue,
     timers,
     random: random.fork('card'),
-    body,
+    platform,
     gate: autosave?.afterWrites,
     receive: (from, packet) => stack.receive(from, packet),
     onLinkChange: (machine, change) => stack.onLinkChange(machine, change),
   });
   const isProcessFrozen = (pid: number): boolean => table.processes.get(pid)?.scope.state === 'stopped';
   const allowsNonlocalBind = (): boolean => Number(readParameter(durable.files, KERNEL_PARAMETERS.nonlocalBind)) > 0;
-  const means = { address: options.address, queue, timers, wallMs, card, recorder, isProcessFrozen, allowsNonlocalBind };
-  const stack: NetworkStack = createNetworkStack({ ...means, random: random.fork('network'), verifyCache: createVerifyCache(crypto) });
-  const table: Table = { processes: new ByNumber(), nextPid: saved?.nextPid ?? 1, ofFile: () => undefined };
+  const stackOptions = { address: options.address, queue, timers, wallMs, card, recorder, isProcessFrozen, allowsNonlocalBind };
+  const stack: NetworkStack = createNetworkStack({
+    ...stackOptions,
+    random: random.fork('network'),
+    verifyCache: createVerifyCache(crypto),
+  });
+  const table: ProcessTable = { processes: new IntegerMap(), nextPid: saved?.nextPid ?? 1, ofFile: () => undefined };
   const [space, checkpoints, { disk }] = [createSpaceLedger(durable), new Checkpoints(memory), tracker];
   const storage = { durable, space, disk, diskQueue, stores, checkpoints, autosave };
   const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
   const capacity = new Capacity(facts, { timers, queue, recorder }, saved?.usage);
-  const parts: Parts = { ...storage, capacity, body, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
-  return { parts, facts, clock, underWay, writeBack, card, tracker };
+  const parts: Parts = { ...storage, capacity, platform, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
+  return { parts, facts, clock, underWay: pendingOperations, writeBack, card, tracker };
 }

@@ -8,7 +8,7 @@ import type { Kernel, Process, Child, Program, Signal, SpawnOptions } from './pr
 import type { MachineFacts } from './kernel.ts';
 import type { NetworkCard } from '../network/network-card.ts';
 import type { NetworkStack } from '../network/network-stack.ts';
-import type { MachineBody } from './machine-body.ts';
+import type { MachinePlatform } from './machine-platform.ts';
 import { followParameters } from './kernel-parameters.ts';
 import type { RunningProcess } from './running-process.ts';
 import type { RunQueue } from './run-queue.ts';
@@ -94,10 +94,18 @@ export interface Machine {
 }
 
 /** Creates a machine and powers it on. */
-export function createMachine(options: MachineOptions, body: MachineBody): Machine {
+export function createMachine(options: MachineOptions, platform: MachinePlatform): Machine {
   const { resume, bootReason } = options;
   const memory = new Map(options.resume?.entries);
-  const { parts, facts, clock, underWay, writeBack, card, tracker } = createParts(options, body, memory, {
+  const {
+    parts,
+    facts,
+    clock,
+    underWay: pendingOperations,
+    writeBack,
+    card,
+    tracker,
+  } = createParts(options, platform, memory, {
     values: () => snapshots.values(),
     volatileFiles: () => snapshots.volatileFiles(),
   });
@@ -187,10 +195,10 @@ export function createMachine(options: MachineOptions, body: MachineBody): Machi
     },
     nextTimerAtMs: () => (clock.isFrozen ? undefined : timers.nextAtMs()),
     get isIdle() {
-      return queue.isIdle && underWay.size === 0;
+      return queue.isIdle && pendingOperations.size === 0;
     },
     get pendingDiskOperations() {
-      return underWay.size;
+      return pendingOperations.size;
     },
     get isFrozen() {
       return clock.isFrozen;

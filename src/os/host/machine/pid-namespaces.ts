@@ -2,7 +2,7 @@
  * PID namespaces for containers. Each numbers its processes from 1 and hides all others. As on Linux, PID 1 ignores signals from inside the
  * namespace unless it handles them.
  */
-import type { ByNumber } from './by-number.ts';
+import type { IntegerMap } from './integer-map.ts';
 import type { ProcessInfo } from './kernel.ts';
 import type { CatchableSignal, ProcessView, Signal, SpawnOptions } from './process.ts';
 
@@ -34,7 +34,7 @@ interface Namespace {
   readonly local: Map<number, number>;
 }
 
-export function createPidNamespaces(processes: ByNumber<Member>): PidNamespaces {
+export function createPidNamespaces(processes: IntegerMap<Member>): PidNamespaces {
   const namespaces = new Map<string, Namespace>();
   const localPid = (namespace: string, pid: number): number | undefined =>
     namespace === MACHINE_PROCESSES ? pid : namespaces.get(namespace)?.local.get(pid);

@@ -32,13 +32,13 @@ export function processClock(
   const after = (ms: number, callback: () => void, slackMs = 0): Stop => {
     const run = (): void =>
       queue.enqueue(() => {
-        letGo();
+        unregister();
         scope.deliver(callback);
       });
     const stopTimer = timers.set(ms >= SHORT_TIMERS.belowMs ? ms : shortDelayMs(ms), run, slackMs);
-    const letGo = scope.hold('timer', stopTimer);
+    const unregister = scope.hold('timer', stopTimer);
     return () => {
-      letGo();
+      unregister();
       stopTimer();
     };
   };

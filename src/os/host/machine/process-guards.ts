@@ -32,9 +32,9 @@ export function guardFiles(scope: ProcessScope, files: Files, writes: ProcessWri
     },
     watch(path, listener) {
       const stop = files.watch(path, (changed) => scope.deliver(() => listener(changed)));
-      const letGo = scope.hold('file-watch', stop);
+      const unregister = scope.hold('file-watch', stop);
       return () => {
-        letGo();
+        unregister();
         stop();
       };
     },
@@ -46,13 +46,13 @@ export function guardUplink(scope: ProcessScope, queue: RunQueue, uplink: NonNul
   return (request, signal) => {
     const aborter = new AbortController();
     const withdraw = (): void => aborter.abort();
-    const letGo = scope.hold('pipe', withdraw);
+    const unregister = scope.hold('pipe', withdraw);
     signal?.addEventListener('abort', withdraw, { once: true });
     // The result arrives from outside the machine, so deliver it through the run queue.
     const nextTurn = (): Promise<void> => new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()));
     return scope.guard(
       uplink(request, aborter.signal)
-        .finally(letGo)
+        .finally(unregister)
         .then((result) => nextTurn().then(() => result)),
     );
   };
@@ -69,11 +69,11 @@ export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
     },
     overlay(base, mounts, options) {
       const overlay = kernel.overlay(base, mounts, options);
-      const letGo = scope.hold('mount', overlay.discard);
+      const unregister = scope.hold('mount', overlay.discard);
       return {
         ...overlay,
         discard() {
-          letGo();
+          unregister();
           overlay.discard();
         },
       };

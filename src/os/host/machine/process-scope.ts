@@ -10,7 +10,7 @@
  * write that finishes after a restart, goes to the old, dead scope, so it can never reach the new process. A machine's disk applies the
  * same idea to power cycles: it numbers each boot and refuses writes from an earlier one.
  */
-import { ByNumber } from './by-number.ts';
+import { IntegerMap } from './integer-map.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { Stop } from './clock.ts';
 
@@ -32,7 +32,7 @@ export class ProcessScope {
   pendingCount = 0;
   private sinceTurn = 0;
   private held: (() => void)[] = [];
-  private resources = new ByNumber<{ readonly kind: ResourceKind; readonly release: () => void }>();
+  private resources = new IntegerMap<{ readonly kind: ResourceKind; readonly release: () => void }>();
   private holds = 0;
   private freezeListeners: ((isStopped: boolean) => void)[] | undefined;
 
@@ -123,7 +123,7 @@ export class ProcessScope {
     this.pendingCount = 0;
     this.held = [];
     const releases = this.resources.values();
-    this.resources = new ByNumber();
+    this.resources = new IntegerMap();
     for (const { release } of releases) release();
   }
 }

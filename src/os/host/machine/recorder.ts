@@ -48,7 +48,7 @@ export interface TelemetryRecords {
 }
 
 /** Called whenever something is recorded. It gets an argument only for a span or a facts update, which may be routine and sent later. */
-export type RecordListener = (news?: { readonly span?: RecordedSpan; readonly facts?: ComponentFacts }) => void;
+export type RecordListener = (update?: { readonly span?: RecordedSpan; readonly facts?: ComponentFacts }) => void;
 
 /** The limit on buffered spans, and on buffered log lines, between calls of `take`. */
 const BUFFER_BOUND = 2_000;

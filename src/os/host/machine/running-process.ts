@@ -21,7 +21,7 @@ import { ROOT_CREDENTIALS } from '../storage/user-files.ts';
 import { BrokenPipeError } from './streams.ts';
 import type { CheckpointGroup } from '../snapshot/checkpoints.ts';
 import { ChildProcess } from './process-guards.ts';
-import { placeOf, processFor, type ProcessParts, type Title } from './process-facets.ts';
+import { enterPidNamespace, processFor, type ProcessParts, type Title } from './process-builder.ts';
 
 /** The exit code of a program that throws, which is the same as for a Go panic. */
 const CRASH_EXIT_CODE = 2;
@@ -55,7 +55,7 @@ function crashMessage(name: string, error: unknown): string {
 export function createProcess(parts: ProcessParts): RunningProcess {
   const { queue, timers, recorder, pid, spawnOptions: options } = parts;
   const handlers = new Map<CatchableSignal, () => void>();
-  const place = placeOf(parts);
+  const place = enterPidNamespace(parts);
   let title: Title = { name: options.name, argv: options.argv ?? [] };
   const resumed = options.checkpointKey === undefined ? undefined : parts.checkpoints?.owner;
   const startedMs = resumed?.startedMs ?? timers.nowMs;

@@ -59,11 +59,11 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
   const endListeners: ((reason: NetworkError | undefined) => void)[] = [];
   let consumer: ((message: Message) => void) | undefined;
   let isOver = false;
-  let letGo: () => void = () => undefined;
+  let unregister: () => void = () => undefined;
   const over = (reason: NetworkError | undefined): void => {
     if (isOver) return;
     isOver = true;
-    letGo();
+    unregister();
     options.onGone();
     receiver?.[reason ? 'reject' : 'resolve'](reason as never);
     receiver = undefined;
@@ -188,6 +188,6 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
       options.onGone();
     },
   };
-  letGo = scope.hold('connection', () => end.abandon());
+  unregister = scope.hold('connection', () => end.abandon());
   return end;
 }

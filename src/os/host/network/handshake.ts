@@ -5,8 +5,8 @@
 import { isDottedQuad, encodeBase64, concatBytes, isoSeconds } from '#stdlib';
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
 import { CertificateError, NetworkError, type DialOptions, type TlsProblem } from './network.ts';
-import type { ClientHello, ServerHello, Shown } from './packets.ts';
-import { createNewest } from '../crypto/newest.ts';
+import type { ClientHello, ServerHello, PresentedCertificate } from './packets.ts';
+import { createBoundedCache } from '../crypto/bounded-cache.ts';
 import { canBeRoot } from '../crypto/x509.ts';
 
 const isKeyOf = ({ publicKey }: Certificate, held: Uint8Array): boolean =>
@@ -110,8 +110,8 @@ const VERIFIED_MAX = 256;
 
 /** Creates a bounded cache for certificate parsing and verification. Each machine has its own. */
 export function createVerifyCache(crypto: Crypto): VerifyCache {
-  const parsed = createNewest<Certificate>();
-  const verdicts = createNewest<boolean>();
+  const parsed = createBoundedCache<Certificate>();
+  const verdicts = createBoundedCache<boolean>();
   const bytes = new TextDecoder('latin1');
   const nameOf = (der: Uint8Array): string => bytes.decode(der);
   const verified = new Set<string>();
@@ -145,7 +145,7 @@ export function createVerifyCache(crypto: Crypto): VerifyCache {
 }
 
 /** Returns the chain and public key to present, both empty without an identity. */
-export const shownOf = (identity: Identity | undefined): Shown => ({
+export const presentedCertificateOf = (identity: Identity | undefined): PresentedCertificate => ({
   chain: identity?.chain.map((certificate) => certificate.der) ?? [],
   heldKey: identity?.key.publicKey ?? new Uint8Array(0),
 });
@@ -176,7 +176,7 @@ export function whyServerRefused(
 
 /** Verifies a client's certificate. Returns the leaf if it's valid, a `problem` if an optional one is invalid, or a fatal TLS alert. */
 export function checkClient(
-  shown: Shown,
+  shown: PresentedCertificate,
   rules: { clientCas: readonly Certificate[]; required: boolean },
   cache: VerifyCache,
   wallMs: CheckedAt,

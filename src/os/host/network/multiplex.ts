@@ -2,7 +2,7 @@
  * Multiplexes streams over one connection. Each has its own flow control, so a slow reader of a watch or log neither blocks the others nor
  * grows the sender's memory. One frame can both open and end a stream, so a simple request and its response take one frame each.
  */
-import { ByNumber } from '../machine/by-number.ts';
+import { IntegerMap } from '../machine/integer-map.ts';
 import { NetworkError, type Connection, type Message, type Peer } from './network.ts';
 
 export type StreamMessage = Message;
@@ -69,7 +69,7 @@ class Stream implements WireStream {
   constructor(
     private readonly id: number,
     private readonly isOurs: boolean,
-    private readonly streams: ByNumber<Stream>,
+    private readonly streams: IntegerMap<Stream>,
     private readonly transmit: (frame: Frame) => void,
   ) {
     streams.set(id, this);
@@ -198,7 +198,7 @@ export function createMultiplexer(
   accept: (stream: WireStream) => void,
   onBytes?: (first: string | Uint8Array) => void,
 ): Multiplexer {
-  const streams = new ByNumber<Stream>();
+  const streams = new IntegerMap<Stream>();
   let nextStream = 1;
   // `post` is safe here, because streams have their own flow control and all fail when the connection ends.
   const transmit = connection.post;

@@ -28,7 +28,7 @@ export interface CardOptions {
   readonly queue: RunQueue;
   readonly timers: TimerHeap;
   readonly random: Random;
-  readonly body: { transmit(address: Address, frame: LinkFrame): boolean; requestLink(address: Address): void };
+  readonly platform: { transmit(address: Address, frame: LinkFrame): boolean; requestLink(address: Address): void };
   /**
    * Delays outgoing packets: it calls `send` when a packet may leave. The autosave uses it to hold packets until earlier writes are saved.
    */
@@ -80,7 +80,7 @@ interface LinkState {
 const noTraffic = (): LinkState['traffic'] => ({ sent: 0, received: 0 });
 
 export function createNetworkCard(options: CardOptions): NetworkCard {
-  const { queue, timers, random, body, gate } = options;
+  const { queue, timers, random, platform, gate } = options;
   const links = new Map<Address, LinkState>();
   let lost = 0;
   const linkOf = (machine: Address): LinkState => {
@@ -108,7 +108,7 @@ export function createNetworkCard(options: CardOptions): NetworkCard {
     return sum;
   };
   const put = (machine: Address, state: LinkState, packet: Packet): void => {
-    if (body.transmit(machine, { fromIncarnation: options.incarnation, toIncarnation: state.incarnation, packet })) {
+    if (platform.transmit(machine, { fromIncarnation: options.incarnation, toIncarnation: state.incarnation, packet })) {
       state.sent++;
       state.traffic.sent++;
     }
@@ -137,7 +137,7 @@ export function createNetworkCard(options: CardOptions): NetworkCard {
     if (state.waiting.length < HELD_FRAMES) state.waiting.push(packet);
     if (state.requested) return;
     state.requested = true;
-    body.requestLink(machine);
+    platform.requestLink(machine);
   };
   return {
     setHeld(isHeld) {

@@ -10,12 +10,12 @@ export interface ClientHello {
   readonly ticket?: string;
 }
 /** What one side presents in a TLS handshake: its DER certificates and, in place of a signature, the public half of the key it holds. */
-export interface Shown {
+export interface PresentedCertificate {
   readonly chain: readonly Uint8Array[];
   readonly heldKey: Uint8Array;
 }
 
-export interface ServerHello extends Shown {
+export interface ServerHello extends PresentedCertificate {
   readonly wantsCertificate: boolean;
 }
 
@@ -47,7 +47,7 @@ export type Packet =
       readonly traceparent?: string;
     }
   | { readonly t: 'accepted'; readonly to: EndId; readonly from: EndId; readonly backend: Address; readonly hello?: ServerHello }
-  | { readonly t: 'certificate'; readonly to: EndId; readonly shown: Shown }
+  | { readonly t: 'certificate'; readonly to: EndId; readonly shown: PresentedCertificate }
   /**
    * Completes the handshake. After a full handshake, it carries a resumption ticket. For a resumed session, it's the server's first reply,
    * and `resumedFrom` is the server's end ID.

@@ -65,7 +65,7 @@ export interface RpcService {
   readonly streaming?: Readonly<Record<string, (stream: RpcStream<never, never>, call: RpcCall) => Promise<void>>>;
 }
 
-interface Opening {
+interface CallHeader {
   readonly method: string;
   readonly kind: 'unary' | 'streaming';
   readonly request?: unknown;
@@ -115,19 +115,20 @@ function streamOver(wire: WireStream): RpcStream {
 type OnHttp = (wire: WireStream, head: object) => void;
 
 async function serveCall(wire: WireStream, connection: Connection, service: RpcService, onHttp: OnHttp): Promise<void> {
-  const opening = (await wire.receive()) as Opening | undefined;
-  if (!opening) return wire.cancel('no call');
-  if (opening.kind === undefined) return onHttp(wire, opening);
+  const callHeader = (await wire.receive()) as CallHeader | undefined;
+  if (!callHeader) return wire.cancel('no call');
+  if (callHeader.kind === undefined) return onHttp(wire, callHeader);
   const aborter = new Cancellation();
   wire.onCancel((reason) => aborter.abort(reason));
-  const { traceparent, metadata = {} } = opening;
+  const { traceparent, metadata = {} } = callHeader;
   const call: RpcCall = { peer: connection.peer, traceparent, metadata, signal: aborter.signal };
   try {
-    const unary = Object.hasOwn(service.unary, opening.method) ? service.unary[opening.method] : undefined;
-    const streaming = service.streaming && Object.hasOwn(service.streaming, opening.method) ? service.streaming[opening.method] : undefined;
-    if (opening.kind === 'unary' && unary) await wire.send({ response: await unary(opening.request as never, call) }, true);
-    else if (opening.kind === 'streaming' && streaming) await streaming(streamOver(wire) as unknown as RpcStream<never, never>, call);
-    else throw new RpcError('Unimplemented', `unknown method ${opening.method}`);
+    const unary = Object.hasOwn(service.unary, callHeader.method) ? service.unary[callHeader.method] : undefined;
+    const streaming =
+      service.streaming && Object.hasOwn(service.streaming, callHeader.method) ? service.streaming[callHeader.method] : undefined;
+    if (callHeader.kind === 'unary' && unary) await wire.send({ response: await unary(callHeader.request as never, call) }, true);
+    else if (callHeader.kind === 'streaming' && streaming) await streaming(streamOver(wire) as unknown as RpcStream<never, never>, call);
+    else throw new RpcError('Unimplemented', `unknown method ${callHeader.method}`);
     wire.end();
   } catch (error) {
     if (aborter.signal.aborted) return;
@@ -234,7 +235,7 @@ export function createRpcClient(network: Network, clock: Clock, address: string,
     });
   const open = async (
     method: string,
-    kind: Opening['kind'],
+    kind: CallHeader['kind'],
     request: unknown,
     options: CallOptions,
     adopt: (wire: WireStream) => boolean,
@@ -246,7 +247,7 @@ export function createRpcClient(network: Network, clock: Clock, address: string,
       throw new RpcError('Canceled', 'context canceled');
     }
     const { traceparent, metadata } = options;
-    await wire.send({ method, kind, request, traceparent, metadata } satisfies Opening, kind === 'unary');
+    await wire.send({ method, kind, request, traceparent, metadata } satisfies CallHeader, kind === 'unary');
     return wire;
   };
   return {

@@ -11,7 +11,7 @@ import type { TraceHash } from './plain-clone.ts';
 export type SimulatedDiskFault = 'none' | 'full' | 'read-only' | 'failing' | 'corrupt-tail';
 
 /** The durable contents. */
-interface Platter {
+interface DurableContents {
   readonly logs: Map<string, LogBatch[]>;
   readonly records: Map<string, Map<string, string>>;
 }
@@ -39,7 +39,7 @@ export interface SimulatedDisk {
 /** How long a write takes in lab milliseconds: `least`, plus a random amount up to `spread`. */
 const WRITE_MS = { least: 0.4, spread: 1.2 } as const;
 
-function fill({ logs, records }: Platter, image: DiskImage): void {
+function fill({ logs, records }: DurableContents, image: DiskImage): void {
   for (const { log, ...batch } of image.batches) {
     if (!logs.has(log)) logs.set(log, []);
     logs.get(log)!.push(batch);
@@ -54,24 +54,24 @@ export function createSimulatedDisk(
   trace: TraceHash,
   after: (ms: number, run: () => void) => void,
 ): SimulatedDisk {
-  const platter: Platter = { logs: new Map(), records: new Map() };
+  const durable: DurableContents = { logs: new Map(), records: new Map() };
   let fault: SimulatedDiskFault = 'none';
   let generation = 0;
   let writes = 0;
-  let underWay: (() => void)[] = [];
+  let pendingWrites: (() => void)[] = [];
   const write = (apply: () => void): Promise<void> => {
     const issuedGeneration = generation;
     if (fault === 'full') return Promise.reject(new DiskError('full', 'no space left on device'));
     if (fault === 'read-only') return Promise.reject(new DiskError('read-only', 'read-only file system'));
     return new Promise((resolve, reject) => {
       const failing = fault === 'failing' && random.next() < 0.5;
-      underWay.push(apply);
+      pendingWrites.push(apply);
       const delayMs = WRITE_MS.least + random.next() * WRITE_MS.spread;
       after(delayMs, () => {
         if (issuedGeneration !== generation) return;
-        const at = underWay.indexOf(apply);
+        const at = pendingWrites.indexOf(apply);
         // Writes apply in issue order, so this one also applies any earlier writes whose random delay is longer.
-        for (const earlier of underWay.splice(0, at + 1)) if (!(failing && earlier === apply)) earlier();
+        for (const earlier of pendingWrites.splice(0, at + 1)) if (!(failing && earlier === apply)) earlier();
         writes++;
         if (failing) reject(new DiskError('failed', 'input/output error'));
         else resolve();
@@ -88,21 +88,21 @@ export function createSimulatedDisk(
       trace.addText(`${name}/${logName}`);
       for (const entry of entries) trace.addText(entry);
       return write(() => {
-        const batches = platter.logs.get(logName) ?? [];
-        platter.logs.set(logName, batches);
+        const batches = durable.logs.get(logName) ?? [];
+        durable.logs.set(logName, batches);
         batches.push(batch);
       });
     },
     compactTo: (index) =>
       write(() => {
-        const batches = platter.logs.get(logName) ?? [];
+        const batches = durable.logs.get(logName) ?? [];
         // Always keep the newest batch, because its `meta` is the latest state.
         const kept = batches.filter((batch, at) => at === batches.length - 1 || batch.firstIndex + batch.entries.length > index);
-        platter.logs.set(logName, kept);
+        durable.logs.set(logName, kept);
       }),
     read: () =>
       read(() => {
-        const batches = platter.logs.get(logName) ?? [];
+        const batches = durable.logs.get(logName) ?? [];
         const last = batches.at(-1);
         if (fault === 'corrupt-tail' && last) throw new DiskError('corrupt', `checksum mismatch in ${logName} at ${last.firstIndex}`);
         return batches.map(({ firstIndex, entries, meta }) => ({ firstIndex, entries, meta }));
@@ -110,8 +110,8 @@ export function createSimulatedDisk(
   });
   const records = (setName: string): Records => {
     const set = (): Map<string, string> => {
-      let stored = platter.records.get(setName);
-      if (!stored) platter.records.set(setName, (stored = new Map()));
+      let stored = durable.records.get(setName);
+      if (!stored) durable.records.set(setName, (stored = new Map()));
       return stored;
     };
     return {
@@ -136,8 +136,8 @@ export function createSimulatedDisk(
       records,
       remove: (removed) =>
         write(() => {
-          platter.logs.delete(removed);
-          platter.records.delete(removed);
+          durable.logs.delete(removed);
+          durable.records.delete(removed);
         }),
     },
     setFault(newFault) {
@@ -145,23 +145,23 @@ export function createSimulatedDisk(
     },
     cutPower() {
       generation++;
-      const reached = random.below(underWay.length + 1);
-      for (const apply of underWay.slice(0, reached)) apply();
-      underWay = [];
+      const reached = random.below(pendingWrites.length + 1);
+      for (const apply of pendingWrites.slice(0, reached)) apply();
+      pendingWrites = [];
       return reached;
     },
     wipe() {
-      platter.logs.clear();
-      platter.records.clear();
+      durable.logs.clear();
+      durable.records.clear();
     },
-    image: () => withoutJournal(imageOf(platter.logs, platter.records)),
-    logsAndRecords: () => withoutSet(imageOf(platter.logs, platter.records), FILES),
-    fill: (image) => fill(platter, image),
+    image: () => withoutJournal(imageOf(durable.logs, durable.records)),
+    logsAndRecords: () => withoutSet(imageOf(durable.logs, durable.records), FILES),
+    fill: (image) => fill(durable, image),
     get writeCount() {
       return writes;
     },
     get underWayCount() {
-      return underWay.length;
+      return pendingWrites.length;
     },
   };
 }

@@ -77,7 +77,7 @@ export interface Simulation {
   settle<T>(promise: Promise<T>, limitMs: number, what: string): Promise<T>;
 }
 
-interface Site {
+interface MachineSlot {
   options: SimulatedMachineOptions;
   disk: SimulatedDisk;
   incarnation: number;
@@ -100,9 +100,9 @@ const START_WALL_MS = Date.UTC(2026, 0, 5, 9, 0, 0);
 export function createSimulation(options: SimulationOptions): Simulation {
   const random = seededRandom(`simulation/${options.seed}`);
   const trace = createTraceHash();
-  const sites = new Map<string, Site>();
+  const slots = new Map<string, MachineSlot>();
   const disks = new Map<string, SimulatedDisk>();
-  const byAddress = new Map<Address, Site>();
+  const byAddress = new Map<Address, MachineSlot>();
   const events = createTimerHeap();
   const startWallMs = options.startWallMs ?? START_WALL_MS;
   let frames = 0;
@@ -112,16 +112,16 @@ export function createSimulation(options: SimulationOptions): Simulation {
   let workListener = (): void => undefined;
   let instants = 0;
   let powerCuts = 0;
-  const siteOf = (name: string): Site => {
-    const site = sites.get(name);
-    if (!site) throw new Error(`no machine ${name}`);
-    return site;
+  const slotOf = (name: string): MachineSlot => {
+    const slot = slots.get(name);
+    if (!slot) throw new Error(`no machine ${name}`);
+    return slot;
   };
   const after = (ms: number, run: () => void): void => {
     events.set(ms, run);
     workListener();
   };
-  const transmit = (from: Site, to: Address, frame: LinkFrame): boolean => {
+  const transmit = (from: MachineSlot, to: Address, frame: LinkFrame): boolean => {
     frames++;
     const target = byAddress.get(to);
     trace.addText(`${from.options.name}>${to}`);
@@ -131,7 +131,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
     target?.machine?.card.arrive(from.options.address, copy);
     return true;
   };
-  const link = (a: Site, b: Site): void => {
+  const link = (a: MachineSlot, b: MachineSlot): void => {
     a.machine?.card.link(b.options.address, b.incarnation);
     b.machine?.card.link(a.options.address, a.incarnation);
   };
@@ -146,10 +146,10 @@ export function createSimulation(options: SimulationOptions): Simulation {
       isQuiet = true;
       // Disk completions and the caller's promises bypass the run queues, so yield once to let their continuations run.
       await new Promise<void>((resolve) => options.turn(resolve));
-      for (const site of sites.values()) {
-        if (!site.machine || site.machine.queue.isIdle) continue;
+      for (const slot of slots.values()) {
+        if (!slot.machine || slot.machine.queue.isIdle) continue;
         isQuiet = false;
-        await site.machine.queue.drained();
+        await slot.machine.queue.drained();
       }
       if (!isQuiet || loads.length === 0) continue;
       isQuiet = false;
@@ -158,9 +158,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
   };
   const nextAtMs = (): number | undefined => {
     let earliest = events.nextAtMs();
-    for (const site of sites.values()) {
-      const next = site.machine?.nextTimerAtMs();
-      if (next !== undefined && (earliest === undefined || next + site.bootedMs < earliest)) earliest = next + site.bootedMs;
+    for (const slot of slots.values()) {
+      const next = slot.machine?.nextTimerAtMs();
+      if (next !== undefined && (earliest === undefined || next + slot.bootedMs < earliest)) earliest = next + slot.bootedMs;
     }
     return earliest;
   };
@@ -171,19 +171,19 @@ export function createSimulation(options: SimulationOptions): Simulation {
     const next = nextAtMs();
     if (next === undefined || next > limitMs) {
       events.moveTo(limitMs);
-      for (const site of sites.values()) site.machine?.timers.moveTo(limitMs - site.bootedMs);
+      for (const slot of slots.values()) slot.machine?.timers.moveTo(limitMs - slot.bootedMs);
       return;
     }
     instants++;
     trace.addNumber(next);
     for (const run of events.takeDue(next) ?? []) run();
     events.moveTo(next);
-    for (const site of [...sites.values()]) {
-      const due = site.machine?.nextTimerAtMs();
+    for (const slot of [...slots.values()]) {
+      const due = slot.machine?.nextTimerAtMs();
       // `Math.max` keeps a floating-point error from stopping just short of the timer.
-      if (site.machine && due !== undefined && due + site.bootedMs <= next)
-        await site.machine.advanceTo(Math.max(due, next - site.bootedMs));
-      else site.machine?.timers.moveTo(next - site.bootedMs);
+      if (slot.machine && due !== undefined && due + slot.bootedMs <= next)
+        await slot.machine.advanceTo(Math.max(due, next - slot.bootedMs));
+      else slot.machine?.timers.moveTo(next - slot.bootedMs);
     }
   };
   const waiters = new Set<Waiter>();
@@ -225,16 +225,16 @@ export function createSimulation(options: SimulationOptions): Simulation {
     trace,
     get counts() {
       let lost = lostFrames;
-      for (const site of sites.values()) lost += site.machine?.card.lost ?? 0;
+      for (const slot of slots.values()) lost += slot.machine?.card.lost ?? 0;
       return { frames, lostFrames: lost, instants, powerCuts, cutWrites };
     },
     async powerOn(given) {
       const { disk } = simulation.disk(given.disk ?? given.name);
       const start = given.memory && (await simulation.settle(findStart(disk, given), 60_000, `${given.name} reads its memory`));
       const machineOptions = { ...given, ...start };
-      let site = sites.get(machineOptions.name);
-      if (!site) {
-        site = {
+      let slot = slots.get(machineOptions.name);
+      if (!slot) {
+        slot = {
           options: machineOptions,
           disk: simulation.disk(machineOptions.name),
           incarnation: 0,
@@ -242,27 +242,27 @@ export function createSimulation(options: SimulationOptions): Simulation {
           bootedMs: 0,
           faults: new Map(),
         };
-        sites.set(machineOptions.name, site);
+        slots.set(machineOptions.name, slot);
       }
-      if (site.machine) throw new Error(`${machineOptions.name} is already on`);
-      if (byAddress.get(site.options.address) === site) byAddress.delete(site.options.address);
-      site.options = machineOptions;
-      byAddress.set(machineOptions.address, site);
-      site.incarnation = Math.max(site.incarnation + 1, machineOptions.incarnation ?? 0);
-      site.disk = simulation.disk(machineOptions.disk ?? machineOptions.name);
-      site.bootedMs = events.nowMs - (machineOptions.resume?.uptimeMs ?? 0);
-      const powered = site;
+      if (slot.machine) throw new Error(`${machineOptions.name} is already on`);
+      if (byAddress.get(slot.options.address) === slot) byAddress.delete(slot.options.address);
+      slot.options = machineOptions;
+      byAddress.set(machineOptions.address, slot);
+      slot.incarnation = Math.max(slot.incarnation + 1, machineOptions.incarnation ?? 0);
+      slot.disk = simulation.disk(machineOptions.disk ?? machineOptions.name);
+      slot.bootedMs = events.nowMs - (machineOptions.resume?.uptimeMs ?? 0);
+      const powered = slot;
       const machine = createMachine(
         {
           ...machineOptions,
           seed: options.seed,
-          incarnation: site.incarnation,
+          incarnation: slot.incarnation,
           wallMs: machineOptions.wallMs ?? startWallMs + events.nowMs,
         },
         {
           turn: options.turn,
           afterRealTime: (ms, run) => after(ms, () => powered.machine === machine && run()),
-          disk: site.disk.disk,
+          disk: slot.disk.disk,
           readDisk: () => Promise.resolve(powered.disk.logsAndRecords()),
           transmit: (address, frame) => powered.machine === machine && transmit(powered, address, frame),
           requestLink(address) {
@@ -274,26 +274,26 @@ export function createSimulation(options: SimulationOptions): Simulation {
           onTimerSet: () => workListener(),
         },
       );
-      site.machine = machine;
-      for (const [from, fault] of site.faults) machine.card.setFault(siteOf(from).options.address, fault);
+      slot.machine = machine;
+      for (const [from, fault] of slot.faults) machine.card.setFault(slotOf(from).options.address, fault);
       // Link to every running peer, which delivers the packets that they queued while this machine was off.
-      for (const other of sites.values()) if (other !== site && other.machine) link(powered, other);
+      for (const other of slots.values()) if (other !== slot && other.machine) link(powered, other);
       await simulation.settle(machine.load(), 60_000, `${machineOptions.name} loads its files`);
       return machine;
     },
     powerOff(name) {
-      const site = siteOf(name);
-      if (!site.machine) return;
+      const slot = slotOf(name);
+      if (!slot.machine) return;
       powerCuts++;
-      lostFrames += site.machine.card.lost;
-      if (site.disk.underWayCount > 0) cutWrites++;
-      site.machine.queue.pause();
-      site.machine = undefined;
-      site.disk.cutPower();
+      lostFrames += slot.machine.card.lost;
+      if (slot.disk.underWayCount > 0) cutWrites++;
+      slot.machine.queue.pause();
+      slot.machine = undefined;
+      slot.disk.cutPower();
       // Unlink the machine from its peers. Their packets then wait for its next boot, as if TCP kept retransmitting them.
-      for (const other of sites.values()) other.machine?.card.unlink(site.options.address);
+      for (const other of slots.values()) other.machine?.card.unlink(slot.options.address);
     },
-    machine: (name) => sites.get(name)?.machine,
+    machine: (name) => slots.get(name)?.machine,
     onFrame(listener) {
       frameListener = listener;
     },
@@ -306,9 +306,9 @@ export function createSimulation(options: SimulationOptions): Simulation {
       return disks.get(name)!;
     },
     setLink(from, to, fault) {
-      const receiver = siteOf(to);
+      const receiver = slotOf(to);
       receiver.faults.set(from, fault);
-      receiver.machine?.card.setFault(siteOf(from).options.address, fault);
+      receiver.machine?.card.setFault(slotOf(from).options.address, fault);
     },
     partition(...groups) {
       for (const [at, group] of groups.entries())
@@ -320,7 +320,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
             }
     },
     heal() {
-      for (const site of sites.values()) for (const from of [...site.faults.keys()]) simulation.setLink(from, site.options.name, {});
+      for (const slot of slots.values()) for (const from of [...slot.faults.keys()]) simulation.setLink(from, slot.options.name, {});
     },
     until: (predicate, limitMs, what) =>
       waitFor({

@@ -52,7 +52,7 @@ export interface FileStores {
   openStore(name: string): OpenStore | undefined;
 }
 
-interface Surroundings {
+interface BackedFilesHost {
   readonly disk: Disk;
   readonly nowMs: () => number;
   tree(): FileTree;
@@ -86,7 +86,7 @@ export class BackedFiles implements BackingSource {
   /** The stores that no file referred to at startup. They aren't freed yet, because a resumed process may still open them. */
   #reserved: readonly string[] = [];
 
-  constructor(private readonly machine: Surroundings) {}
+  constructor(private readonly machine: BackedFilesHost) {}
 
   /** Loads the stores that files refer to, once `treeLoaded` resolves. If a store can't be read, reading its files fails with EIO. */
   async load(treeLoaded: Promise<void>): Promise<void> {

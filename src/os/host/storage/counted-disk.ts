@@ -9,18 +9,18 @@ export interface PendingCounter {
 
 export function createPendingCounter(onSettled: () => void): PendingCounter {
   const settled = (): void => {
-    underWay.size--;
+    counter.size--;
     onSettled();
   };
-  const underWay = {
+  const counter = {
     size: 0,
     count<T>(operation: Promise<T>): Promise<T> {
-      underWay.size++;
+      counter.size++;
       operation.then(settled, settled);
       return operation;
     },
   };
-  return underWay;
+  return counter;
 }
 
 /** The same disk, with each of its operations counted. */

@@ -4,7 +4,7 @@
  */
 import { byteLength, bytesOf, hasRawBytes } from '#stdlib';
 import type { Stop } from '../machine/clock.ts';
-import { appendBytes, type Filled } from './growing-bytes.ts';
+import { appendBytes, type UsedLengths } from './growing-bytes.ts';
 import { FileError, type Backing, type FileListener, type FileOwner, type Files, type FileStat } from './files.ts';
 
 /** A file, a directory or a link, as stored. */
@@ -22,7 +22,7 @@ const storable = (content: string | Uint8Array): string | Uint8Array =>
   typeof content === 'string' && hasRawBytes(content) ? bytesOf(content) : content;
 
 export const MAX_LINKS = 16;
-const REACHED_MAX = 1_024;
+const DIRECTORY_CACHE_MAX = 1_024;
 
 /** The disk overhead of each file, directory or link. */
 export const ENTRY_BYTES = 512;
@@ -165,19 +165,19 @@ export function spaceOf(top: Node | undefined): number {
 export function createFileTree(options: TreeOptions): FileTree {
   const root = newDirectory(0o755, options.nowMs());
   const watchers = new Map<string, Set<FileListener>>();
-  const filled: Filled = new WeakMap();
+  const usedLengths: UsedLengths = new WeakMap();
   /** Caches directory lookups, like the kernel's dentry cache. It's cleared when a directory is removed. */
-  const reached = new Map<string, Directory>();
+  const directoryCache = new Map<string, Directory>();
   const find = (path: string, followLast: boolean): Found => {
     const slash = path.lastIndexOf('/');
     const directory = path.slice(0, slash + 1);
     const name = path.slice(slash + 1);
-    const parent = reached.get(directory);
+    const parent = directoryCache.get(directory);
     const node = parent?.entries.get(name);
     if (parent && (node ? node.kind !== 'symlink' : !/^\.{0,2}$/.test(name))) return { node, parent, name, path };
     const found = walk(root, path, followLast, 0);
-    if (reached.size >= REACHED_MAX) reached.clear();
-    if (found.parent && found.path === path) reached.set(directory, found.parent);
+    if (directoryCache.size >= DIRECTORY_CACHE_MAX) directoryCache.clear();
+    if (found.parent && found.path === path) directoryCache.set(directory, found.parent);
     return found;
   };
   const changed = (path: string): void => {
@@ -188,7 +188,7 @@ export function createFileTree(options: TreeOptions): FileTree {
   };
   const gone = (path: string, node: Node): void => {
     if (node.kind === 'directory') {
-      reached.clear();
+      directoryCache.clear();
       options.onDirectoryGone?.(path);
     }
     changed(path);
@@ -245,7 +245,7 @@ export function createFileTree(options: TreeOptions): FileTree {
     root,
     nodeAt: (path) => find(path, false).node,
     load(path, node) {
-      reached.clear();
+      directoryCache.clear();
       const parts = pathParts(path);
       let directory = root;
       for (const part of parts.slice(0, -1)) {
@@ -283,7 +283,7 @@ export function createFileTree(options: TreeOptions): FileTree {
       const joined = (existing: Node | undefined): string | Uint8Array => {
         const before = existing ? contentAt(path) : '';
         if (typeof before === 'string' && typeof content === 'string' && !hasRawBytes(content)) return before + content;
-        return appendBytes(filled, bytesOf(before), bytesOf(content));
+        return appendBytes(usedLengths, bytesOf(before), bytesOf(content));
       };
       put(path, joined, appendOptions, content);
     },

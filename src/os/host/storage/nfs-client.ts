@@ -77,7 +77,7 @@ class NfsMount implements NetworkMount {
   #waiting: AbortController | undefined;
   /** The source of the cache change in progress: the server, or a local append of this content. */
   #cause: 'server' | { readonly content: string | Uint8Array } | undefined;
-  #isAway = false;
+  #isServerDown = false;
   #unmountedMs = Infinity;
 
   constructor(
@@ -126,15 +126,15 @@ class NfsMount implements NetworkMount {
     for (let number = 1; clock.monotonicMs() < this.#unmountedMs + (this.#isDirty() ? LINGER_MS : 0); number++) {
       try {
         if (failedMs !== undefined || this.#isDirty() || (await this.#hasChanges(server))) await this.#exchange(server, number);
-        if (this.#isAway) telemetry.log('info', `nfs: server ${this.request.server} OK`);
-        [failedMs, this.#isAway] = [undefined, false];
+        if (this.#isServerDown) telemetry.log('info', `nfs: server ${this.request.server} OK`);
+        [failedMs, this.#isServerDown] = [undefined, false];
       } catch (error) {
         if (!(error instanceof RpcError)) throw error;
         server.close();
         failedMs ??= clock.monotonicMs();
-        const isAway = error.code === 'NotFound' || clock.monotonicMs() - failedMs >= SOFT_TIMEOUT_MS;
-        if (isAway && !this.#isAway) telemetry.log('warning', `nfs: server ${this.request.server} not responding, timed out`);
-        this.#isAway = isAway;
+        const isServerDown = error.code === 'NotFound' || clock.monotonicMs() - failedMs >= SOFT_TIMEOUT_MS;
+        if (isServerDown && !this.#isServerDown) telemetry.log('warning', `nfs: server ${this.request.server} not responding, timed out`);
+        this.#isServerDown = isServerDown;
         await clock.sleep(RETRY_MS);
       }
     }
@@ -201,7 +201,8 @@ class NfsMount implements NetworkMount {
     const reading =
       <Rest extends unknown[], Result>(act: (path: string, ...rest: Rest) => Result) =>
       (path: string, ...rest: Rest): Result => {
-        if (this.#isAway || this.#pending.length > PENDING_MAX || !this.kernel.process(this.process.pid)) throw new FileError('EIO', path);
+        if (this.#isServerDown || this.#pending.length > PENDING_MAX || !this.kernel.process(this.process.pid))
+          throw new FileError('EIO', path);
         return act(path, ...rest);
       };
     const writing = <Rest extends unknown[]>(act: (path: string, ...rest: Rest) => void) =>

@@ -10,7 +10,7 @@ import { replay, storedOf } from './stored-files.ts';
 import { copyNodes } from '../snapshot/file-entries.ts';
 import type { Overlay, SavedLayer } from '../machine/process.ts';
 
-interface Place {
+interface ResolvedPath {
   readonly files: Files;
   readonly path: string;
   readonly readOnly: boolean;
@@ -45,7 +45,7 @@ export function createOverlay(
     return near;
   };
 
-  const placeOf = (given: string): Place => {
+  const resolveMount = (given: string): ResolvedPath => {
     const path = cleanPath(given);
     const found = mountsNear(path).find(({ at }) => isWithin(path, at));
     if (!found) return { files: upper, path, readOnly: isReadOnly, mount: undefined };
@@ -67,16 +67,16 @@ export function createOverlay(
     return ordered.filter(({ at }) => at !== path && isWithin(at, path)).map(({ at }) => pathParts(at.slice(path.length))[0]!);
   };
   const layerOf = (path: string): Files | undefined => (upper.stat(path, { follow: false }) ? upper : isInBase(path) ? base : undefined);
-  const reading = (path: string): Place => {
-    const place = placeOf(path);
+  const reading = (path: string): ResolvedPath => {
+    const place = resolveMount(path);
     if (place.mount) return place;
     const layer = layerOf(place.path);
     if (!layer && mountNames(path).length === 0) throw new FileError('ENOENT', path);
     return { ...place, files: layer ?? upper };
   };
   /** Prepares a write: throws if the path is read-only, and copies its parent directories from the image into the writable layer. */
-  const prepare = (path: string): Place => {
-    const place = placeOf(path);
+  const prepare = (path: string): ResolvedPath => {
+    const place = resolveMount(path);
     if (place.readOnly) throw new FileError('EROFS', path);
     if (place.mount) return place;
     const parentPath = parentOf(place.path);
@@ -92,8 +92,8 @@ export function createOverlay(
     }
     return place;
   };
-  const copyUp = (path: string): Place => {
-    const place = placeOf(path);
+  const copyUp = (path: string): ResolvedPath => {
+    const place = resolveMount(path);
     const stat = !place.mount && !upper.stat(place.path) ? inBase(place.path) : undefined;
     const ready = prepare(path);
     if (stat?.kind === 'file') upper.write(ready.path, base.readBytes(place.path), { mode: stat.mode, owner: stat });
@@ -112,7 +112,7 @@ export function createOverlay(
       return (saved = { toJSON: () => ({ files: [...nodes].map(([path, node]) => [path, storedOf(node)]), removed }) });
     },
     stat(path, options) {
-      const place = placeOf(path);
+      const place = resolveMount(path);
       if (place.mount) return place.files.stat(place.path, options);
       const found = upper.stat(place.path, options) ?? (isHidden(place.path) ? undefined : base.stat(place.path, options));
       if (found || mountNames(path).length === 0) return found;
@@ -127,7 +127,7 @@ export function createOverlay(
       return place.files.readBytes(place.path);
     },
     write(path, content, options) {
-      const place = placeOf(path);
+      const place = resolveMount(path);
       const below = !place.mount && !upper.stat(place.path) ? inBase(place.path) : undefined;
       prepare(path);
       place.files.write(place.path, content, below ? { owner: below, ...options, mode: options?.mode ?? below.mode } : options);
@@ -137,7 +137,7 @@ export function createOverlay(
       place.files.append(place.path, content, options);
     },
     list(path) {
-      const place = placeOf(path);
+      const place = resolveMount(path);
       if (place.mount) return [...new Set([...place.files.list(place.path), ...mountNames(path)])].sort();
       const names = new Set(mountNames(path));
       const above = upper.stat(place.path);
@@ -164,7 +164,7 @@ export function createOverlay(
       place.files.makeDirectory(place.path, options);
     },
     remove(path, options = {}) {
-      const place = placeOf(path);
+      const place = resolveMount(path);
       if (place.readOnly) throw new FileError('EROFS', path);
       if (place.mount) return place.files.remove(place.path, options);
       const stat = this.stat(path, { follow: false });
@@ -175,8 +175,8 @@ export function createOverlay(
       saved = undefined;
     },
     rename(from, to) {
-      const source = placeOf(from);
-      const target = placeOf(to);
+      const source = resolveMount(from);
+      const target = resolveMount(to);
       if (source.readOnly && source.mount === target.mount) throw new FileError('EROFS', from);
       if (source.mount && source.mount === target.mount) return source.files.rename(source.path, target.path);
       const stat = this.stat(from, { follow: false });
@@ -213,7 +213,7 @@ export function createOverlay(
       place.files.changeTime(place.path, modifiedMs);
     },
     watch(path, listener: FileListener): Stop {
-      const place = placeOf(path);
+      const place = resolveMount(path);
       if (!place.mount) return upper.watch(place.path, listener);
       const { mount } = place;
       return mount.files.watch(place.path, (changed) =>

@@ -82,7 +82,7 @@ export async function callBuiltin(run: RunningAwk, name: string, args: readonly 
     case 'match':
       return match(run, args);
   }
-  const { state, world } = run;
+  const { state, io } = run;
   const values: Value[] = [];
   for (const arg of args) values.push(await run.value(arg));
   const [first, ...rest] = values;
@@ -92,20 +92,20 @@ export async function callBuiltin(run: RunningAwk, name: string, args: readonly 
     case 'sprintf':
       return state.format(name, values);
     case 'rand':
-      return world.random.next();
+      return io.random.next();
     case 'srand':
-      return world.reseed(args.length > 0 ? numberOf(first) : world.nowSeconds);
+      return io.reseed(args.length > 0 ? numberOf(first) : io.nowSeconds);
     case 'close':
-      return world.close(textOf(first));
+      return io.close(textOf(first));
     case 'system':
-      return world.runCommand(textOf(first));
+      return io.runCommand(textOf(first));
     // Output isn't buffered, so there's nothing to flush.
     case 'fflush':
       return 0;
     case 'systime':
-      return world.nowSeconds;
+      return io.nowSeconds;
     case 'strftime':
-      return formatDate(1000 * (rest.length > 0 ? numberOf(rest[0]) : world.nowSeconds), textOf(first ?? '%c'));
+      return formatDate(1000 * (rest.length > 0 ? numberOf(rest[0]) : io.nowSeconds), textOf(first ?? '%c'));
     default:
       return simple[name]!(...values);
   }

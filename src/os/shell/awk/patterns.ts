@@ -5,7 +5,7 @@ import { fromByteString } from '../record-reader.ts';
 import { tokenize } from './tokens.ts';
 
 /** Limits the cache of compiled patterns, because a program can build any number of them from its input. */
-const KEPT_MAX = 64;
+const CACHE_SIZE_MAX = 64;
 
 /** mawk's messages, where they differ from glibc's. */
 const MAWK_REASONS: Readonly<Partial<Record<PatternMistake, string>>> = {
@@ -16,12 +16,12 @@ const MAWK_REASONS: Readonly<Partial<Record<PatternMistake, string>>> = {
 
 /** Returns a function that compiles a pattern, or throws UsageError. `where` is the location for mawk's error message, such as `line 3`. */
 export function awkCompiler(regexps: Regexps, isBusybox: boolean): (source: string, where?: string) => Pattern {
-  const kept = new Map<string, Pattern>();
+  const cache = new Map<string, Pattern>();
   return (source, where = 'run time error') => {
-    if (kept.size > KEPT_MAX) kept.clear();
+    if (cache.size > CACHE_SIZE_MAX) cache.clear();
     try {
-      if (!kept.has(source)) kept.set(source, regexps.compile(source, { dialect: 'awk' }));
-      return kept.get(source)!;
+      if (!cache.has(source)) cache.set(source, regexps.compile(source, { dialect: 'awk' }));
+      return cache.get(source)!;
     } catch (error) {
       if (!(error instanceof PatternError)) throw error;
       if (isBusybox) throw new UsageError(`bad regex '${fromByteString(source)}': ${error.message}`);

@@ -1,12 +1,12 @@
 /** Runs an awk program over records. */
 import type { Pattern } from '#stdlib';
-import { demandLength } from '../input.ts';
+import { checkTextLength } from '../input.ts';
 import { callBuiltin } from './builtins.ts';
 import type { RunningAwk } from './running-awk.ts';
 import type { AwkState } from './state.ts';
 import { AwkError, type AwkProgram, type Expression, type Rule, type Statement } from './syntax.ts';
 import { compareValues, numberOf, textOf, truthOf, type Value } from './values.ts';
-import type { AwkWorld } from './world.ts';
+import type { AwkIo } from './io.ts';
 
 type Jump = { readonly kind: 'next' | 'nextfile' | 'break' | 'continue' } | { readonly kind: 'exit' | 'return'; readonly value: Value };
 
@@ -26,7 +26,7 @@ export class AwkRun implements RunningAwk {
   constructor(
     private readonly program: AwkProgram,
     readonly state: AwkState,
-    readonly world: AwkWorld,
+    readonly io: AwkIo,
   ) {}
 
   /** Runs the BEGIN rules, the main rules for each record, and the END rules. Returns the exit code. */
@@ -49,7 +49,7 @@ export class AwkRun implements RunningAwk {
       if (!(error instanceof Unwinding)) throw error;
       jump = error.jump;
     }
-    if (jump?.kind === 'nextfile') this.world.skipFile();
+    if (jump?.kind === 'nextfile') this.io.skipFile();
     if (jump?.kind === 'exit' && jump.value !== undefined) this.exitCode = numberOf(jump.value) & 0xff;
     return jump?.kind !== 'exit';
   }
@@ -64,7 +64,7 @@ export class AwkRun implements RunningAwk {
   }
 
   private async execute(statement: Statement): Promise<Jump | undefined> {
-    await this.world.pace.spend();
+    await this.io.pace.spend();
     switch (statement.type) {
       case 'expression':
         await this.value(statement.value);
@@ -133,7 +133,7 @@ export class AwkRun implements RunningAwk {
         : (values.length ? values : [this.state.field(0)])
             .map((value) => this.state.text(value, 'OFMT'))
             .join(textOf(this.state.get('OFS'))) + textOf(this.state.get('ORS'));
-    await this.world.write(text, redirect ? { mode: redirect.mode, to: textOf(await this.value(redirect.to)) } : undefined);
+    await this.io.write(text, redirect ? { mode: redirect.mode, to: textOf(await this.value(redirect.to)) } : undefined);
   }
 
   /** The subscript of an array element; several are joined by SUBSEP. */
@@ -242,7 +242,7 @@ export class AwkRun implements RunningAwk {
     const b = await this.value(right);
     if (operator === ' ') {
       const text = this.state.text(a) + this.state.text(b);
-      demandLength(text.length);
+      checkTextLength(text.length);
       return text;
     }
     if (!/[<>=]/.test(operator)) return this.arithmetic(operator, numberOf(a), numberOf(b));
@@ -281,7 +281,7 @@ export class AwkRun implements RunningAwk {
   }
 
   private async getline({ target, file, isCommand = false }: Expression & { type: 'getline' }): Promise<number> {
-    const record = await (file ? this.world.readFrom(textOf(await this.value(file)), isCommand) : this.world.readInput());
+    const record = await (file ? this.io.readFrom(textOf(await this.value(file)), isCommand) : this.io.readInput());
     if (typeof record !== 'string') return record ? -1 : 0;
     if (target) await this.assign(target, this.state.inputText(record));
     else this.state.setRecord(record);

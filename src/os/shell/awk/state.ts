@@ -1,7 +1,7 @@
 /** The variables, arrays and fields of a running awk program. */
 import type { Pattern } from '#stdlib';
 import { MemoryExhausted } from '#host';
-import { demandItems, demandLength } from '../input.ts';
+import { checkItemCount, checkTextLength } from '../input.ts';
 import { UsageError } from '../options.ts';
 import { formatWithoutEscapes } from '../printf.ts';
 import { AwkError } from './syntax.ts';
@@ -65,7 +65,7 @@ export class AwkState {
   }
 
   set(name: string, value: Value): void {
-    if (typeof value === 'string') demandLength(value.length);
+    if (typeof value === 'string') checkTextLength(value.length);
     this.scopeOf(name).set(name, value);
     if (name === 'NF') this.rebuild(numberOf(value));
   }
@@ -131,7 +131,7 @@ export class AwkState {
   }
 
   setRecord(text: string): void {
-    demandLength(text.length);
+    checkTextLength(text.length);
     this.mostFields = Math.max(this.mostFields, this.fields.length);
     this.record = text;
     const lines = this.isBusybox && textOf(this.get('RS')) === '' ? text.split('\n') : [text];
@@ -141,7 +141,7 @@ export class AwkState {
 
   private rebuild(count: number): void {
     if (count < 0) throw new AwkError('negative value assigned to NF', 'Access to negative field');
-    demandItems(count);
+    checkItemCount(count);
     this.fields = Array.from({ length: count }, (_, at) => this.fields[at] ?? '');
     this.record = this.fields.join(textOf(this.get('OFS')));
     this.globals.set('NF', count);
@@ -155,7 +155,7 @@ export class AwkState {
 
   setField(index: number, text: string): void {
     if (index === 0) return this.setRecord(text);
-    demandItems(index);
+    checkItemCount(index);
     while (this.fields.length < index) this.fields.push('');
     this.fields[index - 1] = text;
     this.rebuild(this.fields.length);
@@ -178,7 +178,7 @@ export class AwkState {
         throw new AwkError(`improper conversion in ${caller}("${format}")`);
       }
       const piece = this.convert(shape, letter, value);
-      demandLength((length += piece.length));
+      checkTextLength((length += piece.length));
       return piece;
     });
   }
@@ -195,7 +195,7 @@ export class AwkState {
     const isCode = typeof value === 'number' || (value instanceof InputText && value.isNumber);
     let text = isText ? this.text(value).slice(0, precision) : textOf(number);
     if (letter === 'c') text = isCode ? String.fromCharCode(number & 0xff) : (text[0] ?? '\0');
-    demandLength(width);
+    checkTextLength(width);
     return shape.includes('-') ? text.padEnd(width) : text.padStart(width);
   }
 }

@@ -4,7 +4,7 @@ import { withoutByteOrderMark } from '#stdlib';
 import { FunctionReturn, LoopControl, ShellError, ShellExit } from '../control-flow.ts';
 import { openForReading, readerOf, tryStat } from '../io.ts';
 import { prepareLaunch } from '../launch.ts';
-import { demandNesting } from '../limits.ts';
+import { checkNestingLimit } from '../limits.ts';
 import { fileErrorText } from '../messages.ts';
 import { resolvePath } from '../paths.ts';
 import { executableKey } from '../program.ts';
@@ -93,7 +93,7 @@ async function source(name: string, args: readonly string[], shell: RunningShell
   const [path, ...rest] = args;
   const { state } = shell;
   if (path === undefined) return state.dialect === 'dash' ? 0 : refuseUsage(shell, name, { bash: 'filename argument required', dash: '' });
-  demandNesting('source', name, state.sources + 1);
+  checkNestingLimit('source', name, state.sources + 1);
   const outer = state.positional;
   if (rest.length > 0 && (state.dialect !== 'dash' || (await shell.tolerate('arguments for a sourced file')))) state.positional = rest;
   const hasArguments = state.positional === rest;
@@ -118,7 +118,7 @@ async function source(name: string, args: readonly string[], shell: RunningShell
 
 async function evaluate(args: readonly string[], shell: RunningShell): Promise<number> {
   const { state } = shell;
-  demandNesting('eval', 'eval', state.evals + 1);
+  checkNestingLimit('eval', 'eval', state.evals + 1);
   state.evals++;
   try {
     return await shell.runText(args.join(' '), { kind: 'eval', name: 'eval' });

@@ -4,7 +4,7 @@ import { messageFor, type DialectMessage } from '../dialect.ts';
 import { attributesOf, declarationOf, declaredValue, dollarQuoted, singleQuoted, tracedWord } from '../quoting.ts';
 import { assignValue, keyOf } from '../references.ts';
 import type { Builtin, RunningShell } from '../running-shell.ts';
-import { demandWritable, exportFunction, functionVariable, makeLocal, targetOf, type ShellState, type Variable } from '../state.ts';
+import { checkWritable, exportFunction, functionVariable, makeLocal, targetOf, type ShellState, type Variable } from '../state.ts';
 import {
   fail,
   forEachOperand,
@@ -131,7 +131,7 @@ async function declareVariable(declaration: Declaration, word: string, shell: Ru
       ? !state.scopes.some((scope) => scope.has(name))
       : text !== undefined || (command === 'local' && state.dialect === 'ash') || (off.includes('r') && isScoped(command)))
   ) {
-    if (state.dialect !== 'bash') demandWritable(state, name);
+    if (state.dialect !== 'bash') checkWritable(state, name);
     await shell.complain(`${name}: readonly variable`, isScoped(command) || /a/i.test(on) ? command : undefined);
     if (command === 'export') state.variables.get(name)!.exported = !off;
     if (state.options.errexit && !isScoped(command)) throw new ShellExit(1);

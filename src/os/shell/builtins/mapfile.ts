@@ -1,10 +1,10 @@
 /** The `mapfile` builtin, also named `readarray`, reads lines into an array. */
 import { textOf, bytesOf } from '#stdlib';
-import { demandItems } from '../input.ts';
+import { checkItemCount } from '../input.ts';
 import { readerOf } from '../io.ts';
 import { singleQuoted } from '../quoting.ts';
 import { assignValue } from '../references.ts';
-import { demandWritable, setVariable, variableOf } from '../state.ts';
+import { checkWritable, setVariable, variableOf } from '../state.ts';
 import { betweenCommands } from '../traps.ts';
 import { integerOf, invalidName, isName, refuse, type BuiltinBody } from './builtin.ts';
 import { descriptorProblem, readInto } from './read.ts';
@@ -22,7 +22,7 @@ export const mapfile: BuiltinBody = async (options, shell, command) => {
   const [name = 'MAPFILE'] = options.operands;
   if (name === '') return refuse(shell, command, 'empty array variable name', 2);
   if (!isName(name)) return refuse(shell, command, invalidName(name));
-  demandWritable(state, name);
+  checkWritable(state, name);
   if (variableOf(state, name)?.isAssociative) return refuse(shell, command, `${name}: not an indexed array`);
   const kept = options.has('O') ? variableOf(state, name)?.value : undefined;
   setVariable(state, name, typeof kept === 'string' ? new Map([[0, kept]]) : (kept ?? new Map()));
@@ -35,7 +35,7 @@ export const mapfile: BuiltinBody = async (options, shell, command) => {
     if (isLast && bytes.length === 0) break;
     if (count % LINES_PER_TURN === 0) await betweenCommands(shell);
     if (count < 0) continue;
-    demandItems(count);
+    checkItemCount(count);
     if (!isLast && !options.has('t')) bytes.push(delimiter);
     const line = textOf(Uint8Array.from(bytes)).split('\0', 1)[0]!;
     const key = numberOf('O') + count;

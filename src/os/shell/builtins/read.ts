@@ -3,7 +3,7 @@ import type { Stop, Terminal } from '#host';
 import { bytesOf, textOf } from '#stdlib';
 import type { DialectMessage } from '../dialect.ts';
 import { expandReference } from '../expand.ts';
-import { demandLength } from '../input.ts';
+import { checkTextLength } from '../input.ts';
 import { readerOf, type SharedReader } from '../io.ts';
 import { JobSignalled } from '../jobs.ts';
 import type { Argument, GivenOptions } from '../options.ts';
@@ -53,7 +53,7 @@ export async function readInto(bytes: number[], reader: SharedReader, format: Re
       if (format.countsBytes) left--;
       isEscaped = isEscape;
     }
-    demandLength((total += at));
+    checkTextLength((total += at));
     reader.unread(chunk.subarray(at));
   }
   return 0;
@@ -80,7 +80,7 @@ function poll(shell: RunningShell, reader: SharedReader): Promise<number> {
 async function readRecord(shell: RunningShell, reader: SharedReader, options: GivenOptions): Promise<InputRecord> {
   const { terminal } = reader;
   const isBash = shell.state.dialect === 'bash';
-  const giveBack = terminal?.borrow({ ...(options.has('s') && { echo: false }), ...(options.last('n', 'N', 'd') && { icanon: false }) });
+  const restoreMode = terminal?.borrow({ ...(options.has('s') && { echo: false }), ...(options.last('n', 'N', 'd') && { icanon: false }) });
   const finished = new AbortController();
   const bytes: number[] = [];
   let stopTimer: Stop | undefined;
@@ -98,7 +98,7 @@ async function readRecord(shell: RunningShell, reader: SharedReader, options: Gi
   } finally {
     finished.abort();
     stopTimer?.();
-    giveBack?.();
+    restoreMode?.();
   }
 }
 

@@ -1,5 +1,5 @@
 /** C's strftime with the additions of GNU date, in UTC and in the C locale. */
-import { demandLength } from '../input.ts';
+import { checkTextLength } from '../input.ts';
 
 export const DAYS: readonly string[] = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 export const MONTHS: readonly string[] = [
@@ -88,7 +88,7 @@ export function formatDate(ms: number, format: string): string {
   return format.replace(/%([-_0^#]{0,8})(\d{0,9})[EO]?(:{1,3}z|.)/g, (all, flags: string, width: string, letter: string) => {
     const field = SHORTHANDS[letter] ? formatDate(ms, SHORTHANDS[letter]) : fields[letter];
     if (field === undefined) return all;
-    demandLength((length += Number(width)));
+    checkTextLength((length += Number(width)));
     const [value, usualWidth, usualFiller = '0'] = typeof field === 'string' ? [field, 0, ' '] : field;
     let text = String(value);
     if (letter === 'N') return text.padEnd(Number(width), '0').slice(0, Number(width || 9));

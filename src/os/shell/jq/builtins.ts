@@ -6,7 +6,7 @@ import { operands, pathsOf, results, run, step, type Builtin, type Item, type Sc
 import { changeAt, deletePaths, valueAt, type Path } from './paths.ts';
 import type { Filter } from './syntax.ts';
 import { bounded, compare, format, isTrue, JqError, operate, shown, sortedKeys, textOf, typeOf, type Fields } from './values.ts';
-import { regularFunctions } from './regular.ts';
+import { regexFunctions } from './regex-functions.ts';
 import { selected, SELECTION_FUNCTIONS } from './selection.ts';
 
 /** How deep recurse, repeat, while and until may go. */
@@ -18,7 +18,7 @@ const plain =
   ({ value }) => [{ value: compute(value) }];
 
 /** Defines a builtin that calls `compute` for each combination of its arguments' values. */
-const over = (compute: (value: unknown, ...args: unknown[]) => unknown): Builtin =>
+const withArgumentValues = (compute: (value: unknown, ...args: unknown[]) => unknown): Builtin =>
   function* ({ value }, args, scope) {
     const combine = function* (at: number, sofar: readonly unknown[]): Generator<Item> {
       const arg = args[at];
@@ -278,9 +278,9 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ...valueFunctions.map(([name, compute]): [string, Builtin] => [`${name}/0`, plain(compute)]),
   ...argumentFunctions.map(([name, compute]): [string, Builtin] => [
     name,
-    over(compute as (value: unknown, ...args: unknown[]) => unknown),
+    withArgumentValues(compute as (value: unknown, ...args: unknown[]) => unknown),
   ]),
-  ...regularFunctions(over),
+  ...regexFunctions(withArgumentValues),
   ...Object.entries(COLLECTION_FUNCTIONS),
   ...Object.entries(SELECTION_FUNCTIONS),
   ['debug/1', (item) => [item]],
@@ -348,6 +348,6 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ],
   ['env/0', (_item, _args, { variables }) => [{ value: variables.get('ENV')?.value }]],
   ['now/0', (_item, _args, { variables }) => [{ value: variables.get('__now')?.value }]],
-  ['format/1', over((value, name) => format(textOf(name), value))],
+  ['format/1', withArgumentValues((value, name) => format(textOf(name), value))],
   ['tosorted/0', plain((value) => sortedKeys(value) as Fields)],
 ]);

@@ -1,6 +1,6 @@
 /** Evaluates a jq filter, which yields any number of results for one input. In a path expression, each result also has its path. */
 import { isObject, type Regexps } from '#stdlib';
-import { demandLength } from '../input.ts';
+import { checkTextLength } from '../input.ts';
 import { unitsOf } from '../pace.ts';
 import { changeAt, valueAt, type Path } from './paths.ts';
 import { JqSyntaxError, parseFilter, type Filter } from './syntax.ts';
@@ -205,7 +205,7 @@ function* fold(filter: Filter & { type: 'reduce' | 'foreach' }, item: Item, scop
 }
 
 function* text(filter: Filter & { type: 'text' }, item: Item, scope: Scope, at = 0, sofar = ''): Generator<Item> {
-  demandLength(sofar.length);
+  checkTextLength(sofar.length);
   const part = filter.parts[at];
   if (part === undefined) yield { value: sofar };
   else if (typeof part === 'string') yield* text(filter, item, scope, at + 1, sofar + part);

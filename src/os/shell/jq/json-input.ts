@@ -1,6 +1,6 @@
 /** Reads jq's input: JSON values one after the other. */
 import { INPUT_LENGTH_MAX, MemoryExhausted, type ByteReader } from '#host';
-import { demandItems } from '../input.ts';
+import { checkItemCount } from '../input.ts';
 import { DEPTH_MAX, JqError } from './values.ts';
 
 const unfinished = (): JqError => new JqError('parse error: Invalid numeric literal or unfinished JSON term');
@@ -40,7 +40,7 @@ export function readValues(given: string): unknown[] {
     } catch (error) {
       throw error instanceof SyntaxError ? unfinished() : error;
     }
-    demandItems(values.length);
+    checkItemCount(values.length);
     at = end - 1;
   }
   return values;

@@ -1,7 +1,7 @@
 /** JSON values as jq sees them: their types, order, arithmetic and texts. */
 import { decodeBase64Url, encodeBase64, encodePercent, isObject, NESTING_MAX } from '#stdlib';
 import { INPUT_LENGTH_MAX, MemoryExhausted, TEXT_LENGTH_MAX } from '#host';
-import { demandItems, demandLength } from '../input.ts';
+import { checkItemCount, checkTextLength } from '../input.ts';
 
 /** A failure of a program while it runs; `value` is what `catch` gets. */
 export class JqError extends Error {
@@ -93,11 +93,11 @@ function add(a: unknown, b: unknown): unknown {
   if (typeOf(b) === 'null') return a;
   if (typeof a === 'number' && typeof b === 'number') return a + b;
   if (typeof a === 'string' && typeof b === 'string') {
-    demandLength(a.length + b.length);
+    checkTextLength(a.length + b.length);
     return a + b;
   }
   if (Array.isArray(a) && Array.isArray(b)) {
-    demandItems(a.length + b.length);
+    checkItemCount(a.length + b.length);
     return (a as unknown[]).concat(b);
   }
   if (isObject(a) && isObject(b)) return { ...a, ...b };

@@ -1,7 +1,7 @@
 /** The text that nano edits, and the edits that need no prompt. As in nano, the text always ends with an empty line. */
 import { Buffer } from './buffer.ts';
 
-export interface Place {
+export interface Position {
   readonly row: number;
   readonly column: number;
 }
@@ -34,7 +34,7 @@ export class Document extends Buffer {
   }
 
   /** Returns the place one character away from the cursor, across line ends. */
-  neighbor(step: 1 | -1): Place {
+  neighbor(step: 1 | -1): Position {
     const { row, lines } = this;
     const column = this.column + step;
     if (column < 0) return row === 0 ? { row, column: 0 } : { row: row - 1, column: lines[row - 1]!.length };
@@ -42,7 +42,7 @@ export class Document extends Buffer {
     return { row, column: this.#isInsideCharacter(column) ? column + step : column };
   }
 
-  moveTo({ row, column }: Place): void {
+  moveTo({ row, column }: Position): void {
     [this.row, this.column] = [row, column];
   }
 
@@ -78,10 +78,10 @@ export class Document extends Buffer {
   }
 
   /** Returns every match, ignoring case, in the order in which a search from the cursor finds them. */
-  matches(text: string, includesCursor: boolean): Place[] {
+  matches(text: string, includesCursor: boolean): Position[] {
     const wanted = text.toLowerCase();
     const all = this.lines.flatMap((line, row) => {
-      const places: Place[] = [];
+      const places: Position[] = [];
       for (let column = 0; column + text.length <= line.length; column++) {
         if (line.slice(column, column + text.length).toLowerCase() !== wanted) continue;
         places.push({ row, column });
@@ -90,7 +90,7 @@ export class Document extends Buffer {
       return places;
     });
     const from = this.column + (includesCursor ? 0 : 1);
-    const isAhead = ({ row, column }: Place): boolean => row > this.row || (row === this.row && column >= from);
+    const isAhead = ({ row, column }: Position): boolean => row > this.row || (row === this.row && column >= from);
     return [...all.filter(isAhead), ...all.filter((place) => !isAhead(place))];
   }
 

@@ -10,7 +10,7 @@ import { AwkRun } from '../awk/run.ts';
 import { AwkState } from '../awk/state.ts';
 import { AwkError } from '../awk/syntax.ts';
 import { unescaped } from '../awk/tokens.ts';
-import { assignWord, AwkWorld } from '../awk/world.ts';
+import { assignWord, AwkIo } from '../awk/io.ts';
 import { readText } from '../input.ts';
 import { failureText } from '../messages.ts';
 import { openOperand, tryFile } from '../operand-file.ts';
@@ -50,15 +50,15 @@ async function run(process: Tool, options: GivenOptions, programs: Programs): Pr
   ] as const)
     for (const [key, value] of Object.entries(values)) state.setElement(array, key, state.inputText(toByteString(value)));
   state.set('ARGC', operands.length + 1);
-  const world = new AwkWorld(process, programs, state);
+  const io = new AwkIo(process, programs, state);
   try {
     compileLiterals(source, compile);
-    return await new AwkRun(parseAwk(source), state, world).run();
+    return await new AwkRun(parseAwk(source), state, io).run();
   } catch (error) {
     if (error instanceof AwkError) throw new UsageError(fromByteString(describe(error, state, source, options.value('f'))));
     throw error instanceof PatternError ? new UsageError(error.message) : error;
   } finally {
-    await world.closeOutputs();
+    await io.closeOutputs();
   }
 }
 

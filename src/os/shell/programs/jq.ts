@@ -3,10 +3,10 @@
  * language, start with ../jq/syntax.ts and ../jq/evaluate.ts.
  */
 import { BrokenPipeError, INPUT_LENGTH_MAX, type Process, type Program } from '#host';
-import { demandItems, ITEMS_MAX, lineBlocks, readBytes } from '../input.ts';
+import { checkItemCount, ITEMS_MAX, lineBlocks, readBytes } from '../input.ts';
 import { builtins } from '../jq/builtins.ts';
 import { baseScope, results, STEPS_MAX } from '../jq/evaluate.ts';
-import { usesRegexps } from '../jq/regular.ts';
+import { usesRegexps } from '../jq/regex-functions.ts';
 import { readValues, streamValues } from '../jq/json-input.ts';
 import { JqSyntaxError, parseFilter, type Filter } from '../jq/syntax.ts';
 import { bounded, isTrue, JqError, sortedKeys } from '../jq/values.ts';
@@ -134,7 +134,7 @@ async function* inputBatches(process: Process, { letters, files, filter }: Optio
   const text = texts.join(isRaw ? '' : '\n');
   if (isRaw && isSlurped) return yield [text];
   const values = isRaw && text !== '' ? text.replace(/\n$/, '').split('\n', ITEMS_MAX + 1) : readValues(text);
-  demandItems(values.length);
+  checkItemCount(values.length);
   yield isSlurped ? [values] : values;
 }
 
@@ -169,7 +169,7 @@ async function runFilter(process: Process, filter: Filter, options: Options): Pr
   const scope = baseScope(builtins, options.variables, inputs, { regexps });
   const pace = createPace(process);
   /** Charges the steps since the last result or input to `pace`, and resets the step budget. */
-  const pay = (units: number): Promise<void> | undefined => {
+  const chargeSteps = (units: number): Promise<void> | undefined => {
     const steps = STEPS_MAX - scope.meter.left;
     scope.meter.left = STEPS_MAX;
     return pace.spend(units + unitsOf(steps * 16));
@@ -183,14 +183,14 @@ async function runFilter(process: Process, filter: Filter, options: Options): Pr
         last = value;
         any = true;
         await process.stdout.write(printed(value, options));
-        await pay(8);
+        await chargeSteps(8);
       }
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
       await process.stderr.write(`jq: error (at <stdin>:0): ${error.message}\n`);
       status = 5;
     }
-    await pay(1);
+    await chargeSteps(1);
   };
   for await (const batch of inputBatches(process, options)) {
     waiting = batch.toReversed();

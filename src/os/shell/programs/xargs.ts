@@ -3,8 +3,8 @@ import type { Program } from '#host';
 import { byteLength } from '#stdlib';
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../applet.ts';
 import { createConfirm } from '../confirm.ts';
-import { demandLength } from '../input.ts';
-import { keptReading, shareReader } from '../io.ts';
+import { checkTextLength } from '../input.ts';
+import { keptOpenReader, shareReader } from '../io.ts';
 import { notFoundText, prepareLaunch, spawnChild } from '../launch.ts';
 import { openOperand, requireFile } from '../operand-file.ts';
 import type { OptionSpec } from '../options.ts';
@@ -101,7 +101,7 @@ async function* itemsOf(process: Tool, options: GivenOptions, records: RecordRea
     line += fromByteString(record.text);
     if (separator !== undefined) yield { text: line, endsLine: true };
     else if (record.text.replaceAll('\\\\', '').endsWith('\\') && !(await records.isAtEnd())) {
-      demandLength((line += '\n').length);
+      checkTextLength((line += '\n').length);
       continue;
     } else
       for (const item of wordsOf(line, isWhole, process)) {
@@ -165,7 +165,7 @@ async function run(process: Tool, options: GivenOptions, programs: Programs): Pr
   if (options.last('p', 'o') && !terminal) throw new UsageError('failed to open /dev/tty for reading: No such device or address');
   const confirm = options.has('p') && createConfirm({ ...process, stdin: terminal!.input });
   const input = options.has('o') ? terminal!.input : options.has('a') ? process.stdin : undefined;
-  const stdin = input && keptReading(shareReader(input));
+  const stdin = input && keptOpenReader(shareReader(input));
   const parallel = Math.min(PARALLEL_MAX, Number(options.value('P') ?? 1) || PARALLEL_MAX);
   const running = new Set<Promise<void>>();
   const pace = createPace(process);

@@ -1,6 +1,6 @@
 /** Runs a parsed sed script on each input line, with the pattern space, the hold space, branches and address ranges. */
 import { UsageError } from '../applet.ts';
-import { demandItems, demandLength } from '../input.ts';
+import { checkItemCount, checkTextLength } from '../input.ts';
 import { unitsOf, type Pace } from '../pace.ts';
 import { toByteString } from '../record-reader.ts';
 import type { ScriptFiles, SedInput, SedOutput } from './streams.ts';
@@ -213,8 +213,8 @@ export class SedRun {
   private async cycle(): Promise<'print' | 'discard'> {
     const { separator, pace, isQuiet } = this.settings;
     for (let at = 0; at < this.commands.length; at++) {
-      demandLength(Math.max(this.pattern.length, this.hold.length));
-      demandItems(this.after.length);
+      checkTextLength(Math.max(this.pattern.length, this.hold.length));
+      checkItemCount(this.after.length);
       await pace.spend();
       const command = this.commands[at]!;
       const { letter } = command;

@@ -81,7 +81,7 @@ export class LineEditor {
   async read(prompt: string, text = ''): Promise<LineResult> {
     const { history, modes: [on, off] = ['', ''] } = this.options;
     this.#hasEcho = this.terminal.mode.echo;
-    const giveBack = this.terminal.borrow(RAW_INPUT);
+    const restoreMode = this.terminal.borrow(RAW_INPUT);
     this.#prompt = prompt;
     this.#lines.clear();
     this.#index = history.length;
@@ -96,7 +96,7 @@ export class LineEditor {
       return result;
     } finally {
       this.#keys.release();
-      giveBack();
+      restoreMode();
     }
   }
 

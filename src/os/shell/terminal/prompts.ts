@@ -15,9 +15,9 @@ export const withoutPromptMarks = (output: string): string =>
 
 /** Reads a line from the terminal without echo. */
 export async function readPassword(terminal: Terminal, prompt: string): Promise<string> {
-  const giveBack = terminal.borrow({ echo: false, icanon: true, icrnl: true });
+  const restoreMode = terminal.borrow({ echo: false, icanon: true, icrnl: true });
   await terminal.output.write(prompt);
-  const line = await linesOf(terminal.input).next().finally(giveBack);
+  const line = await linesOf(terminal.input).next().finally(restoreMode);
   await terminal.output.write('\n');
   return line.done ? '' : line.value;
 }

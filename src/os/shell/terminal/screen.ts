@@ -73,7 +73,7 @@ class FullScreen implements Screen {
   readonly #keys: KeyReader;
   readonly #reported: Record<EditorProperty, boolean> = { unsaved: false, 'ctrl-v': false };
   /** Restores the terminal's mode. It's set only while the program has the screen. */
-  #giveBack: Stop | undefined;
+  #restoreMode: Stop | undefined;
   /** The rest of a paste that is being read key by key, in reverse order. */
   #pasted: string[] = [];
 
@@ -99,14 +99,14 @@ class FullScreen implements Screen {
 
   async enter(): Promise<void> {
     await this.terminal.untilForeground();
-    this.#giveBack = this.terminal.borrow(RAW_INPUT);
+    this.#restoreMode = this.terminal.borrow(RAW_INPUT);
     await this.terminal.output.write(`\x1b[?1049h${BRACKETED_PASTE_ON}`);
   }
 
   leave(): void {
     this.#keys.release();
-    this.#giveBack?.();
-    this.#giveBack = undefined;
+    this.#restoreMode?.();
+    this.#restoreMode = undefined;
     this.#reported['ctrl-v'] = false;
   }
 
@@ -134,13 +134,13 @@ class FullScreen implements Screen {
   }
 
   async readSuspended(): Promise<Input | undefined> {
-    const giveBack = this.terminal.borrow(RAW_INPUT);
+    const restoreMode = this.terminal.borrow(RAW_INPUT);
     await this.terminal.output.write(CURSOR_AND_BRACKETED_PASTE_ON);
-    return this.readInput(() => Promise.resolve()).finally(giveBack);
+    return this.readInput(() => Promise.resolve()).finally(restoreMode);
   }
 
   async takeInterrupt(): Promise<boolean> {
-    if (!this.#giveBack || !this.terminal.hasInput) return false;
+    if (!this.#restoreMode || !this.terminal.hasInput) return false;
     this.#keys.release();
     const keys = (await this.terminal.read()) ?? '';
     // Look for Ctrl+C only before a paste. Inside a paste it's text, and the paste must not be dropped.

@@ -152,7 +152,7 @@ export class Buffer {
   }
 
   /** Undoes or redoes one step. Returns false if there is none. */
-  travel(direction: 'undo' | 'redo'): boolean {
+  undoOrRedo(direction: 'undo' | 'redo'): boolean {
     this.endStep();
     const step = (direction === 'undo' ? this.#undoSteps : this.#redoSteps).pop();
     if (!step) return false;

@@ -95,6 +95,6 @@ export async function readCommandLine(editor: Editor, prompt: string, initial = 
     const entries = line.text && isTyped ? [...histories[kind].filter((entry) => entry !== line.text), line.text] : histories[kind];
     histories[kind] = entries.slice(Math.max(0, entries.length - editor.options.history));
   }
-  keyboard.trail = keyboard.trail.concat([...line.text.slice(initial.length)], 'enter');
+  keyboard.commandKeys = keyboard.commandKeys.concat([...line.text.slice(initial.length)], 'enter');
   return line.text;
 }

@@ -155,7 +155,7 @@ export function undo(editor: Editor, direction: 'undo' | 'redo', count: number):
   const { lastRow } = buffer;
   editor.wantedCell = undefined;
   for (let done = 0; done < count; done++) {
-    if (buffer.travel(direction)) continue;
+    if (buffer.undoOrRedo(direction)) continue;
     editor.show(`Already at ${direction === 'undo' ? 'oldest' : 'newest'} change`);
     fail();
   }

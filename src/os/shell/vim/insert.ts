@@ -84,7 +84,7 @@ class Insertion {
     const { editor } = this;
     for (;;) {
       try {
-        editor.keyboard.trail = [];
+        editor.keyboard.commandKeys = [];
         if (!editor.keyboard.isReplaying) followCursor(editor);
         const key = await editor.keyboard.input(editor.options.paste ? undefined : 'i');
         editor.messages = [];

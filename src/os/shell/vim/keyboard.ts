@@ -36,7 +36,7 @@ export class Keyboard {
   leader = '\\';
   recording: { readonly register: string; readonly keys: Input[] } | undefined;
   /** The keys of the current command so far. */
-  trail: string[] = [];
+  commandKeys: string[] = [];
   /** Whether keys come from `:normal`. The terminal then isn't read, and Escape ends an incomplete command. */
   isIsolated = false;
   #replays: Replay[] = [];
@@ -81,7 +81,7 @@ export class Keyboard {
   async key(mode?: MapMode): Promise<string> {
     const input = await this.input(mode);
     if (typeof input === 'object') throw new PasteInterruption(input.paste);
-    this.trail.push(input);
+    this.commandKeys.push(input);
     return input;
   }
 

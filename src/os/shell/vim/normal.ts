@@ -18,7 +18,7 @@ interface Command extends Prefix {
   /** The command's key, or both keys for a command such as `gg`. */
   readonly key: string;
   /** The index in `keyboard.commandKeys` where the command's own keys start. */
-  readonly trailStart: number;
+  readonly keysStart: number;
 }
 
 const COUNT_MAX = 999_999_999;
@@ -76,16 +76,17 @@ async function readCommand({ keyboard }: Editor, mode: MapMode): Promise<Command
       if (!/[\w"\-.:%/]/.test(register)) fail();
       continue;
     }
-    const trailStart = keyboard.trail.length - 1;
+    const keysStart = keyboard.commandKeys.length - 1;
     if (/^([gzZ[\]]|ctrl-[w\\])$/.test(key)) {
       const second = await keyboard.key();
       key += isCancel(second) ? fail() : second;
     }
-    return { key: SYNONYMS[key] ?? key, count, register, trailStart };
+    return { key: SYNONYMS[key] ?? key, count, register, keysStart };
   }
 }
 
-const labelOfCommand = ({ keyboard }: Editor, { trailStart }: Command): string => keyboard.trail.slice(trailStart).map(labelOf).join('');
+const labelOfCommand = ({ keyboard }: Editor, { keysStart }: Command): string =>
+  keyboard.commandKeys.slice(keysStart).map(labelOf).join('');
 
 async function readReplacement({ keyboard }: Editor): Promise<string> {
   const character = await keyboard.character();
@@ -96,7 +97,7 @@ async function readReplacement({ keyboard }: Editor): Promise<string> {
 async function runOperator(editor: Editor, command: Command): Promise<void> {
   const { keyboard } = editor;
   const { key: operator, register } = command;
-  const operatorKeys = keyboard.trail.slice(command.trailStart);
+  const operatorKeys = keyboard.commandKeys.slice(command.keysStart);
   const next = await readCommand(editor, 'o');
   const count = multiplied(command.count, next.count);
   const key = next.key === operator || next.key === operator.at(-1) ? '_' : next.key;
@@ -105,13 +106,13 @@ async function runOperator(editor: Editor, command: Command): Promise<void> {
   if (motion) target = await motion(editor, { key, operator, count: count ?? 1, hasCount: !!count });
   else if (key === 'i' || key === 'a') target = await readTextObject(editor, key, count ?? 1);
   else return UNSUPPORTED_MOTIONS.test(key) ? unsupportedPrefix(labelOfCommand(editor, command)) : fail();
-  if (operator !== 'y') editor.lastChange = { count, register, keys: [...operatorKeys, ...keyboard.trail.slice(next.trailStart)] };
+  if (operator !== 'y') editor.lastChange = { count, register, keys: [...operatorKeys, ...keyboard.commandKeys.slice(next.keysStart)] };
   const region = motionRegion(editor, target, operator);
   editor.cursor = region.start;
   await OPERATORS.get(operator)!(editor, region, { key: operator, count: 1, register });
 }
 
-async function runOnSelection(editor: Editor, { key: typed, count, register, trailStart }: Command): Promise<void> {
+async function runOnSelection(editor: Editor, { key: typed, count, register, keysStart }: Command): Promise<void> {
   const key = VISUAL_SHORTHANDS[typed] ?? typed;
   const visual = editor.visual!;
   const character = key === 'r' ? await readReplacement(editor) : undefined;
@@ -119,7 +120,7 @@ async function runOnSelection(editor: Editor, { key: typed, count, register, tra
   else if (typed === 'D' || typed === 'C') editor.wantedCell = Infinity;
   const region = selectedRegion(editor, /^[dcypP]$/.test(key));
   // After a put in Visual mode, Vim's `.` repeats only the deletion.
-  const change = /^p$/i.test(key) ? { keys: ['d'] } : { count, register, keys: editor.keyboard.trail.slice(trailStart) };
+  const change = /^p$/i.test(key) ? { keys: ['d'] } : { count, register, keys: editor.keyboard.commandKeys.slice(keysStart) };
   if (key !== 'y')
     editor.lastChange = { ...change, selection: visual.repeatedCells ? editor.lastChange?.selection : selectionSize(editor) };
   editor.visual = visual;
@@ -128,10 +129,10 @@ async function runOnSelection(editor: Editor, { key: typed, count, register, tra
   await (OPERATORS.get(key) ?? VISUAL_OPERATORS.get(key))!(editor, region, { key, count: count ?? 1, register, character });
 }
 
-async function runChange(editor: Editor, { key, count, register, trailStart }: Command): Promise<void> {
+async function runChange(editor: Editor, { key, count, register, keysStart }: Command): Promise<void> {
   const character = key === 'r' ? await readReplacement(editor) : undefined;
   const { lastChange } = editor;
-  editor.lastChange = { count, register, keys: key === 'gi' ? ['i'] : editor.keyboard.trail.slice(trailStart) };
+  editor.lastChange = { count, register, keys: key === 'gi' ? ['i'] : editor.keyboard.commandKeys.slice(keysStart) };
   try {
     await CHANGES.get(key)!(editor, { key, count: count ?? 1, register, character });
   } catch (error) {
@@ -195,7 +196,7 @@ async function resumeInsert(editor: Editor, { mode, endRow }: NonNullable<Editor
 
 export async function runNormal(editor: Editor): Promise<void> {
   const { resume } = editor;
-  editor.keyboard.trail = [];
+  editor.keyboard.commandKeys = [];
   try {
     if (resume?.isDue && !editor.visual) return await resumeInsert(editor, resume);
     await dispatch(editor, await readCommand(editor, editor.visual ? 'v' : 'n'));
@@ -205,9 +206,9 @@ export async function runNormal(editor: Editor): Promise<void> {
   } finally {
     // The one command that Ctrl+O allows has run, so Insert mode resumes next. The exception is `.`, which has only queued the keys of the
     // command to repeat.
-    if (resume && editor.keyboard.trail.join('').replace(/^\d+/, '') !== '.') resume.isDue = true;
+    if (resume && editor.keyboard.commandKeys.join('').replace(/^\d+/, '') !== '.') resume.isDue = true;
     if (resume && editor.cursor.column >= editor.line.length) resume.endRow = editor.cursor.row;
-    editor.keyboard.trail = [];
+    editor.keyboard.commandKeys = [];
     editor.clampCursor();
   }
 }

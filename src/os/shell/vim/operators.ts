@@ -166,9 +166,9 @@ const reindent: Operator = async (editor, region) => {
 
 const filter: Operator = async (editor, { start, end }) => {
   const { keyboard } = editor;
-  keyboard.trail = [];
+  keyboard.commandKeys = [];
   const line = await readCommandLine(editor, ':', end.row > start.row ? `.,.+${end.row - start.row}!` : '.!');
-  editor.lastChange = { ...editor.lastChange, keys: editor.lastChange!.keys.concat(keyboard.trail) };
+  editor.lastChange = { ...editor.lastChange, keys: editor.lastChange!.keys.concat(keyboard.commandKeys) };
   await editor.modes.runEx(editor, line);
 };
 

@@ -37,7 +37,7 @@ function ruler(editor: Editor): string {
 /** Returns the text for 'showcmd': the keys of an incomplete command, or the selection's size. */
 function pendingText(editor: Editor): string {
   if (!editor.options.showcmd) return '';
-  let text = wrapText(textOfKeys(editor.keyboard.trail), Infinity)[0]!;
+  let text = wrapText(textOfKeys(editor.keyboard.commandKeys), Infinity)[0]!;
   if (!text && editor.visual) {
     const { shape, rows, cells } = selectionSize(editor);
     text = cells === Infinity ? `${rows}` : shape === 'block' ? `${rows}x${cells}` : `${shape === 'lines' || rows > 1 ? rows : cells}`;

@@ -12,7 +12,7 @@ import {
   numberOf,
   overwrite,
   pathText,
-  placed,
+  inheritPosition,
   takeAttributes,
   toValue,
   typeOf,
@@ -95,7 +95,7 @@ function merge(scope: Metered, target: Node, source: Node, flags: string): void 
 function arithmetic(scope: Metered, operator: string, left: Node, right: Node, flags: string): Node {
   if (isNumber(left) && isNumber(right)) return calculate(operator, left, right);
   if (left.tag === '!!timestamp') throw unsupported('arithmetic on dates');
-  if (isNull(left) && '+-'.includes(operator)) return placed(copy(scope, right), left);
+  if (isNull(left) && '+-'.includes(operator)) return inheritPosition(copy(scope, right), left);
   if (operator === '+') return add(scope, left, right);
   if (operator === '-' && left.kind === 'seq' && right.kind === 'seq') {
     const unwanted = new Set(right.children.map((child) => fingerprint(scope, child)));
@@ -110,7 +110,7 @@ function arithmetic(scope: Metered, operator: string, left: Node, right: Node, f
   const [a, b] = operator === '*' && isNumber(left) ? [right, left] : [left, right];
   if (operator === '*' && (a.tag !== '!!str' || b.tag !== '!!int')) throw new YqError(`cannot multiply ${left.tag} with ${right.tag}`);
   if (operator === '*' && numberOf(b) < 0) throw new YqError(`cannot repeat string by a negative number (${b.value})`);
-  return placed(fromValue(scope, operate(operator, toValue(scope, a), toValue(scope, b)) ?? ''), left);
+  return inheritPosition(fromValue(scope, operate(operator, toValue(scope, a), toValue(scope, b)) ?? ''), left);
 }
 
 /** The value by which a scalar is ordered. Times are converted to UTC. */
@@ -133,7 +133,7 @@ function holds(scope: Metered, operator: string, left: Node | undefined, right: 
 
 /** Applies a binary operator. `operator` includes any merge flags, as in `*d`. A side that had no results is undefined. */
 export function combine(scope: Metered, operator: string, left: Node | undefined, right: Node | undefined): Node[] {
-  if (/^[=!<>]/.test(operator)) return [placed(fromValue(scope, holds(scope, operator, left, right)), left)];
+  if (/^[=!<>]/.test(operator)) return [inheritPosition(fromValue(scope, holds(scope, operator, left, right)), left)];
   if (left && right) return [arithmetic(scope, operator[0]!, left, right, operator.slice(1))];
   const only = left ?? right;
   return operator === '+' && only ? [copy(scope, only)] : [];

@@ -16,7 +16,7 @@ import {
   overwrite,
   pathOf,
   pathText,
-  placed,
+  inheritPosition,
   plainTag,
   scalar,
   typeOf,
@@ -65,8 +65,8 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
   'children/0': ({ children }) => children,
   'child_at/1': ({ children }, { value }) => children[Number(value)] ?? [],
   'copy/0': (node) => copy(context, node),
-  'detach/0': (node) => placed(node, undefined),
-  'retag/0': (node) => placed(scalar(node.value, plainTag(node.value)), node),
+  'detach/0': (node) => inheritPosition(node, undefined),
+  'retag/0': (node) => inheritPosition(scalar(node.value, plainTag(node.value)), node),
   'styled/1': ({ style, tag }, result) => Object.assign(result, { style }, result.kind === 'scalar' && { tag }),
   'with_header/1': ({ header }, result) => Object.assign(result, { header }),
   'put/2': (node, value, flags) => void overwrite(context, node, value, flags.value.includes('c')),
@@ -87,7 +87,7 @@ const nodeFunctions = (context: Context): Functions<Node | Nodes | undefined> =>
   'decode/1': (node, format) => {
     step(context, node.value.length >> (format.value === 'yaml' ? 2 : 8));
     const [first = scalar('', '!!null')] = decode(node.value, format.value);
-    return Object.assign(placed(first, node), { lacksFinalNewline: !node.value.endsWith('\n') });
+    return Object.assign(inheritPosition(first, node), { lacksFinalNewline: !node.value.endsWith('\n') });
   },
   'documents/0': ({ value }) => {
     step(context, value.length >> 3);

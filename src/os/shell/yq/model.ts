@@ -3,7 +3,19 @@ import { isObject, type Regexps } from '#stdlib';
 import { step, type DataModel, type Item } from '../jq/evaluate.ts';
 import { valueAt } from '../jq/paths.ts';
 import { combine } from './arithmetic.ts';
-import { collection, copy, fromValue, originOf, placed, resolved, scalar, toValue, YqError, type Metered, type Node } from './node.ts';
+import {
+  collection,
+  copy,
+  fromValue,
+  originOf,
+  inheritPosition,
+  resolved,
+  scalar,
+  toValue,
+  YqError,
+  type Metered,
+  type Node,
+} from './node.ts';
 import { childrenAt, childrenOf, type Traversal } from './traverse.ts';
 
 export type Nodes = readonly Node[];
@@ -32,7 +44,7 @@ export class Selection implements Item {
 
 /** Returns an item's nodes. A plain value is converted into a new node, with the parent and key of `from`. */
 export const nodesOf = (context: Metered, item: Item, from?: Node): Nodes =>
-  item instanceof Selection ? item.nodes : [placed(fromValue(context, item.value), from)];
+  item instanceof Selection ? item.nodes : [inheritPosition(fromValue(context, item.value), from)];
 
 export function itemsOf(context: Metered, found: Node | Nodes): Item[] {
   const nodes = 'kind' in found ? [found] : found;
@@ -56,11 +68,12 @@ export function yamlModel(context: Context): DataModel {
     iterate,
     index(of, key) {
       const range = key instanceof Selection ? undefined : key.value;
-      if (isObject(range)) return flatMap(of, (node) => placed(slice(resolved(node), range), node));
+      if (isObject(range)) return flatMap(of, (node) => inheritPosition(slice(resolved(node), range), node));
       const [name] = nodes(key);
       return name ? flatMap(of, (node) => childrenAt(context, node, name)) : iterate(of);
     },
-    array: (items, input) => new Selection(context, [placed(copy(context, collection('seq'), items.flatMap(nodes)), nodes(input)[0])]),
+    array: (items, input) =>
+      new Selection(context, [inheritPosition(copy(context, collection('seq'), items.flatMap(nodes)), nodes(input)[0])]),
     object(pairs, input) {
       const [from] = pairs.length > 0 ? nodes(input) : [];
       const entries = pairs.map(([key, value]) => ({ ...nodes(value)[0]!, key: nodes(key)[0] }));

@@ -1,6 +1,6 @@
 /** A YAML document as a tree that assignments change in place. A node keeps its source text, comments, style, anchor and parent. */
 import { step, type Scope } from '../jq/evaluate.ts';
-import { demandItems, demandLength } from '../input.ts';
+import { checkItemCount, checkTextLength } from '../input.ts';
 
 /** An error that yq prints after `Error: `, before it exits with 1. */
 export class YqError extends Error {}
@@ -61,7 +61,7 @@ const PLAIN_TAGS: readonly (readonly [tag: string, pattern: RegExp])[] = [
 export const plainTag = (text: string): string => PLAIN_TAGS.find(([, pattern]) => pattern.test(text))?.[0] ?? '!!str';
 
 export function scalar(value: string, tag = '!!str'): Node {
-  demandLength(value.length);
+  checkTextLength(value.length);
   // Copying is several times faster if the fields that `append` sets exist from the start.
   return { kind: 'scalar', tag, value, style: '', children: [], parent: undefined, key: undefined, isKey: false, isCombined: false };
 }
@@ -96,12 +96,13 @@ export function copy(scope: Metered, node: Node, children: readonly Node[] = nod
 }
 
 /** Gives a result the parent and key of the node that it was computed from. */
-export const placed = (result: Node, from: Node | undefined): Node => Object.assign(result, { parent: from?.parent, key: from?.key });
+export const inheritPosition = (result: Node, from: Node | undefined): Node =>
+  Object.assign(result, { parent: from?.parent, key: from?.key });
 
 export function fromValue(scope: Metered, value: unknown): Node {
   step(scope);
   if (typeof value !== 'object' || !value) return scalar(String(value), typeof value === 'string' ? '!!str' : plainTag(String(value)));
-  if (Array.isArray(value)) demandItems(value.length);
+  if (Array.isArray(value)) checkItemCount(value.length);
   const node = collection(Array.isArray(value) ? 'seq' : 'map');
   for (const [key, item] of Object.entries(value)) append(node, fromValue(scope, item), scalar(key));
   return node;

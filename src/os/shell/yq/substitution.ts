@@ -1,6 +1,6 @@
 /** Expands the `$name` references of `sub` and `envsubst`, which jq doesn't have. */
 import type { Match, Pattern } from '#stdlib';
-import { demandLength } from '../input.ts';
+import { checkTextLength } from '../input.ts';
 import type { Context } from './model.ts';
 import { unsupported, YqError } from './node.ts';
 
@@ -11,7 +11,7 @@ export function substitute(subject: string, pattern: Pattern, template: string):
       const name = braced ?? bare;
       return name === undefined ? '$' : (groups[/^\d+$/.test(name) ? Number(name) : pattern.names.indexOf(name)] ?? '');
     });
-    demandLength((length += text.length));
+    checkTextLength((length += text.length));
     return text;
   };
   return pattern.replace(subject, expand);

@@ -49,14 +49,14 @@ function entriesOf(scope: Traversal, map: Node, isExploding = false): readonly N
   return [...entries.values()];
 }
 
-function become(node: Node, kind: 'map' | 'seq'): void {
+function convertToCollection(node: Node, kind: 'map' | 'seq'): void {
   Object.assign(node, { kind, tag: `!!${kind}`, value: '', children: [] });
 }
 
 /** The results of `.[]`. */
 export function childrenOf(scope: Traversal, given: Node): readonly Node[] {
   const node = resolved(given);
-  if (isNull(node)) become(node, 'seq');
+  if (isNull(node)) convertToCollection(node, 'seq');
   return node.kind === 'map' ? entriesOf(scope, node) : node.children;
 }
 
@@ -69,7 +69,7 @@ function addNull(scope: Metered, parent: Node, key?: Node): Node {
 /** Returns the results of `.key` and `.[key]`. A trailing `?` in the expression suppresses a JqError from here, but not a YqError. */
 export function childrenAt(scope: Traversal, given: Node, key: Node): readonly Node[] {
   const node = resolved(given);
-  if (isNull(node) && !scope.isReadOnly) become(node, key.tag === '!!int' ? 'seq' : 'map');
+  if (isNull(node) && !scope.isReadOnly) convertToCollection(node, key.tag === '!!int' ? 'seq' : 'map');
   if (node.kind === 'map') {
     const matches = wildcard(key.value);
     const found = (key.value === '<<' ? node.children : entriesOf(scope, node)).filter((child) => matches(child.key!.value));

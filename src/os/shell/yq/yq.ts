@@ -155,7 +155,7 @@ async function run(process: Process, job: Job): Promise<void> {
   const splitName = flags.text('split-exp') ? prepare(flags.text('split-exp')) : undefined;
   const [print, pace] = [createPrinter(job, context), createPace(process)];
   let [edited, index, hasMatch] = ['', 0, false];
-  const pay = (): Promise<void> | undefined => {
+  const chargeSteps = (): Promise<void> | undefined => {
     const { limit = STEPS_MAX, left } = context.meter;
     context.meter.left = limit;
     return pace.spend(1 + unitsOf((limit - left) * 16));
@@ -163,7 +163,7 @@ async function run(process: Process, job: Job): Promise<void> {
   for await (const documents of inputsOf(process, job)) {
     context.meter.left = context.meter.limit = stepLimitFor(documents);
     const results = expression(documents);
-    await pay();
+    await chargeSteps();
     for (const node of results) {
       hasMatch ||= isTruthy(node);
       const text = print(node);
@@ -177,7 +177,7 @@ async function run(process: Process, job: Job): Promise<void> {
       } else if (flags.on('inplace')) edited += text;
       else await process.stdout.write(text);
       if (edited.length > INPUT_LENGTH_MAX) throw new MemoryExhausted();
-      await pay();
+      await chargeSteps();
     }
   }
   if (flags.on('exit-status') && !hasMatch) throw new YqError('no matches found');

@@ -1,12 +1,12 @@
 /** `etcdctl lock` and `etcdctl elect`, built from leases, transactions and watches as in clientv3/concurrency. */
 import type { etcd } from '#contracts';
-import type { LeaseKeeper } from '#etcd/client';
+import type { LeaseRenewer } from '#etcd/client';
 import { CommandError, EXIT, prefixEnd, type Command, type Context } from '../command.ts';
 
 /** A lease that's kept alive, like clientv3's concurrency.Session. */
 interface Session {
   readonly lease: string;
-  readonly keeper: LeaseKeeper;
+  readonly keeper: LeaseRenewer;
   end(): Promise<void>;
 }
 
@@ -25,7 +25,7 @@ async function openSession({ client, timeoutMs }: Context, ttl: number): Promise
 }
 
 /** Creates the session's key unless it exists, and returns its create revision. */
-async function enter({ client, timeoutMs }: Context, key: string, lease: string, value: string): Promise<number> {
+async function createSessionKey({ client, timeoutMs }: Context, key: string, lease: string, value: string): Promise<number> {
   const answer = await client().txn(
     {
       compare: [{ key, result: 'EQUAL', target: 'CREATE', createRevision: 0 }],
@@ -58,7 +58,7 @@ async function waitForTurn({ client, timeoutMs, interrupted }: Context, prefix: 
 }
 
 /** Resolves on Ctrl+C, and rejects if the lease is lost. */
-const untilInterrupted = ({ interrupted }: Context, keeper: LeaseKeeper): Promise<void> =>
+const untilInterrupted = ({ interrupted }: Context, keeper: LeaseRenewer): Promise<void> =>
   new Promise((resolve, reject) => {
     if (interrupted.aborted) return resolve();
     interrupted.addEventListener('abort', () => resolve(), { once: true });
@@ -77,7 +77,7 @@ const lock: Command = {
     const session = await openSession(context, flags.number('ttl'));
     const key = `${name}/${session.lease}`;
     let code = 0;
-    if (await waitForTurn(context, `${name}/`, await enter(context, key, session.lease, ''))) {
+    if (await waitForTurn(context, `${name}/`, await createSessionKey(context, key, session.lease, ''))) {
       const held = await client().range({ key }, { timeoutMs });
       if (held.kvs.length === 0) throw new CommandError('lock lost on init');
       if (positionals.length > 0) code = await run(positionals, { ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(held.header.revision) });
@@ -133,7 +133,7 @@ const elect: Command = {
     if (proposal === undefined) throw new CommandError('no proposal argument but -l not set', EXIT.badArgs);
     const session = await openSession(context, 60);
     const key = `${name}/${session.lease}`;
-    if (await waitForTurn(context, `${name}/`, await enter(context, key, session.lease, proposal))) {
+    if (await waitForTurn(context, `${name}/`, await createSessionKey(context, key, session.lease, proposal))) {
       await process.stdout.write(printer.get(await client().range({ key }, { timeoutMs })));
       await untilInterrupted(context, session.keeper);
     }

@@ -22,7 +22,7 @@ export async function selectedEndpoints({ flags, client, timeoutMs, endpoints }:
 }
 
 /** Runs `act` and returns a description of its failure, or an empty string if it succeeds. */
-async function failed(act: () => Promise<unknown>, describeFailure: (failure: unknown) => Promise<string>): Promise<string> {
+async function failureMessageOf(act: () => Promise<unknown>, describeFailure: (failure: unknown) => Promise<string>): Promise<string> {
   try {
     await act();
     return '';
@@ -34,7 +34,7 @@ async function failed(act: () => Promise<unknown>, describeFailure: (failure: un
 /** Returns the health error for active alarms, or an empty string if there are none. */
 async function alarmsAt(client: EtcdClient, timeoutMs: number): Promise<string> {
   let names = '';
-  const failure = await failed(
+  const failure = await failureMessageOf(
     async () => {
       const { alarms } = await client.alarm({ action: 'GET' }, { timeoutMs });
       names = alarms.map(({ alarm }) => `${alarm} `).join('');
@@ -48,7 +48,7 @@ async function healthOf({ client, timeoutMs, process }: Context, endpoint: strin
   const startedMs = process.clock.monotonicMs();
   const own = client(endpoint);
   const error =
-    (await failed(
+    (await failureMessageOf(
       () => own.range({ key: 'health' }, { timeoutMs }),
       // "Permission denied" counts as healthy, because this linearizable read needs a quorum before its permissions are checked.
       async (failure) => (isEtcdError(failure, 'permissionDenied') ? '' : failureOf(process, failure, endpoint)),

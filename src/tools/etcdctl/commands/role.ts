@@ -35,12 +35,12 @@ function rangeText({ key, rangeEnd = '' }: Permission): string {
 
 /** A role as `-w simple` shows it. */
 export function roleText(name: string, permissions: readonly Permission[]): string {
-  const those = (access: 'READ' | 'WRITE'): string =>
+  const rangesWith = (access: 'READ' | 'WRITE'): string =>
     permissions
       .filter(({ type }) => type === 'READWRITE' || type === access)
       .map(rangeText)
       .join('');
-  return `Role ${name}\nKV Read:\n${those('READ')}KV Write:\n${those('WRITE')}`;
+  return `Role ${name}\nKV Read:\n${rangesWith('READ')}KV Write:\n${rangesWith('WRITE')}`;
 }
 
 const change = async (

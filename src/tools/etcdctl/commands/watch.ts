@@ -29,11 +29,11 @@ function open({ client, interrupted, process }: Context, keys: readonly string[]
   };
   return client()
     .watch(request, { signal: interrupted })
-    .catch((error: unknown) => cancelled(process, error));
+    .catch((error: unknown) => reportCancellation(process, error));
 }
 
 /** Prints the server's reason for canceling the watch and throws CommandError. Rethrows other errors. */
-async function cancelled(process: Context['process'], error: unknown): Promise<never> {
+async function reportCancellation(process: Context['process'], error: unknown): Promise<never> {
   if (!(error instanceof RpcError) || (error.code !== 'OutOfRange' && error.code !== 'Canceled')) throw error;
   await process.stderr.write(`watch was canceled (${error.message})\n`);
   throw new CommandError('watch is canceled by the server', EXIT.interrupted);
@@ -58,7 +58,7 @@ async function follow(context: Context, watch: EtcdWatch, args: readonly string[
       }
     }
   } catch (error) {
-    await cancelled(process, error);
+    await reportCancellation(process, error);
   }
 }
 

@@ -19,12 +19,12 @@ export const STRING_LIST: GoType = { name: '[]string', items: 'string' };
 export const STRING_MAP: GoType = { name: 'map[string]string', entries: 'string' };
 
 /** Where a value is, for error messages: its innermost Go struct and its field path. */
-interface Place {
+interface FieldLocation {
   readonly struct: string;
   readonly path: readonly string[];
 }
 
-function mismatch(value: unknown, type: GoType, { struct, path }: Place): HelmError {
+function mismatch(value: unknown, type: GoType, { struct, path }: FieldLocation): HelmError {
   const kinds: Readonly<Record<string, string>> = { boolean: 'bool', bigint: 'number' };
   const found = Array.isArray(value) ? 'array' : (kinds[typeof value] ?? typeof value);
   const target = path.length > 0 ? `struct field ${struct}.${path.join('.')}` : 'value';
@@ -32,7 +32,7 @@ function mismatch(value: unknown, type: GoType, { struct, path }: Place): HelmEr
   return new HelmError(`error unmarshaling JSON: while decoding JSON: json: cannot unmarshal ${found} into Go ${target} of type ${name}`);
 }
 
-function decodeFields(table: Values, name: string, fields: Readonly<Record<string, GoType>>, { path }: Place): Values {
+function decodeFields(table: Values, name: string, fields: Readonly<Record<string, GoType>>, { path }: FieldLocation): Values {
   const struct = name.startsWith('struct') ? '' : name.slice(name.indexOf('.') + 1);
   const keys = Object.keys(table).sort();
   const decoded: Values = {};
@@ -44,7 +44,7 @@ function decodeFields(table: Values, name: string, fields: Readonly<Record<strin
   return decoded;
 }
 
-function decode(value: unknown, type: GoType, place: Place): unknown {
+function decode(value: unknown, type: GoType, location: FieldLocation): unknown {
   if (type === 'interface {}') return withFloats(value);
   if (value === null) return type === 'string' ? '' : null;
   if (type === 'string') {
@@ -52,12 +52,12 @@ function decode(value: unknown, type: GoType, place: Place): unknown {
   } else if (type === 'bool') {
     if (typeof value === 'boolean') return value;
   } else if ('items' in type) {
-    if (Array.isArray(value)) return value.map((item) => decode(item, type.items, place));
+    if (Array.isArray(value)) return value.map((item) => decode(item, type.items, location));
   } else if (isObject(value)) {
-    if ('fields' in type) return decodeFields(value, type.name, type.fields, place);
-    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, decode(item, type.entries, place)]));
+    if ('fields' in type) return decodeFields(value, type.name, type.fields, location);
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, decode(item, type.entries, location)]));
   }
-  throw mismatch(value, type, place);
+  throw mismatch(value, type, location);
 }
 
 /** Reads the first document of a text into a struct or a map. An empty document gives null. Throws HelmError. */

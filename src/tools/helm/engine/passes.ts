@@ -18,8 +18,8 @@ const SLOW_CALLS_MAX = 100;
 /** Caches lookups and random results across the passes of one rendering. */
 export class Passes {
   readonly #lookup: Lookup | undefined;
-  readonly #answers = new Map<string, Values | string>();
-  readonly #questions = new Map<string, Parameters<Lookup>>();
+  readonly #lookupResults = new Map<string, Values | string>();
+  readonly #pendingLookups = new Map<string, Parameters<Lookup>>();
   /** The results of each call with the same arguments, in order, and how many of them the current pass has used. */
   readonly #results = new Map<string, { readonly values: unknown[]; used: number }>();
   #slowCalls = 0;
@@ -28,14 +28,15 @@ export class Passes {
     this.#lookup = lookup;
   }
 
-  readonly lookup: GoFunction = goFunction(['string', 'string', 'string', 'string'], (...question) => {
-    const key = JSON.stringify(question);
-    const answer = this.#answers.get(key);
-    if (answer === undefined && this.#lookup) {
-      if (this.#answers.size + this.#questions.size >= LOOKUPS_MAX) fail(`the chart exceeds the lab's limit of ${LOOKUPS_MAX} lookups`);
-      this.#questions.set(key, question);
+  readonly lookup: GoFunction = goFunction(['string', 'string', 'string', 'string'], (...lookupArgs) => {
+    const key = JSON.stringify(lookupArgs);
+    const lookupResult = this.#lookupResults.get(key);
+    if (lookupResult === undefined && this.#lookup) {
+      if (this.#lookupResults.size + this.#pendingLookups.size >= LOOKUPS_MAX)
+        fail(`the chart exceeds the lab's limit of ${LOOKUPS_MAX} lookups`);
+      this.#pendingLookups.set(key, lookupArgs);
     }
-    return typeof answer === 'string' ? fail(answer) : fromData(answer ?? {}, 'object');
+    return typeof lookupResult === 'string' ? fail(lookupResult) : fromData(lookupResult ?? {}, 'object');
   });
 
   /** Wraps functions so that each pass gets the same results from them. */
@@ -62,13 +63,13 @@ export class Passes {
   /** Runs the last pass's pending lookups. Returns true if they all found nothing, so that no further pass is needed. */
   async settle(): Promise<boolean> {
     let isSettled = true;
-    for (const [key, question] of this.#questions) {
+    for (const [key, lookupArgs] of this.#pendingLookups) {
       // Store an error instead of throwing it. It fails the rendering only if the next pass makes this lookup again.
-      const answer = await this.#lookup!(...question).catch(errorMessage);
-      this.#answers.set(key, answer);
-      isSettled &&= typeof answer !== 'string' && Object.keys(answer).length === 0;
+      const lookupResult = await this.#lookup!(...lookupArgs).catch(errorMessage);
+      this.#lookupResults.set(key, lookupResult);
+      isSettled &&= typeof lookupResult !== 'string' && Object.keys(lookupResult).length === 0;
     }
-    this.#questions.clear();
+    this.#pendingLookups.clear();
     for (const results of this.#results.values()) results.used = 0;
     return isSettled;
   }

@@ -78,7 +78,7 @@ const PASSES_MAX = 20;
 const SCANNED_CHARACTERS_PER_STEP = 4;
 
 /** Makes text-processing functions use up the step budget in proportion to the text's length. */
-function scanning(functions: GoFunctions): GoFunctions {
+function withTextStepCost(functions: GoFunctions): GoFunctions {
   const steps = (result: unknown, values: readonly unknown[]): number =>
     [result, ...values].reduce<number>(
       (sum, value) => sum + (typeof value === 'string' ? value.length / SCANNED_CHARACTERS_PER_STEP : 1),
@@ -101,7 +101,7 @@ function functionsFor({ process, isLint }: RenderInput, regexps: Regexps, passes
     ...LIST_FUNCTIONS,
     ...DICTIONARY_FUNCTIONS,
     ...REFLECTION_FUNCTIONS,
-    ...scanning({ ...FORMAT_FUNCTIONS, ...TOML_FUNCTIONS, ...regexpFunctions(regexps) }),
+    ...withTextStepCost({ ...FORMAT_FUNCTIONS, ...TOML_FUNCTIONS, ...regexpFunctions(regexps) }),
     ...VERSION_FUNCTIONS,
     ...URL_FUNCTIONS,
     ...encodingFunctions(process.crypto),

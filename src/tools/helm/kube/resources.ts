@@ -21,7 +21,7 @@ function jsonType(value: unknown): string {
 }
 
 /** Returns Go's error message for a metadata field of the wrong type, such as a label that YAML read as a number. */
-function metadataComplaint(metadata: unknown): string | undefined {
+function metadataTypeProblem(metadata: unknown): string | undefined {
   const complaint = (value: unknown, field: string, type: string): string =>
     `json: cannot unmarshal ${jsonType(value)} into Go struct field ${field} of type ${type}`;
   if (!isObject(metadata)) return complaint(metadata, 'PartialObjectMetadata.metadata', 'v1.ObjectMeta');
@@ -50,7 +50,7 @@ async function buildResource(session: Session, document: unknown): Promise<Resou
     !fields[field] ? [`${field} not set`] : typeof fields[field] === 'string' ? [] : [`${field} isn't string type`],
   );
   if (invalid.length > 0) throw new HelmError(`error validating "": error validating data: ${aggregate(invalid)}`);
-  const complaint = metadataComplaint(fields.metadata ?? {});
+  const complaint = metadataTypeProblem(fields.metadata ?? {});
   if (complaint) throw new HelmError(`unable to decode "": ${complaint}`);
   const object = document as KubeObject;
   const { namespace, ...metadata } = (fields.metadata ?? {}) as KubeObject['metadata'];

@@ -12,7 +12,7 @@ import {
   type Process,
 } from '#host';
 import { CHART_REPOSITORY_URL, examplePage } from '#kubectl';
-import { DownloadError, isBeyondLab, pageResponse, resolveOutside, type Outside } from '#shell';
+import { DownloadError, isInternetHost, pageResponse, resolveOutside, type Outside } from '#shell';
 import { concatBytes, encodeBase64 } from '#stdlib';
 import { HelmError } from '../command.ts';
 import { USER_AGENT } from '../version.ts';
@@ -112,7 +112,7 @@ async function request(process: Process, url: URL, access: Access): Promise<Uint
   // because its name includes its version.
   const page = await resolveOutside(process, url, builtInPage, url.pathname.endsWith('/index.yaml') ? 'update' : 'ask');
   if (page !== undefined) return readResponse(url, pageResponse(page));
-  if (isBeyondLab(url.hostname)) throw new NoInternetError(url.href);
+  if (isInternetHost(url.hostname)) throw new NoInternetError(url.href);
   const isTls = url.protocol === 'https:';
   const [address] = await lookUp(process, url.hostname);
   if (address === undefined) throw new HelmError(`Get "${url.href}": dial tcp: lookup ${url.hostname}: no such host`);

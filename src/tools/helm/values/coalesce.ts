@@ -21,67 +21,68 @@ interface Scope {
 }
 
 /** An incoming value (a default or a parent's global) for one key of a table. */
-interface Offer extends Scope {
+interface IncomingValue extends Scope {
   readonly table: Values;
   readonly key: string;
   readonly value: unknown;
 }
 
-type Outcome = (offer: Offer) => void;
+type MergeAction = (incoming: IncomingValue) => void;
 /**
  * A table of merge rules, read as `rules[existing][incoming]` with the kinds of a key's two values. `plain` means a scalar or a list. An
  * existing null also counts as `plain` if `keepsNull` is set.
  */
-type Grid = Readonly<Record<'nothing' | 'plain' | 'table', Readonly<Record<'null' | 'plain' | 'table', Outcome>>>>;
+type MergeRules = Readonly<Record<'nothing' | 'plain' | 'table', Readonly<Record<'null' | 'plain' | 'table', MergeAction>>>>;
 
 const joinPath = (path: string, key: string): string => (path ? `${path}.${key}` : key);
 
-function combine(grid: Grid, table: Values, offered: Values, { warn, keepsNull, path, subcharts }: Scope): Values {
-  for (const [key, value] of Object.entries(offered)) {
+function combine(rules: MergeRules, table: Values, incomingValues: Values, { warn, keepsNull, path, subcharts }: Scope): Values {
+  for (const [key, value] of Object.entries(incomingValues)) {
     const own = getKey(table, key);
-    const row = grid[isObject(own) ? 'table' : own === undefined ? 'nothing' : 'plain'];
-    const outcome = own === null && !keepsNull ? remove : row[isObject(value) ? 'table' : value === null ? 'null' : 'plain'];
-    outcome({ table, key, value, warn, path: joinPath(path, key), keepsNull: keepsNull || !!subcharts?.includes(key) });
+    const row = rules[isObject(own) ? 'table' : own === undefined ? 'nothing' : 'plain'];
+    const action = own === null && !keepsNull ? remove : row[isObject(value) ? 'table' : value === null ? 'null' : 'plain'];
+    action({ table, key, value, warn, path: joinPath(path, key), keepsNull: keepsNull || !!subcharts?.includes(key) });
   }
   return table;
 }
 
-const keep: Outcome = () => undefined;
-const take: Outcome = ({ table, key, value }) => setKey(table, key, value);
-const remove: Outcome = ({ table, key }) => delete table[key];
-const putUnder: Outcome = (offer) => combine(NESTED_DEFAULTS, offer.table[offer.key] as Values, offer.value as Values, offer);
+const keep: MergeAction = () => undefined;
+const take: MergeAction = ({ table, key, value }) => setKey(table, key, value);
+const remove: MergeAction = ({ table, key }) => delete table[key];
+const mergeUnderExisting: MergeAction = (incoming) =>
+  combine(NESTED_DEFAULTS, incoming.table[incoming.key] as Values, incoming.value as Values, incoming);
 /**
  * Merges the incoming map over the existing one. Like Helm, it copies only the top level, so a parent and its subcharts share deeper maps.
  */
-const putOver: Outcome = ({ table, key, value, ...scope }) =>
+const mergeOverExisting: MergeAction = ({ table, key, value, ...scope }) =>
   setKey(table, key, combine(NESTED_DEFAULTS, { ...(value as Values) }, (getKey(table, key) ?? {}) as Values, scope));
 
-const warnConflict: Outcome = ({ warn, key }) =>
+const warnConflict: MergeAction = ({ warn, key }) =>
   warn(`coalesce.go:161: Conflict: cannot merge map onto non-map for ${quoteGo(key)}. Skipping.`);
-const warnIsTable: Outcome = ({ warn, key }) => warn(`coalesce.go:175: key ${key} is table. Skipping`);
-const warnSkipped: Outcome = ({ warn, path }) => warn(`coalesce.go:237: warning: skipped value for ${path}: Not a table.`);
-const warnOverwrite: Outcome = ({ warn, path, value }) =>
+const warnIsTable: MergeAction = ({ warn, key }) => warn(`coalesce.go:175: key ${key} is table. Skipping`);
+const warnSkipped: MergeAction = ({ warn, path }) => warn(`coalesce.go:237: warning: skipped value for ${path}: Not a table.`);
+const warnOverwrite: MergeAction = ({ warn, path, value }) =>
   warn(`coalesce.go:298: warning: cannot overwrite table with non table for ${path} (${formatValue(value)})`);
-const warnIgnored: Outcome = ({ warn, path, value }) =>
+const warnIgnored: MergeAction = ({ warn, path, value }) =>
   warn(`coalesce.go:301: warning: destination for ${path} is a table. Ignoring non-table value (${formatValue(value)})`);
 
-const TOP_LEVEL_DEFAULTS: Grid = {
+const TOP_LEVEL_DEFAULTS: MergeRules = {
   nothing: { null: take, plain: take, table: take },
   plain: { null: keep, plain: keep, table: keep },
-  table: { null: keep, plain: warnSkipped, table: putUnder },
+  table: { null: keep, plain: warnSkipped, table: mergeUnderExisting },
 };
 
-const NESTED_DEFAULTS: Grid = {
+const NESTED_DEFAULTS: MergeRules = {
   nothing: { null: take, plain: take, table: take },
   plain: { null: keep, plain: keep, table: warnOverwrite },
-  table: { null: keep, plain: warnIgnored, table: putUnder },
+  table: { null: keep, plain: warnIgnored, table: mergeUnderExisting },
 };
 
 /** The rules for merging a parent chart's globals into a subchart's. Unlike defaults, they override existing values. */
-const PARENT_GLOBALS: Grid = {
-  nothing: { null: take, plain: take, table: putOver },
+const PARENT_GLOBALS: MergeRules = {
+  nothing: { null: take, plain: take, table: mergeOverExisting },
   plain: { null: take, plain: take, table: warnConflict },
-  table: { null: warnIsTable, plain: warnIsTable, table: putOver },
+  table: { null: warnIsTable, plain: warnIsTable, table: mergeOverExisting },
 };
 
 /** Formats a value as Go's `%t` does. Helm uses that verb in one error message, so anything but a boolean prints as `%!t(type=value)`. */

@@ -12,7 +12,7 @@ import { configuredCluster } from '../init/plan.ts';
 import { printerOf } from '../output.ts';
 import { readConfiguration } from '../upgrade/cluster-state.ts';
 import { isExternalCa, issue, PKI_DIRECTORY, prepareKey, readAuthority, type Authority } from '../pki.ts';
-import { writeFiles } from '../apply.ts';
+import { writeFiles } from '../write-files.ts';
 import type { Invocation, KubeadmCommand } from './command.ts';
 
 interface Renewable {

@@ -5,7 +5,7 @@ import { isObject } from '#stdlib';
 import { writeYaml } from '#stdlib/yaml';
 import { kubeProxyConfiguration } from '../addons/kube-proxy.ts';
 import { CommandError } from '../command-error.ts';
-import { clusterConfigurationOf, readDocuments, unknownFieldsError, type ConfigurationText } from '../configuration-file.ts';
+import { clusterConfigurationOf, readDocuments, unknownFieldsError, type ClusterConfigurationDocument } from '../configuration-file.ts';
 import { defaultClusterConfiguration, type ClusterConfiguration } from '../configuration.ts';
 import { OUTPUT_FLAGS } from '../flags.ts';
 import { imageList, pullImages } from '../images.ts';
@@ -161,7 +161,8 @@ function validate(invocation: Invocation): string {
 
 /** Returns the cluster configuration, from --config or the flags, that determines which images are needed. */
 function imageSource({ flags, process }: Invocation): ClusterConfiguration {
-  const cluster = configDocuments(process, flags)?.find(({ kind }) => kind === 'ClusterConfiguration') as ConfigurationText | undefined;
+  const cluster = configDocuments(process, flags)?.find(({ kind }) => kind === 'ClusterConfiguration') as
+    ClusterConfigurationDocument | undefined;
   const version = kubernetesVersionOf(process, String(cluster?.kubernetesVersion ?? flags.text('kubernetes-version')));
   requireSupportedVersion(releaseOf(process), version, 'could not convert cfg to an internal cfg: ');
   return clusterConfigurationOf({ imageRepository: flags.text('image-repository'), ...cluster, kubernetesVersion: version });

@@ -2,7 +2,7 @@
 import type { CertificateRequestTemplate, Process } from '#host';
 import { resolvePath } from '#shell';
 import { encodeBase64 } from '#stdlib';
-import { writeFiles } from '../apply.ts';
+import { writeFiles } from '../write-files.ts';
 import { CommandError } from '../command-error.ts';
 import { clusterServer } from '../configuration.ts';
 import { configuredCluster } from '../init/plan.ts';

@@ -1,6 +1,6 @@
 /** `kubeadm join` adds this machine to a cluster as a worker node or, with --control-plane, as a control plane node. */
 import { releaseOf } from '#releases';
-import { clientAt, readingText } from '../api-access.ts';
+import { clientAt, readingConfigurationMessage } from '../api-access.ts';
 import { markWorker } from '../node-marks.ts';
 import type { GeneratedFile } from '../configuration.ts';
 import {
@@ -13,11 +13,11 @@ import {
 } from '../join/control-plane-phases.ts';
 import { checkSharedCertificates, checkStableEndpoint } from '../join/control-plane.ts';
 import { awaitBootstrap, BOOTSTRAP_CONF, checkNodeName, credentialFiles, KUBELET_CONF, startKubelet } from '../join/kubelet-start.ts';
-import { until } from '../join/patience.ts';
+import { retryUntilTimeout } from '../join/retry.ts';
 import { DISCOVERY_FLAGS, ENDPOINT_USAGE, planJoin, type JoinPhase, type JoinRun } from '../join/plan.ts';
 import { kubeletFiles } from '../kubelet-start.ts';
 import { PKI_DIRECTORY } from '../pki.ts';
-import { checkControlPlane, checkExternalEtcd, checkImages, checkNode, filesInTheWay, reportChecks } from '../preflight.ts';
+import { checkControlPlane, checkExternalEtcd, checkImages, checkNode, checkFilesAbsent, reportChecks } from '../preflight.ts';
 import { MANIFESTS_DIRECTORY } from '../static-pods.ts';
 import { checkVersions, requireSupportedVersion } from '../version-skew.ts';
 import { workflowCommands } from '../workflow.ts';
@@ -35,9 +35,9 @@ const preflight: JoinPhase = {
     const { process, isControlPlane } = run;
     const { stdout } = process;
     await stdout.write('[preflight] Running pre-flight checks\n');
-    const inTheWay = filesInTheWay(process, [KUBELET_CONF, BOOTSTRAP_CONF, ...(isControlPlane ? [] : [CA_FILE])]);
-    await reportChecks(process, [...inTheWay, ...(await checkNode(process, run.units, run.node))], run.ignoredChecks);
-    await stdout.write(readingText(process, 'preflight'));
+    const existingFiles = checkFilesAbsent(process, [KUBELET_CONF, BOOTSTRAP_CONF, ...(isControlPlane ? [] : [CA_FILE])]);
+    await reportChecks(process, [...existingFiles, ...(await checkNode(process, run.units, run.node))], run.ignoredChecks);
+    await stdout.write(readingConfigurationMessage(process, 'preflight'));
     const cluster = await run.cluster();
     run.packages.onDiscovery?.(cluster.kubernetesVersion);
     requireSupportedVersion(releaseOf(process), cluster.kubernetesVersion, 'unable to fetch the kubeadm-config ConfigMap: ');
@@ -75,7 +75,7 @@ async function kubeletCredentialsOf(run: JoinRun): Promise<GeneratedFile[]> {
 async function awaitRegistration({ process, node, timeouts }: JoinRun): Promise<void> {
   await awaitBootstrap(process, timeouts.tlsBootstrap);
   const client = clientAt(process, KUBELET_CONF);
-  await until(process, () => markWorker(client, node.name, releaseOf(process)), timeouts.kubernetesAPICall);
+  await retryUntilTimeout(process, () => markWorker(client, node.name, releaseOf(process)), timeouts.kubernetesAPICall);
 }
 
 const kubeletStart: JoinPhase = {

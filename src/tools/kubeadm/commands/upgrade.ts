@@ -23,7 +23,7 @@ function planApply(invocation: Invocation, isWhole: boolean): UpgradeRun {
 
 async function diff(invocation: Invocation): Promise<string> {
   const run = planUpgrade(invocation, 'diff');
-  const cluster = { ...(await run.present()), kubernetesVersion: run.version ?? releaseOf(run.process).version };
+  const cluster = { ...(await run.currentCluster()), kubernetesVersion: run.version ?? releaseOf(run.process).version };
   return manifestsDiff(
     run.process,
     newManifests(run.process.files, cluster, run.node),

@@ -13,13 +13,13 @@ import { addControlPlaneMarks, controlPlaneTaints, taintText } from '../node-mar
 import { bootstrapTokenObjects, bootstrapTokenSecret, uploadConfigObjects } from '../bootstrap-objects.ts';
 import { uploadCertificates } from '../certificates-secret.ts';
 import { clusterServer } from '../configuration.ts';
-import { until } from '../join/patience.ts';
+import { retryUntilTimeout } from '../join/retry.ts';
 import { PKI_DIRECTORY, readCa } from '../pki.ts';
 import { newToken } from '../tokens.ts';
 import type { InitPhase, InitRun } from './plan.ts';
 
 /** Whether an object belongs to the kubelet's configuration, not to kubeadm's. */
-export const isOfKubelet = ({ metadata }: { readonly metadata: { readonly name: string } }): boolean =>
+export const isKubeletConfigObject = ({ metadata }: { readonly metadata: { readonly name: string } }): boolean =>
   metadata.name.includes('kubelet-config');
 
 export const uploadConfig: InitPhase = {
@@ -36,7 +36,7 @@ export const uploadConfig: InitPhase = {
         );
         await run.changes.apply(
           run.client,
-          uploadConfigObjects(run.cluster).filter((object) => !isOfKubelet(object)),
+          uploadConfigObjects(run.cluster).filter((object) => !isKubeletConfigObject(object)),
         );
       },
     },
@@ -48,7 +48,7 @@ export const uploadConfig: InitPhase = {
         await run.process.stdout.write(
           '[kubelet] Creating a ConfigMap "kubelet-config" in namespace kube-system with the configuration for the kubelets in the cluster\n',
         );
-        await run.changes.apply(run.client, uploadConfigObjects(run.cluster).filter(isOfKubelet));
+        await run.changes.apply(run.client, uploadConfigObjects(run.cluster).filter(isKubeletConfigObject));
       },
     },
   ],
@@ -85,7 +85,7 @@ export async function markAsControlPlane(
       `[mark-control-plane] Marking the node ${name} as control-plane by adding the taints [${taints.map(taintText).join(' ')}]\n`,
     );
   await changes.perform(`label and taint the node ${name}`, () =>
-    until(process, () => addControlPlaneMarks(client(), name, releaseOf(process), taints), timeouts.kubernetesAPICall),
+    retryUntilTimeout(process, () => addControlPlaneMarks(client(), name, releaseOf(process), taints), timeouts.kubernetesAPICall),
   );
 }
 

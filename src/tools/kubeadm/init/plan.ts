@@ -8,7 +8,7 @@ import type { TokenOptions } from '../bootstrap-objects.ts';
 import { newCertificateKey } from '../certificates-secret.ts';
 import type { UnitControl } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
-import { clusterConfigurationOf, readDocuments, type ConfigDocument, type ConfigurationText } from '../configuration-file.ts';
+import { clusterConfigurationOf, readDocuments, type ConfigDocument, type ClusterConfigurationDocument } from '../configuration-file.ts';
 import {
   apiServerPort,
   defaultClusterConfiguration,
@@ -19,7 +19,7 @@ import {
 import { changesOf, type Changes } from '../dry-run.ts';
 import { requireFixed } from '../flags.ts';
 import { patchesOf, type Patches } from '../patches.ts';
-import { readOrCreateClusterPki, withSignerOf } from '../pki.ts';
+import { readOrCreateClusterPki, withoutSignerIfExternalCa } from '../pki.ts';
 import { ignoredChecksOf } from '../preflight.ts';
 import { provisionControlPlane } from '../provision.ts';
 import { configDocuments, kubernetesVersionOf, nodeOf, type CommonSettings, type NodeSettings } from '../settings.ts';
@@ -72,7 +72,7 @@ const clusterOfFlags = (flags: Flags): ClusterConfiguration => ({
 /** Appends the API server's port to an endpoint that has none. */
 const withPort = (endpoint: string, port: number): string => (endpoint === '' || /:\d+$/.test(endpoint) ? endpoint : `${endpoint}:${port}`);
 
-interface Described {
+interface ResolvedConfiguration {
   readonly cluster: ClusterConfiguration;
   readonly node: NodeConfiguration;
   readonly init: InitSettings;
@@ -81,8 +81,8 @@ interface Described {
 const documentOf = <Document>(documents: readonly ConfigDocument[] | undefined, wanted: string): Document =>
   (documents?.find(({ kind }) => kind === wanted) ?? {}) as Document;
 
-function describe(process: Process, flags: Flags, documents: readonly ConfigDocument[] | undefined): Described {
-  const given = documentOf<ConfigurationText>(documents, 'ClusterConfiguration');
+function resolveConfiguration(process: Process, flags: Flags, documents: readonly ConfigDocument[] | undefined): ResolvedConfiguration {
+  const given = documentOf<ClusterConfigurationDocument>(documents, 'ClusterConfiguration');
   const init = documentOf<InitSettings>(documents, 'InitConfiguration');
   requireFixed('cert-dir', given.certificatesDir, 'certificatesDir');
   const described = documents ? clusterConfigurationOf({ kubernetesVersion: '', ...given }) : clusterOfFlags(flags);
@@ -110,7 +110,7 @@ function describe(process: Process, flags: Flags, documents: readonly ConfigDocu
  * them. Throws CommandError.
  */
 export function validateInitDocuments(process: Process, documents: readonly ConfigDocument[]): void {
-  const given = documentOf<ConfigurationText>(documents, 'ClusterConfiguration');
+  const given = documentOf<ClusterConfigurationDocument>(documents, 'ClusterConfiguration');
   const {
     nodeRegistration,
     localAPIEndpoint,
@@ -131,12 +131,12 @@ export function validateInitDocuments(process: Process, documents: readonly Conf
  * Reads the cluster and node configuration from --config, or else from flags and defaults. Unlike `planInit`, it allows any other flag
  * alongside --config. Throws CommandError.
  */
-export const configuredCluster = (process: Process, flags: Flags): Described =>
-  describe(process, flags, flags.text('config') ? readDocuments(process, flags.text('config'), 'config') : undefined);
+export const configuredCluster = (process: Process, flags: Flags): ResolvedConfiguration =>
+  resolveConfiguration(process, flags, flags.text('config') ? readDocuments(process, flags.text('config'), 'config') : undefined);
 
 /** Reads the flags and the configuration file. Throws CommandError for a conflict or an invalid value. */
 export function planInit({ process, flags, units, packages, timeouts }: Invocation): InitRun {
-  const { cluster, node, init } = describe(process, flags, configDocuments(process, flags));
+  const { cluster, node, init } = resolveConfiguration(process, flags, configDocuments(process, flags));
   const { token, ...tokenOptions } = plannedToken(process, flags, flags.get('token') || undefined, init.bootstrapTokens?.[0]);
   let generated: readonly GeneratedFile[] | undefined;
   let client: RestClient | undefined;
@@ -164,7 +164,7 @@ export function planInit({ process, flags, units, packages, timeouts }: Invocati
       // Generate the CA's key now, because building the files signs the kubelet's certificate at once. Other keys wait until first use.
       await pki.prepare?.(process, 'ca');
       const etcd = cluster.etcd.kind === 'local' ? { members: [node], isJoining: false } : undefined;
-      return (generated = provisionControlPlane({ crypto, nowMs, pki, cluster: withSignerOf(files, cluster), node }, etcd));
+      return (generated = provisionControlPlane({ crypto, nowMs, pki, cluster: withoutSignerIfExternalCa(files, cluster), node }, etcd));
     },
     client: () => (client ??= clientOf(process, flags, files.stat(SUPER_ADMIN_CONF) ? SUPER_ADMIN_CONF : ADMIN_CONF)),
   };

@@ -13,7 +13,7 @@ import { newManifests } from '../upgrade/static-pods.ts';
 import { checkSharedCertificates, joinEtcd } from './control-plane.ts';
 import { bootstrapClient } from './discovery.ts';
 import { etcdEndpoints, etcdMembers } from './etcd-members.ts';
-import { until } from './patience.ts';
+import { retryUntilTimeout } from './retry.ts';
 import { DISCOVERY_FLAGS, ENDPOINT_USAGE, type JoinPhase, type JoinRun } from './plan.ts';
 
 const FLAGS = 'config control-plane dry-run';
@@ -44,7 +44,11 @@ async function downloadCerts(run: JoinRun): Promise<void> {
   const client = bootstrapClient(process, discovered, run.target());
   await process.stdout.write(`[download-certs] Downloading the certificates in Secret "kubeadm-certs" in the "kube-system" Namespace\n`);
   await changes.perform(`save the certificates to "${PKI_DIRECTORY}"`, async () => {
-    await until(process, () => downloadCertificates(process, client, discovered.cluster, certificateKey), run.timeouts.kubernetesAPICall);
+    await retryUntilTimeout(
+      process,
+      () => downloadCertificates(process, client, discovered.cluster, certificateKey),
+      run.timeouts.kubernetesAPICall,
+    );
     await process.stdout.write(`[download-certs] Saving the certificates to the folder: "${PKI_DIRECTORY}"\n`);
   });
   client.close();
@@ -123,7 +127,7 @@ export const controlPlanePrepare: JoinPhase = {
 async function awaitEtcdEndpoints({ process, timeouts }: JoinRun): Promise<string[]> {
   const client = clientAt(process, ADMIN_CONF);
   try {
-    return await until(
+    return await retryUntilTimeout(
       process,
       async () => {
         const endpoints = await etcdEndpoints(client);

@@ -1,6 +1,6 @@
 /** Checks that a control plane node can join, and adds its etcd member as a learner before promoting it. */
 import type { Process } from '#host';
-import { writeFiles } from '../apply.ts';
+import { writeFiles } from '../write-files.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, NodeConfiguration } from '../configuration.ts';
 import type { Patches } from '../patches.ts';

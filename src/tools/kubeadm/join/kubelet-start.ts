@@ -10,9 +10,9 @@ import { errorMessage, formatDuration } from '#stdlib';
 import { CommandError, type UnitControl } from '../command-error.ts';
 import { clusterServer, type GeneratedFile, type NodeConfiguration } from '../configuration.ts';
 import { kubeconfigText, kubeletCredentials } from '../kubeconfigs.ts';
-import { HANDED_CREDENTIALS } from '../pki.ts';
+import { PRESIGNED_CREDENTIALS } from '../pki.ts';
 import { bootstrapClient, type Discovered, type JoinTarget } from './discovery.ts';
-import { DEFAULT_TIMEOUT_MS, until } from './patience.ts';
+import { DEFAULT_TIMEOUT_MS, retryUntilTimeout } from './retry.ts';
 
 export const KUBELET_CONF = '/etc/kubernetes/kubelet.conf';
 export const BOOTSTRAP_CONF = '/etc/kubernetes/bootstrap-kubelet.conf';
@@ -21,10 +21,10 @@ const HEALTHZ_PORT = 10248;
 /** Returns the kubelet's kubeconfig files if the machine came with a signed certificate. */
 function presignedKubeconfig(process: Process, { cluster, caPem }: Discovered, node: NodeConfiguration): GeneratedFile[] | undefined {
   const { files, crypto, clock } = process;
-  if (!files.stat(`${HANDED_CREDENTIALS}.crt`)) return undefined;
+  if (!files.stat(`${PRESIGNED_CREDENTIALS}.crt`)) return undefined;
   const identity = {
-    chain: crypto.certificatesFromPem(files.readText(`${HANDED_CREDENTIALS}.crt`)),
-    key: crypto.keyFromPem(files.readText(`${HANDED_CREDENTIALS}.key`)),
+    chain: crypto.certificatesFromPem(files.readText(`${PRESIGNED_CREDENTIALS}.crt`)),
+    key: crypto.keyFromPem(files.readText(`${PRESIGNED_CREDENTIALS}.key`)),
   };
   const pki = { ca: { certificate: crypto.certificatesFromPem(caPem)[0]! } };
   return kubeletCredentials(crypto, clock.wallMs(), pki, cluster, node, clusterServer(cluster, node), identity);
@@ -53,7 +53,7 @@ export async function checkNodeName(
 ): Promise<void> {
   const client = bootstrapClient(process, found, target);
   try {
-    const node: Node = await until(process, () => client.get(resources.nodes, name).catch(absent), timeoutMs);
+    const node: Node = await retryUntilTimeout(process, () => client.get(resources.nodes, name).catch(emptyNodeIfNotFound), timeoutMs);
     const ready = node.status?.conditions?.find(({ type }) => type === 'Ready');
     if (ready?.status !== 'True') return;
     throw new CommandError(
@@ -64,7 +64,7 @@ export async function checkNodeName(
   }
 }
 
-const absent = (error: unknown): Node => {
+const emptyNodeIfNotFound = (error: unknown): Node => {
   if (error instanceof StatusError && isNotFound(error)) return {} as Node;
   throw error;
 };
@@ -94,7 +94,7 @@ export async function startKubelet(process: Process, units: UnitControl | undefi
       client.close();
     }
   };
-  await until(process, checkHealth, timeoutMs).catch((error: unknown) => {
+  await retryUntilTimeout(process, checkHealth, timeoutMs).catch((error: unknown) => {
     throw new CommandError(
       `The kubelet is not healthy after ${formatDuration(timeoutMs)}: ${errorMessage(error)}. To find out why, run 'systemctl status kubelet' and 'journalctl -xeu kubelet'`,
     );
@@ -107,7 +107,7 @@ export async function awaitBootstrap(process: Process, timeoutMs?: number): Prom
   const { files, stdout } = process;
   if (files.stat(BOOTSTRAP_CONF)) {
     await stdout.write('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
-    await until(
+    await retryUntilTimeout(
       process,
       () => (files.stat(KUBELET_CONF) ? Promise.resolve() : Promise.reject(new Error(`open ${KUBELET_CONF}: no such file or directory`))),
       timeoutMs,

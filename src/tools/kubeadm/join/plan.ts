@@ -18,7 +18,7 @@ import { readConfiguration } from '../upgrade/cluster-state.ts';
 import { requireValid, validateCertificateKey, validateEndpoint } from '../validation.ts';
 import type { Phase, WorkflowRun } from '../workflow.ts';
 import { discover, type Discovered, type JoinTarget } from './discovery.ts';
-import { until } from './patience.ts';
+import { retryUntilTimeout } from './retry.ts';
 
 /** The state of one run of join, or of a single phase. Discovery runs on first use. */
 export interface JoinRun extends WorkflowRun {
@@ -130,7 +130,8 @@ export function planJoin({ process, flags, args, units, packages, timeouts }: In
   const certificateKey = flags.text('certificate-key') || controlPlane?.certificateKey;
   requireValid(validateCertificateKey('controlPlane.certificateKey', certificateKey));
   let found: Promise<Discovered> | undefined;
-  const discovered = (): Promise<Discovered> => (found ??= until(process, () => discover(process, target()), timeouts.discovery));
+  const discovered = (): Promise<Discovered> =>
+    (found ??= retryUntilTimeout(process, () => discover(process, target()), timeouts.discovery));
   return {
     process,
     units,

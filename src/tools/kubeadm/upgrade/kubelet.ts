@@ -49,7 +49,7 @@ export async function sharedKubeletConfig({ client }: UpgradeRun): Promise<strin
 
 export async function upgradeKubeletConfig(run: UpgradeRun): Promise<void> {
   const { process, changes } = run;
-  await run.present();
+  await run.currentCluster();
   const [file] = await run.patches.applyToFiles([{ path: KUBELET_CONFIG, content: await sharedKubeletConfig(run), mode: 0o644 }]);
   let { content } = file!;
   await backUp(run, 'config', KUBELET_CONFIG);

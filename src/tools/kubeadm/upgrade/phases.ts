@@ -8,7 +8,7 @@ import { bootstrapTokenObjects, uploadConfigObjects } from '../bootstrap-objects
 import { renewAll } from '../commands/certs.ts';
 import { confirm } from '../commands/command.ts';
 import { imageOf } from '../configuration.ts';
-import { isOfKubelet } from '../init/cluster-phases.ts';
+import { isKubeletConfigObject } from '../init/cluster-phases.ts';
 import { readCa } from '../pki.ts';
 import { checkImages, ignoredChecksOf } from '../preflight.ts';
 import type { Phase } from '../workflow.ts';
@@ -34,7 +34,7 @@ const applyPreflight: UpgradePhase = {
   flags: `${FLAGS} allow-experimental-upgrades allow-release-candidate-upgrades force ignore-preflight-errors yes`,
   async run(run) {
     const { process, flags, settings, changes } = run;
-    const [{ kubernetesVersion: current }, { kubernetesVersion: target }] = [await run.present(), await run.cluster()];
+    const [{ kubernetesVersion: current }, { kubernetesVersion: target }] = [await run.currentCluster(), await run.cluster()];
     await process.stdout.write('[upgrade/preflight] Running preflight checks\n');
     await enforcePolicy(run, current, target, await checkNodes(run));
     const isForced = flags.on('force', settings.forceUpgrade);
@@ -88,7 +88,7 @@ const uploadPart = (name: 'kubeadm' | 'kubelet', message: string): UpgradePhase 
   flags: FLAGS,
   async run(run) {
     const objects = uploadConfigObjects(await run.cluster()).filter(
-      (object) => object.kind === 'ConfigMap' && isOfKubelet(object) === (name === 'kubelet'),
+      (object) => object.kind === 'ConfigMap' && isKubeletConfigObject(object) === (name === 'kubelet'),
     );
     await run.process.stdout.write(message);
     const kept = name === 'kubelet' && { data: { kubelet: await sharedKubeletConfig(run) } };

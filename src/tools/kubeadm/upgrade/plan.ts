@@ -82,7 +82,7 @@ export async function plan(invocation: Invocation): Promise<string> {
   const { process, client } = run;
   const kubeadm = releaseOf(process);
   await process.stdout.write('[preflight] Running pre-flight checks.\n');
-  const cluster = await run.present();
+  const cluster = await run.currentCluster();
   const current = cluster.kubernetesVersion;
   const kubelets = await checkNodes(run);
   if (run.version && compareVersions(run.version, current) < 0)

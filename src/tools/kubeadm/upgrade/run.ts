@@ -3,7 +3,7 @@ import type { RestClient } from '#client';
 import type { Process } from '#host';
 import { releaseOf } from '#releases';
 import type { Flags } from '#stdlib';
-import { ADMIN_CONF, clientOf, readingText } from '../api-access.ts';
+import { ADMIN_CONF, clientOf, readingConfigurationMessage } from '../api-access.ts';
 import { clusterConfigurationText } from '../bootstrap-objects.ts';
 import { CommandError } from '../command-error.ts';
 import type { Invocation } from '../commands/command.ts';
@@ -49,7 +49,7 @@ export interface UpgradeRun extends WorkflowRun {
   readonly version: string | undefined;
   readonly client: () => RestClient;
   /** The cluster's configuration before the upgrade. */
-  present(): Promise<ClusterConfiguration>;
+  currentCluster(): Promise<ClusterConfiguration>;
   /** The cluster's configuration with the target version. */
   cluster(): Promise<ClusterConfiguration>;
 }
@@ -59,7 +59,7 @@ const overriddenName = ({ files }: Process): string | undefined =>
   files.stat(KUBELET_FLAGS) && /--hostname-override=([^\s"]+)/.exec(files.readText(KUBELET_FLAGS))?.[1];
 
 /** Reads the API server's current address and port from kubeadm's annotation in its manifest, so that the upgrade keeps them. */
-function presentEndpoint({ files }: Process): NodeSettings['localAPIEndpoint'] {
+function currentEndpoint({ files }: Process): NodeSettings['localAPIEndpoint'] {
   const path = `${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`;
   const match = files.stat(path) && /advertise-address\.endpoint: ["']?([\d.]+):(\d+)/.exec(files.readText(path));
   return match ? { advertiseAddress: match[1], bindPort: Number(match[2]) } : undefined;
@@ -77,7 +77,7 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
   let read: ClusterConfiguration | undefined;
   const present = async (): Promise<ClusterConfiguration> => {
     if (read) return read;
-    if (verb !== 'diff') await process.stdout.write(readingText(process, 'upgrade'));
+    if (verb !== 'diff') await process.stdout.write(readingConfigurationMessage(process, 'upgrade'));
     read = await readConfiguration(client());
     requireSupportedVersion(
       releaseOf(process),
@@ -95,12 +95,12 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
     timeouts,
     patches: patchesOf(process, flags, settings),
     changes: changesOf(process, flags.on('dry-run', settings.dryRun)),
-    node: nodeOf(process, flags, { nodeRegistration: { name: overriddenName(process) }, localAPIEndpoint: presentEndpoint(process) }),
+    node: nodeOf(process, flags, { nodeRegistration: { name: overriddenName(process) }, localAPIEndpoint: currentEndpoint(process) }),
     isControlPlane: process.files.stat(`${MANIFESTS_DIRECTORY}/kube-apiserver.yaml`) !== undefined,
     version,
     skipPhases: settings.skipPhases ?? [],
     client,
-    present,
+    currentCluster: present,
     cluster: async () => ({ ...(await present()), ...(version && { kubernetesVersion: version }) }),
   };
 }

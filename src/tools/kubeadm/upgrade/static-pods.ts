@@ -4,10 +4,10 @@ import { resources, type RestClient } from '#client';
 import type { Files, Process } from '#host';
 import { fileNameTime, formatDuration, unifiedDiff, ignoreFailure } from '#stdlib';
 import { readYaml, writeYaml, YamlError } from '#stdlib/yaml';
-import { writeFiles } from '../apply.ts';
+import { writeFiles } from '../write-files.ts';
 import { CommandError } from '../command-error.ts';
 import type { ClusterConfiguration, GeneratedFile, NodeConfiguration } from '../configuration.ts';
-import { withSignerOf } from '../pki.ts';
+import { withoutSignerIfExternalCa } from '../pki.ts';
 import { apiServerPod, controllerManagerPod, manifestFile, MANIFESTS_DIRECTORY, schedulerPod } from '../static-pods.ts';
 
 export const DEFAULT_MANIFEST_TIMEOUT_MS = 300_000;
@@ -19,7 +19,7 @@ export const newManifests = (
   cluster: ClusterConfiguration,
   node: NodeConfiguration,
 ): readonly (GeneratedFile & { readonly name: string })[] =>
-  [apiServerPod(cluster, node), controllerManagerPod(withSignerOf(files, cluster)), schedulerPod(cluster)].map((pod) => ({
+  [apiServerPod(cluster, node), controllerManagerPod(withoutSignerIfExternalCa(files, cluster)), schedulerPod(cluster)].map((pod) => ({
     name: pod.metadata.name,
     ...manifestFile(pod),
   }));

@@ -6,7 +6,7 @@ import { CommandError, UsageError } from '../errors.ts';
 import { defineFlag, dryRunFlag, fieldManagerFlag, filenameFlags, outputFlags, validateFlag } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { goResource, pathOf } from '../discovery.ts';
-import { editedFormat, editUntilSaved, type Attempt } from '../editor.ts';
+import { editedFormat, editUntilSaved, type SaveResult } from '../editor.ts';
 import { PATCH_TYPES, report, sendPatch } from '../patches.ts';
 import { hasDecodableMetadata } from './edit.ts';
 import { LAST_APPLIED, lastAppliedText } from '../last-applied.ts';
@@ -83,7 +83,7 @@ async function editLastApplied(invocation: Invocation): Promise<void> {
 }
 
 /** Stores an edited configuration as the annotation of its object. */
-async function saveLastApplied(invocation: Invocation, info: Info, content: string): Promise<Attempt> {
+async function saveLastApplied(invocation: Invocation, info: Info, content: string): Promise<SaveResult> {
   const { session, flags } = invocation;
   const { object, resource, namespace, name } = info;
   let manifest: KubeObject | undefined;

@@ -31,7 +31,7 @@ interface ApplySet {
 }
 
 /** The resource types and namespaces in which an ApplySet may have members. */
-interface Extent {
+interface MemberScope {
   readonly resources: readonly ApiResource[];
   readonly namespaces: readonly (string | undefined)[];
 }
@@ -92,7 +92,7 @@ function parentProblem({ metadata }: KubeObject, id: string): string | undefined
 }
 
 /** Reads the member kinds and namespaces that the previous apply recorded on the parent object. */
-async function readExtent(session: Session, { resource, namespace, name, id }: ApplySet): Promise<Extent> {
+async function readMemberScope(session: Session, { resource, namespace, name, id }: ApplySet): Promise<MemberScope> {
   const title = `"${resource.plural}.${resource.group}/${name}"`;
   let parent: KubeObject;
   try {
@@ -122,7 +122,12 @@ async function readExtent(session: Session, { resource, namespace, name, id }: A
  * Records the members' kinds and namespaces on the parent object. Until pruning is done, also pass the `earlier` ones, so that the old
  * members can still be found if the apply fails.
  */
-async function writeExtent({ session, flags }: Invocation, set: ApplySet, members: readonly Target[], earlier?: Extent): Promise<void> {
+async function writeMemberScope(
+  { session, flags }: Invocation,
+  set: ApplySet,
+  members: readonly Target[],
+  earlier?: MemberScope,
+): Promise<void> {
   const dryRun = dryRunOf(flags);
   if (dryRun === 'client') return;
   const { resource, namespace, name, id } = set;
@@ -156,7 +161,7 @@ async function writeExtent({ session, flags }: Invocation, set: ApplySet, member
 }
 
 /** Returns the members that aren't among the objects just applied. */
-async function formerMembers(session: Session, { id }: ApplySet, earlier: Extent, applied: readonly KubeObject[]): Promise<Info[]> {
+async function formerMembers(session: Session, { id }: ApplySet, earlier: MemberScope, applied: readonly KubeObject[]): Promise<Info[]> {
   const kept = new Set(applied.map(({ metadata }) => metadata.uid));
   const query = { labelSelector: `${PART_OF}=${id}` };
   const found: Info[] = [];
@@ -183,11 +188,11 @@ export async function openApplySet(invocation: Invocation, deleteOptions: Delete
   return {
     label: (object) => asMember(set, object),
     async begin(members) {
-      const earlier = await readExtent(session, set);
-      await writeExtent(invocation, set, members, earlier);
+      const earlier = await readMemberScope(session, set);
+      await writeMemberScope(invocation, set, members, earlier);
       return async (applied) => {
         await deletePruned(invocation, await formerMembers(session, set, earlier, applied), deleteOptions);
-        await writeExtent(invocation, set, members);
+        await writeMemberScope(invocation, set, members);
       };
     },
   };

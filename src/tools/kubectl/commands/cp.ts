@@ -9,14 +9,14 @@ import { containerOf, podOf } from '../pods.ts';
 import type { Session } from '../session.ts';
 import { runRemote } from './exec.ts';
 
-interface Place {
+interface FileSpec {
   readonly pod: string;
   readonly namespace: string;
   readonly path: string;
 }
 
 /** Parses `[namespace/]pod:path` or a local path. */
-function readPlace(session: Session, text: string): Place {
+function parseFileSpec(session: Session, text: string): FileSpec {
   const colon = text.indexOf(':');
   if (colon < 0) return { pod: '', namespace: '', path: text };
   if (colon === 0) throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
@@ -73,7 +73,7 @@ class Container {
   }
 
   /** Like `run`, but throws RemoteExitError if the command fails. */
-  async must(command: readonly string[], input?: Uint8Array): Promise<Uint8Array> {
+  async runOrThrow(command: readonly string[], input?: Uint8Array): Promise<Uint8Array> {
     const { code, bytes } = await this.run(command, input);
     if (code !== 0) throw new RemoteExitError(`command terminated with exit code ${code}`, code);
     return bytes;
@@ -87,7 +87,7 @@ async function upload({ session, flags }: Invocation, container: Container, from
   const isDirectory = (await container.run(['test', '-d', to], undefined, discardWriter)).code === 0;
   const target = isDirectory ? joinPath(to, baseName(source)) : to.replace(/(.)\/$/, '$1');
   const directory = directoryName(target);
-  await container.must(
+  await container.runOrThrow(
     [
       'tar',
       ...(flags.on('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : []),
@@ -112,7 +112,7 @@ async function retried<T>(times: number, action: () => Promise<T>): Promise<T> {
 
 async function download({ session, flags }: Invocation, container: Container, from: string, to: string): Promise<void> {
   const { files, cwd } = session.process;
-  const archive = await retried(flags.number('retries'), () => container.must(['tar', 'cf', '-', from]));
+  const archive = await retried(flags.number('retries'), () => container.runOrThrow(['tar', 'cf', '-', from]));
   const prefix = from.replace(/^\/+/, '').replace(/\/+$/, '');
   const given = resolvePath(cwd, to);
   const root = files.stat(given)?.kind === 'directory' ? joinPath(given, baseName(prefix)) : given;
@@ -134,7 +134,7 @@ async function download({ session, flags }: Invocation, container: Container, fr
 async function run(invocation: Invocation): Promise<void> {
   const { session, flags, args, path } = invocation;
   if (args.length !== 2) throw new UsageError('source and destination are required', path);
-  const [from, to] = [readPlace(session, args[0]!), readPlace(session, args[1]!)];
+  const [from, to] = [parseFileSpec(session, args[0]!), parseFileSpec(session, args[1]!)];
   if (from.pod !== '' && to.pod !== '') throw new CommandError('one of src or dest must be a local file specification');
   if (from.pod === '' && to.pod === '') throw new CommandError('one of src or dest must be a remote file specification');
   if (from.path === '' || to.path === '') throw new CommandError('filepath can not be empty');

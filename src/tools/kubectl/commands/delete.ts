@@ -6,12 +6,12 @@ import { cascadeFlag, deletionRequest, fromNamespace, readDeleteOptions, type De
 import { isNotFound, pathOf, type ApiResource } from '../discovery.ts';
 import { dryRunSuffix, dryRunOf, type DryRun } from '../dry-run.ts';
 import { CommandError, WrappedError } from '../errors.ts';
-import { readLine } from '../questions.ts';
+import { readLine } from '../prompts.ts';
 import { sendRaw } from '../raw.ts';
 import { hasSelector, listObjects, readTargets, throwCollected } from '../targets.ts';
 import { waitUntilGone } from '../waiting.ts';
 
-interface Doomed {
+interface DeleteTarget {
   readonly resource: ApiResource;
   readonly namespace: string | undefined;
   readonly name: string;
@@ -32,35 +32,35 @@ function graceSeconds({ flags }: Invocation): number {
 }
 
 /** Finds the objects to delete, and collects any errors from listing them. */
-async function findDoomed(invocation: Invocation): Promise<{ doomed: Doomed[]; errors: unknown[] }> {
+async function findDeleteTargets(invocation: Invocation): Promise<{ doomed: DeleteTarget[]; errors: unknown[] }> {
   const { flags } = invocation;
   const output = flags.text('output');
   if (output !== '' && output !== 'name') throw new CommandError(`unexpected -o output mode: ${output}. We only support '-o name'`);
   if (flags.on('all') && hasSelector(flags)) throw new CommandError("setting 'all' parameter but found a non empty selector. ");
   const targets = await readTargets(invocation, { allowCollections: false, selectsAll: flags.on('all') });
-  const doomed: Doomed[] = [];
+  const toDelete: DeleteTarget[] = [];
   const errors: unknown[] = [];
   for (const { resource, namespace, name, source } of targets) {
     if (name !== undefined) {
-      doomed.push({ resource, namespace, name, ...(source !== undefined && { source }) });
+      toDelete.push({ resource, namespace, name, ...(source !== undefined && { source }) });
       continue;
     }
     try {
       for (const { metadata } of (await listObjects(invocation, { resource, namespace, name: undefined })).items)
-        doomed.push({ resource, namespace: metadata.namespace, name: metadata.name });
+        toDelete.push({ resource, namespace: metadata.namespace, name: metadata.name });
     } catch (error) {
       errors.push(error);
     }
   }
-  return { doomed, errors };
+  return { doomed: toDelete, errors };
 }
 
 const kindOf = ({ kind, group }: ApiResource): string => (group ? `${kind.toLowerCase()}.${group}` : kind.toLowerCase());
 
 /** For -i, lists the objects and asks for confirmation. Only `y` confirms. */
-async function isConfirmed({ session }: Invocation, doomed: readonly Doomed[]): Promise<boolean> {
+async function isConfirmed({ session }: Invocation, toDelete: readonly DeleteTarget[]): Promise<boolean> {
   await session.out(
-    `You are about to delete the following ${doomed.length} resource(s):\n${doomed.map(({ resource, name }) => `${kindOf(resource)}/${name}\n`).join('')}Do you want to continue? (y/N): `,
+    `You are about to delete the following ${toDelete.length} resource(s):\n${toDelete.map(({ resource, name }) => `${kindOf(resource)}/${name}\n`).join('')}Do you want to continue? (y/N): `,
   );
   if ((await readLine(session.process.stdin)).trim().toLowerCase() === 'y') return true;
   await session.out('deletion is cancelled\n');
@@ -70,7 +70,7 @@ async function isConfirmed({ session }: Invocation, doomed: readonly Doomed[]): 
 /** Deletes one object, subject to --dry-run, and prints the result. Returns the object's UID. */
 async function deleteOne(
   { session, flags }: Invocation,
-  { resource, namespace, name }: Doomed,
+  { resource, namespace, name }: DeleteTarget,
   body: DeleteOptions,
   dryRun: DryRun,
 ): Promise<string | undefined> {
@@ -104,17 +104,17 @@ async function run(invocation: Invocation): Promise<void> {
     await session.err(
       'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
     );
-  const { doomed, errors } = await findDoomed(invocation);
+  const { doomed: toDelete, errors } = await findDeleteTargets(invocation);
   const bySelection = flags.on('all') || hasSelector(flags);
   const ignoreNotFound = flags.on('ignore-not-found') || (bySelection && !flags.given('ignore-not-found'));
-  if (doomed.length === 0 && errors.length === 0) return session.out('No resources found\n');
-  if (flags.on('interactive') && doomed.length > 0 && !(await isConfirmed(invocation, doomed))) return;
-  if (session.namespaceGiven && !flags.on('all-namespaces') && doomed.some(({ resource }) => resource.scope === 'Cluster'))
+  if (toDelete.length === 0 && errors.length === 0) return session.out('No resources found\n');
+  if (flags.on('interactive') && toDelete.length > 0 && !(await isConfirmed(invocation, toDelete))) return;
+  if (session.namespaceGiven && !flags.on('all-namespaces') && toDelete.some(({ resource }) => resource.scope === 'Cluster'))
     await session.err('Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n');
-  const going: (Doomed & { uid: string | undefined })[] = [];
-  for (const one of doomed) {
+  const pendingDeletions: (DeleteTarget & { uid: string | undefined })[] = [];
+  for (const one of toDelete) {
     try {
-      going.push({ ...one, uid: await deleteOne(invocation, one, body, dryRun) });
+      pendingDeletions.push({ ...one, uid: await deleteOne(invocation, one, body, dryRun) });
     } catch (error) {
       if (isNotFound(error) && ignoreNotFound) continue;
       errors.push(one.source ? new WrappedError(`error when deleting "${one.source}"`, error) : error);
@@ -122,7 +122,7 @@ async function run(invocation: Invocation): Promise<void> {
   }
   if (flags.on('wait') && dryRun === 'none') {
     const timeoutMs = flags.durationMs('timeout') || Infinity;
-    for (const one of going) await waitUntilGone(session, one, timeoutMs);
+    for (const one of pendingDeletions) await waitUntilGone(session, one, timeoutMs);
   }
   throwCollected(errors);
 }

@@ -3,7 +3,7 @@ import { allNamespacesFlag, defineFlag, filenameFlags, selectorFlags } from '../
 import type { Command, Invocation } from '../command.ts';
 import { isNotFound } from '../discovery.ts';
 import { CommandError } from '../errors.ts';
-import type { EventFacts } from '../describe/events.ts';
+import type { DescribedEvent } from '../describe/events.ts';
 import { loadDescriptions } from '../lazy-parts.ts';
 import { hasFiles } from '../manifests.ts';
 import { fetchInfos, listInChunks, listObjects, readTargets, throwCollected, type Info, type Target } from '../targets.ts';
@@ -11,7 +11,7 @@ import { fetchInfos, listInChunks, listObjects, readTargets, throwCollected, typ
 const MIRROR = 'kubernetes.io/config.mirror';
 const WITHOUT_EVENTS = ['Namespace', 'Secret', 'Role', 'ClusterRole', 'RoleBinding', 'ClusterRoleBinding'];
 
-async function eventsAbout(invocation: Invocation, { object, namespace }: Info): Promise<EventFacts[] | undefined> {
+async function eventsAbout(invocation: Invocation, { object, namespace }: Info): Promise<DescribedEvent[] | undefined> {
   if (!invocation.flags.on('show-events')) return undefined;
   if (WITHOUT_EVENTS.includes(object.kind)) return [];
   // For a mirror pod, use the static pod's UID from its annotation, because the kubelet records events under that UID.
@@ -20,11 +20,11 @@ async function eventsAbout(invocation: Invocation, { object, namespace }: Info):
   const selectors = [{ name: ownName, namespace: namespace ?? '', kind: object.kind, uid: uidOfEvents }];
   // Also select by the node's name as the UID, because the kubelet's node events use that.
   if (object.kind === 'Node') selectors.push({ ...selectors[0]!, uid: object.metadata.name });
-  const found: EventFacts[] = [];
+  const found: DescribedEvent[] = [];
   for (const { name, namespace: where, kind, uid } of selectors) {
     const fieldSelector = `${kind === 'Pod' ? '' : `involvedObject.kind=${kind},`}involvedObject.name=${name},involvedObject.namespace=${where},involvedObject.uid=${uid}`;
     const path = where ? `/api/v1/namespaces/${where}/events` : '/api/v1/events';
-    found.push(...(await listInChunks<EventFacts>(invocation, path, { fieldSelector })).items);
+    found.push(...(await listInChunks<DescribedEvent>(invocation, path, { fieldSelector })).items);
   }
   return found;
 }

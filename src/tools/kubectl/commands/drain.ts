@@ -21,13 +21,13 @@ const controllerOf = ({ metadata }: KubeObject) => metadata.ownerReferences?.fin
 const isFinished = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
 /** The pods to evict, and pod names grouped by reason. Refusals stop the drain, and warnings are only printed. */
-interface Sorted {
+interface DrainPlan {
   readonly evicted: readonly Pod[];
   readonly refusals: ReadonlyMap<string, string[]>;
   readonly warnings: ReadonlyMap<string, string[]>;
 }
 
-function sortPods({ session, flags }: Invocation, pods: readonly Pod[]): Sorted {
+function planDrain({ session, flags }: Invocation, pods: readonly Pod[]): DrainPlan {
   const refusals = new Map<string, string[]>();
   const warnings = new Map<string, string[]>();
   const note = (map: Map<string, string[]>, why: string, pod: Pod): void => void map.set(why, [...(map.get(why) ?? []), fullName(pod)]);
@@ -65,7 +65,7 @@ interface Deadline {
   readonly text: string;
 }
 
-const placeOf = ({ metadata }: Pod): string => `pods/"${metadata.name}" -n "${metadata.namespace ?? ''}"`;
+const podReference = ({ metadata }: Pod): string => `pods/"${metadata.name}" -n "${metadata.namespace ?? ''}"`;
 
 /** Retries an eviction until the PodDisruptionBudgets allow it. Throws CommandError at the deadline, or for any other error. */
 async function evict({ session, flags }: Invocation, pod: Pod, deadline: Deadline, dryRun: DryRun): Promise<void> {
@@ -81,7 +81,7 @@ async function evict({ session, flags }: Invocation, pod: Pod, deadline: Deadlin
   for (;;) {
     await session.out(`evicting pod ${fullName(pod)}${dryRunSuffix(dryRun)}\n`);
     if (clock.monotonicMs() >= deadline.atMs)
-      throw new CommandError(`error when evicting ${placeOf(pod)}: global timeout reached: ${deadline.text}`);
+      throw new CommandError(`error when evicting ${podReference(pod)}: global timeout reached: ${deadline.text}`);
     try {
       const path = `/api/v1/namespaces/${namespace}/pods/${name}/eviction`;
       await session.json({ method: 'POST', path, body, contentType: 'application/json' });
@@ -90,8 +90,8 @@ async function evict({ session, flags }: Invocation, pod: Pod, deadline: Deadlin
       if (isNotFound(error)) return;
       const reason = errorMessage(error);
       if (!(error instanceof StatusError) || error.status.code !== 429)
-        throw new CommandError(`error when evicting ${placeOf(pod)}: ${reason}`);
-      await session.err(`error when evicting ${placeOf(pod)} (will retry after 5s): ${reason}\n`);
+        throw new CommandError(`error when evicting ${podReference(pod)}: ${reason}`);
+      await session.err(`error when evicting ${podReference(pod)} (will retry after 5s): ${reason}\n`);
       await clock.sleep(RETRY_EVICTION_MS);
     }
   }
@@ -165,7 +165,7 @@ async function deletePod({ session, flags }: Invocation, pod: Pod, dryRun: DryRu
   }
 }
 
-async function emptyNode(invocation: Invocation, pods: readonly Pod[], dryRun: DryRun): Promise<void> {
+async function removePods(invocation: Invocation, pods: readonly Pod[], dryRun: DryRun): Promise<void> {
   const { session, flags } = invocation;
   const timeoutMs = flags.durationMs('timeout') || Infinity;
   const deadline = { atMs: session.process.clock.monotonicMs() + timeoutMs, text: formatDuration(timeoutMs) };
@@ -185,7 +185,7 @@ async function emptyNode(invocation: Invocation, pods: readonly Pod[], dryRun: D
 async function drainNode(invocation: Invocation, { name }: Info, dryRun: DryRun): Promise<void> {
   const { session, flags } = invocation;
   const query = { fieldSelector: `spec.nodeName=${name}`, labelSelector: flags.text('pod-selector') || undefined };
-  const find = async (): Promise<Sorted> => sortPods(invocation, (await listInChunks<Pod>(invocation, '/api/v1/pods', query)).items);
+  const find = async (): Promise<DrainPlan> => planDrain(invocation, (await listInChunks<Pod>(invocation, '/api/v1/pods', query)).items);
   const { evicted, refusals, warnings } = await find();
   if (refusals.size > 0) throw new DrainFailure(formatReasons(refusals));
   if (warnings.size > 0) await session.err(`Warning: ${formatReasons(warnings).join('; ')}\n`);
@@ -194,7 +194,7 @@ async function drainNode(invocation: Invocation, { name }: Info, dryRun: DryRun)
     return;
   }
   try {
-    await emptyNode(invocation, evicted, dryRun);
+    await removePods(invocation, evicted, dryRun);
   } catch (error) {
     const left = (await find()).evicted;
     const reason = errorMessage(error);

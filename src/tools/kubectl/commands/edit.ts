@@ -7,7 +7,7 @@ import { defineFlag, fieldManagerFlag, filenameFlags, outputFlags, validateFlag 
 import type { Command, Invocation } from '../command.ts';
 import { fieldValidationOf } from '../dry-run.ts';
 import { groupResource, pathOf, printedName } from '../discovery.ts';
-import { EDIT_HEADER, editedFormat, editUntilSaved, type Attempt } from '../editor.ts';
+import { EDIT_HEADER, editedFormat, editUntilSaved, type SaveResult } from '../editor.ts';
 import { CommandError, SilentExit } from '../errors.ts';
 import { parseDocuments } from '../documents.ts';
 import { withLastApplied } from '../last-applied.ts';
@@ -35,7 +35,7 @@ function parsed(text: string, infos: readonly Info[]): KubeObject[] | undefined 
   return isComplete && objects.length === infos.length ? (objects as KubeObject[]) : undefined;
 }
 
-async function save(invocation: Invocation, info: Info, before: KubeObject, after: KubeObject): Promise<Attempt> {
+async function save(invocation: Invocation, info: Info, before: KubeObject, after: KubeObject): Promise<SaveResult> {
   const { session, flags } = invocation;
   const what = `${groupResource(info.resource)} "${info.name}"`;
   if (after.metadata?.name !== before.metadata.name || after.kind !== before.kind || after.apiVersion !== before.apiVersion)
@@ -91,7 +91,7 @@ async function attempt(
   infos: readonly Info[],
   shownObjects: readonly KubeObject[],
   text: string,
-): Promise<Attempt> {
+): Promise<SaveResult> {
   const objects = parsed(text, infos);
   const [first] = infos;
   if (!objects) {

@@ -6,7 +6,7 @@ import { defineFlag, filenameFlags } from '../common-flags.ts';
 import type { Command, Invocation } from '../command.ts';
 import { CommandError, RemoteExitError, UsageError } from '../errors.ts';
 import { containerOf, podOf, podTimeoutMs } from '../pods.ts';
-import { pathWithQuery, refusalOf, type Session } from '../session.ts';
+import { pathWithQuery, errorOfResponse, type Session } from '../session.ts';
 import { groupResource } from '../discovery.ts';
 import { hasFiles } from '../manifests.ts';
 import { readTargets } from '../targets.ts';
@@ -54,7 +54,7 @@ export async function runRemote(
     timeoutMs: Infinity,
     traceparent: session.traceparent,
   });
-  if (response.status !== 101) throw await refusalOf(response);
+  if (response.status !== 101) throw await errorOfResponse(response);
   const { duplex } = response;
   const encoder = new TextEncoder();
   const stopInput = forwardInput(process, streams, (message) => {

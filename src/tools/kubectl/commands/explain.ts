@@ -4,7 +4,7 @@ import type { Command, Invocation } from '../command.ts';
 import { apiVersionOfResource, type ApiResource } from '../discovery.ts';
 import { CommandError, SilentExit } from '../errors.ts';
 import { Explainer, type ApiSchema, type Schemas } from '../explain.ts';
-import { OlderExplainer } from '../explain-openapi-v2.ts';
+import { OpenApiV2Explainer } from '../explain-openapi-v2.ts';
 
 async function resourceOf({ session, flags }: Invocation, word: string): Promise<ApiResource> {
   const version = flags.text('api-version');
@@ -35,8 +35,8 @@ async function run(invocation: Invocation): Promise<void> {
     );
   if (extra !== undefined) throw new CommandError(`We accept only this format: explain RESOURCE`);
   const format = flags.text('output');
-  const isOlder = format === 'plaintext-openapiv2';
-  if (format !== 'plaintext' && !isOlder) throw new CommandError(`unrecognized format: ${format}`);
+  const isOpenApiV2 = format === 'plaintext-openapiv2';
+  if (format !== 'plaintext' && !isOpenApiV2) throw new CommandError(`unrecognized format: ${format}`);
   const [type = '', ...path] = word.replace(/\.$/, '').split('.');
   const resource = await resourceOf(invocation, type);
   const schemas = await schemasOf(invocation, resource);
@@ -46,10 +46,10 @@ async function run(invocation: Invocation): Promise<void> {
     ),
   );
   if (!root) throw new CommandError(`GVR (${resource.group}/${resource.version}, Resource=${resource.plural}) not found in OpenAPI schema`);
-  const head = isOlder
+  const head = isOpenApiV2
     ? `KIND:     ${resource.kind}\nVERSION:  ${apiVersionOfResource(resource)}\n\n`
     : `${resource.group ? `GROUP:      ${resource.group}\n` : ''}KIND:       ${resource.kind}\nVERSION:    ${resource.version}\n\n`;
-  const explainer = isOlder ? new OlderExplainer(schemas) : new Explainer(schemas);
+  const explainer = isOpenApiV2 ? new OpenApiV2Explainer(schemas) : new Explainer(schemas);
   let schema: ApiSchema = root;
   for (const name of path) {
     const inner: ApiSchema | undefined = explainer.inner(schema);

@@ -14,7 +14,7 @@ import { getRaw } from '../raw.ts';
 import {
   fetchInfos,
   listQuery,
-  listRefusal,
+  wrapListError,
   rethrowCheckingNamespace,
   readTargets,
   throwCollected,
@@ -95,7 +95,7 @@ async function fetchTable(invocation: Invocation, target: Target): Promise<Table
     }
     return { ...table, rows: table.rows ?? [] };
   } catch (error) {
-    throw listRefusal(invocation, target.resource, error);
+    throw wrapListError(invocation, target.resource, error);
   }
 }
 
@@ -222,7 +222,7 @@ async function watch(invocation: Invocation, targets: readonly Target[], isTable
       pages.push(await session.json({ method: 'GET', path: pathOf(resource, namespace, name), accept }));
   } catch (error) {
     if (isNotFound(error) && flags.on('ignore-not-found') && session.release.has('watchIgnoresNotFound')) return;
-    throw target.name === undefined ? listRefusal(invocation, target.resource, error) : error;
+    throw target.name === undefined ? wrapListError(invocation, target.resource, error) : error;
   }
   const { resourceVersion } = pages[0]!.metadata;
   const write = watchWriter(invocation, target.resource);

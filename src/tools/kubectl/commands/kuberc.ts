@@ -10,7 +10,7 @@ import { hasKuberc } from '../features.ts';
 import { PREFERENCE_TYPE, readKuberc, type Entry, type Preferences } from '../kuberc/file.ts';
 import { findKuberc, type KubercFile } from '../kuberc/location.ts';
 import { objectPrinter } from '../printers/output.ts';
-import { readLine } from '../questions.ts';
+import { readLine } from '../prompts.ts';
 
 const RECOMMENDED: Preferences = {
   defaults: [

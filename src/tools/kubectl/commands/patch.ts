@@ -44,7 +44,7 @@ function readPatch(text: string): unknown {
 }
 
 /** Applies the patch locally, for --dry-run=client and --local. */
-function patchedHere(object: KubeObject, type: string, text: string): KubeObject {
+function patchLocally(object: KubeObject, type: string, text: string): KubeObject {
   const [patch] = parseDocuments(text, 'patch');
   if (type === 'json') return applyJsonPatch(object, decodeJsonPatch(patch)) as KubeObject;
   const schema = patchSchemaOf(object);
@@ -68,7 +68,7 @@ async function runPatch(invocation: Invocation): Promise<void> {
     const info = { resource: target.resource, namespace: target.namespace, name: target.name! };
     const before = target.object && dryRun === 'client' ? target.object : await getObject(session, target, subresource);
     if (dryRun === 'client') {
-      await printResult(invocation, info.name, before, patchedHere(before, flags.text('type'), text));
+      await printResult(invocation, info.name, before, patchLocally(before, flags.text('type'), text));
       continue;
     }
     const after = await sendPatch(invocation, info, body, contentType, subresource).catch((error: unknown) => {
@@ -93,11 +93,14 @@ async function printResult(
   const printer = objectPrinter(session, flags, false);
   if (printer) return session.out(printer.text(recorded ?? after));
   const group = after.apiVersion.includes('/') ? after.apiVersion.split('/')[0]! : '';
-  const isSame = deepEqual({ ...before, metadata: withoutManager(before) }, { ...after, metadata: withoutManager(after) });
+  const isSame = deepEqual(
+    { ...before, metadata: metadataWithoutManagedFields(before) },
+    { ...after, metadata: metadataWithoutManagedFields(after) },
+  );
   await session.out(`${printedName({ group, kind: after.kind }, of)} patched${isSame ? ' (no change)' : ''}\n`);
 }
 
-const withoutManager = ({ metadata: { managedFields: _, ...metadata } }: KubeObject): object => metadata;
+const metadataWithoutManagedFields = ({ metadata: { managedFields: _, ...metadata } }: KubeObject): object => metadata;
 
 const SCALE_POLL_MS = 1000;
 

@@ -8,7 +8,7 @@ import type { Command, Invocation } from '../command.ts';
 import { pathOf } from '../discovery.ts';
 import { CommandError, UsageError } from '../errors.ts';
 import { podOf, podTimeoutMs } from '../pods.ts';
-import { refusalOf, type Session } from '../session.ts';
+import { errorOfResponse, type Session } from '../session.ts';
 
 const DATA = 0;
 
@@ -50,7 +50,7 @@ function readPair(text: string, resolve: (port: string) => number): Pick<Forward
 }
 
 /** Forwards one connection. Rejects with any error that the remote side reports. */
-async function carry(session: Session, { podPath, remote }: Forward, connection: Connection): Promise<void> {
+async function forwardConnection(session: Session, { podPath, remote }: Forward, connection: Connection): Promise<void> {
   const response = await session.client.request({
     method: 'GET',
     path: `${podPath}/portforward?ports=${remote}`,
@@ -63,7 +63,7 @@ async function carry(session: Session, { podPath, remote }: Forward, connection:
     timeoutMs: Infinity,
     traceparent: session.traceparent,
   });
-  if (response.status !== 101) throw await refusalOf(response);
+  if (response.status !== 101) throw await errorOfResponse(response);
   const { duplex } = response;
   const opened = new Set<number>();
   await tunnelBytes(
@@ -107,7 +107,7 @@ async function listen(session: Session, forward: Forward, shutdown: Shutdown): P
     const handle = async (): Promise<void> => {
       await session.out(`Handling connection for ${connection.localPort}\n`);
       try {
-        await carry(session, forward, connection);
+        await forwardConnection(session, forward, connection);
       } catch (error) {
         if (!(error instanceof Error)) throw error;
         connection.close();

@@ -7,7 +7,7 @@ import type { Command, Invocation } from '../command.ts';
 import { CommandError } from '../errors.ts';
 
 /** Headers that apply to a single hop and aren't forwarded. */
-const OWN_HEADERS = ['connection', 'host', 'authorization', 'content-length', 'transfer-encoding', 'keep-alive'];
+const UNFORWARDED_HEADERS = ['connection', 'host', 'authorization', 'content-length', 'transfer-encoding', 'keep-alive'];
 
 /** Whether a text matches one of the patterns of a flag. */
 type Filter = (flag: 'accept-hosts' | 'accept-paths' | 'reject-paths' | 'reject-methods', text: string) => boolean;
@@ -49,7 +49,7 @@ async function forward({ session, flags }: Invocation, matches: Filter | undefin
   const response = await session.client.request({
     method: request.method,
     path: request.path.slice(prefix.length) || '/',
-    headers: request.headers.filter(([name]) => !OWN_HEADERS.includes(name.toLowerCase())),
+    headers: request.headers.filter(([name]) => !UNFORWARDED_HEADERS.includes(name.toLowerCase())),
     ...(request.method !== 'GET' && request.method !== 'HEAD' && { body: await request.text() }),
     timeoutMs: Infinity,
     repeats: false,
@@ -57,7 +57,7 @@ async function forward({ session, flags }: Invocation, matches: Filter | undefin
   });
   return {
     status: response.status,
-    headers: response.headers.filter(([name]) => !OWN_HEADERS.includes(name.toLowerCase())),
+    headers: response.headers.filter(([name]) => !UNFORWARDED_HEADERS.includes(name.toLowerCase())),
     body: response.chunks(),
   };
 }

@@ -13,7 +13,7 @@ import { waitFor } from '../waiting.ts';
 import { attachOrPrintLog } from './attach.ts';
 import { fromNamespace, type DeleteOptions } from '../deletion.ts';
 
-interface Made {
+interface CreatedPod {
   readonly resource: ApiResource;
   readonly namespace: string;
   readonly name: string;
@@ -24,19 +24,19 @@ const isReady = (pod: Pod): boolean =>
   pod.status?.phase === 'Running' && (pod.status.conditions ?? []).some(({ type, status }) => type === 'Ready' && status === 'True');
 
 /** Waits until the pod satisfies `accept`. Throws CommandError after `timeoutMs`, or NotFound if the pod is deleted. */
-async function waitForPod(session: Session, made: Made, timeoutMs: number, accept: (pod: Pod) => boolean): Promise<Pod> {
+async function waitForPod(session: Session, createdPod: CreatedPod, timeoutMs: number, accept: (pod: Pod) => boolean): Promise<Pod> {
   let pod: Pod | undefined;
   const check = (object: KubeObject | undefined): boolean => {
     pod = object as Pod | undefined;
     return pod === undefined || accept(pod);
   };
-  if (!(await waitFor(session, made, timeoutMs, check))) throw new CommandError('timed out waiting for the condition');
-  return pod ?? session.json<Pod>({ method: 'GET', path: pathOf(made.resource, made.namespace, made.name) });
+  if (!(await waitFor(session, createdPod, timeoutMs, check))) throw new CommandError('timed out waiting for the condition');
+  return pod ?? session.json<Pod>({ method: 'GET', path: pathOf(createdPod.resource, createdPod.namespace, createdPod.name) });
 }
 
 /** Waits for the pod to finish. If it failed, throws RemoteExitError with the container's exit code. */
-async function awaitExit(session: Session, made: Made, timeoutMs: number, accept: (pod: Pod) => boolean): Promise<void> {
-  const { metadata, status } = await waitForPod(session, made, timeoutMs, accept);
+async function awaitExit(session: Session, createdPod: CreatedPod, timeoutMs: number, accept: (pod: Pod) => boolean): Promise<void> {
+  const { metadata, status } = await waitForPod(session, createdPod, timeoutMs, accept);
   if (status?.phase === 'Succeeded') return;
   const terminated = status?.containerStatuses?.[0]?.state?.terminated;
   const which = `pod ${metadata.namespace}/${metadata.name}`;
@@ -44,7 +44,7 @@ async function awaitExit(session: Session, made: Made, timeoutMs: number, accept
   throw new RemoteExitError(`${which} terminated (${terminated.reason ?? ''})\n${terminated.message ?? ''}`, terminated.exitCode);
 }
 
-async function remove({ session, flags }: Invocation, { resource, namespace, name }: Made, options: DeleteOptions): Promise<void> {
+async function remove({ session, flags }: Invocation, { resource, namespace, name }: CreatedPod, options: DeleteOptions): Promise<void> {
   try {
     await session.json({
       method: 'DELETE',
@@ -71,16 +71,16 @@ export async function attachToNew(invocation: Invocation, wanted: KubeObject, de
     contentType: 'application/json',
     body: toJson({ ...wanted, metadata: { ...wanted.metadata, namespace } }, 0),
   });
-  const made: Made = { resource, namespace, name: metadata.name };
+  const createdPod: CreatedPod = { resource, namespace, name: metadata.name };
   const timeoutMs = flags.durationMs('pod-running-timeout');
   const restart = flags.text('restart');
   try {
-    const pod = await waitForPod(session, made, timeoutMs, (one) => isReady(one) || hasEnded(one));
+    const pod = await waitForPod(session, createdPod, timeoutMs, (one) => isReady(one) || hasEnded(one));
     await attachOrPrintLog(invocation, pod, pod.spec!.containers[0]!.name, hasEnded(pod));
     if (restart === 'Always' || flags.on('leave-stdin-open')) return;
     // With OnFailure, a failed container restarts, so only success ends the wait.
-    await awaitExit(session, made, timeoutMs, restart === 'Never' ? hasEnded : ({ status }) => status?.phase === 'Succeeded');
+    await awaitExit(session, createdPod, timeoutMs, restart === 'Never' ? hasEnded : ({ status }) => status?.phase === 'Succeeded');
   } finally {
-    if (flags.on('rm')) await remove(invocation, made, deleteOptions);
+    if (flags.on('rm')) await remove(invocation, createdPod, deleteOptions);
   }
 }

@@ -6,7 +6,7 @@ import { dryRunOf } from '../dry-run.ts';
 import { CommandError, UsageError } from '../errors.ts';
 import type { Flags, FlagSpec } from '../flags.ts';
 import { overrideFlags, withOverrides } from '../overrides.ts';
-import { createGenerated, generatedMetadata, generatorFlags, makeGenerated } from './create/generate.ts';
+import { createGenerated, generatedMetadata, generatorFlags, createWithoutPrinting } from './create/generate.ts';
 import { attachToNew } from './run-attached.ts';
 import { cascadeFlag, readDeleteOptions } from '../deletion.ts';
 import { recordFlag, withChangeCause } from '../record.ts';
@@ -90,7 +90,7 @@ async function runPod(invocation: Invocation): Promise<number | void> {
     status: { loadBalancer: {} },
   } as unknown as KubeObject;
   // With --expose, the pod is created before the Service, but its result is printed after the Service's.
-  const printResult = await makeGenerated(invocation, pod, undefined, true);
+  const printResult = await createWithoutPrinting(invocation, pod, undefined, true);
   await createGenerated(invocation, service, undefined, true);
   if (flags.text('output') === 'yaml') await invocation.session.out('---\n---\n');
   await printResult();

@@ -89,8 +89,10 @@ async function runNodes(invocation: Invocation): Promise<void> {
     const allocatable = (node?.status?.[flags.on('show-capacity') ? 'capacity' : 'allocatable'] ?? {}) as Record<string, string>;
     return `${metadata.name}\t${millis(usage.cpu)}m\t${percent(usage.cpu, allocatable['cpu'] ?? '0')}\t${mebibytes(usage.memory)}Mi\t${percent(usage.memory, allocatable['memory'] ?? '0')}${swapCells(invocation, ...nodeSwap(node, usage.swap))}`;
   });
-  const silent = args[0] ? [] : nodes.items.filter((node) => !used.some(({ metadata }) => metadata.name === node.metadata.name));
-  rows.push(...silent.map(({ metadata }) => metadata.name + '\t<unknown>'.repeat(flags.on('show-swap') ? 6 : 4)));
+  const nodesWithoutMetrics = args[0]
+    ? []
+    : nodes.items.filter((node) => !used.some(({ metadata }) => metadata.name === node.metadata.name));
+  rows.push(...nodesWithoutMetrics.map(({ metadata }) => metadata.name + '\t<unknown>'.repeat(flags.on('show-swap') ? 6 : 4)));
   await print(invocation, 'NAME\tCPU(cores)\tCPU(%)\tMEMORY(bytes)\tMEMORY(%)' + swapCells(invocation, 'SWAP(bytes)', 'SWAP(%)'), rows);
 }
 

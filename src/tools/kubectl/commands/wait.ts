@@ -8,14 +8,14 @@ import { fetchInfos, readTargets, throwCollected, withType } from '../targets.ts
 import { waitFor } from '../waiting.ts';
 import { lenientPrinter } from '../printers/output.ts';
 
-type Met = (object: KubeObject | undefined) => boolean;
+type ConditionCheck = (object: KubeObject | undefined) => boolean;
 
 interface Conditioned {
   status?: { conditions?: { type: string; status: string; observedGeneration?: number }[] };
 }
 
 /** Parses a --for value. Throws CommandError. */
-function conditionOf(text: string): { met: Met; kind: 'condition' | 'delete' | 'create' } {
+function conditionOf(text: string): { met: ConditionCheck; kind: 'condition' | 'delete' | 'create' } {
   if (text.toLowerCase() === 'delete') return { kind: 'delete', met: (object) => object === undefined };
   if (text.toLowerCase() === 'create') return { kind: 'create', met: (object) => object !== undefined };
   const condition = /^condition=([^=]+)(?:=(.*))?$/.exec(text);
@@ -84,7 +84,7 @@ async function run(invocation: Invocation): Promise<void> {
     }
     let [latest, isMet] = [info.object, true];
     for (const { kind, met } of conditions) {
-      const done: Met = (object) => {
+      const done: ConditionCheck = (object) => {
         if (kind === 'delete') return object === undefined || object.metadata.uid !== uid;
         latest = object ?? latest;
         return met(object);

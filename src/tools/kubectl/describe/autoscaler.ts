@@ -13,7 +13,7 @@ interface Target {
 type Current = Omit<Target, 'type'>;
 
 /** One of an autoscaler's metric sources. In the spec it has `target`, and in the status it has `current`. */
-interface Measure<T> {
+interface MetricSource<T> {
   readonly name?: string;
   readonly container?: string;
   readonly metric?: { readonly name: string };
@@ -23,11 +23,11 @@ interface Measure<T> {
 }
 interface Metric {
   readonly type: string;
-  readonly resource?: Measure<Target>;
-  readonly containerResource?: Measure<Target>;
-  readonly pods?: Measure<Target>;
-  readonly object?: Measure<Target>;
-  readonly external?: Measure<Target>;
+  readonly resource?: MetricSource<Target>;
+  readonly containerResource?: MetricSource<Target>;
+  readonly pods?: MetricSource<Target>;
+  readonly object?: MetricSource<Target>;
+  readonly external?: MetricSource<Target>;
 }
 interface ScalingRules {
   readonly stabilizationWindowSeconds?: number;

@@ -4,7 +4,7 @@ import type { DescriptionContext } from './description.ts';
 import { header, row, table, type Outline } from './outline.ts';
 
 /** The Event fields that `kubectl describe` uses. */
-export interface EventFacts extends KubeObject {
+export interface DescribedEvent extends KubeObject {
   type?: string;
   reason?: string;
   message?: string;
@@ -18,7 +18,7 @@ export interface EventFacts extends KubeObject {
   involvedObject?: { fieldPath?: string };
 }
 
-function ageText({ series, count, firstTimestamp, lastTimestamp, eventTime }: EventFacts, nowMs: number): string {
+function ageText({ series, count, firstTimestamp, lastTimestamp, eventTime }: DescribedEvent, nowMs: number): string {
   const [first, last] = [firstTimestamp, series?.lastObservedTime ?? lastTimestamp].map((time) =>
     ageOf(time ?? eventTime ?? undefined, nowMs),
   );
@@ -26,9 +26,9 @@ function ageText({ series, count, firstTimestamp, lastTimestamp, eventTime }: Ev
   return times > 1 ? `${last} (x${times} over ${first})` : first!;
 }
 
-export function describeEvents(events: readonly EventFacts[], { session, nowMs }: DescriptionContext): Outline {
+export function describeEvents(events: readonly DescribedEvent[], { session, nowMs }: DescriptionContext): Outline {
   // Like kubectl, sort by lastTimestamp only. Events from the newer API, such as the scheduler's, have none and come first.
-  const order = ({ lastTimestamp }: EventFacts): number => maybeParseTime(lastTimestamp ?? undefined) ?? 0;
+  const order = ({ lastTimestamp }: DescribedEvent): number => maybeParseTime(lastTimestamp ?? undefined) ?? 0;
   const rows = [...events]
     .sort((a, b) => order(a) - order(b))
     .map((event) => {

@@ -37,12 +37,12 @@ export function annotationsText(annotations: Pairs<string>): string {
 }
 
 export const identity = ({ name, namespace }: ObjectMeta): Fields => ({ Name: name, Namespace: namespace });
-export const tags = ({ labels, annotations }: ObjectMeta): Fields => ({
+export const labelsAndAnnotations = ({ labels, annotations }: ObjectMeta): Fields => ({
   Labels: stackedPairs(labels),
   Annotations: annotationsText(annotations),
 });
-export const namespacedHead = (metadata: ObjectMeta): Fields => ({ ...identity(metadata), ...tags(metadata) });
-export const clusterHead = (metadata: ObjectMeta): Fields => ({ Name: metadata.name, ...tags(metadata) });
+export const namespacedHead = (metadata: ObjectMeta): Fields => ({ ...identity(metadata), ...labelsAndAnnotations(metadata) });
+export const clusterHead = (metadata: ObjectMeta): Fields => ({ Name: metadata.name, ...labelsAndAnnotations(metadata) });
 
 export function controlledBy(object: KubeObject): Fields {
   const owner = controllerOf(object);

@@ -19,7 +19,7 @@ import {
 import { describeCsiNode, describeIpAddress, describeServiceCidr, describeSigningRequest } from './cluster.ts';
 import { describeAutoscaler } from './autoscaler.ts';
 import type { Description } from './description.ts';
-import { describeEvents, type EventFacts } from './events.ts';
+import { describeEvents, type DescribedEvent } from './events.ts';
 import { describeNode } from './node.ts';
 import { describeEndpoints, describeEndpointSlice, describePodDisruptionBudget, describePriorityClass } from './others.ts';
 import { describeIngress, describeIngressClass, describeNetworkPolicy } from './networking.ts';
@@ -92,7 +92,7 @@ const WITHOUT_EVENTS: readonly Description<never>[] = [
 export async function describeObject(
   session: Session,
   { resource, object }: { resource: { group: string; kind: string }; object: KubeObject },
-  events: readonly EventFacts[] | undefined,
+  events: readonly DescribedEvent[] | undefined,
 ): Promise<string> {
   const context = { session, nowMs: session.nowMs() };
   const description = descriptionOf(resource.group, resource.kind);

@@ -14,7 +14,7 @@ import { errorMessage } from '#stdlib';
 import type { Session } from '../session.ts';
 import { endpointsOf } from './core.ts';
 import type { Description } from './description.ts';
-import { annotationsText, clusterHead, identity, stackedPairs, tags, typedReference } from './fields.ts';
+import { annotationsText, clusterHead, identity, stackedPairs, labelsAndAnnotations, typedReference } from './fields.ts';
 import { header, row, section, type Outline } from './outline.ts';
 
 /** Formats a backend as `web:80 (10.244.1.3:80)`, or with the error from fetching its Service. */
@@ -106,7 +106,7 @@ export const describeNetworkPolicy: Description<NetworkPolicy> = ({ metadata, sp
   return {
     ...identity(metadata),
     'Created on': metadata.creationTimestamp?.replace('T', ' ').replace('Z', ' +0000 UTC'),
-    ...tags(metadata),
+    ...labelsAndAnnotations(metadata),
     Spec: [`PodSelector:     ${selected}`, directions, `Policy Types: ${types.join(', ')}`],
   };
 };

@@ -5,7 +5,7 @@ import type { Release } from '#releases';
 import { isNotFound } from '../discovery.ts';
 import type { Session } from '../session.ts';
 import type { Description, DescriptionContext } from './description.ts';
-import { amountLines, conditionTable, longTime, tags } from './fields.ts';
+import { amountLines, conditionTable, longTime, labelsAndAnnotations } from './fields.ts';
 import { field, header, indent, row, stacked, type Outline } from './outline.ts';
 
 type Amounts = Readonly<Record<string, string | number>>;
@@ -121,7 +121,7 @@ export const describeNode: Description<Node> = async (node, context) => {
     {
       Name: metadata.name,
       Roles: rolesOf(node),
-      ...tags(metadata),
+      ...labelsAndAnnotations(metadata),
       CreationTimestamp: longTime(metadata.creationTimestamp),
       Taints: stacked(spec?.taints?.map(({ key, value, effect }) => `${key}${value ? `=${value}` : ''}:${effect}`).sort()),
       Unschedulable: !!spec?.unschedulable,

@@ -4,7 +4,7 @@ import { ageOf, formatLabelSelector, type LabelSelector } from '#apimachinery';
 import type { Release } from '#releases';
 import { containerOutline, resourceFields } from './containers.ts';
 import type { Description } from './description.ts';
-import { annotationsText, controlledBy, identity, longTime, sortedBy, stackedPairs, tags } from './fields.ts';
+import { annotationsText, controlledBy, identity, longTime, sortedBy, stackedPairs, labelsAndAnnotations } from './fields.ts';
 import { orNone, row, section, stacked, table, type Fields, type Outline } from './outline.ts';
 import { volumeSource } from './volume-sources.ts';
 
@@ -87,7 +87,7 @@ export const describePod: Description<Pod> = (pod, { session, nowMs }) => {
       'Service Account?': spec?.serviceAccountName,
       Node: spec?.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>',
       'Start Time?': status.startTime && longTime(status.startTime),
-      ...tags(metadata),
+      ...labelsAndAnnotations(metadata),
       Status: isTerminating ? `Terminating (lasts ${ageOf(metadata.deletionTimestamp, nowMs)})` : status.phase,
       'Termination Grace Period?': isTerminating && `${metadata.deletionGracePeriodSeconds ?? 0}s`,
       'Reason?': status.reason,

@@ -13,7 +13,7 @@ import {
   longTime,
   namespacedHead,
   stackedPairs,
-  tags,
+  labelsAndAnnotations,
   trueOrFalse,
 } from './fields.ts';
 import { orNone, type Cell } from './outline.ts';
@@ -27,7 +27,7 @@ const tally = (separator: string, counts: Readonly<Record<string, number | undef
 
 const secondsText = (seconds: Cell): string | undefined => (seconds === undefined ? undefined : `${seconds}s`);
 
-interface ReplicaSetFacts extends KubeObject {
+interface ReplicaSetSummary extends KubeObject {
   spec?: { replicas?: number; template?: PodTemplateSpec };
   status?: { replicas?: number };
 }
@@ -40,14 +40,14 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
 /** Describes a Deployment, and fetches its old and new ReplicaSets. */
 export const describeDeployment: Description<Deployment> = async ({ metadata, spec, status = {} }, { session }) => {
   const labelSelector = formatLabelSelector(spec?.selector as LabelSelector | undefined);
-  const sets = await session.json<{ items: ReplicaSetFacts[] }>({
+  const sets = await session.json<{ items: ReplicaSetSummary[] }>({
     method: 'GET',
     path: `/apis/apps/v1/namespaces/${metadata.namespace ?? ''}/replicasets`,
     query: { labelSelector },
   });
   const owned = sets.items.filter((set) => set.metadata.ownerReferences?.some(({ uid }) => uid === metadata.uid));
   const current = owned.find((set) => semanticEqual(withoutHash(set.spec?.template), withoutHash(spec?.template)));
-  const text = (list: readonly ReplicaSetFacts[]): string =>
+  const text = (list: readonly ReplicaSetSummary[]): string =>
     list.map((set) => `${set.metadata.name} (${set.status?.replicas ?? 0}/${set.spec?.replicas ?? 0} replicas created)`).join(', ') ||
     '<none>';
   const rolling = spec?.strategy?.rollingUpdate;
@@ -55,7 +55,7 @@ export const describeDeployment: Description<Deployment> = async ({ metadata, sp
   return {
     ...identity(metadata),
     CreationTimestamp: longTime(metadata.creationTimestamp),
-    ...tags(metadata),
+    ...labelsAndAnnotations(metadata),
     Selector: labelSelector,
     Replicas: tally('|', { desired: spec?.replicas, updated, total, available, unavailable }),
     StrategyType: spec?.strategy?.type,
@@ -90,7 +90,7 @@ export const describeReplicaSet: Description<ReplicaSet | ReplicationController>
   return {
     ...identity(metadata),
     Selector: formatLabelSelector(selector),
-    ...tags(metadata),
+    ...labelsAndAnnotations(metadata),
     ...controlledBy(object),
     Replicas: tally('/', { current: status?.replicas, desired: spec?.replicas }),
     'Pods Status': await podsStatus(session, object, selector),
@@ -105,7 +105,7 @@ export const describeDaemonSet: Description<DaemonSet> = async (object, { sessio
   return [
     identity(metadata),
     { Selector: formatLabelSelector(selector), 'Node-Selector': inlinePairs(spec?.template?.spec?.nodeSelector) },
-    tags(metadata),
+    labelsAndAnnotations(metadata),
     `Desired Number of Nodes Scheduled: ${status?.desiredNumberScheduled ?? 0}`,
     `Current Number of Nodes Scheduled: ${status?.currentNumberScheduled ?? 0}`,
     `Number of Nodes Scheduled with Up-to-date Pods: ${status?.updatedNumberScheduled ?? 0}`,
@@ -144,7 +144,7 @@ export const describeStatefulSet: Description<StatefulSet> = async (object, { se
     ...identity(metadata),
     CreationTimestamp: longTime(metadata.creationTimestamp),
     Selector: formatLabelSelector(spec?.selector),
-    ...tags(metadata),
+    ...labelsAndAnnotations(metadata),
     Replicas: tally('|', { desired: spec?.replicas, total: status?.replicas }),
     'Update Strategy': spec?.updateStrategy?.type,
     '  Partition?': spec?.updateStrategy?.rollingUpdate?.partition?.toString(),
@@ -160,7 +160,7 @@ export const describeJob: Description<Job> = (object, { session }) => {
   return {
     ...identity(metadata),
     Selector: formatLabelSelector(spec?.selector as LabelSelector | undefined),
-    ...tags(metadata),
+    ...labelsAndAnnotations(metadata),
     ...controlledBy(object),
     Parallelism: spec?.parallelism ?? '<unset>',
     Completions: spec?.completions ?? '<unset>',

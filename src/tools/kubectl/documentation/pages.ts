@@ -20,7 +20,7 @@ const OTHER_POD_NETWORKS: readonly RegExp[] = [
 ];
 
 /** The URLs of the Kubernetes documentation's examples and of flannel's manifest. */
-const ADDRESSES: readonly RegExp[] = [
+const EXAMPLE_URLS: readonly RegExp[] = [
   /^https?:\/\/(?:www\.)?(?:k8s|kubernetes)\.io\/(?:[a-z-]+\/)?examples\/(.+)$/,
   /^https?:\/\/raw\.githubusercontent\.com\/kubernetes\/website\/(?:refs\/heads\/)?[^/]+\/content\/[a-z-]+\/examples\/(.+)$/,
   /^https?:\/\/github\.com\/flannel-io\/flannel\/releases\/(?:latest\/download|download\/[^/]+)\/(.+)$/,
@@ -51,7 +51,7 @@ const GATEWAY_KUSTOMIZATION =
 /**
  * A quick test for hosts that may have a built-in manifest. Every curl request calls `examplePage`, and most are for cluster addresses.
  */
-const PUBLISHERS = /\.(?:io|com)$/;
+const MANIFEST_HOSTS = /\.(?:io|com)$/;
 
 const loadIngressNginx = () => import('./ingress-nginx.ts');
 const loadExamples = () => import('./examples.ts');
@@ -60,13 +60,13 @@ const loadExamples = () => import('./examples.ts');
 export function examplePath(url: URL): string | undefined {
   const address = `${url.origin}${url.pathname}`;
   if (METRICS_SERVER.test(address)) return METRICS_SERVER_PATH;
-  return ADDRESSES.map((pattern) => pattern.exec(address)?.[1]).find((path) => path !== undefined);
+  return EXAMPLE_URLS.map((pattern) => pattern.exec(address)?.[1]).find((path) => path !== undefined);
 }
 
 /** Returns the built-in manifest for a URL, or undefined if the lab has none. */
 export async function examplePage(process: Process, url: URL): Promise<string | undefined> {
   if (OTHER_POD_NETWORKS.some((pattern) => pattern.test(url.host + url.pathname))) throw new DownloadError(USE_FLANNEL);
-  if (!PUBLISHERS.test(url.hostname)) return undefined;
+  if (!MANIFEST_HOSTS.test(url.hostname)) return undefined;
   if (INGRESS_NGINX.test(url.href)) {
     const { ingressNginxManifest } = await process.load(loadIngressNginx);
     return ingressNginxManifest(await process.asset('ingress-nginx'), url, process.installation.toleratesMistakes);

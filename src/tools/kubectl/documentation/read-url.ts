@@ -1,6 +1,6 @@
 /** Reads a URL for -f, either from outside the lab or from a server in the lab's network. */
 import { createHttpClient, DnsError, header, HTTP_REASONS, lookUp, NetworkError, type Process } from '#host';
-import { DownloadError, isBeyondLab, NO_INTERNET, resolveOutside } from '#shell';
+import { DownloadError, isInternetHost, NO_INTERNET, resolveOutside } from '#shell';
 import { CommandError } from '../errors.ts';
 import { examplePage, examplePath } from './pages.ts';
 
@@ -45,7 +45,7 @@ export async function readUrlBytes(process: Process, given: string): Promise<Uin
       const page = await resolveOutside(process, url, examplePage);
       if (page !== undefined) return typeof page === 'string' ? new TextEncoder().encode(page) : page.bytes;
       if (examplePath(url) !== undefined) throw refusalOf(`${NO_INTERNET}, and this is none of the examples it holds`);
-      if (isBeyondLab(url.hostname)) throw refusalOf(NO_INTERNET);
+      if (isInternetHost(url.hostname)) throw refusalOf(NO_INTERNET);
       const answer = await sendRequest(process, url);
       if ('text' in answer) return new TextEncoder().encode(answer.text);
       if ('refusal' in answer) throw refusalOf(answer.refusal);

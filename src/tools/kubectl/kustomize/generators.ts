@@ -130,10 +130,10 @@ function generated(process: Process, root: Root, kind: string, args: GeneratorAr
   return resource;
 }
 
-const BEHAVIOURS = ['', 'unspecified', 'create', 'merge', 'replace'];
+const BEHAVIORS = ['', 'unspecified', 'create', 'merge', 'replace'];
 
 /** Adds a generated object, or merges it into or replaces an existing one, depending on the generator's `behavior`. */
-function absorb(resources: Resource[], made: Resource, behaviour: string): void {
+function addGenerated(resources: Resource[], made: Resource, behaviour: string): void {
   const identity: Identity = {
     kind: String(made.object['kind']),
     apiVersion: 'v1',
@@ -176,8 +176,8 @@ export function runGenerators(process: Process, root: Root, kustomization: Kusto
   ] as const) {
     for (const args of list) {
       const behaviour = args.behavior ?? '';
-      if (!BEHAVIOURS.includes(behaviour)) throw new CommandError(`unknown behavior "${behaviour}"`);
-      absorb(resources, generated(process, root, kind, args, generatorOptions), behaviour);
+      if (!BEHAVIORS.includes(behaviour)) throw new CommandError(`unknown behavior "${behaviour}"`);
+      addGenerated(resources, generated(process, root, kind, args, generatorOptions), behaviour);
     }
   }
 }

@@ -104,7 +104,7 @@ const endsAlike = (a: readonly string[], b: readonly string[]): boolean => {
 };
 
 /** Whether `referrer` can refer to `candidate`: either of the two is cluster-scoped, or they share a current or earlier namespace. */
-function isInReach(referrer: Resource, candidate: Resource, namespace: string | undefined): boolean {
+function canReferTo(referrer: Resource, candidate: Resource, namespace: string | undefined): boolean {
   const places = (one: Resource): string[] => identitiesOf(one).map(effectiveNamespace);
   const cluster = effectiveNamespace(identityOf(candidate)) === '' || effectiveNamespace(identityOf(referrer)) === '';
   const wanted = namespace === undefined ? places(referrer) : [namespace];
@@ -121,7 +121,7 @@ function findReferenced(
 ): Resource | undefined {
   const named = resources.filter(
     (one) =>
-      one.object['kind'] === kind && identitiesOf(one).some((identity) => identity.name === name) && isInReach(referrer, one, namespace),
+      one.object['kind'] === kind && identitiesOf(one).some((identity) => identity.name === name) && canReferTo(referrer, one, namespace),
   );
   if (named.length <= 1) return named[0];
   const near = named.filter((one) => endsAlike(one.prefixes, referrer.prefixes) && endsAlike(one.suffixes, referrer.suffixes));
@@ -133,7 +133,7 @@ function findReferenced(
 }
 
 /** Updates a reference that has a name and namespace: a binding's subject (of any kind, as in kustomize) or a webhook's Service. */
-function renameHolder(resources: readonly Resource[], referrer: Resource, kind: string, holder: JsonObject): void {
+function updateObjectReference(resources: readonly Resource[], referrer: Resource, kind: string, holder: JsonObject): void {
   const { name, namespace } = holder;
   if (typeof name !== 'string') return;
   const target = findReferenced(resources, referrer, kind, name, typeof namespace === 'string' && namespace ? namespace : undefined);
@@ -148,14 +148,14 @@ function renamed(resources: readonly Resource[], referrer: Resource, kind: strin
     const items: unknown[] = value;
     return items.map((item) => {
       if (isObject(item)) {
-        renameHolder(resources, referrer, kind, item);
+        updateObjectReference(resources, referrer, kind, item);
         return item;
       }
       return renamed(resources, referrer, kind, item, holder) ?? item;
     });
   }
   if (isObject(value)) {
-    renameHolder(resources, referrer, kind, value);
+    updateObjectReference(resources, referrer, kind, value);
     return undefined;
   }
   if (typeof value !== 'string' || value === '') return undefined;

@@ -30,7 +30,7 @@ function partsOfDotted(path: string): string[] {
   return [...parts, part].filter((one) => one !== '');
 }
 
-type Place = { readonly get: () => unknown; readonly set: (value: unknown) => void };
+type FieldAccessor = { readonly get: () => unknown; readonly set: (value: unknown) => void };
 
 /** Returns the list indexes that a path segment selects: `[name=web]`, `0`, `*`, or `-` to append. */
 function selectedIndexes(list: unknown[], part: string): number[] {
@@ -46,7 +46,7 @@ function selectedIndexes(list: unknown[], part: string): number[] {
 }
 
 /** Returns a getter and setter for each field that the path matches. */
-function placesOf(holder: Place, parts: readonly string[], create: boolean): Place[] {
+function accessorsOf(holder: FieldAccessor, parts: readonly string[], create: boolean): FieldAccessor[] {
   const [part, ...rest] = parts;
   if (part === undefined) return [holder];
   let value = holder.get();
@@ -57,20 +57,20 @@ function placesOf(holder: Place, parts: readonly string[], create: boolean): Pla
   if (Array.isArray(value)) {
     const list: unknown[] = value;
     return selectedIndexes(list, part).flatMap((at) =>
-      placesOf({ get: () => list[at], set: (next) => void (list[at] = next) }, rest, create),
+      accessorsOf({ get: () => list[at], set: (next) => void (list[at] = next) }, rest, create),
     );
   }
   if (!isObject(value)) return [];
   const record = value;
   if (part === '*')
     return Object.keys(record).flatMap((key) =>
-      placesOf({ get: () => record[key], set: (next) => void (record[key] = next) }, rest, create),
+      accessorsOf({ get: () => record[key], set: (next) => void (record[key] = next) }, rest, create),
     );
   if (!(part in record) && !create) return [];
-  return placesOf({ get: () => record[part], set: (next) => void (record[part] = next) }, rest, create);
+  return accessorsOf({ get: () => record[part], set: (next) => void (record[part] = next) }, rest, create);
 }
 
-const rootOf = ({ object }: Resource): Place => ({ get: () => object, set: () => undefined });
+const rootOf = ({ object }: Resource): FieldAccessor => ({ get: () => object, set: () => undefined });
 
 function partial(options: ReplacementOptions | undefined, text: string): string {
   if (!options?.delimiter) return text;
@@ -100,8 +100,8 @@ function sourceValue(resources: readonly Resource[], source: NonNullable<Replace
   const sourceText = `${selector.kind ?? '[noKind]'}.${selector.version ?? '[noVer]'}.${selector.group ?? '[noGrp]'}/${selector.name ?? '[noName]'}.${selector.namespace ?? '[noNs]'}`;
   if (found.length === 0) throw new CommandError(`nothing selected by ${sourceText}`);
   if (found.length > 1) throw new CommandError(`multiple matches for selector ${sourceText}`);
-  const [place] = placesOf(rootOf(found[0]!), partsOfDotted(fieldPath), false);
-  const value = place?.get();
+  const [accessor] = accessorsOf(rootOf(found[0]!), partsOfDotted(fieldPath), false);
+  const value = accessor?.get();
   if (value === undefined || value === null)
     throw new CommandError(`fieldPath \`${fieldPath}\` is missing for replacement source ${sourceText}`);
   return options?.delimiter ? partial(options, String(value)) : value;
@@ -109,13 +109,13 @@ function sourceValue(resources: readonly Resource[], source: NonNullable<Replace
 
 function replaceIn(resource: Resource, target: ReplacementTarget, value: unknown): void {
   for (const path of target.fieldPaths ?? ['metadata.name']) {
-    const places = placesOf(rootOf(resource), partsOfDotted(path), target.options?.create ?? false);
-    if (places.length === 0) throw new CommandError(`unable to find field "${path}" in replacement target`);
-    for (const place of places) {
-      const old = place.get();
+    const accessors = accessorsOf(rootOf(resource), partsOfDotted(path), target.options?.create ?? false);
+    if (accessors.length === 0) throw new CommandError(`unable to find field "${path}" in replacement target`);
+    for (const accessor of accessors) {
+      const old = accessor.get();
       const next = withPart(target.options, old, value);
       // A string field stays a string, even if the source is a number or boolean.
-      place.set(typeof old === 'string' && typeof next !== 'object' ? String(next) : next);
+      accessor.set(typeof old === 'string' && typeof next !== 'object' ? String(next) : next);
     }
   }
 }

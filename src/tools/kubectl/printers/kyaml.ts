@@ -19,7 +19,8 @@ const CLIENT_FIELDS: Readonly<Record<string, string>> = {
   Preference: 'kind apiVersion defaults aliases credentialPluginPolicy name command prependArgs appendArgs options',
 };
 
-const fieldsOf = (struct: string): string[] => layoutOf(struct).flatMap(({ field, isPart }) => (isPart ? fieldsOf(field) : [field]));
+const fieldsOf = (struct: string): string[] =>
+  layoutOf(struct).flatMap(({ field, isEmbedded: isPart }) => (isPart ? fieldsOf(field) : [field]));
 
 function structOrder(node: SchemaNode | undefined): KeyOrder {
   if (node?.items) return structOrder(node.items);

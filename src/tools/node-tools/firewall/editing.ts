@@ -64,7 +64,7 @@ export function editTable(table: FilterTable, command: Command, given: readonly 
   const named = chains.find((chain) => chain.name === name);
   if (verb === 'P' && !named?.policy) throw new UsageError('Bad built-in chain name.');
   if ((name !== undefined && !named) || (verb === 'E' && named?.policy)) throw noSuchChain();
-  const isMeant = (chain: string): boolean => chain === (name ?? chain);
+  const isSelected = (chain: string): boolean => chain === (name ?? chain);
   switch (verb) {
     case 'C':
     case 'D': {
@@ -72,12 +72,12 @@ export function editTable(table: FilterTable, command: Command, given: readonly 
       return verb === 'C' ? table : { chains, rules: rules.filter((rule) => !found.includes(rule)) };
     }
     case 'F':
-      return { chains, rules: rules.filter(({ chain }) => !isMeant(chain)) };
+      return { chains, rules: rules.filter(({ chain }) => !isSelected(chain)) };
     case 'Z': {
-      const meant: object[] = second
+      const selected: object[] = second
         ? findRules(table, operands, given)
-        : [...rules.filter(({ chain }) => isMeant(chain)), ...(named ? [named] : chains)];
-      const zeroed = <T extends object>(entry: T): T => (meant.includes(entry) ? { ...entry, packets: 0, bytes: 0 } : entry);
+        : [...rules.filter(({ chain }) => isSelected(chain)), ...(named ? [named] : chains)];
+      const zeroed = <T extends object>(entry: T): T => (selected.includes(entry) ? { ...entry, packets: 0, bytes: 0 } : entry);
       return { chains: chains.map(zeroed), rules: rules.map(zeroed) };
     }
     case 'P':
@@ -92,10 +92,10 @@ export function editTable(table: FilterTable, command: Command, given: readonly 
       };
     }
     case 'X': {
-      const doomed = named ? [named] : chains.filter(({ policy }) => !policy);
-      const busy = doomed.find((each) => each.policy ?? rules.some(({ chain, target }) => chain === each.name || target === each.name));
+      const toDelete = named ? [named] : chains.filter(({ policy }) => !policy);
+      const busy = toDelete.find((each) => each.policy ?? rules.some(({ chain, target }) => chain === each.name || target === each.name));
       if (busy) throw chainInUse(busy.name);
-      return { rules, chains: chains.filter((chain) => !doomed.includes(chain)) };
+      return { rules, chains: chains.filter((chain) => !toDelete.includes(chain)) };
     }
     default:
       return addRules(table, command, given);

@@ -27,8 +27,8 @@ async function begin(process: Process, table: string, flushes: boolean): Promise
 async function readLine(section: Section, line: string): Promise<void> {
   const words = wordsOf(line.replace(/^\[\d+:\d+\]/, ''));
   const [first = '', second = '-'] = words;
-  const isOfServices = section.table === 'filter' ? first === '-A' && isServiceChain(second) : /(^:|-[Aj] )KUBE-/.test(line);
-  if (isOfServices) section.hasServiceRules = true;
+  const isServiceLine = section.table === 'filter' ? first === '-A' && isServiceChain(second) : /(^:|-[Aj] )KUBE-/.test(line);
+  if (isServiceLine) section.hasServiceRules = true;
   else if (!first.startsWith(':')) await run(section, ...words);
   else if (second !== '-') await run(section, '-P', first.slice(1), second);
   else await run(section, section.transaction.hasChain(first.slice(1)) ? '-F' : '-N', first.slice(1));

@@ -6,7 +6,7 @@ import type { FilterCondition, FilterRule, Process } from '#host';
 import { UsageError } from '#shell';
 import { filterTable, natTable } from '../proxy-rules/iptables-mode.ts';
 import { comment, filterOf, jump, type Match, type Rule, type Table } from '../proxy-rules/iptables-rule.ts';
-import { tablesBesideIpvs } from '../proxy-rules/ipvs-mode.ts';
+import { ipvsModeTables } from '../proxy-rules/ipvs-mode.ts';
 import { isTranslated, rulesOf } from '../proxy-rules/service-ports.ts';
 import { BASIC_OPTIONS, MODULES } from './rule-options.ts';
 
@@ -50,7 +50,7 @@ function printable({ chain, target, conditions, rejectWith, packets, bytes }: Fi
 
 function serviceTable(process: Process, name: 'filter' | 'nat'): Table {
   const virtual = rulesOf(process, 'ipvs');
-  if (virtual.length > 0) return tablesBesideIpvs(virtual)[name]!;
+  if (virtual.length > 0) return ipvsModeTables(virtual)[name]!;
   const rules = rulesOf(process, 'iptables');
   return name === 'filter' ? filterTable(process.crypto, rules) : natTable(process.crypto, rules.some(isTranslated) ? rules : []);
 }

@@ -19,7 +19,7 @@ export interface Options {
 export function readOptions(
   command: string,
   words: readonly string[],
-  taking: readonly string[],
+  valueOptions: readonly string[],
   switches: readonly string[],
   operandsMax = 0,
 ): Options {
@@ -28,7 +28,7 @@ export function readOptions(
   for (let at = 0; at < words.length; at++) {
     const name = words[at]!.replace(/^--?/, '');
     if (!words[at]!.startsWith('-')) operands.push(words[at]!);
-    else if (taking.includes(name)) {
+    else if (valueOptions.includes(name)) {
       const value = words[++at];
       if (value === undefined) throw new OpensslError(`${command}: Option -${name} needs a value\n${command}: Use -help for summary.`);
       if (name === 'days' && !/^[-+]?\d+$/.test(value)) throw new OpensslError(`${command}: Can't parse "${value}" as a number`);

@@ -8,7 +8,7 @@ import { bytesOfNumber, hexPairs } from './numbers.ts';
 export type Item = readonly [name: string, value: string];
 
 /** The subject's and issuer's data for the key identifier extensions. A signing request has no issuer. */
-export interface Parties {
+export interface KeyIdentifiers {
   readonly subjectKeyId: Uint8Array;
   readonly issuer?: { readonly keyId: Uint8Array; readonly issuedBy: DistinguishedName; readonly serial: Uint8Array };
 }
@@ -17,7 +17,7 @@ interface ExtensionKind {
   readonly name: string;
   readonly oid: string;
   readonly title: string;
-  encode(items: readonly Item[], parties: Parties, text: string): Uint8Array;
+  encode(items: readonly Item[], keyIdentifiers: KeyIdentifiers, text: string): Uint8Array;
   print(content: Uint8Array): string;
 }
 
@@ -202,7 +202,7 @@ export const EXTENSION_KINDS: readonly ExtensionKind[] = [
     name: 'nsComment',
     oid: '2.16.840.1.113730.1.13',
     title: 'Netscape Comment',
-    encode: (_items, _parties, text) => der(IA5_STRING, new TextEncoder().encode(text)),
+    encode: (_items, _keyIdentifiers, text) => der(IA5_STRING, new TextEncoder().encode(text)),
     print: (content) => new TextDecoder().decode(content),
   },
 ];

@@ -12,7 +12,7 @@ import {
 import { decodeBase64 } from '#stdlib';
 import { OpensslError } from './command.ts';
 import type { Sections } from './configuration.ts';
-import { EXTENSION_KINDS, type Item, type Parties } from './extension-kinds.ts';
+import { EXTENSION_KINDS, type Item, type KeyIdentifiers } from './extension-kinds.ts';
 import { bytesOfNumber, hexPairs } from './numbers.ts';
 
 const childrenOf = (value: DerValue | undefined): DerValue[] => (value ? readDer(value.content) : []);
@@ -74,7 +74,7 @@ interface ExtensionPlan {
   readonly authority?: Certificate | undefined;
 }
 
-function partiesOf({ crypto }: Process, { subject, publicKey, serialNumber, authority }: ExtensionPlan): Parties {
+function keyIdentifiersOf({ crypto }: Process, { subject, publicKey, serialNumber, authority }: ExtensionPlan): KeyIdentifiers {
   const subjectKeyId = crypto.digest('sha1', publicKey);
   if (!serialNumber) return { subjectKeyId };
   if (!authority) return { subjectKeyId, issuer: { keyId: subjectKeyId, issuedBy: subject, serial: serialNumber } };
@@ -93,7 +93,7 @@ export async function buildExtensions(process: Process, plan: ExtensionPlan): Pr
     if (!settings.has('subjectKeyIdentifier')) settings.set('subjectKeyIdentifier', 'hash');
     if (plan.authority && !settings.has('authorityKeyIdentifier')) settings.set('authorityKeyIdentifier', 'keyid');
   }
-  const parties = partiesOf(process, plan);
+  const keyIdentifiers = keyIdentifiersOf(process, plan);
   for (const [name, value] of settings) {
     const kind = EXTENSION_KINDS.find((each) => each.name === name);
     if (!kind) await process.stderr.write(`Warning: the lab doesn't support the extension ${name}, and leaves it out\n`);
@@ -102,7 +102,7 @@ export async function buildExtensions(process: Process, plan: ExtensionPlan): Pr
     try {
       const items = itemsOf(text, plan.sections);
       if (items.length === 0) throw new OpensslError(`invalid extension string: ${text}`);
-      built.set(name, derExtension(kind.oid, text !== value, kind.encode(items, parties, text)));
+      built.set(name, derExtension(kind.oid, text !== value, kind.encode(items, keyIdentifiers, text)));
     } catch (error) {
       if (!(error instanceof OpensslError)) throw error;
       throw new OpensslError(`${error.message}\nerror in extension: name=${name}, value=${value}`);

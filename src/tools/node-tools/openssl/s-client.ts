@@ -41,8 +41,8 @@ async function report(process: Process, options: Options, certificate: Certifica
 }
 
 export async function sClient(process: Process, words: readonly string[]): Promise<number> {
-  const taking = ['connect', 'servername', 'CAfile', 'cert', 'key'];
-  const options = readOptions('s_client', words, taking, ['showcerts', 'quiet', 'tls1_2', 'tls1_3', 'brief'], 1);
+  const valueOptions = ['connect', 'servername', 'CAfile', 'cert', 'key'];
+  const options = readOptions('s_client', words, valueOptions, ['showcerts', 'quiet', 'tls1_2', 'tls1_3', 'brief'], 1);
   const { network, files, stdout, stderr } = process;
   const target = options.value('connect') ?? options.operands[0] ?? 'localhost:4433';
   const [, host = '', port = ''] = /^(.*):(\d+)$/.exec(target) ?? [];

@@ -1,7 +1,7 @@
 /** The packages that apt can install: Debian's, and those in the downloaded indexes of its other sources. */
 import type { Process } from '#host';
 import { compareVersions, releaseNamed } from '#releases';
-import { SMALL_MIRROR, UsageError } from '#shell';
+import { LIMITED_MIRROR_WARNING, UsageError } from '#shell';
 import { compileGlob } from '#stdlib';
 import { packageCatalog, type Package } from './catalog.ts';
 import { packageRecords, installedPackages, type PackageRecord } from './database.ts';
@@ -68,7 +68,7 @@ function hintFor(name: string): string {
     return "N: The lab's machines can't export directories. For an NFS server, enable the storage add-on or run registry.k8s.io/volume-nfs in a pod.";
   return OTHER_RUNTIMES.test(name)
     ? "N: The lab's only container runtime is containerd. Install containerd or containerd.io."
-    : SMALL_MIRROR;
+    : LIMITED_MIRROR_WARNING;
 }
 
 /** Like `packagesMatching`, but throws UsageError if there is none. */

@@ -17,9 +17,9 @@ export const programFile = (directory: string, name: string, version?: string): 
 });
 
 export function contentsOf({ programs = [], directory = '/usr/bin', files = {}, version, versionPrefix }: Package): PackageFile[] {
-  const carried = versionPrefix === undefined ? undefined : versionPrefix + version.replace(/-.*/, '');
+  const programVersion = versionPrefix === undefined ? undefined : versionPrefix + version.replace(/-.*/, '');
   return [
-    ...programs.map((name) => programFile(`${directory}/`, name, carried)),
+    ...programs.map((name) => programFile(`${directory}/`, name, programVersion)),
     ...Object.entries(files).map(([path, text]) => ({ path, text })),
   ];
 }

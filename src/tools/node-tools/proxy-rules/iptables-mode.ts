@@ -36,12 +36,12 @@ const recent = (saved: string, listed: string, chain: string): Match => [
   `recent: ${listed} name: ${chain} side: source mask: 255.255.255.255`,
 ];
 
-function choices({ name, inside }: ServicePort, chainOf: ChainOf, kind: Kind, backends: readonly Backend[]): Rule[] {
+function loadBalancingRules({ name, inside }: ServicePort, chainOf: ChainOf, kind: Kind, backends: readonly Backend[]): Rule[] {
   const seconds = inside.affinityMs / 1_000;
   const endpoints = backends.map(endpointText);
   const to = (endpoint: string, ...matches: Match[]): Rule =>
     jump(chainOf(kind), chainOf('SEP', endpoint), [comment(`${name} -> ${endpoint}`), ...matches]);
-  const known = (endpoint: string): Rule =>
+  const byAffinity = (endpoint: string): Rule =>
     to(endpoint, recent(`--rcheck --seconds ${seconds} --reap`, `CHECK seconds: ${seconds} reap`, chainOf('SEP', endpoint)));
   const byChance = (endpoint: string, at: number): Rule => {
     // Round the probability as the kernel does, which stores it as a fraction of 2^31.
@@ -49,7 +49,7 @@ function choices({ name, inside }: ServicePort, chainOf: ChainOf, kind: Kind, ba
     if (at === endpoints.length - 1) return to(endpoint);
     return to(endpoint, [`-m statistic --mode random --probability ${chance}`, `statistic mode random probability ${chance}`]);
   };
-  return [...(seconds > 0 ? endpoints.map(known) : []), ...endpoints.map(byChance)];
+  return [...(seconds > 0 ? endpoints.map(byAffinity) : []), ...endpoints.map(byChance)];
 }
 
 function endpointChain({ name, protocol, inside }: ServicePort, chainOf: ChainOf, backend: Backend): Rule[] {
@@ -108,8 +108,8 @@ export function natTable(crypto: Crypto, rules: readonly ServiceRule[]): Table {
       ...clusterIpRules(port.inside, chainOf),
       ...port.outside.flatMap((rule) => entriesFromOutside(rule, chainOf)),
       ...(port.outside[0] ? externalChain(port.outside[0], chainOf) : []),
-      ...choices(port, chainOf, 'SVC', port.cluster),
-      ...choices(port, chainOf, 'SVL', port.local),
+      ...loadBalancingRules(port, chainOf, 'SVC', port.cluster),
+      ...loadBalancingRules(port, chainOf, 'SVL', port.local),
       ...port.endpoints.flatMap((backend) => endpointChain(port, chainOf, backend)),
     ];
   };
@@ -117,7 +117,7 @@ export function natTable(crypto: Crypto, rules: readonly ServiceRule[]): Table {
   return natOf(rules.length > 0 ? [...servicePorts(rules).flatMap(chains), last] : []);
 }
 
-function refusal(rule: ServiceRule): Rule {
+function noEndpointsRule(rule: ServiceRule): Rule {
   const chain = isOutside(rule) ? 'KUBE-EXTERNAL-SERVICES' : 'KUBE-SERVICES';
   const matches = rule.address === 'node' ? [TO_NODE] : [];
   if (rule.withoutBackends === 'drop') return forPort(chain, 'DROP', rule, 'has no local endpoints', matches);
@@ -136,6 +136,6 @@ export function filterTable(crypto: Crypto, rules: readonly ServiceRule[]): Tabl
     );
   return filterOf([
     ...rules.filter(({ sourceRanges }) => sourceRanges).map(firewall),
-    ...rules.filter(({ backends }) => backends.length === 0).map(refusal),
+    ...rules.filter(({ backends }) => backends.length === 0).map(noEndpointsRule),
   ]);
 }

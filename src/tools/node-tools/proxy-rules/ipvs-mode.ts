@@ -10,9 +10,9 @@ const inSet = (name: string, fields = 'dst,dst'): Match => [
 ];
 
 /** Builds the iptables rules of ipvs mode, which masquerade and filter by ipsets. A rule whose set is empty is omitted. */
-export function tablesBesideIpvs(rules: readonly ServiceRule[]): Readonly<Record<string, Table>> {
+export function ipvsModeTables(rules: readonly ServiceRule[]): Readonly<Record<string, Table>> {
   const { podCidr, masquerades } = rules[0]!;
-  const given = (set: readonly ServiceRule[], ...made: Rule[]): Rule[] => (set.length > 0 ? made : []);
+  const unlessEmpty = (set: readonly ServiceRule[], ...made: Rule[]): Rule[] => (set.length > 0 ? made : []);
   const local = (set: readonly ServiceRule[]): ServiceRule[] => set.filter(({ isLocal }) => isLocal);
   const services = (target: string, ...matches: Match[]): Rule => jump('KUBE-SERVICES', target, matches);
   const balanced = rules.filter(({ kind }) => kind === 'loadbalancer');
@@ -25,8 +25,8 @@ export function tablesBesideIpvs(rules: readonly ServiceRule[]): Readonly<Record
         protocol: name.toLowerCase(),
       });
     return [
-      ...given(local(set), rule('RETURN', 'with externalTrafficPolicy=local', 'NODE-PORT-LOCAL')),
-      ...given(set, rule(MASQUERADE, 'for masquerade purpose', 'NODE-PORT')),
+      ...unlessEmpty(local(set), rule('RETURN', 'with externalTrafficPolicy=local', 'NODE-PORT-LOCAL')),
+      ...unlessEmpty(set, rule(MASQUERADE, 'for masquerade purpose', 'NODE-PORT')),
     ];
   };
   const clusterIps = services(
@@ -37,7 +37,7 @@ export function tablesBesideIpvs(rules: readonly ServiceRule[]): Readonly<Record
   const hairpin = comment('Kubernetes endpoints dst ip:port, source ip for solving hairpin purpose');
   return {
     filter: filterOf([
-      ...given(
+      ...unlessEmpty(
         guarded,
         jump('KUBE-PROXY-FIREWALL', 'KUBE-SOURCE-RANGES-FIREWALL', [inSet('LOAD-BALANCER-FW')]),
         jump('KUBE-SOURCE-RANGES-FIREWALL', 'RETURN', [inSet('LOAD-BALANCER-SOURCE-CIDR', 'dst,dst,src')]),
@@ -46,13 +46,13 @@ export function tablesBesideIpvs(rules: readonly ServiceRule[]): Readonly<Record
     ]),
     nat: natOf([
       { ...services('RETURN'), source: '127.0.0.0/8' },
-      ...given(balanced, services('KUBE-LOAD-BALANCER', comment('Kubernetes service lb portal'), inSet('LOAD-BALANCER'))),
+      ...unlessEmpty(balanced, services('KUBE-LOAD-BALANCER', comment('Kubernetes service lb portal'), inSet('LOAD-BALANCER'))),
       podCidr && !masquerades ? { ...clusterIps, source: `! ${podCidr}` } : clusterIps,
-      ...given(external, services(MASQUERADE, inSet('EXTERNAL-IP'))),
+      ...unlessEmpty(external, services(MASQUERADE, inSet('EXTERNAL-IP'))),
       services('KUBE-NODE-PORT', TO_NODE),
       services('ACCEPT', inSet('CLUSTER-IP')),
-      ...given(balanced, services('ACCEPT', inSet('LOAD-BALANCER'))),
-      ...given(local(balanced), jump('KUBE-LOAD-BALANCER', 'RETURN', [inSet('LOAD-BALANCER-LOCAL')])),
+      ...unlessEmpty(balanced, services('ACCEPT', inSet('LOAD-BALANCER'))),
+      ...unlessEmpty(local(balanced), jump('KUBE-LOAD-BALANCER', 'RETURN', [inSet('LOAD-BALANCER-LOCAL')])),
       jump('KUBE-LOAD-BALANCER', MASQUERADE),
       ...['TCP', 'UDP'].flatMap(nodePorts),
       jump('KUBE-POSTROUTING', 'MASQUERADE', [hairpin, inSet('LOOP-BACK', 'dst,dst,src')]),

@@ -31,10 +31,10 @@ type Mode = 'iptables' | 'ipvs' | 'nftables';
 export const isTranslated = ({ insideBackends, backends }: ServiceRule): boolean => (insideBackends ?? backends).length > 0;
 
 /** Removes the matching Service rules of one proxy mode from the kernel. kube-proxy writes them again at its next sync. */
-export function removeRules(kernel: Kernel, mode: Mode, isMeant: (rule: ServiceRule) => boolean = () => true): void {
+export function removeRules(kernel: Kernel, mode: Mode, shouldRemove: (rule: ServiceRule) => boolean = () => true): void {
   kernel.setServiceRules(
     'kube-proxy',
-    kernel.serviceRules('kube-proxy').filter((rule) => (rule.mode ?? 'iptables') !== mode || !isMeant(rule)),
+    kernel.serviceRules('kube-proxy').filter((rule) => (rule.mode ?? 'iptables') !== mode || !shouldRemove(rule)),
   );
 }
 

@@ -4,7 +4,7 @@ import { derInteger, readDer, toPem, type Process } from '#host';
 import { concatBytes } from '#stdlib';
 import { blobOf, BLOCK_BYTES, integersOf, LABEL, lineOf, pack, unencryptedHeader } from './keys.ts';
 
-async function generateHalves(process: Process, type: string, bits: number): Promise<[blob: Uint8Array, secret: Uint8Array]> {
+async function generateKeyBlobs(process: Process, type: string, bits: number): Promise<[blob: Uint8Array, secret: Uint8Array]> {
   const { crypto, random } = process;
   if (type === 'ed25519') {
     const seed = random.bytes(32);
@@ -24,7 +24,7 @@ export async function generateKeyPair(
   bits: number,
   comment: string,
 ): Promise<{ pem: string; line: string }> {
-  const [blob, secret] = await generateHalves(process, type, bits);
+  const [blob, secret] = await generateKeyBlobs(process, type, bits);
   const check = process.random.bytes(4);
   const body = concatBytes([check, check, secret, pack(comment)]);
   const padding = Uint8Array.from({ length: -body.length & (BLOCK_BYTES - 1) }, (_, at) => at + 1);

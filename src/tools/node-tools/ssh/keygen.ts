@@ -6,7 +6,7 @@ import { keyInLine } from './access.ts';
 import { FAILED, sshCommand, SshError, userPath } from './command.ts';
 import { isLineOfHost, KNOWN_HOSTS } from './connect.ts';
 import { generateKeyPair } from './key-pairs.ts';
-import { describeKey, KEY_TYPES, loadIdentity, publicHalfOf } from './keys.ts';
+import { describeKey, KEY_TYPES, loadIdentity, publicKeyLineOfPem } from './keys.ts';
 
 const RSA_BITS: readonly number[] = [1024, 2048, 3072, 4096];
 
@@ -74,7 +74,7 @@ export const sshKeygen: Program = sshCommand(async (process) => {
   }
   if (!options.has('l')) return generate(process, options);
   const text = process.files.readText(userPath(process, name));
-  const lines = (publicHalfOf(process, text) ?? text).split('\n').filter(keyInLine);
+  const lines = (publicKeyLineOfPem(process, text) ?? text).split('\n').filter(keyInLine);
   if (lines.length === 0) throw new SshError(`${name} is not a public key file.`);
   for (const line of lines) await process.stdout.write(`${describeKey(process, line)}\n`);
   return 0;

@@ -37,7 +37,7 @@ export const blobOf = (key: Uint8Array): Uint8Array =>
 export const publicKeyLine = (publicKey: Uint8Array): string => lineOf(blobOf(publicKey));
 
 /** Returns the public key line for a private key, or undefined if the text isn't a private key. */
-export function publicHalfOf({ crypto }: Process, pem: string): string | undefined {
+export function publicKeyLineOfPem({ crypto }: Process, pem: string): string | undefined {
   try {
     const [bytes] = fromPem(pem, LABEL);
     if (!bytes) return publicKeyLine(crypto.keyFromPem(pem).publicKey);
@@ -54,7 +54,7 @@ export async function loadIdentity(process: Process, name: string): Promise<stri
   const { files, stderr } = process;
   const path = userPath(process, name);
   const stat = files.stat(path);
-  const line = stat?.kind === 'file' ? publicHalfOf(process, files.readText(path)) : undefined;
+  const line = stat?.kind === 'file' ? publicKeyLineOfPem(process, files.readText(path)) : undefined;
   if (!stat) await stderr.write(`Warning: Identity file ${name} not accessible: No such file or directory.\n`);
   else if (stat.mode & 0o077)
     await stderr.write(

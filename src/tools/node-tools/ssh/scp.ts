@@ -9,7 +9,7 @@ const SSH_OPTIONS: Readonly<Record<string, string>> = { P: '-p', i: '-i', o: '-o
 const UMASK = 0o022;
 
 /** Parses `host:path`, or a path on this machine. */
-function placeOf(word: string): { readonly host: string | undefined; readonly path: string } {
+function parseLocation(word: string): { readonly host: string | undefined; readonly path: string } {
   const [, host, path] = /^([^/:]+):(.*)$/.exec(word) ?? [];
   return { host, path: host === undefined ? word : path || '.' };
 }
@@ -74,7 +74,7 @@ async function unpack(
 }
 
 async function copy(process: Process, options: GivenOptions): Promise<number> {
-  const sources = options.operands.map(placeOf);
+  const sources = options.operands.map(parseLocation);
   const target = sources.pop();
   if (!target || sources.length === 0) throw new UsageError(USAGE);
   const forSsh = options.sequence.flatMap(({ name = '', value }) => (name in SSH_OPTIONS ? [SSH_OPTIONS[name]!, value] : []));

@@ -20,7 +20,8 @@ const BY_LETTER: Readonly<Record<string, string>> = {
 };
 const APPLIED = 'user port hostname identityfile identitiesonly forwardagent connecttimeout stricthostkeychecking userknownhostsfile';
 /** The settings that are silently ignored. They concern prompts, notices and the transport, so they'd have no visible effect in the lab. */
-const MOOT = /^(batchmode|loglevel|passwordauthentication|preferredauthentications|checkhostip|compression|serveralive\w+|control\w+)$/;
+const IGNORED_SETTINGS =
+  /^(batchmode|loglevel|passwordauthentication|preferredauthentications|checkhostip|compression|serveralive\w+|control\w+)$/;
 
 function matchesHost(host: string, patterns: string): boolean {
   const matching = patterns.split(/\s+/).filter((pattern) => matchesPattern(host, pattern.replace(/^!/, '')));
@@ -42,7 +43,7 @@ export async function readSettings(process: Process, options: GivenOptions, host
     }
   }
   for (const [key] of found)
-    if (!APPLIED.split(' ').includes(key) && !MOOT.test(key))
+    if (!APPLIED.split(' ').includes(key) && !IGNORED_SETTINGS.test(key))
       await process.stderr.write(`Warning: the lab's ssh doesn't simulate ${key}, so it has no effect.\n`);
   return (name) => found.flatMap(([key, value]) => (key === name ? [value] : []));
 }

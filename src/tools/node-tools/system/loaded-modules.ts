@@ -25,7 +25,7 @@ export const KNOWN_MODULES: Readonly<Record<string, number>> = {
   dm_crypt: 65_536,
   nfs: 569_344,
 };
-const LOADED = 9;
+const BOOT_MODULE_COUNT = 9;
 const LISTS = '/etc/modules-load.d';
 const BRIDGE_PARAMETERS = '/proc/sys/net/bridge';
 
@@ -47,7 +47,7 @@ export function setLoaded(files: Files, name: string, isLoaded: boolean): void {
 
 /** Loads the modules that are always in use, and those that /etc/modules and /etc/modules-load.d name. */
 export function loadBootModules(files: Files): void {
-  files.write(MODULES, Object.keys(KNOWN_MODULES).slice(0, LOADED).map(moduleLine).join(''));
+  files.write(MODULES, Object.keys(KNOWN_MODULES).slice(0, BOOT_MODULE_COUNT).map(moduleLine).join(''));
   loadListedModules(files);
 }
 

@@ -15,7 +15,7 @@ export const whereis: Program = async ({ argv, files, stdout }) => {
   return 0;
 };
 
-const factsOf = async (process: Process): Promise<Process['kernel']> => {
+const requireKernel = async (process: Process): Promise<Process['kernel']> => {
   if (!process.kernel) await process.stderr.write('Failed to connect to bus: Permission denied\n');
   return process.kernel;
 };
@@ -23,7 +23,7 @@ const factsOf = async (process: Process): Promise<Process['kernel']> => {
 /** hostnamectl [status], hostname [NAME], set-hostname NAME. */
 export const hostnamectl: Program = applet({ longFlags: ['static', 'transient', 'no-ask-password'] }, async (process, options) => {
   const { files } = process;
-  const kernel = await factsOf(process);
+  const kernel = await requireKernel(process);
   if (!kernel) return 1;
   const [verb = 'status', name, surplus] = options.operands;
   if (!['status', 'hostname', 'set-hostname'].includes(verb)) throw new UsageError(`the lab doesn't support the command ${verb}`);

@@ -13,7 +13,7 @@ export const linksOf = ({ files, hostname, kernel }: Process): UnitLinks =>
   new UnitLinks(files, kernel?.facts ?? { hostname, machineId: '', bootId: '' });
 
 /** Opens a file in an editor, and returns whether the editor succeeded. A missing file is created from `template`. */
-async function edited(
+async function runEditor(
   { files, env, spawn, terminal, stdin, stdout, stderr, cwd }: Process,
   path: string,
   template: string,
@@ -66,7 +66,7 @@ async function edit({ process, services, options }: Call, given: string): Promis
   if (fragment?.text === '') return refuse(process, `Cannot edit ${fullName(name)}: unit is masked.`);
   const isFull = options.has('l');
   const path = `${LOCAL_UNITS}/${fullName(name)}${isFull ? '' : '.d/override.conf'}`;
-  if (!(await edited(process, path, isFull ? (fragment?.text ?? '') : '[Service]\n'))) return 1;
+  if (!(await runEditor(process, path, isFull ? (fragment?.text ?? '') : '[Service]\n'))) return 1;
   services.reload();
   await process.stderr.write(`Successfully installed edited file '${path}'.\n`);
   return 0;

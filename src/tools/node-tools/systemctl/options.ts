@@ -6,7 +6,15 @@ import { FORMATS } from '../journal-formats.ts';
 export const FILE_CHANGES: readonly string[] = ['enable', 'reenable', 'disable', 'mask', 'unmask', 'edit'];
 
 /** Unsupported options that target another machine, service manager or root directory. */
-const ELSEWHERE = { host: 'H', machine: 'M', user: 'user', global: 'global', root: 'root', image: 'image', marked: 'marked' } as const;
+const OTHER_TARGET_OPTIONS = {
+  host: 'H',
+  machine: 'M',
+  user: 'user',
+  global: 'global',
+  root: 'root',
+  image: 'image',
+  marked: 'marked',
+} as const;
 const UNSUPPORTED: readonly string[] = ['wait', 'with-dependencies'];
 const UNSUPPORTED_FOR_FILES: readonly string[] = ['dry-run', 'runtime'];
 
@@ -14,7 +22,7 @@ const SPEC: OptionSpec = {
   flags: 'aflqrihT',
   values: 'nopPstHM',
   long: {
-    ...ELSEWHERE,
+    ...OTHER_TARGET_OPTIONS,
     all: 'a',
     force: 'f',
     full: 'l',
@@ -58,12 +66,12 @@ Options:
   -p --property=NAME   The properties that show prints
   -q --quiet           Only set the exit code
      --state=STATE     List only the units in this state
-${limitsHelp([...Object.keys(ELSEWHERE), ...UNSUPPORTED, ...UNSUPPORTED_FOR_FILES.map((name) => `${name} for unit files`)].map(withDashes))}`;
+${limitsHelp([...Object.keys(OTHER_TARGET_OPTIONS), ...UNSUPPORTED, ...UNSUPPORTED_FOR_FILES.map((name) => `${name} for unit files`)].map(withDashes))}`;
 
 /** Parses the options. Throws UsageError for an invalid option, or for a valid one that the lab doesn't support. */
 export function readSystemctlOptions(argv: readonly string[]): GivenOptions {
   const options = readOptions(argv, SPEC);
-  for (const [longName, name] of Object.entries(ELSEWHERE))
+  for (const [longName, name] of Object.entries(OTHER_TARGET_OPTIONS))
     if (options.has(name)) throw new UsageError(`--${longName} isn't supported: the lab's systemctl manages this machine's system units`);
   const [verb = ''] = options.operands;
   const unsupported = options.last(...UNSUPPORTED, ...(FILE_CHANGES.includes(verb) ? UNSUPPORTED_FOR_FILES : []));

@@ -6,12 +6,12 @@ import type { Process } from '#host';
 import { decodeBase64Text, encodeBase64 } from '#stdlib';
 import { certificatesIn, reissue, renewal, type Policy, type Signers } from './reissue.ts';
 
-interface Trust {
+interface CaBundleConfig {
   readonly caBundle?: string;
   readonly service?: { readonly namespace?: string };
 }
-type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly { readonly clientConfig: Trust }[] };
-type ApiService = KubeObject & { readonly spec?: Trust };
+type WebhookConfiguration = KubeObject & { readonly webhooks?: readonly { readonly clientConfig: CaBundleConfig }[] };
+type ApiService = KubeObject & { readonly spec?: CaBundleConfig };
 
 const WEBHOOK_CONFIGURATIONS: readonly Resource<WebhookConfiguration>[] = ['Validating', 'Mutating'].map((type) => ({
   group: 'admissionregistration.k8s.io',
@@ -30,7 +30,7 @@ const API_SERVICES: Resource<ApiService> = {
 
 const RETRY_MS = 1_000;
 /** The renewal gives up after this many error responses from the API server. */
-const REFUSALS_MAX = 30;
+const API_ERRORS_MAX = 30;
 
 interface Renewal {
   readonly process: Process;
@@ -62,7 +62,10 @@ async function updateAll<T extends KubeObject>(
  * It discards the CA's key, so unlike other CAs this one gets a new key. Returns the Secret's CA as PEM, or undefined if the webhook's
  * `caBundle` isn't from such a Secret.
  */
-async function renewGeneratedCa({ process: { crypto }, client, policy, onChanged }: Renewal, trust: Trust): Promise<string | undefined> {
+async function renewGeneratedCa(
+  { process: { crypto }, client, policy, onChanged }: Renewal,
+  trust: CaBundleConfig,
+): Promise<string | undefined> {
   const [trusted] = certificatesIn(crypto, decoded(trust.caBundle));
   const name = trusted?.subject.commonName ?? '';
   if (!trusted || !policy(trusted) || !/^[a-z0-9.-]+-ca$/.test(name) || !trust.service) return undefined;
@@ -93,7 +96,7 @@ async function renewGeneratedCa({ process: { crypto }, client, policy, onChanged
 
 async function renewObjects(work: Renewal): Promise<void> {
   const renewed = (text: string): string => reissue(work.signers, text, work.policy);
-  const withRenewedTrust = async (trust: Trust): Promise<Trust> => {
+  const withRenewedTrust = async (trust: CaBundleConfig): Promise<CaBundleConfig> => {
     const before = decoded(trust.caBundle);
     const after = (await renewGeneratedCa(work, trust)) ?? renewed(before);
     return after === before ? trust : { ...trust, caBundle: encodeBase64(after) };
@@ -127,14 +130,14 @@ async function renewObjects(work: Renewal): Promise<void> {
 export async function renewObjectCertificates(process: Process, clientOf: () => RestClient, signers: Signers): Promise<boolean> {
   const policy = renewal(process.kernel!.facts.bootedWallMs);
   let hasChanged = false;
-  for (let refusals = 0; ; await process.clock.sleep(RETRY_MS)) {
+  for (let apiErrors = 0; ; await process.clock.sleep(RETRY_MS)) {
     try {
       await renewObjects({ process, client: clientOf(), signers, policy, onChanged: () => void (hasChanged = true) });
       return hasChanged;
     } catch (error) {
       // Retry Unauthorized without a limit: the workstation's own certificate may be expired until the learner renews it.
       const canRetry =
-        error instanceof StatusError ? reasonOf(error) === 'Unauthorized' || ++refusals < REFUSALS_MAX : error instanceof RequestError;
+        error instanceof StatusError ? reasonOf(error) === 'Unauthorized' || ++apiErrors < API_ERRORS_MAX : error instanceof RequestError;
       if (!canRetry) throw error;
     }
   }

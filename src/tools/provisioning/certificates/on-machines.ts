@@ -4,7 +4,7 @@
  */
 import type { management } from '#contracts';
 import { cleanPath, type Certificate, type Machine, type Process } from '#host';
-import { HANDED_CREDENTIALS, PKI_DIRECTORY } from '#kubeadm';
+import { PRESIGNED_CREDENTIALS, PKI_DIRECTORY } from '#kubeadm';
 import type { Systemd } from '#systemd';
 import { NODE_NETWORK_KUBECONFIG } from '../node-network-access.ts';
 import { certificatesIn, expiredAt, isValidAt, oneYearFrom, reissue, renewal, type Policy, type Signers } from './reissue.ts';
@@ -57,7 +57,7 @@ const ALL_PATHS: readonly string[] = [
   `${PKI_DIRECTORY}/etcd/ca.crt`,
   '/etc/kubernetes/bootstrap-kubelet.conf',
   `${KUBELET_SERVING}.crt`,
-  `${HANDED_CREDENTIALS}.crt`,
+  `${PRESIGNED_CREDENTIALS}.crt`,
   NODE_NETWORK_KUBECONFIG,
   // Earlier lab versions put this copy on the load balancer.
   '/etc/haproxy/ca.crt',
@@ -73,7 +73,7 @@ const ADMINS: readonly string[] = ['kubernetes-admin', 'kubernetes-super-admin']
  * certificate.
  */
 const SERVERS: readonly string[] = ['kube-apiserver', 'etcd'];
-const CURE_POLL_MS = 1_000;
+const REPAIR_POLL_MS = 1_000;
 
 const belongsToCluster = (path: string, { isCa, subject }: Certificate): boolean =>
   isCa || !PERSONAL_KUBECONFIGS.includes(path) || ADMINS.includes(subject.commonName);
@@ -139,7 +139,7 @@ export function certificateControl({
     certificatesIn(init.crypto, textAt(machine, path)).some(
       (each) => !each.isCa && belongsToCluster(path, each) && !isValidAt(each, nowMs()),
     );
-  const isCured = (): boolean => {
+  const isRepaired = (): boolean => {
     const expired = expirableOn(machine).filter(isExpired);
     for (const pid of pidsOf(expired.map(({ reader }) => reader))) if (!unaffected.has(pid)) affected.add(pid);
     for (const pid of affected) if (!machine.kernel.process(pid)) affected.delete(pid);
@@ -152,7 +152,7 @@ export function certificateControl({
   };
   return {
     async changeCertificates({ action, authorities }) {
-      const wasCured = isCured();
+      const wasRepaired = isRepaired();
       const changed = rewriteCertificates(machine, signersWith(authorities), action, nowMs());
       const clients = ['kube-controller-manager', 'kube-scheduler'];
       if (action === 'expire') {
@@ -160,11 +160,11 @@ export function certificateControl({
         // Restart the client components, but not the kubelet: it reloads its certificate while running, and would exit if it started with
         // an expired one.
         for (const component of clients) machine.signal(component, 'KILL');
-      } else if (!wasCured || changed.length > 0) restart([...SERVERS, ...clients]);
+      } else if (!wasRepaired || changed.length > 0) restart([...SERVERS, ...clients]);
       await machine.files.sync();
     },
     async awaitCertificateCure() {
-      while (!isCured()) await init.clock.sleep(CURE_POLL_MS);
+      while (!isRepaired()) await init.clock.sleep(REPAIR_POLL_MS);
       // Sync the repaired files. Otherwise a page reload could bring the expired ones back after the fault has ended.
       await machine.files.sync();
     },

@@ -8,7 +8,7 @@ import { readRecord } from './record.ts';
 
 const importTools = () => import('./course-tools.ts');
 
-interface Surroundings {
+interface CourseDependencies {
   readonly machine: Machine;
   readonly init: Process;
   readonly home: string;
@@ -26,18 +26,18 @@ export class WorkstationCourse {
 
   constructor(
     private readonly course: workstation.Course,
-    private readonly surroundings: Surroundings,
+    private readonly dependencies: CourseDependencies,
   ) {}
 
   async #read(): Promise<Published> {
     if (this.#published) return this.#published;
-    const { machine, askLab } = this.surroundings;
+    const { machine, askLab } = this.dependencies;
     const [{ unpack }, { course }] = await Promise.all([machine.loadModule(importTools), askLab({ do: 'read-course' })]);
     return (this.#published ??= unpack(course!));
   }
 
   async copy(): Promise<workstation.KeptFiles | undefined> {
-    const record = readRecord(this.surroundings.machine.files);
+    const record = readRecord(this.dependencies.machine.files);
     this.#domain = record?.domain;
     if (record?.id === this.course.id && record.version === this.course.version) return undefined;
     const copy = this.#copy().finally(() => (this.copying = undefined));
@@ -50,7 +50,7 @@ export class WorkstationCourse {
    * count as a change by the learner.
    */
   async #copy(): Promise<workstation.KeptFiles | undefined> {
-    const { machine, init, home } = this.surroundings;
+    const { machine, init, home } = this.dependencies;
     const isRetry = this.#hasTried;
     this.#hasTried = true;
     const [published, { copyCourse }] = await Promise.all([this.#read(), machine.loadModule(importTools)]);
@@ -62,13 +62,13 @@ export class WorkstationCourse {
   }
 
   /** Wraps the uplink, which downloads outside URLs, so that it checks the course's files first. */
-  before(uplink: downloads.Uplink): downloads.Uplink {
+  wrapUplink(uplink: downloads.Uplink): downloads.Uplink {
     return async (request, signal) => (request.kind === 'supplied' && (await this.#fileAt(request.url))) || uplink(request, signal);
   }
 
   async #fileAt(url: string): Promise<downloads.Result | undefined> {
     try {
-      const [{ machine, home }, { repository }] = [this.surroundings, this.course];
+      const [{ machine, home }, { repository }] = [this.dependencies, this.course];
       const { matchCourseUrl, isArchiveOf, packRepository } = await machine.loadModule(importTools);
       if (repository && isArchiveOf(url, repository)) return packRepository(machine.files, home, repository, await this.#read());
       const find = matchCourseUrl(url, repository, this.#domain);
@@ -81,7 +81,7 @@ export class WorkstationCourse {
 
   get loopbackFallback(): LoopbackFallback | undefined {
     if (!this.course.servicesOnLocalhost) return undefined;
-    const { machine, client } = this.surroundings;
+    const { machine, client } = this.dependencies;
     return async (port) => {
       const lookup = machine.loadModule(importTools).then(({ serviceTargets }) => serviceTargets(client(), port));
       const targets = await ignoreFailure(lookup, 'without an API server, the port leads where it did before');

@@ -12,7 +12,7 @@ export const isArchiveOf = (url: string, repository: Repository): boolean =>
   url.toLowerCase() === repositoryArchiveUrl(repositoryOf(repository.url) ?? '').toLowerCase();
 
 /** Whether `git clone` may write into an existing folder. The course or the lab must have created it, and no edits may be lost. */
-function mayJoin(files: Files, home: string, target: string, published: Published, paths: readonly string[]): boolean {
+function mayCloneInto(files: Files, home: string, target: string, published: Published, paths: readonly string[]): boolean {
   const name = baseName(target);
   if (files.stat(target)?.kind !== 'directory' || files.stat(`${target}/.git`)) return false;
   const isSample = (path: string): boolean => isUneditedSample(files, home, `${name}/${path}`);
@@ -38,6 +38,6 @@ export function packRepository(files: Files, home: string, { url, folder }: Repo
   const target = `${home}/${name}`;
   return {
     bytes: archiveOf(entries),
-    ...(mayJoin(files, home, target, published, [...published.keys()].map(pathOf)) && { joinableFolder: target }),
+    ...(mayCloneInto(files, home, target, published, [...published.keys()].map(pathOf)) && { joinableFolder: target }),
   };
 }

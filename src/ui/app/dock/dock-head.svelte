@@ -13,7 +13,7 @@
   import { inActiveLanguage } from '../../i18n/languages.ts';
   import { reasonOf } from '../../i18n/reason-of.ts';
   import { getViews } from '../../state/context.ts';
-  import { BESIDE, isView } from '../../state/named-panels.ts';
+  import { SIDE_PANELS, isView } from '../../state/named-panels.ts';
   import { urlWith } from '../../state/parameters.ts';
   import { TERMINALS_MAX } from '../../state/terminals/terminals.svelte.ts';
   import { PANELS } from '../shell/panels.ts';
@@ -25,7 +25,7 @@
   const texts = $derived(dockTexts());
   const tabs = $derived(
     parameters.panels.flatMap((name): { name: string; title: string; go(): void }[] => {
-      const panel = PANELS.find((each) => each.name === BESIDE[name]);
+      const panel = PANELS.find((each) => each.name === SIDE_PANELS[name]);
       if (panel) return [{ name, title: inActiveLanguage(panel.title), go: () => router.open(panel.name) }];
       if (name === 'terminal') return [{ name, title: frameTexts().views[name], go: () => router.showTerminal() }];
       return isView(name) ? [{ name, title: frameTexts().views[name], go: () => router.go(name) }] : [];

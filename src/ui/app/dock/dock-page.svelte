@@ -8,7 +8,7 @@
   import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import { getViews } from '../../state/context.ts';
-  import { BESIDE } from '../../state/named-panels.ts';
+  import { SIDE_PANELS } from '../../state/named-panels.ts';
   import { APPEARANCE_CHANGED } from '../../state/preferences/appearance.ts';
   import { every } from '../../state/updates/every.ts';
   import ElsewherePane from '../shell/elsewhere.svelte';
@@ -29,7 +29,7 @@
 
   const { lab, router, layout, terminals, workbench, parameters, startup } = getViews();
   const { panels } = parameters;
-  const panelTab = $derived(panels.find((name) => router.panel && BESIDE[name] === router.panel));
+  const panelTab = $derived(panels.find((name) => router.panel && SIDE_PANELS[name] === router.panel));
   const tab = $derived(layout.isTerminalShown ? 'terminal' : (panelTab ?? router.stage));
   let element = $state<HTMLElement>();
   let noticesPx = $state(0);
@@ -49,7 +49,7 @@
     layout.show({ editor: false });
     workbench.showEditor(true);
   });
-  $effect(() => (needsRoom ? untrack(() => dock.borrowRoom()) : undefined));
+  $effect(() => (needsRoom ? untrack(() => dock.enlargeTemporarily()) : undefined));
   // Poll until an open dialog is gone. `focusin` reveals that a dialog has opened, but no event fires when it's unmounted.
   $effect(() => (hasDialog ? every(DIALOG_CHECK_MS, checkDialog) : undefined));
   $effect(() => {

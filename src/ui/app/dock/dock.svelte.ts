@@ -46,7 +46,7 @@ class Dock {
   }
 
   /** Makes the dock tall until the returned function is called, unless the user chooses a size meanwhile. */
-  borrowRoom(): () => void {
+  enlargeTemporarily(): () => void {
     if (this.size !== 'tall') this.resize('tall', this.size);
     return () => this.#sizeBefore && this.resize(this.#sizeBefore);
   }

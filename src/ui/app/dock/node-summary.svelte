@@ -9,7 +9,7 @@
   import { ownersOf } from '../../features/cluster/map/pod-owners.ts';
   import { podsByNode } from '../../features/cluster/map/pods-by-node.ts';
   import { dockTexts } from '../../i18n/en/dock.ts';
-  import { byCountedName } from '../../model/machine-rows.ts';
+  import { byNaturalName } from '../../model/machine-rows.ts';
   import { keyOf, nodeStatusLabels, podStatusLabel, podTone } from '../../model/objects.ts';
   import { getViews } from '../../state/context.ts';
 
@@ -18,7 +18,7 @@
   const { lab, router } = getViews();
   const texts = $derived(dockTexts().summary);
   const pods = $derived(podsByNode(lab.pods.all.filter((pod) => !isSystemPod(pod))));
-  const nodes = $derived(lab.nodes.all.map((node) => ({ name: node.metadata.name, labels: nodeStatusLabels(node) })).sort(byCountedName));
+  const nodes = $derived(lab.nodes.all.map((node) => ({ name: node.metadata.name, labels: nodeStatusLabels(node) })).sort(byNaturalName));
 
   /** Opens the map and focuses its tab, because the button that was clicked disappears. */
   async function openMap(): Promise<void> {

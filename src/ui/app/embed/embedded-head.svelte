@@ -1,7 +1,7 @@
 <!-- An embedded lab's header: the status, Pause, a link to the full lab, and tabs if there are several views. -->
 <script lang="ts">
   import { getViews } from '../../state/context.ts';
-  import { BESIDE, isView } from '../../state/named-panels.ts';
+  import { SIDE_PANELS, isView } from '../../state/named-panels.ts';
   import StatusLine from '../shell/status-line.svelte';
   import WholeLabLink from '../../features/inspect/dashboard/whole-lab-link.svelte';
   import { frameTexts } from '../../i18n/en/frame.ts';
@@ -18,7 +18,7 @@
   const isPaused = $derived(lab.clock.status.rate === 0);
   const tabs = $derived(
     parameters.panels.flatMap((name) => {
-      const panel = PANELS.find((each) => each.name === BESIDE[name]);
+      const panel = PANELS.find((each) => each.name === SIDE_PANELS[name]);
       const open = router.panel && router.panel !== 'selected' ? router.panel : layout.isEditorInFront ? '' : router.stage;
       if (panel) return [{ name, title: inActiveLanguage(panel.title), isOpen: open === panel.name, go: () => router.open(panel.name) }];
       return isView(name) ? [{ name, title: frameTexts().views[name], isOpen: open === name, go: () => router.go(name) }] : [];

@@ -9,7 +9,7 @@
   import ElsewherePane from '../shell/elsewhere.svelte';
   import { LAZY_VIEWS, loadLesson, loadStrip, loadWorkspace } from '../shell/views.ts';
   import Lazy from '../../components/lazy.svelte';
-  import { BESIDE, isView } from '../../state/named-panels.ts';
+  import { SIDE_PANELS, isView } from '../../state/named-panels.ts';
   import Notices from '../shell/notices.svelte';
   import { frameTexts } from '../../i18n/en/frame.ts';
   import SceneStage from '../../features/cluster/scenes/scene-stage.svelte';
@@ -35,7 +35,7 @@
   const { panels } = parameters;
   const hasView = $derived(panels.some(isView) || layout.isEditorInFront);
   const hasTerminal = panels.includes('terminal');
-  const firstBeside = panels.map((name) => BESIDE[name]).find(Boolean);
+  const firstBeside = panels.map((name) => SIDE_PANELS[name]).find(Boolean);
   const hasWork = $derived(hasView || firstBeside !== undefined);
   const session = $derived(learning.session);
   const isLearning = $derived(session !== undefined || ((parameters.task ?? parameters.lesson) !== undefined && !lab.lab));

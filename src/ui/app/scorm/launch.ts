@@ -6,7 +6,7 @@ import type { Language } from '../../i18n/languages.ts';
 import { scormTexts } from '../../i18n/scorm-texts.ts';
 import type { ScormPackage } from '../../state/course/scorm-package.ts';
 import type { LabFrame } from '../../state/device/platform-progress.ts';
-import { attend, messageOf, type ShowStatus } from './attendance.ts';
+import { startRecordSync, messageOf, type ShowStatus } from './record-sync.ts';
 import { beginSession, findApi } from './run-time.ts';
 import { createOverlay } from '../../i18n/overlay.ts';
 
@@ -28,12 +28,12 @@ export function launch(described: ScormPackage): void {
     if (api) {
       const session = beginSession(described.version, api);
       [frame.platformStudent, frame.isUncounted] = [session.student, !session.isCounted];
-      const attendance = attend(session, described, location.pathname, showStatus);
-      addEventListener('online', attendance.report);
-      addEventListener('pagehide', attendance.end);
-      frame.platformProgress = attendance.progress;
-      const isInCourse = described.isCourse && Object.hasOwn(described.steps, attendance.lesson ?? '');
-      if (!described.assignment || isInCourse) lesson ??= attendance.lesson;
+      const recordSync = startRecordSync(session, described, location.pathname, showStatus);
+      addEventListener('online', recordSync.report);
+      addEventListener('pagehide', recordSync.end);
+      frame.platformProgress = recordSync.progress;
+      const isInCourse = described.isCourse && Object.hasOwn(described.steps, recordSync.lesson ?? '');
+      if (!described.assignment || isInCourse) lesson ??= recordSync.lesson;
     } else showStatus(({ noPlatform }) => noPlatform, 'problem');
   } catch (error) {
     showStatus(({ notBegun }) => notBegun(messageOf(error)), 'problem');

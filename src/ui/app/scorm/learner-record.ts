@@ -1,9 +1,9 @@
 /** The learner's record that a SCORM learning platform stores, and the score that is computed from it. */
 import type { LessonProgress, TaskResult } from '#lessons';
-import type { Counted } from '../../state/course/scorm-package.ts';
+import type { StepCounts } from '../../state/course/scorm-package.ts';
 
 /** A score from 0 to 100, and progress from 0 to 1. */
-export interface Standing {
+export interface ScoreAndProgress {
   readonly score: number;
   readonly progress: number;
 }
@@ -19,7 +19,7 @@ export interface LearnerRecord {
    */
   readonly best: Readonly<Record<string, readonly [own: number, passed: number]>>;
   /** The highest score and progress so far. They don't drop if a later version of the package has more lessons. */
-  readonly reached?: Standing;
+  readonly reached?: ScoreAndProgress;
   /** The quiz results, as the lab stores them. */
   readonly quizzes?: string;
   /** The text of every other store, such as the review cards, by its key. */
@@ -33,7 +33,7 @@ const KEYS = { progress: 'tabernetes-progress', practice: 'tabernetes-tasks', qu
 
 export const taskKey = (id: string): string => TASK + id;
 
-export const countedOf = (steps: Counted, tasks: readonly string[]): Counted => ({
+export const stepCountsOf = (steps: StepCounts, tasks: readonly string[]): StepCounts => ({
   ...steps,
   ...Object.fromEntries(tasks.map((id) => [taskKey(id), TASK_STEPS])),
 });
@@ -49,13 +49,13 @@ export function stepsIn({ progress, practice }: LearnerRecord, key: string): rea
   return [steps.filter(({ isSkipped }) => !isSkipped).length, steps.length];
 }
 
-function withBest(record: LearnerRecord, counted: Counted, other = record): LearnerRecord {
+function withBest(record: LearnerRecord, counted: StepCounts, other = record): LearnerRecord {
   const best = Object.keys(counted).map((key) => {
     const most = (kind: 0 | 1): number => Math.max(stepsIn(record, key)[kind], record.best[key]?.[kind] ?? 0, other.best[key]?.[kind] ?? 0);
     return [key, [most(0), most(1)]] as const;
   });
   const updated = { ...record, best: Object.fromEntries(best) };
-  return { ...updated, reached: standingOf(updated, counted) };
+  return { ...updated, reached: scoreAndProgressOf(updated, counted) };
 }
 
 /** Reads a storage key from the record, like `localStorage.getItem`. */
@@ -67,7 +67,7 @@ export function storedIn(record: LearnerRecord, key: string): string | null {
 }
 
 /** Returns a copy of the record with `text` stored under a storage key, and with the best scores updated. */
-export function withStored(record: LearnerRecord, key: string, text: string, counted: Counted): LearnerRecord {
+export function withStored(record: LearnerRecord, key: string, text: string, counted: StepCounts): LearnerRecord {
   if (key === KEYS.quizzes) return { ...record, quizzes: text };
   if (key !== KEYS.progress && key !== KEYS.practice) return { ...record, others: { ...record.others, [key]: text } };
   return withBest({ ...record, [key === KEYS.progress ? 'progress' : 'practice']: JSON.parse(text) as unknown }, counted);
@@ -77,7 +77,7 @@ export function withStored(record: LearnerRecord, key: string, text: string, cou
  * Merges another window's changes into `record`. That window changed the platform's copy from `before` to `after`. Each changed store is
  * copied over, and the score never drops.
  */
-export function withChanges(record: LearnerRecord, before: LearnerRecord, after: LearnerRecord, counted: Counted): LearnerRecord {
+export function withChanges(record: LearnerRecord, before: LearnerRecord, after: LearnerRecord, counted: StepCounts): LearnerRecord {
   return [...Object.values(KEYS), ...Object.keys(after.others ?? {})].reduce(
     (merged, key) => {
       const text = storedIn(after, key);
@@ -91,9 +91,9 @@ export function withChanges(record: LearnerRecord, before: LearnerRecord, after:
  * Adapts a stored record to this package, which may grade more lessons than the package that wrote it. If the record has no highest score
  * (`reached`), that score is computed from the lessons listed in `best`.
  */
-export function resumed(record: LearnerRecord, counted: Counted): LearnerRecord {
+export function resumed(record: LearnerRecord, counted: StepCounts): LearnerRecord {
   const earlier = Object.entries(counted).filter(([id]) => id in record.best);
-  const reached = record.reached ?? (earlier.length > 0 ? standingOf(record, Object.fromEntries(earlier)) : undefined);
+  const reached = record.reached ?? (earlier.length > 0 ? scoreAndProgressOf(record, Object.fromEntries(earlier)) : undefined);
   return withBest({ ...record, ...(reached && { reached }) }, counted);
 }
 
@@ -101,7 +101,7 @@ export function resumed(record: LearnerRecord, counted: Counted): LearnerRecord 
  * Computes score and progress, with all steps weighted equally. Predictions and quizzes aren't graded, and a skipped step adds progress but
  * no points.
  */
-export function standingOf({ best, reached }: LearnerRecord, counted: Counted): Standing {
+export function scoreAndProgressOf({ best, reached }: LearnerRecord, counted: StepCounts): ScoreAndProgress {
   const lessons = Object.entries(counted);
   const all = lessons.reduce((sum, [, steps]) => sum + steps, 0);
   const stepsOf = (kind: 0 | 1): number => lessons.reduce((sum, [id, steps]) => sum + Math.min(steps, best[id]?.[kind] ?? 0), 0);
@@ -115,7 +115,7 @@ export const oldestFirst = <T extends { readonly atMs: number }>(byId: Readonly<
   Object.entries(byId).sort(([, a], [, b]) => a.atMs - b.atMs);
 
 /** Returns the last lesson if it's unfinished, unless it came from a local file or isn't in this package. */
-export function lessonLeft(record: LearnerRecord): string | undefined {
+export function unfinishedLessonOf(record: LearnerRecord): string | undefined {
   const [id = '', last] = oldestFirst(record.progress?.lessons).at(-1) ?? [];
   return !last || last.isDone || /[:#]/.test(id) ? undefined : id;
 }

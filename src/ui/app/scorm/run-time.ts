@@ -1,11 +1,11 @@
 /** A client for the SCORM 1.2 and 2004 run-time APIs. It finds the platform's API and handles the differences between the versions. */
 import type { ScormVersion } from '../../state/course/scorm-package.ts';
-import type { Standing } from './learner-record.ts';
+import type { ScoreAndProgress } from './learner-record.ts';
 
 /** The API object that a platform exposes on one of its windows. */
 export type ScormApi = Readonly<Record<string, (...values: string[]) => unknown>>;
 
-interface Report extends Standing {
+interface Report extends ScoreAndProgress {
   /** The value for `cmi.suspend_data`. Undefined leaves it unchanged. */
   readonly suspendData: string | undefined;
   readonly sessionMs: number;
@@ -48,9 +48,9 @@ const STATUSES: readonly string[] = ['incomplete', 'failed', 'completed', 'passe
  */
 function raise(
   version: ScormVersion,
-  { score, progress }: Standing,
+  { score, progress }: ScoreAndProgress,
   read: (name: string) => string,
-): Standing & { changes: [string, string | number][] } {
+): ScoreAndProgress & { changes: [string, string | number][] } {
   const is2004 = version === '2004';
   const { completion } = DIALECTS[version].names;
   const share = Math.max(Number(read('score.raw')) / (Number(read('score.max')) || 100), is2004 ? Number(read('score.scaled')) : 0);
@@ -92,7 +92,7 @@ export interface Session {
    * Sends a report and returns the platform's resulting score and progress. It never lowers a score or status, and still sends the other
    * elements if one is rejected.
    */
-  report(report: Report): Standing;
+  report(report: Report): ScoreAndProgress;
   end(): void;
 }
 
@@ -102,18 +102,18 @@ export function beginSession(version: ScormVersion, api: ScormApi): Session {
   const call = (name: string, ...values: string[]): string => String(api[prefix + name]?.(...values) ?? '');
   const lastError = (what: string): string => `${what}: ${call('GetErrorString', call('GetLastError'))}`;
   const refusalOf = (name: string, ...values: string[]): string => (call(name, ...values) === 'true' ? '' : lastError(values[0] || name));
-  const demand = (...refusals: readonly string[]): void => {
+  const throwFirstError = (...refusals: readonly string[]): void => {
     const first = refusals.find(Boolean);
     if (first) throw new Error(first);
   };
   function getValue(name: string, codes: readonly string[]): string {
     const text = call('GetValue', name);
-    if (!codes.includes(call('GetLastError'))) demand(lastError(name));
+    if (!codes.includes(call('GetLastError'))) throwFirstError(lastError(name));
     return text;
   }
   const read = (name: string): string => getValue(`${core}.${name}`, OPTIONAL_READ_CODES);
   const write = (name: string, value: string | number): string => refusalOf('SetValue', `${core}.${name}`, String(value));
-  demand(refusalOf('Initialize', ''));
+  throwFirstError(refusalOf('Initialize', ''));
   // Always exit with `suspend`. After any other exit, a platform may start a new, empty attempt.
   const suspend = (): string => write('exit', 'suspend');
   return {
@@ -122,16 +122,16 @@ export function beginSession(version: ScormVersion, api: ScormApi): Session {
     suspendLengthMax,
     suspendData: () => getValue('cmi.suspend_data', READ_CODES),
     report({ suspendData, sessionMs, ...own }) {
-      const { changes, ...standing } = raise(version, own, read);
-      demand(
+      const { changes, ...scoreAndProgress } = raise(version, own, read);
+      throwFirstError(
         suspendData === undefined ? '' : refusalOf('SetValue', 'cmi.suspend_data', suspendData),
         ...changes.map(([name, value]) => write(name, value)),
         suspend(),
         write('session_time', timeOf(sessionMs / 1_000)),
         refusalOf('Commit', ''),
       );
-      return standing;
+      return scoreAndProgress;
     },
-    end: () => demand(suspend(), refusalOf(end, '')),
+    end: () => throwFirstError(suspend(), refusalOf(end, '')),
   };
 }

@@ -14,28 +14,28 @@ function wouldLoseWork({ learning, parameters, recovered, storage }: Views, isOw
   // Retry a failed save first, because the learner may have freed up storage since then.
   if (course?.progress.isUnsaved) course.progress.refresh();
   if (recovered.isUnsaved) return true;
-  const isGuest = parameters.embed || platformProgress() !== undefined;
+  const isInHostPage = parameters.embed || platformProgress() !== undefined;
   // Don't warn about leaving an embedded lesson that isn't being stored anyway, because that would block the host page's navigation.
   if (
-    isGuest &&
+    isInHostPage &&
     (attempt?.status === 'temporary' || storage.refusal !== undefined) &&
     (!task || (task.grade && task.grade.points === task.grade.of))
   )
     return false;
-  return course?.isUnsaved || (!isGuest && storage.isInMemory && isOwnChanged);
+  return course?.isUnsaved || (!isInHostPage && storage.isInMemory && isOwnChanged);
 }
 
 /** Whether the device may close the page without `beforeunload`. iOS never sends that event, and Android closes tabs without it. */
-const mayCloseUnasked = (): boolean => !('onbeforeunload' in window) || matchMedia('(any-pointer: coarse)').matches;
+const mayCloseWithoutUnloadEvent = (): boolean => !('onbeforeunload' in window) || matchMedia('(any-pointer: coarse)').matches;
 
 /** Saves what it can on devices that close a page without `beforeunload`. */
-function saveUnasked(views: Views): void {
+function saveWithoutUnloadEvent(views: Views): void {
   const { lab, learning, recovered, storage } = views;
   const report = (error: unknown, retry?: () => void): void => lab.notify(() => reasonOf(error), 'bad', retry);
 
   function onChange(): void {
     // The dynamic import also delays the `wouldLoseWork` check until the attempt has recorded this change.
-    if (mayCloseUnasked() && isTemporary(views) && storage.refusal === undefined)
+    if (mayCloseWithoutUnloadEvent() && isTemporary(views) && storage.refusal === undefined)
       import('./copy-home-files.ts')
         .then(({ copyHomeFiles }) => (lab.lab && wouldLoseWork(views, !learning.session) ? copyHomeFiles(views, lab.lab) : undefined))
         .catch((error: unknown) => report(error, onChange));
@@ -86,7 +86,7 @@ export function keepWork(views: Views): void {
       (learning.task ?? learning.watch(learning.lesson)?.session.state)?.phase !== 'preparing',
   );
 
-  saveUnasked(views);
+  saveWithoutUnloadEvent(views);
   $effect(() => lab.lab?.on('change', () => (isOwnChanged ||= !learning.session)));
   $effect(() => on(window, 'beforeunload', (event) => wouldLoseWork(views, isOwnChanged) && event.preventDefault()));
   $effect(() => {

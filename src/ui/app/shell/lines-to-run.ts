@@ -11,7 +11,7 @@ import { forgetChoice, keepChoice, keptChoice, keptText } from '../../state/pref
 export type LinesToRun = () => readonly string[] | Promise<readonly string[]>;
 
 /** Describes a cluster that another frame on the same host page runs. */
-export interface Joined {
+export interface JoinedCluster {
   readonly isNew: boolean;
   /** Whether another frame has the same `run` commands, so that this one doesn't need to run them. */
   readonly hasSetup: boolean;
@@ -77,7 +77,7 @@ function linkedLines({ lab, addressBar, startup, parameters: { run, cluster } }:
  * Decides which `run` commands may run. Call it when the cluster begins to boot. If a cluster's first boot was interrupted, it still counts
  * as new for the URL that created it.
  */
-export function linesToRun(context: Views, isFresh: boolean, joined?: Joined): LinesToRun {
+export function linesToRun(context: Views, isFresh: boolean, joined?: JoinedCluster): LinesToRun {
   const { learning, parameters, storage } = context;
   const { run, embed, cluster } = parameters;
   const isNew = joined?.isNew ?? isFresh;

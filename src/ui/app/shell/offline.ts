@@ -20,7 +20,7 @@ async function withinLimit<T>(registering: Promise<T>): Promise<T> {
  * Asks the service worker to complete the offline copy. Resolves to whether the worker belongs to the same build as this page, and rejects
  * if it can't cache its files.
  */
-function greet(worker: ServiceWorker, own: readonly string[]): Promise<boolean> {
+function requestOfflineCopy(worker: ServiceWorker, own: readonly string[]): Promise<boolean> {
   const fetched = own.filter((file) => URL.canParse(file, location.href)).map((file) => new URL(file, location.href).href);
   const { port1, port2 } = new MessageChannel();
   // This script's URL identifies the build, because the hash in its name changes whenever any other script does.
@@ -106,7 +106,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
     if (storage.offlineCopy?.phase !== 'saved') storage.reportOfflineCopy({ phase: 'saving', percent });
     try {
       const { worker, isNewest } = await newestWorker();
-      const isSameBuild = await greet(worker, [...files]);
+      const isSameBuild = await requestOfflineCopy(worker, [...files]);
       storage.reportOfflineCopy({ phase: 'saved' });
       if (isSameBuild || !isNewest || isAnnounced) return;
       isAnnounced = true;

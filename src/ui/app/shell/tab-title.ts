@@ -3,7 +3,7 @@ import { frameTexts } from '../../i18n/en/frame.ts';
 import { mapTexts } from '../../i18n/en/map.ts';
 import { inActiveLanguage } from '../../i18n/languages.ts';
 import type { Views } from '../../state/context.ts';
-import { isReading, type Router } from '../../state/router/router.svelte.ts';
+import { showsNoCluster, type Router } from '../../state/router/router.svelte.ts';
 import { pageCourse } from '../../state/page-course.ts';
 
 function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Router): string | undefined {
@@ -17,7 +17,7 @@ function pageName({ stage, scene, replay, dashboard, etcdKey, topicTitle }: Rout
 
 export function tabTitle({ router, learning, panels }: Views): string {
   const { views } = frameTexts();
-  const open = isReading(router.stage) ? undefined : (learning.lesson?.lesson ?? learning.task?.task)?.title;
+  const open = showsNoCluster(router.stage) ? undefined : (learning.lesson?.lesson ?? learning.task?.task)?.title;
   const panel = panels.find(({ name }) => name === router.panel);
   const screen =
     router.front && router.front !== 'view'

@@ -30,7 +30,7 @@
   const showsPanel = $derived(isDock && router.panel !== undefined);
 
   $effect(() => {
-    if (terminals.showings > 0 && untrack(() => showsPanel)) router.adjust({ panel: undefined });
+    if (terminals.showRequestCount > 0 && untrack(() => showsPanel)) router.adjust({ panel: undefined });
   });
 
   function unfold(): void {

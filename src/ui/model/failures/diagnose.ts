@@ -78,13 +78,13 @@ export function firstProblem(objects: readonly KindedObject[], facts: Facts): Di
 }
 
 /** Whether a pod needs its own diagnosis. A finished pod with an owner doesn't, because the owner's diagnosis covers it. */
-const isOpenCase = (pod: PodObject): boolean => isTroubled(pod) && !(hasEnded(pod) && pod.metadata.ownerReferences);
+const needsOwnDiagnosis = (pod: PodObject): boolean => isTroubled(pod) && !(hasEnded(pod) && pod.metadata.ownerReferences);
 
 /** Diagnoses the learner's newest object that has a problem, or else a node that isn't Ready. */
 export function latestProblem(facts: Facts, kinds = OWN_KINDS): Diagnosis | undefined {
   const own = kinds.flatMap((kind) =>
     (facts.list(kind) ?? [])
-      .filter((object) => !object.metadata.namespace?.startsWith('kube-') && (kind !== 'Pod' || isOpenCase(object as PodObject)))
+      .filter((object) => !object.metadata.namespace?.startsWith('kube-') && (kind !== 'Pod' || needsOwnDiagnosis(object as PodObject)))
       .sort(newestFirst)
       .slice(0, NEWEST_MAX)
       .map((object) => ({ ...object, kind })),

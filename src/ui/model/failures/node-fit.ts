@@ -63,7 +63,7 @@ export function requestOf({ spec }: PodObject, resource: string): number {
 }
 
 /** Returns how much of a resource the node's pods haven't requested. `pods` may include those of other nodes. */
-export function leftOn(node: NodeObject, pods: readonly PodObject[], resource: string): number {
+export function unrequestedOn(node: NodeObject, pods: readonly PodObject[], resource: string): number {
   const placed = pods.filter((pod) => pod.spec.nodeName === node.metadata.name && !hasEnded(pod));
   const requested = placed.reduce((sum, pod) => sum + requestOf(pod, resource), 0);
   return Math.max(0, amountOf(resource, node.status?.allocatable?.[resource]) - requested);

@@ -5,7 +5,7 @@ import { keyOf, type NodeObject, type PodObject } from '../objects.ts';
 import { diagnoseClaim, type Claim } from './claim.ts';
 import { codeList, diagnosisOf, findNamed, type Diagnosis, type Facts } from './diagnosis.ts';
 import { explainBy, referenceRules } from './messages.ts';
-import { amountText, leftOn, requestOf, taintText, tolerates, unmetLabels, untoleratedTaint } from './node-fit.ts';
+import { amountText, unrequestedOn, requestOf, taintText, tolerates, unmetLabels, untoleratedTaint } from './node-fit.ts';
 import { diagnoseNode, isDownEverywhere } from './node.ts';
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
@@ -44,7 +44,7 @@ function obstacleOn(node: NodeObject, { pod, pods, reasons }: Rejection): readon
   if (taint) return /^node\.kubernetes\.io\/(not-ready|unreachable)$/.test(taint.key) ? ['notReady', ''] : ['taint', taintText(taint)];
   const scarce = reasons
     .flatMap((reason) => (/Too many pods/.test(reason) ? 'pods' : (/Insufficient (\S+?)\.?$/.exec(reason)?.[1] ?? [])))
-    .find((resource) => requestOf(pod, resource) > leftOn(node, pods, resource));
+    .find((resource) => requestOf(pod, resource) > unrequestedOn(node, pods, resource));
   return scarce ? ['resource', scarce] : ['rule', ''];
 }
 
@@ -69,7 +69,7 @@ const namesOf = ({ nodes }: Obstacle): string => codeList(nodes.map(({ metadata 
 function shortageOf({ detail, nodes }: Obstacle, { pod, pods }: Rejection): { request: string; left: string; isEven: boolean } {
   const { amounts } = failureTexts().scheduling;
   const amount = amountText(detail, requestOf(pod, detail));
-  const left = nodes.map((node) => leftOn(node, pods, detail));
+  const left = nodes.map((node) => unrequestedOn(node, pods, detail));
   return {
     request: detail === 'cpu' || detail === 'memory' ? amounts[detail](amount) : amounts.other(amount, detail),
     left: amountText(detail, Math.max(...left)),

@@ -3,7 +3,7 @@
  * linked by object UID. If there are several pods, only the first is followed.
  */
 import { traceTexts } from '../../i18n/en/trace.ts';
-import { verdictOf } from '../activity.ts';
+import { schedulingDecisionOf } from '../activity.ts';
 import type { Hop, Span } from './followed-request.ts';
 import { endMsOf, text } from './span-fields.ts';
 
@@ -85,7 +85,7 @@ function podHops(search: Search, pod: Span): Hop[] {
   const status = started && api('pods/status', (span) => uidOf(span) === uid && span.wallMs >= started.wallMs);
   const { consequences: did } = traceTexts();
   return [
-    ...hopsAt(search, 'schedule', scheduled, 'kube-scheduler', did.scheduled(verdictOf(scheduled)?.node)),
+    ...hopsAt(search, 'schedule', scheduled, 'kube-scheduler', did.scheduled(schedulingDecisionOf(scheduled)?.node)),
     ...hopsAt(search, 'bind', binding, 'kube-apiserver', did.bound),
     ...hopsAt(search, 'sync', sync, 'kubelet', did.synced),
     ...hopsAt(search, 'runtime', mine('RunPodSandbox'), 'containerd', did.sandboxed),

@@ -1,5 +1,5 @@
 /** Resolves IP addresses and DNS names to the workloads ("parts") and machines behind them. */
-import { keyOf, tileName, type KubeObject, type PodObject } from '../objects.ts';
+import { keyOf, workloadNameOf, type KubeObject, type PodObject } from '../objects.ts';
 
 /** The Service fields needed to find its pods. */
 export interface ServiceObject extends KubeObject {
@@ -19,7 +19,7 @@ export const nameOf = (key: string): string => key.slice(key.indexOf('/') + 1);
 /** The namespace in `namespace/name`, or an empty string. */
 export const namespaceOf = (key: string): string => key.slice(0, Math.max(0, key.indexOf('/')));
 /** Returns the `namespace/name` of a pod's workload. */
-export const partOf = (pod: PodObject): string => `${pod.metadata.namespace}/${tileName(pod)}`;
+export const partOf = (pod: PodObject): string => `${pod.metadata.namespace}/${workloadNameOf(pod)}`;
 const endOf = (pod: PodObject): End => ({ part: partOf(pod), pod: keyOf(pod), node: pod.spec.nodeName });
 
 /** An index of the cluster's addresses at one moment. */

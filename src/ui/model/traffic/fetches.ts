@@ -24,15 +24,15 @@ interface Step {
 }
 
 /** One step that the request's connection takes through a node's kernel, such as a Service rule, and where that step sent it. */
-interface Station {
+interface KernelStep {
   readonly span: Span;
   readonly to: End;
 }
 
 /** The kernel steps in causal order. Timestamps from different machines are too unreliable to sort them. */
-const STATIONS = ['balancer', 'service.rule', 'policy.refused', 'pod.accept'];
+const KERNEL_STEPS = ['balancer', 'service.rule', 'policy.refused', 'pod.accept'];
 /** Returns a kernel step's name in `KERNEL_STEPS`. A cloud load balancer is a Service rule too, so it's recognized by its machine. */
-const stationOf = ({ machine, name }: Span): string => (machine === 'load-balancer' ? 'balancer' : name);
+const kernelStepOf = ({ machine, name }: Span): string => (machine === 'load-balancer' ? 'balancer' : name);
 
 const took = ({ startMs, endMs }: Span): number => endMs - startMs;
 
@@ -51,14 +51,14 @@ const hopAt = ({ part, pod, node }: End, did: string): Hop => ({
   did,
 });
 
-function stationHop({ span, to }: Station): Hop {
+function kernelStepHop({ span, to }: KernelStep): Hop {
   const { hops } = trafficTexts();
   if (isRefusal(span)) return hopAt(to, hops.refused(text(span, 'policy.names')));
   if (span.name === 'pod.accept') return hopAt(to, hops.taken);
   const service = text(span, 'rule.service');
   if (service.startsWith('hostport '))
     return { at: span.machine, title: traceTexts().places.on('portmap', span.machine), did: hops.hostPort(nameOf(to.pod ?? to.part)) };
-  if (stationOf(span) === 'balancer') {
+  if (kernelStepOf(span) === 'balancer') {
     const did = text(span, 'network.peer.address') ? hops.balanced(service, to.part) : hops.noNode(service);
     return { at: span.machine, title: traceTexts().places.balancer, did };
   }
@@ -71,7 +71,7 @@ function stationHop({ span, to }: Station): Hop {
 
 /** Stores the workstation's latest curl and wget requests, so that the Requests panel can show their hops. */
 export class Fetches {
-  readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[]; readonly way: Station[] }>();
+  readonly #kept = new Map<string, { readonly root: Span; readonly steps: Step[]; readonly way: KernelStep[] }>();
   /** Spans whose request hasn't arrived yet, keyed by trace ID, oldest first. */
   readonly #waiting = new Map<string, Span[]>();
   #waitingCount = 0;
@@ -106,7 +106,7 @@ export class Fetches {
     if (span.name !== 'call') {
       const address = text(span, 'network.peer.address') || text(span, 'server.address');
       // List each kernel step only once, although a dropped packet is retransmitted.
-      if (span.parentSpanId !== root.spanId || way.some((each) => stationOf(each.span) === stationOf(span))) return false;
+      if (span.parentSpanId !== root.spanId || way.some((each) => kernelStepOf(each.span) === kernelStepOf(span))) return false;
       way.push({ span, to: this.#directory().at(address) ?? { part: address } });
       return true;
     }
@@ -131,7 +131,7 @@ export class Fetches {
     const isAccepted = kept.way.some(({ span }) => span.name === 'pod.accept');
     const hops: Hop[] = [
       { at: root.machine, title: places.on(root.name, root.machine), did, afterMs: 0, tookMs: took(root) },
-      ...STATIONS.flatMap((name) => kept.way.filter(({ span }) => stationOf(span) === name)).map(stationHop),
+      ...KERNEL_STEPS.flatMap((name) => kept.way.filter(({ span }) => kernelStepOf(span) === name)).map(kernelStepHop),
       ...(steps[0] && !isAccepted ? [hopAt(steps[0].call.from, texts.hops.taken)] : []),
       ...steps.map(({ span, call: { from, to, address, answer, isFailed, policies } }) => {
         const called = texts.hops[isFailed ? 'failed' : 'called'](nameOf(from.part), address, answer || texts.noAnswer);

@@ -3,7 +3,7 @@ import { TaskLeft, type Course } from '#lessons';
 import type { Views } from '../context.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
 import { readParameters } from '../parameters.ts';
-import { isReading } from '../router/router.svelte.ts';
+import { showsNoCluster } from '../router/router.svelte.ts';
 import { mayLeaveByHistory } from './leave-task.ts';
 
 /**
@@ -54,7 +54,7 @@ async function switchCluster(course: Course, views: Views, open: () => Promise<u
 export function openFromUrl(course: Course, views: Views): Promise<void> | undefined {
   const { router, learning } = views;
   const { lesson, task, exam } = readParameters(location.search);
-  if (course.exam.isOpen || isReading(router.stage)) return undefined;
+  if (course.exam.isOpen || showsNoCluster(router.stage)) return undefined;
   if (exam && course.exam.running) return switchCluster(course, views, () => course.exam.resume());
   // Ignore a different seed in the URL if the attempt is stored, so that going back in the history doesn't replace that attempt.
   const isSameVariant = task?.seed === learning.task?.seed || learning.attempt?.status === 'kept';

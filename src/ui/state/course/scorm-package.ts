@@ -5,7 +5,7 @@ import type { Assignment } from '../parameters.ts';
 export type ScormVersion = '1.2' | '2004';
 
 /** The step count of each graded lesson, keyed by ID. A task is listed under its `taskKey`. */
-export type Counted = Readonly<Record<string, number>>;
+export type StepCounts = Readonly<Record<string, number>>;
 
 /** The IDs of the lessons and tasks that a package has. */
 export type KnownIds = Readonly<Record<'lessons' | 'tasks', readonly string[]>>;
@@ -18,7 +18,7 @@ export interface ScormPackage {
   readonly texts?: FlatTexts;
   /** The package's only lesson. If it's undefined, the package has the whole course. */
   readonly lesson?: string;
-  readonly steps: Counted;
+  readonly steps: StepCounts;
   /** The lessons and tasks that the student sees. The tasks count toward the score too. */
   readonly assignment?: Assignment;
   /** Whether the assignment is the page's own course, so that the lab's URL doesn't have to list it. */

@@ -33,7 +33,7 @@ export const newFileId = (): string => `${nowMs()}-${Math.random().toString(36).
 /* eslint-enable no-restricted-syntax */
 
 /** Returns the files at the end of the list that don't fit within the fraction `share` of `RECOVERED_LIMITS`. */
-function beyond(files: readonly RecoveredFile[], share: number): RecoveredFile[] {
+function filesOverLimit(files: readonly RecoveredFile[], share: number): RecoveredFile[] {
   let room = share * RECOVERED_LIMITS.mebibytes * 1024 ** 2;
   return files.filter(({ data }, at) => (room -= data.length) < 0 || at >= share * RECOVERED_LIMITS.count);
 }
@@ -50,7 +50,7 @@ export class RecoveredFiles {
   #hasFailed = $state(false);
   #isWriteDue = false;
   #retry: number | undefined;
-  #lastTurn: Promise<void> = Promise.resolve();
+  #storageQueue: Promise<void> = Promise.resolve();
 
   /** All files, newest first. */
   readonly all = $derived([...this.#files.values()].sort((a, b) => b.atMs - a.atMs || (a.path < b.path ? -1 : 1)));
@@ -68,7 +68,7 @@ export class RecoveredFiles {
 
   /** Loads the files that earlier visits and other tabs have stored. */
   load(): Promise<void> {
-    return (this.#lastTurn = this.#lastTurn.then(async () => {
+    return (this.#storageQueue = this.#storageQueue.then(async () => {
       const stored = await ignoreFailure(this.#values?.list(PREFIX), 'the page reports blocked storage, and a failed write');
       if (!stored) return;
       for (const id of [...this.#files.keys()]) if (!this.#pending.has(id) && !this.#tooLarge.has(id)) this.#files.delete(id);
@@ -86,14 +86,14 @@ export class RecoveredFiles {
       const id = known.find((file) => file.path === path && isSameData(file.data, data))?.id ?? newFileId();
       return { id, path, data, origin, atMs };
     });
-    for (const { id } of beyond(
+    for (const { id } of filesOverLimit(
       added.sort((a, b) => a.data.length - b.data.length),
       1 / 2,
     ))
       this.#tooLarge.add(id);
     for (const file of added) this.put(file);
     this.#dropOldest();
-    await this.#lastTurn;
+    await this.#storageQueue;
   }
 
   /** Saves an editor's unsaved text. It isn't listed as a recovered file until `release` is called. */
@@ -110,7 +110,7 @@ export class RecoveredFiles {
     const copies = files
       .map(({ path, data }) => ({ id: prefix + path, path, data, origin: title, atMs: 0, draft: { place: key } }))
       .sort((a, b) => a.data.length - b.data.length);
-    const kept = copies.slice(0, copies.length - beyond(copies, 1 / 2).length);
+    const kept = copies.slice(0, copies.length - filesOverLimit(copies, 1 / 2).length);
     for (const { id } of this.all) if (id.startsWith(prefix) && !kept.some((copy) => copy.id === id)) this.remove(id);
     for (const copy of kept) if (!isSameData(copy.data, this.#files.get(copy.id)?.data)) this.keepDraft(copy);
   }
@@ -136,7 +136,7 @@ export class RecoveredFiles {
   }
 
   #dropOldest(): void {
-    for (const { id } of beyond(
+    for (const { id } of filesOverLimit(
       this.listed.filter(({ id }) => !this.#tooLarge.has(id)),
       1,
     ))
@@ -152,7 +152,7 @@ export class RecoveredFiles {
   #storeSoon(): void {
     if (this.#isWriteDue) return;
     this.#isWriteDue = true;
-    this.#lastTurn = this.#lastTurn.then(async () => {
+    this.#storageQueue = this.#storageQueue.then(async () => {
       this.#isWriteDue = false;
       const changes = [...this.#pending];
       const [written] = await Promise.allSettled([

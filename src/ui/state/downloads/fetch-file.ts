@@ -63,9 +63,9 @@ export async function foreseeFailure(url: string): Promise<DownloadFailure | und
 export async function fetchFromHost(url: string, command: AbortSignal, hasCopy = false): Promise<Uint8Array | DownloadFailure> {
   const timeout = AbortSignal.timeout(DOWNLOAD_TIMEOUT_MS);
   const silence = new AbortController();
-  const patience = hasCopy ? AbortSignal.timeout(REFRESH_RESPONSE_TIMEOUT_MS) : undefined;
+  const responseTimeout = hasCopy ? AbortSignal.timeout(REFRESH_RESPONSE_TIMEOUT_MS) : undefined;
   const giveUp = (): void => silence.abort();
-  patience?.addEventListener('abort', giveUp);
+  responseTimeout?.addEventListener('abort', giveUp);
   try {
     const response = await fetch(url, {
       credentials: 'omit',
@@ -74,7 +74,7 @@ export async function fetchFromHost(url: string, command: AbortSignal, hasCopy =
       cache: 'no-store',
       signal: AbortSignal.any([command, timeout, silence.signal]),
     });
-    patience?.removeEventListener('abort', giveUp);
+    responseTimeout?.removeEventListener('abort', giveUp);
     if (response.type === 'opaqueredirect') return 'redirect';
     if (response.ok) return await readBody(response);
     await response.body?.cancel();

@@ -10,7 +10,7 @@ import { reasonOf } from '../../i18n/reason-of.ts';
 import type { Translatable } from '../../i18n/text-of.ts';
 import { leadershipOf } from '../../model/failover-story.ts';
 import { isTraffic } from '../../model/trace/span-fields.ts';
-import { differsOnlyInFigures, healthyBackends, readyNodeNames } from '../../model/cluster-summary.ts';
+import { differsOnlyInCounters, healthyBackends, readyNodeNames } from '../../model/cluster-summary.ts';
 import { happenings, isMarked, type Fact } from '../../model/happenings.ts';
 import { errorText, needsNotice } from '../../model/lab-errors.ts';
 import { kubeconfigServer } from '../../model/machine-roles.ts';
@@ -267,7 +267,7 @@ export class LabView {
     const previous = this.machineList.buffer(machine);
     if (this.phase === 'ready' && kubeconfigServer([machine]) !== kubeconfigServer(previous ? [previous] : []))
       for (const list of this.#lists.all) list.nudge(true);
-    if (differsOnlyInFigures(previous, machine)) this.#slowBatch.request();
+    if (differsOnlyInCounters(previous, machine)) this.#slowBatch.request();
     // Flush at once if the change gets a mark on the time bar, or if a stuck machine restarts, which a terminal must see. The next regular
     // update can be half a lab minute away at 60×, and never comes on a hidden page.
     else if (previous?.state === 'stuck' || (this.phase !== 'booting' && happenings(previous, machine).some(isMarked))) this.#flush();

@@ -39,7 +39,7 @@ export class MachineList {
       this.reports.set(name, machine);
       if (previous && outlineOf(previous) === outlineOf(machine)) return [];
       for (const part of changedParts(previous, machine)) this.since.set(part, nowMs);
-      this.items.set(name, { ...machine, components: machine.components.map((each) => this.#withLiveFigures(name, each)) });
+      this.items.set(name, { ...machine, components: machine.components.map((each) => this.#withLiveCounters(name, each)) });
       return happenings(previous, machine);
     });
   }
@@ -56,7 +56,7 @@ export class MachineList {
     this.pending.take();
   }
 
-  #withLiveFigures(machine: string, component: ComponentInfo): ComponentInfo {
+  #withLiveCounters(machine: string, component: ComponentInfo): ComponentInfo {
     const { name, raft } = component;
     if (!raft) return component;
     const latest = (): ComponentInfo => componentOf(this.reports.get(machine), name) ?? component;

@@ -134,9 +134,9 @@ export class ShownPicture {
     const machines = [...live.machines.values()];
     const hasFailed = ({ name, state }: MachineInfo): boolean => !['booting', 'running', shown.machines.get(name)?.state].includes(state);
     // During a restore, the view still has the old cluster's machines, and only a stuck one is updated.
-    const givesWay = live.isRestoring
+    const shouldShowLive = live.isRestoring
       ? machines.some(({ state }) => state === 'stuck')
       : live.phase === 'failed' || machines.some(hasFailed) || (live.phase === 'ready' && hasCaughtUp(live, shown));
-    if (givesWay) this.show(undefined);
+    if (shouldShowLive) this.show(undefined);
   }
 }

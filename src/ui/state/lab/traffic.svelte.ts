@@ -9,7 +9,7 @@ import { steady } from '../updates/steady.ts';
 import { WatchedList } from './watched-list.svelte.ts';
 import type { Span } from '../../model/trace/followed-request.ts';
 import type { Fact } from '../../model/happenings.ts';
-import { CallBook, edgesOf } from './call-book.ts';
+import { CallTracker, edgesOf } from './call-tracker.ts';
 import { isRefusal, type Call } from '../../model/traffic/call.ts';
 import { Directory, type ServiceObject } from '../../model/traffic/directory.ts';
 import { Fetches } from '../../model/traffic/fetches.ts';
@@ -35,7 +35,7 @@ export class Traffic {
   #hasSpans = false;
   #isWatching = false;
   #known: { readonly pods: unknown; readonly services: unknown; readonly directory: Directory } | undefined;
-  readonly #book = new CallBook();
+  readonly #callTracker = new CallTracker();
   readonly #source: TrafficSource;
   readonly #services: WatchedList<ServiceObject>;
 
@@ -59,7 +59,7 @@ export class Traffic {
   note(span: Span): void {
     if (this.fetches.note(span, this.chosen)) this.#hasFetched = true;
     if (span.machine === 'workstation' || (span.component === 'kernel' && !isRefusal(span))) return;
-    this.#book.note(span);
+    this.#callTracker.note(span);
     this.#hasSpans = true;
   }
 
@@ -75,9 +75,9 @@ export class Traffic {
     // Resolving names needs the Services, so wait for that list unless it has failed.
     if (this.#services.state === 'waiting' && this.#services.problem === '') return [];
     this.#hasSpans = false;
-    this.calls = this.#book.read(this.directory, nowMs);
+    this.calls = this.#callTracker.read(this.directory, nowMs);
     if (this.calls.length === 0) this.isGraphShown = false;
-    return this.#book.takeChanges(this.calls, nowMs);
+    return this.#callTracker.takeChanges(this.calls, nowMs);
   }
 
   stop(): void {

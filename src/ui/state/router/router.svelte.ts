@@ -1,7 +1,7 @@
 /** Owns the route. `adjust` and `restore` change the current browser history entry, while `navigate` and its callers add a new one. */
 import type { Layout, PageTab } from '../layout.svelte.ts';
 import type { Learning } from '../learning.svelte.ts';
-import { BESIDE, isView } from '../named-panels.ts';
+import { SIDE_PANELS, isView } from '../named-panels.ts';
 import type { PageParameters } from '../parameters.ts';
 import { hashOf } from './hash.ts';
 import { FIRST_ROUTE, type Front, type ReplayChoice, type Route, type Scene, type Selection, type Stage } from './route.ts';
@@ -14,7 +14,7 @@ import { hasCourseContent } from '../offered.ts';
 const IN_EXAM = ['learn', 'practice', 'task', 'files', 'help', 'selected'];
 
 /** Whether a view shows no cluster, and so looks the same whichever cluster is open. */
-export const isReading = (stage: Stage): boolean => ['learn', 'practice', 'help', 'handbook'].includes(stage);
+export const showsNoCluster = (stage: Stage): boolean => ['learn', 'practice', 'help', 'handbook'].includes(stage);
 
 export class Router {
   readonly #layout: Layout;
@@ -47,14 +47,14 @@ export class Router {
 
   constructor({ panels, embed, isConfined, assignment }: PageParameters, layout: Layout, learning: Learning) {
     [this.#layout, this.#learning] = [layout, learning];
-    const first = panels.find((panel) => isView(panel) || BESIDE[panel]);
+    const first = panels.find((panel) => isView(panel) || SIDE_PANELS[panel]);
     const hasCourse = !embed && panels.includes('lesson');
-    this.#reachable = isConfined ? ['selected', ...panels.map((panel) => BESIDE[panel] ?? panel)] : undefined;
+    this.#reachable = isConfined ? ['selected', ...panels.map((panel) => SIDE_PANELS[panel] ?? panel)] : undefined;
     this.home = panels.find(isView) ?? 'map';
     this.#taskHome = hasCourse ? 'task' : this.home;
     const stage = hasCourse && (panels[0] === 'lesson' || !first || assignment || hasCourseContent()) ? 'learn' : this.home;
     this.start = {
-      route: { ...FIRST_ROUTE, stage, panel: first && BESIDE[first] },
+      route: { ...FIRST_ROUTE, stage, panel: first && SIDE_PANELS[first] },
       front: panels[0] === 'terminal' ? 'terminal' : undefined,
     };
   }
@@ -65,7 +65,7 @@ export class Router {
     if (isCompact && isTerminalShown) return 'terminal';
     if (hasLessonTab && isLessonShown) return undefined;
     if (isEditorInFront) return 'editor';
-    return hasLessonTab && !isReading(this.stage) ? 'view' : undefined;
+    return hasLessonTab && !showsNoCluster(this.stage) ? 'view' : undefined;
   }
 
   get hash(): string {
@@ -111,7 +111,7 @@ export class Router {
       route === this.start.route ? !this.#learning.isExam : this.reaches(route.stage) && this.reaches(route.panel ?? 'selected');
     this.adjust(isAllowed ? route : { ...this.start.route, ...(this.#learning.isExam && { stage: this.#taskHome, panel: undefined }) });
     const { stage } = this.#latest;
-    const isAtLesson = this.#layout.isCompact ? !isReading(stage) : stage === (this.#learning.task ? this.#taskHome : this.home);
+    const isAtLesson = this.#layout.isCompact ? !showsNoCluster(stage) : stage === (this.#learning.task ? this.#taskHome : this.home);
     this.#layout.show({
       terminal: front === 'terminal',
       lesson: isAtLesson && front !== 'view' && front !== 'editor',
@@ -138,7 +138,7 @@ export class Router {
 
   showLesson(): void {
     const { stage } = this.#latest;
-    this.go(this.#learning.task ? this.#taskHome : isReading(stage) || stage === 'task' ? this.home : stage);
+    this.go(this.#learning.task ? this.#taskHome : showsNoCluster(stage) || stage === 'task' ? this.home : stage);
     this.#layout.show({ lesson: true });
     this.#layout.enlarge(undefined);
   }
@@ -157,7 +157,7 @@ export class Router {
   /** Switches a compact page's tab. The view stays as it is, except for a replay, which would keep the cluster paused. */
   showTab(tab: PageTab): void {
     if (tab === 'terminal') return this.showTerminal();
-    if (tab === 'lesson' && isReading(this.#latest.stage)) return this.showLesson();
+    if (tab === 'lesson' && showsNoCluster(this.#latest.stage)) return this.showLesson();
     this.navigate(tab === 'lesson' ? { replay: undefined } : {});
     this.#layout.show({ terminal: false, lesson: tab === 'lesson' });
   }

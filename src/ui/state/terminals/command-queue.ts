@@ -108,7 +108,7 @@ export class CommandQueue {
     this.#unchangedMs = seen.every((each, at) => each === this.#seen[at]) ? this.#unchangedMs + TICK_MS : 0;
     this.#seen = seen;
     if (this.#unchangedMs === 0) this.terminals.reportBusy(undefined);
-    if (this.#latest && this.#latest.shell === front) this.#serveProgram(this.#latest);
+    if (this.#latest && this.#latest.shell === front) this.#focusIfInteractive(this.#latest);
     for (const block of this.#blocks) this.#endIfOver(block);
     const next = this.#next;
     if (next && front) this.#advance(next, front);
@@ -132,9 +132,9 @@ export class CommandQueue {
     // in use.
     if (running && running.line === block.waiting[0] && kindOfCommand(running.line) === 'server')
       return this.#record(block, running, shell);
-    if (status === 'running') return this.#offerWayOut(shell);
+    if (status === 'running') return this.#reportBusyShell(shell);
     const latest = this.#latest;
-    if (latest && !isOver(latest) && !runsUntilStopped(latest.command.line)) return this.#offerWayOut(latest.shell);
+    if (latest && !isOver(latest) && !runsUntilStopped(latest.command.line)) return this.#reportBusyShell(latest.shell);
     this.terminals.reportBusy(undefined);
     if (block.phase === 'queued') void this.#prepare(block);
     if (block.phase !== 'running' || shell.hasPendingLine || this.#unchangedMs < PROMPT_SETTLED_MS) return;
@@ -177,7 +177,7 @@ export class CommandQueue {
    * Focuses the terminal if the command needs the user: an editor, a question, or a remote shell with no more commands queued for it. If
    * kubectl has missed a remote shell's prompt, it presses Enter to get a new one.
    */
-  #serveProgram(sent: Sent): void {
+  #focusIfInteractive(sent: Sent): void {
     const { command, shell } = sent;
     if (!command.isRunning || sent.hasGotKeyboard) return;
     const isWaiting = !command.hasLoggedIn && !command.isFullScreen && this.#unchangedMs > 0 && this.#unchangedMs % QUESTION_AFTER_MS === 0;
@@ -194,7 +194,7 @@ export class CommandQueue {
     }
   }
 
-  #offerWayOut(shell: Shell): void {
+  #reportBusyShell(shell: Shell): void {
     const { terminals } = this;
     const command = shell.tracker?.current;
     if (!command || (terminals.busy && !terminals.busy.stop === command.isFullScreen)) return;

@@ -42,13 +42,13 @@ interface TerminalTab {
 export const TERMINALS_MAX = 6;
 export const BAR_PX = 30;
 /** The terminal takes at most this share of the page's height. */
-const MOST = 0.8;
+const HEIGHT_SHARE_MAX = 0.8;
 /** A full-screen program gets this share of the page, and at least about twelve rows. */
-const FOR_PROGRAM = 0.6;
+const PROGRAM_HEIGHT_SHARE = 0.6;
 const PROGRAM_MIN_PX = 270;
 
 /** How high the terminal may be in a page of `pagePx`. */
-export const mostPx = (pagePx: number): number => Math.round(pagePx * MOST);
+export const mostPx = (pagePx: number): number => Math.round(pagePx * HEIGHT_SHARE_MAX);
 
 const titleOf = (number: number): string => `workstation ${number}`;
 
@@ -75,15 +75,15 @@ export class Terminals {
   /** Notified of the commands in all shells of the visible cluster. */
   listener: CommandListener | undefined;
   /** Counts the requests to show the terminal. On each one, terminal-panel.svelte closes any panel that covers the shell. */
-  showings = $state(0);
+  showRequestCount = $state(0);
   /**
    * The tabs of the clusters that aren't shown. `session` is the lesson's or task's session, or undefined for the learner's own cluster.
    */
-  #waiting = $state.raw<readonly { readonly session: object | undefined; readonly tabs: readonly TerminalTab[]; readonly shown: number }[]>(
-    [],
-  );
+  #backgroundClusters = $state.raw<
+    readonly { readonly session: object | undefined; readonly tabs: readonly TerminalTab[]; readonly shown: number }[]
+  >([]);
   #session: object | undefined;
-  readonly aside = $derived(this.#waiting.flatMap(({ tabs }) => tabs));
+  readonly aside = $derived(this.#backgroundClusters.flatMap(({ tabs }) => tabs));
   /** Each tab's shell in its cluster, keyed by the tab's ID. */
   readonly #shells: Record<number, SavedTab> = {};
   #hasOpenedShell = false;
@@ -111,7 +111,7 @@ export class Terminals {
     this.marks = marks;
   }
 
-  takeKeyboard(): void {
+  clearFocusRequest(): void {
     this.isKeyboardWanted = false;
   }
 
@@ -131,11 +131,11 @@ export class Terminals {
   followCluster(session: object | undefined, parked: readonly object[] = []): void {
     // If the page begins with a lesson, the keys that were typed early are meant for that lesson.
     if (!this.#hasOpenedShell && !this.#session) this.#session = session;
-    const all = [...this.#waiting, { session: this.#session, tabs: this.tabs, shown: this.shown }];
+    const all = [...this.#backgroundClusters, { session: this.#session, tabs: this.tabs, shown: this.shown }];
     const front = all.find((each) => each.session === session);
     const waiting = all.filter((each) => each !== front && (!each.session || parked.includes(each.session)));
-    if (session === this.#session && waiting.length === this.#waiting.length) return;
-    [this.#session, this.#waiting] = [session, waiting];
+    if (session === this.#session && waiting.length === this.#backgroundClusters.length) return;
+    [this.#session, this.#backgroundClusters] = [session, waiting];
     this.tabs = front?.tabs ?? [{ id: --this.#lowestId, title: 'workstation' }];
     this.shown = front?.shown ?? this.#lowestId;
   }
@@ -179,7 +179,7 @@ export class Terminals {
   }
 
   forgetOwn(): void {
-    this.#waiting = this.#waiting.filter(({ session }) => session);
+    this.#backgroundClusters = this.#backgroundClusters.filter(({ session }) => session);
   }
 
   focus(): void {
@@ -190,13 +190,15 @@ export class Terminals {
   /** Expands the terminal if it's collapsed, and closes any panel that covers it. */
   makeRoom(): void {
     this.unfold();
-    this.showings++;
+    this.showRequestCount++;
   }
 
   /** Makes room for a full-screen program. The returned function gives the room back, unless the height has been changed since. */
   fitProgram(pagePx: number, fillsPage = false): () => void {
     const beforePx = this.heightPx;
-    const neededPx = fillsPage ? mostPx(pagePx) : Math.max(PROGRAM_MIN_PX, this.#isHeightChosen ? 0 : Math.round(pagePx * FOR_PROGRAM));
+    const neededPx = fillsPage
+      ? mostPx(pagePx)
+      : Math.max(PROGRAM_MIN_PX, this.#isHeightChosen ? 0 : Math.round(pagePx * PROGRAM_HEIGHT_SHARE));
     const fittedPx = (this.heightPx = Math.max(beforePx ?? 0, neededPx));
     return () => {
       if (this.heightPx === fittedPx) this.heightPx = beforePx;
@@ -214,7 +216,7 @@ export class Terminals {
 
   toggleTranscript(): void {
     this.isTranscript = !this.isTranscript;
-    this.showings++;
+    this.showRequestCount++;
   }
 
   toggleScreenReaderMode(): void {
@@ -227,7 +229,7 @@ export class Terminals {
     const id = ++this.#ids;
     this.tabs = [...this.tabs, { id, title: titleOf(id), ...(isCopy && { copyOf: this.#shells[this.shown]?.number }) }];
     this.shown = id;
-    this.showings++;
+    this.showRequestCount++;
     this.isKeyboardWanted = true;
   }
 

@@ -1,7 +1,7 @@
 /** Which deletions leave a lesson's path. */
 import { expect, test } from 'vitest';
 import { straysAfter } from '../../../../src/lessons/engine/coach/objects.ts';
-import type { SeenRequest } from '../../../../src/lessons/engine/requests.ts';
+import type { RequestRecord } from '../../../../src/lessons/engine/requests.ts';
 
 test.each([
   ['kubectl delete secrets --field-selector type=token', 0],
@@ -14,7 +14,7 @@ test.each([
     name: 'bootstrap-token-a',
     namespace: 'kube-system',
     user: 'admin',
-  } as SeenRequest;
+  } as RequestRecord;
   const none = new Set<string>();
   expect(
     straysAfter([], request, { step: 0, lines: [line], naming: [], known: none, needed: none, created: none, isCleanup: false }),

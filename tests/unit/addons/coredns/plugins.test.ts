@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { DnsAnswer } from '../../../../src/os/host/index.ts';
 import { parseCorefile } from '../../../../src/addons/coredns/corefile.ts';
-import { answerBy, blockFor, rewritten, type PluginSurroundings } from '../../../../src/addons/coredns/plugins.ts';
+import { answerBy, blockFor, rewritten, type PluginContext } from '../../../../src/addons/coredns/plugins.ts';
 
 const COREFILE = `
 .:53 {
@@ -25,7 +25,7 @@ corp.example:53 {
 `;
 const blocks = parseCorefile(COREFILE, 'Corefile');
 const asked: string[] = [];
-const surroundings: PluginSurroundings = {
+const surroundings: PluginContext = {
   names: {
     domain: 'cluster.local',
     ttl: 30,

@@ -1,7 +1,7 @@
 /** What autoscalers ask for, and how fast they may have it. */
 import { describe, expect, it } from 'vitest';
 import type { HorizontalPodAutoscaler, Pod } from '#api';
-import { pace, type Memory } from '../../../../src/control-plane/controllers/horizontal-pod-autoscaler/pace.ts';
+import { pace, type ScalingHistory } from '../../../../src/control-plane/controllers/horizontal-pod-autoscaler/pace.ts';
 import { proposeReplicas, type PodMetrics } from '../../../../src/control-plane/controllers/horizontal-pod-autoscaler/replicas.ts';
 
 const NOW = Date.parse('2026-01-05T10:00:00Z');
@@ -71,7 +71,7 @@ describe('replicas for a resource metric', () => {
 describe('the pace of an autoscaler', () => {
   const spec = (behavior?: object): NonNullable<HorizontalPodAutoscaler['spec']> =>
     ({ minReplicas: 2, maxReplicas: 20, ...(behavior ? { behavior } : {}) }) as never;
-  const fresh = (): Memory => ({ recommendations: [], changes: [] });
+  const fresh = (): ScalingHistory => ({ recommendations: [], changes: [] });
   const rules = (value: number, more: object = {}): object => ({
     selectPolicy: 'Max',
     policies: [{ type: 'Pods', value, periodSeconds: 60 }],
@@ -114,7 +114,7 @@ describe('the pace of an autoscaler', () => {
   });
 
   it('counts what a policy has allowed already in its period', () => {
-    const memory: Memory = { recommendations: [], changes: [{ atMs: NOW - 30_000, by: 2 }] };
+    const memory: ScalingHistory = { recommendations: [], changes: [{ atMs: NOW - 30_000, by: 2 }] };
     expect(pace(spec({ scaleUp: rules(2) }), 7, 15, memory, NOW).replicas).toBe(7);
     expect(pace(spec({ scaleUp: rules(2) }), 7, 15, memory, NOW + 31_000).replicas).toBe(9);
   });

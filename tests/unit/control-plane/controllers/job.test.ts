@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Event, Job, Pod } from '#api';
 import { account, indexFields, type Accounting } from '../../../../src/control-plane/controllers/job/accounting.ts';
 import { formatIndexes, parseIndexes } from '../../../../src/control-plane/controllers/job/indexes.ts';
-import { judge, planPods } from '../../../../src/control-plane/controllers/job/plan.ts';
+import { jobVerdict, planPods } from '../../../../src/control-plane/controllers/job/plan.ts';
 import { podOf as podOfJob } from '../../../../src/control-plane/controllers/job/pod-of-job.ts';
 import { podOf, type FakeApi } from '../../kubernetes/client/fake-api.ts';
 import { cluster } from './workload-bench.ts';
@@ -42,8 +42,8 @@ describe('jobs', () => {
   it('judges a success rule by its ranges, not index by index', () => {
     const rules = [{ succeededIndexes: '1-1999999999', succeededCount: 2 }];
     const huge = job({ completions: 2e9, completionMode: 'Indexed', successPolicy: { rules } });
-    expect(judge(huge, { ...none, succeededIndexes: new Set([0, 5]) }, [], 0)).toBeUndefined();
-    expect(judge(huge, { ...none, succeededIndexes: new Set([4, 5]) }, [], 0)?.reason).toBe('SuccessPolicy');
+    expect(jobVerdict(huge, { ...none, succeededIndexes: new Set([0, 5]) }, [], 0)).toBeUndefined();
+    expect(jobVerdict(huge, { ...none, succeededIndexes: new Set([4, 5]) }, [], 0)?.reason).toBe('SuccessPolicy');
   });
 
   it.each([
@@ -63,7 +63,7 @@ describe('jobs', () => {
     [{}, { failed: 2 }, 1, undefined],
     [{ completions: undefined }, { uncountedSucceeded: ['a'] }, 0, 'CompletionsReached'],
   ])('with %j after %j and %i active end by %s', (spec, accounting, active, reason) =>
-    expect(judge(job(spec), { ...none, ...accounting }, running(active), 0)?.reason).toBe(reason),
+    expect(jobVerdict(job(spec), { ...none, ...accounting }, running(active), 0)?.reason).toBe(reason),
   );
 
   it('count a pod once: noted while it has its finalizer, counted when that is gone', () => {
@@ -123,7 +123,7 @@ describe('jobs', () => {
     failed.metadata.annotations = { ...failed.metadata.annotations, 'batch.kubernetes.io/job-index-failure-count': '1' };
     const second = account(perIndex, [failed, done]);
     expect(indexFields(perIndex, second)).toEqual({ completedIndexes: '1', failedIndexes: '0' });
-    expect(judge(perIndex, second, [failed, done], 0)).toEqual({
+    expect(jobVerdict(perIndex, second, [failed, done], 0)).toEqual({
       type: 'Failed',
       reason: 'FailedIndexes',
       message: 'Job has failed indexes',
@@ -134,20 +134,20 @@ describe('jobs', () => {
     const policy = (action: string) => job({ podFailurePolicy: { rules: [{ action, onExitCodes: { operator: 'In', values: [42] } }] } });
     const exited = (exitCode: number) =>
       pod('a', {}, { phase: 'Failed', containerStatuses: [{ name: 'c', state: { terminated: { exitCode } } }] }, tracked);
-    expect(judge(policy('FailJob'), none, [exited(42)], 0)).toEqual({
+    expect(jobVerdict(policy('FailJob'), none, [exited(42)], 0)).toEqual({
       type: 'Failed',
       reason: 'PodFailurePolicy',
       message: 'Container c for pod default/a failed with exit code 42 matching FailJob rule at index 0',
     });
-    expect(judge(policy('FailJob'), none, [exited(1)], 0)).toBeUndefined();
+    expect(jobVerdict(policy('FailJob'), none, [exited(1)], 0)).toBeUndefined();
     expect(account(policy('Ignore'), [exited(42)])).toMatchObject({ uncountedFailed: [], released: [{ metadata: { name: 'a' } }] });
     expect(account(policy('Ignore'), [exited(1)]).uncountedFailed).toEqual(['a']);
   });
 
   it('with a policy of success are complete as soon as a rule is met', () => {
     const leader = job({ completionMode: 'Indexed', completions: 5, successPolicy: { rules: [{ succeededIndexes: '0' }] } });
-    expect(judge(leader, { ...none, succeeded: 1, succeededIndexes: new Set([1]) }, [], 0)).toBeUndefined();
-    expect(judge(leader, { ...none, succeeded: 1, succeededIndexes: new Set([0]) }, [], 0)).toMatchObject({
+    expect(jobVerdict(leader, { ...none, succeeded: 1, succeededIndexes: new Set([1]) }, [], 0)).toBeUndefined();
+    expect(jobVerdict(leader, { ...none, succeeded: 1, succeededIndexes: new Set([0]) }, [], 0)).toMatchObject({
       type: 'Complete',
       reason: 'SuccessPolicy',
       message: 'Matched rules at index 0',
@@ -157,8 +157,8 @@ describe('jobs', () => {
   it('that start containers again in place fail when these have restarted too often', () => {
     const again = job({ backoffLimit: 1, template: { spec: { restartPolicy: 'OnFailure' } } });
     const restarted = (restartCount: number) => [pod('a', {}, { phase: 'Running', containerStatuses: [{ name: 'c', restartCount }] })];
-    expect(judge(again, none, restarted(0), 0)).toBeUndefined();
-    expect(judge(again, none, restarted(1), 0)?.reason).toBe('BackoffLimitExceeded');
+    expect(jobVerdict(again, none, restarted(0), 0)).toBeUndefined();
+    expect(jobVerdict(again, none, restarted(1), 0)?.reason).toBe('BackoffLimitExceeded');
   });
 });
 

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { checkKeepsQuorum, timeoutCause, type Connected } from '../../../../src/control-plane/etcd/connectivity.ts';
+import { checkKeepsQuorum, timeoutCause, type ConnectivityState } from '../../../../src/control-plane/etcd/connectivity.ts';
 import { etcdError } from '../../../../src/control-plane/etcd/errors.ts';
 import { Membership } from '../../../../src/control-plane/etcd/membership.ts';
 
@@ -14,7 +14,7 @@ const peerOf = (state: string, id: number) => ({
 });
 
 /** The first member of a cluster whose members have these states and the IDs 1, 2 and so on. */
-function memberOf(cluster: string, lead = 1): Connected {
+function memberOf(cluster: string, lead = 1): ConnectivityState {
   const states = cluster.split(' ');
   const membership = new Membership();
   states.forEach((state, at) => membership.put(peerOf(state, at + 1)));

@@ -74,7 +74,7 @@ describe('the scheduling queue', () => {
     queue.add(named('a', gates));
     turn(300_000);
     check();
-    queue.moveOn({ resource: 'Pod', action: 'Update', old: named('b', gates), object: named('b') });
+    queue.handleEvent({ resource: 'Pod', action: 'Update', old: named('b', gates), object: named('b') });
     expect(queue.waiting).toEqual({ active: [], backoff: [], unschedulable: ['default/a'] });
   });
 
@@ -83,9 +83,9 @@ describe('the scheduling queue', () => {
     queue.add(named('a', requests('1')));
     await fail(queue, 'NodeResourcesFit');
     const small = { ...nodeOf('small'), status: { allocatable: { cpu: '100m', pods: '1' } } } as unknown as Node;
-    queue.moveOn({ resource: 'Node', action: 'Add', object: small });
+    queue.handleEvent({ resource: 'Node', action: 'Add', object: small });
     expect(queue.waiting.unschedulable).toEqual(['default/a']);
-    queue.moveOn({ resource: 'Node', action: 'Add', object: nodeOf('big') as unknown as Node });
+    queue.handleEvent({ resource: 'Node', action: 'Add', object: nodeOf('big') as unknown as Node });
     expect(queue.waiting).toEqual({ active: [], backoff: ['default/a'], unschedulable: [] });
     turn(1_000);
     expect(queue.waiting.active).toEqual(['default/a']);
@@ -99,7 +99,7 @@ describe('the scheduling queue', () => {
       const { queue } = setup();
       queue.add(named('waiting', { affinity }));
       await fail(queue, 'InterPodAffinity');
-      queue.moveOn({ resource: 'AssignedPod', action, object });
+      queue.handleEvent({ resource: 'AssignedPod', action, object });
       return queue.waiting.unschedulable.length === 0;
     };
     expect(await wakes({ podAntiAffinity: required }, 'Add')).toBe(false);
@@ -113,7 +113,7 @@ describe('the scheduling queue', () => {
     const { queue } = setup();
     queue.add(named('a'));
     const queued = (await queue.pop())!;
-    queue.moveOn({ resource: 'AssignedPod', action: 'Delete', object: named('b') });
+    queue.handleEvent({ resource: 'AssignedPod', action: 'Delete', object: named('b') });
     queue.addUnschedulable(queued, new Set(['NodeResourcesFit']));
     expect(queue.waiting.backoff).toEqual(['default/a']);
   });

@@ -2,10 +2,10 @@
 import type { LabEvents } from '#lab';
 import { expect, it } from 'vitest';
 import { inspectionOf } from '../../../../src/lessons/engine/inspections.ts';
-import type { SeenRequest } from '../../../../src/lessons/engine/requests.ts';
+import type { RequestRecord } from '../../../../src/lessons/engine/requests.ts';
 
 const span = { machine: 'control-plane', attributes: {} } as LabEvents['span'];
-const listed = { verb: 'list', resource: 'pods', namespace: 'default', name: '', code: 200, user: 'kubernetes-admin' } as SeenRequest;
+const listed = { verb: 'list', resource: 'pods', namespace: 'default', name: '', code: 200, user: 'kubernetes-admin' } as RequestRecord;
 
 it('is a list that a person was given', () => expect(inspectionOf(span, listed)).toBe('pods default/'));
 

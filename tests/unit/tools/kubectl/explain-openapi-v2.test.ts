@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { OlderExplainer } from '../../../../src/tools/kubectl/explain-openapi-v2.ts';
+import { OpenApiV2Explainer } from '../../../../src/tools/kubectl/explain-openapi-v2.ts';
 
 const LONG = 'x'.repeat(73);
 
@@ -9,6 +9,6 @@ test.each([
   ['one\n    a  b\ntwo\n\nthree', 'one\n    a  b\ntwo\n\nthree'],
   [`${LONG} a b ${LONG}long c`, `${LONG} a\nb\n${LONG}long\nc`],
 ])('the description %j is reflowed', (description, expected) => {
-  const text = new OlderExplainer({}).explain({ type: 'string', description }, '', false);
+  const text = new OpenApiV2Explainer({}).explain({ type: 'string', description }, '', false);
   expect(text.replace(/^ {5}/gm, '')).toBe(`DESCRIPTION:\n${expected}\n`);
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { describeSpan, verdictOf } from '../../../../src/ui/model/activity.ts';
+import { describeSpan, schedulingDecisionOf } from '../../../../src/ui/model/activity.ts';
 import { shown, span } from './spans.ts';
 
 test('the scheduler tells where a pod went, and why nowhere else', () => {
@@ -15,7 +15,7 @@ test('the scheduler tells where a pod went, and why nowhere else', () => {
     'scheduler.decision': JSON.stringify(decision),
   };
   const work = shown(span('kube-scheduler', 'schedule', placed));
-  expect(verdictOf(work.decisions.get('u'))).toEqual(decision);
+  expect(schedulingDecisionOf(work.decisions.get('u'))).toEqual(decision);
   expect(work.spans.get('cp-1/kube-scheduler')?.map(describeSpan)).toEqual([{ text: 'scheduled default/web on w-1', who: '' }]);
   work.clear();
   expect([work.decisions.size, work.spans.size]).toEqual([0, 0]);

@@ -1,6 +1,6 @@
 /** How the browser panel finds the Gateway for an HTTPRoute's hostname. */
 import { expect, test } from 'vitest';
-import { routeAddresses, wayTo, type Reachable } from '../../../../src/ui/model/browsable-addresses.ts';
+import { routeAddresses, accessRouteTo, type Reachable } from '../../../../src/ui/model/browsable-addresses.ts';
 
 const metadata = (name: string) => ({ name, namespace: 'default' });
 const gateways: Reachable[] = [
@@ -33,5 +33,5 @@ test.each([
   ['http://b.test', route('missing', 'b.test'), { by: 'unattached', at: 'web' }],
   ['http://worker-1:30080', route('main'), { by: 'direct', at: 'worker-1:30080' }],
 ])('finds the way to %s', (url, each, way) =>
-  expect(wayTo(new URL(url), { services: [], ingresses: [], nodes: [], gateways, httpRoutes: [each] })).toEqual(way),
+  expect(accessRouteTo(new URL(url), { services: [], ingresses: [], nodes: [], gateways, httpRoutes: [each] })).toEqual(way),
 );

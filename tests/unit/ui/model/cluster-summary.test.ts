@@ -3,7 +3,7 @@ import type { ComponentInfo } from '#lab';
 import { DEFAULT_SPEC } from '#spec';
 import {
   bootWaits,
-  differsOnlyInFigures,
+  differsOnlyInCounters,
   etcdLeader,
   faultsOf,
   healthyBackends,
@@ -25,7 +25,7 @@ describe('the cluster in a sentence', () => {
   test('tells figures that move from what happens', () => {
     const before = machine('a', 'etcd', [etcd('follower', 3), running('kubelet')]);
     const grown: ComponentInfo = { ...etcd('follower', 3), raft: { role: 'follower', term: 3, commit: 10, applied: 10 } };
-    expect(differsOnlyInFigures(before, machine('a', 'etcd', [grown, running('kubelet')]))).toBe(true);
+    expect(differsOnlyInCounters(before, machine('a', 'etcd', [grown, running('kubelet')]))).toBe(true);
     for (const after of [
       machine('a', 'etcd', [etcd('leader', 3), running('kubelet')]),
       machine('a', 'etcd', [etcd('follower', 4), running('kubelet')]),
@@ -34,8 +34,8 @@ describe('the cluster in a sentence', () => {
       machine('a', 'etcd', [etcd('follower', 3)]),
       machine('a', 'etcd', [etcd('follower', 3), running('kubelet')], { state: 'frozen' }),
     ])
-      expect(differsOnlyInFigures(before, after)).toBe(false);
-    expect(differsOnlyInFigures(undefined, before)).toBe(false);
+      expect(differsOnlyInCounters(before, after)).toBe(false);
+    expect(differsOnlyInCounters(undefined, before)).toBe(false);
   });
 
   test('believes the leader of the newest term, and none that is off, frozen or dead', () => {

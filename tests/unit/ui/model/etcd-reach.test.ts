@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
-import { atOneMoment, memberProgress } from '../../../../src/ui/model/etcd-reach.ts';
+import { withHighestCommit, memberProgress } from '../../../../src/ui/model/etcd-reach.ts';
 import { machine } from './failover-fixtures.ts';
 
 describe('the indexes of members that told at different moments', () => {
@@ -8,12 +8,12 @@ describe('the indexes of members that told at different moments', () => {
   const raft = { role: 'leader', term: 4, commit: 1_200, applied: 1_200 } as const;
 
   test('never show a leader behind its followers', () => {
-    expect(atOneMoment('a', raft, machines)).toMatchObject({ commit: 1_208, applied: 1_200 });
-    expect(atOneMoment('b', { ...raft, role: 'follower' }, machines)).toMatchObject({ commit: 1_200 });
+    expect(withHighestCommit('a', raft, machines)).toMatchObject({ commit: 1_208, applied: 1_200 });
+    expect(withHighestCommit('b', { ...raft, role: 'follower' }, machines)).toMatchObject({ commit: 1_200 });
   });
 
   test('are left as they are after an election, when a follower may know of more', () => {
-    expect(atOneMoment('a', { ...raft, term: 5 }, machines)).toMatchObject({ commit: 1_200 });
+    expect(withHighestCommit('a', { ...raft, term: 5 }, machines)).toMatchObject({ commit: 1_200 });
   });
 });
 

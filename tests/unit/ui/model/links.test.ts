@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { MachineInfo } from '#lab';
-import { linkSentence, withoutLink } from '../../../../src/ui/model/links.ts';
+import { linkSentence, describeLinkLoss } from '../../../../src/ui/model/links.ts';
 import { balancer, cut, off, planes, seen, whole, workers } from './topology-fixtures.ts';
 
 describe('a link', () => {
@@ -13,11 +13,11 @@ describe('a link', () => {
   });
 
   test('is missed by what cannot go another way', () => {
-    expect(withoutLink(one, two, whole)).toContain('The leader still reaches 2 of 3 members, so writes continue');
-    expect(withoutLink(two, three, whole)).toContain('Both members can still reach the leader');
-    expect(withoutLink(two, one, seen(planes, [cut('cp-1', 'cp-3')]))).toContain('The leader loses its majority');
-    expect(withoutLink(one, two, seen([one, two, off(three)]))).toContain('Only 1 of 3 members');
-    expect(withoutLink(balancer, one, whole)).toContain('only to the other 2 API servers');
-    expect(withoutLink(one, balancer, seen([one, balancer]))).toContain('can’t reach any API server');
+    expect(describeLinkLoss(one, two, whole)).toContain('The leader still reaches 2 of 3 members, so writes continue');
+    expect(describeLinkLoss(two, three, whole)).toContain('Both members can still reach the leader');
+    expect(describeLinkLoss(two, one, seen(planes, [cut('cp-1', 'cp-3')]))).toContain('The leader loses its majority');
+    expect(describeLinkLoss(one, two, seen([one, two, off(three)]))).toContain('Only 1 of 3 members');
+    expect(describeLinkLoss(balancer, one, whole)).toContain('only to the other 2 API servers');
+    expect(describeLinkLoss(one, balancer, seen([one, balancer]))).toContain('can’t reach any API server');
   });
 });

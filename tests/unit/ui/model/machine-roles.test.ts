@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
 import type { MachineRole } from '#spec';
 import { apiEndpoint } from '../../../../src/ui/model/api-endpoint.ts';
-import { etcdLeader, healthyBackends, illParts } from '../../../../src/ui/model/cluster-summary.ts';
+import { etcdLeader, healthyBackends, unhealthyParts } from '../../../../src/ui/model/cluster-summary.ts';
 import { etcdReach } from '../../../../src/ui/model/etcd-reach.ts';
 import { missingPart, withRunningRole } from '../../../../src/ui/model/machine-roles.ts';
 
@@ -42,7 +42,7 @@ it('names what a cluster on blank machines still lacks', () => {
 it('finds no fault on a host that was reset', () => {
   const exited = ['etcd', 'kube-apiserver'].map((name) => ({ name, state: 'exited' }));
   const stopped = { name: 'kubelet', state: 'stopped' };
-  const faults = (...others: ComponentInfo[]) => illParts([machine(1, 'host', ...exited, ...others)], []);
+  const faults = (...others: ComponentInfo[]) => unhealthyParts([machine(1, 'host', ...exited, ...others)], []);
   expect(faults(stopped, running('containerd'))).toEqual([]);
   expect(faults(running('kubelet'))).toHaveLength(2);
   expect(faults(stopped, running('kube-proxy'))).toHaveLength(2);

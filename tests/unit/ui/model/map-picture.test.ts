@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { decodePicture, encodePicture } from '../../../../src/ui/model/map-picture.ts';
-import { podStatusLabel, tileName } from '../../../../src/ui/model/objects.ts';
+import { podStatusLabel, workloadNameOf } from '../../../../src/ui/model/objects.ts';
 
 const pod = {
   metadata: {
@@ -17,7 +17,7 @@ const pod = {
 const text = encodePicture({ wallMs: 1, topology: 'stacked', machines: [], faults: [], pods: [pod], nodes: [], leases: [] });
 
 test('a picture keeps how a pod looks, and nothing that could hold a secret', () => {
-  expect(decodePicture(text)!.pods.map((each) => [tileName(each), podStatusLabel(each)])).toEqual([['db', 'ExitCode:3']]);
+  expect(decodePicture(text)!.pods.map((each) => [workloadNameOf(each), podStatusLabel(each)])).toEqual([['db', 'ExitCode:3']]);
   expect(text).not.toContain('hunter2');
 });
 

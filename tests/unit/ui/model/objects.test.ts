@@ -3,7 +3,7 @@ import {
   nodeStatusLabels,
   podStatusLabel,
   readyText,
-  tileName,
+  workloadNameOf,
   type ContainerStatus,
   type PodObject,
 } from '../../../../src/ui/model/objects.ts';
@@ -31,8 +31,8 @@ describe('the STATUS of a pod', () => {
 
   test('comes with the ready containers, and a small name by its maker', () => {
     expect(readyText(pod('Running', container({ running: {} }, true)))).toBe('1/2');
-    expect(tileName(pod('Running'))).toBe('web');
-    expect(tileName({ ...pod('Running'), metadata: { name: 'bare' } })).toBe('bare');
+    expect(workloadNameOf(pod('Running'))).toBe('web');
+    expect(workloadNameOf({ ...pod('Running'), metadata: { name: 'bare' } })).toBe('bare');
   });
 });
 

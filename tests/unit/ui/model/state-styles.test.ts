@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { actsNow, componentLabel, stateStyle } from '../../../../src/ui/model/state-styles.ts';
+import { isActiveLeader, componentLabel, stateStyle } from '../../../../src/ui/model/state-styles.ts';
 import { etcd, running } from './cluster-fixtures.ts';
 
 describe('states', () => {
@@ -13,7 +13,7 @@ describe('states', () => {
     expect(componentLabel(running('kube-scheduler', { leader: true }))).toBe('active');
     expect(componentLabel(running('kube-controller-manager', { leader: false }))).toBe('standby');
     expect(componentLabel(running('kube-scheduler'))).toBe('running');
-    expect(actsNow(etcd('leader', 2))).toBe(true);
-    expect(actsNow(etcd('leader', 2, 'frozen'))).toBe(false);
+    expect(isActiveLeader(etcd('leader', 2))).toBe(true);
+    expect(isActiveLeader(etcd('leader', 2, 'frozen'))).toBe(false);
   });
 });

@@ -1,6 +1,6 @@
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
 import type { MachineRole } from '#spec';
-import type { Seen } from '../../../../src/ui/model/without.ts';
+import type { ClusterState } from '../../../../src/ui/model/without.ts';
 
 const running = (name: string, more: Partial<ComponentInfo> = {}): ComponentInfo => ({ name, state: 'running', ...more });
 const etcd = (role: 'leader' | 'follower'): ComponentInfo => running('etcd', { raft: { role, term: 2, commit: 9, applied: 9 } });
@@ -21,7 +21,7 @@ export const plane = (index: number): MachineInfo =>
   ]);
 export const off = (one: MachineInfo): MachineInfo => ({ ...one, power: 'off', state: 'off', components: [] });
 export const cut = (from: string, to: string): LabFault => ({ kind: 'link', from, to, fault: { down: true } });
-export const seen = (machines: readonly MachineInfo[], faults: readonly LabFault[] = []): Seen => ({
+export const seen = (machines: readonly MachineInfo[], faults: readonly LabFault[] = []): ClusterState => ({
   machines: new Map(machines.map((each) => [each.name, each])),
   faults,
 });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { evenNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../../src/ui/model/topology.ts';
+import { evenMembersNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../../src/ui/model/topology.ts';
 
 describe('what a topology costs and survives', () => {
   const stacked = (controlPlanes: number, workers = 3) => ({ topology: 'stacked' as const, controlPlanes, etcdMembers: 3, workers });
@@ -27,8 +27,8 @@ describe('what a topology costs and survives', () => {
   });
 
   test('says why even numbers do not help', () => {
-    expect(evenNotice(stacked(4))).toContain('4 etcd members tolerate 1 failure, the same as 3, because their quorum is 3');
-    expect([evenNotice(stacked(3)), evenNotice(external(2, 3))]).toEqual([undefined, undefined]);
+    expect(evenMembersNotice(stacked(4))).toContain('4 etcd members tolerate 1 failure, the same as 3, because their quorum is 3');
+    expect([evenMembersNotice(stacked(3)), evenMembersNotice(external(2, 3))]).toEqual([undefined, undefined]);
   });
 
   test.each([

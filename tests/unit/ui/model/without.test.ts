@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import { withoutComponent, withoutMachine, withoutPod, type Seen } from '../../../../src/ui/model/without.ts';
+import { describeComponentLoss, describeMachineLoss, describePodLoss, type ClusterState } from '../../../../src/ui/model/without.ts';
 import { cut, off, plane, planes, seen, whole, workers } from './topology-fixtures.ts';
 
 describe('what follows when a member of etcd goes', () => {
-  const without = (name: string, at: Seen): string => withoutComponent('etcd', name, at);
+  const without = (name: string, at: ClusterState): string => describeComponentLoss('etcd', name, at);
 
   test('is reckoned from the members that answer', () => {
     expect(without('cp-1', whole)).toBe('The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected.');
@@ -25,19 +25,19 @@ describe('what follows when a member of etcd goes', () => {
 });
 
 test('a component is missed as far as nobody else does its work', () => {
-  expect(withoutComponent('kube-apiserver', 'cp-1', whole)).toContain('to the other 2 API servers, so kubectl keeps working');
-  expect(withoutComponent('kube-apiserver', 'cp-1', seen([plane(1), off(plane(2))]))).toContain('No other API server is available');
-  expect(withoutComponent('kube-scheduler', 'cp-2', whole)).toContain('A standby takes over');
-  expect(withoutComponent('kube-scheduler', 'cp-1', whole)).toContain('is on standby');
-  expect(withoutComponent('kube-scheduler', 'cp-1', seen([plane(1)]))).toContain('There’s no standby');
+  expect(describeComponentLoss('kube-apiserver', 'cp-1', whole)).toContain('to the other 2 API servers, so kubectl keeps working');
+  expect(describeComponentLoss('kube-apiserver', 'cp-1', seen([plane(1), off(plane(2))]))).toContain('No other API server is available');
+  expect(describeComponentLoss('kube-scheduler', 'cp-2', whole)).toContain('A standby takes over');
+  expect(describeComponentLoss('kube-scheduler', 'cp-1', whole)).toContain('is on standby');
+  expect(describeComponentLoss('kube-scheduler', 'cp-1', seen([plane(1)]))).toContain('There’s no standby');
 });
 
 test('a machine takes with it what runs on it', () => {
-  expect(withoutMachine(planes[0]!, whole)).toBe(
+  expect(describeMachineLoss(planes[0]!, whole)).toBe(
     'The other 2 members elect a new leader in about 2\u00a0s. Your pods aren’t affected. The load balancer skips this API server, and standbys take over any Leases held here.',
   );
-  expect(withoutMachine(workers[0]!, whole)).toContain('replace them on other nodes');
-  expect(withoutMachine(workers[0]!, seen([...planes, workers[0]!, off(workers[1]!)]))).toContain('there’s no other worker');
+  expect(describeMachineLoss(workers[0]!, whole)).toContain('replace them on other nodes');
+  expect(describeMachineLoss(workers[0]!, seen([...planes, workers[0]!, off(workers[1]!)]))).toContain('there’s no other worker');
 });
 
 test('a pod comes back if somebody else made it', () => {
@@ -45,6 +45,6 @@ test('a pod comes back if somebody else made it', () => {
     metadata: { name: 'p', ownerReferences: kind ? [{ kind, name: 'o' }] : [] },
     spec: { containers: [] },
   });
-  expect(withoutPod(pod('ReplicaSet'))).toContain('immediately creates a replacement');
-  expect(withoutPod(pod())).toContain('isn’t replaced');
+  expect(describePodLoss(pod('ReplicaSet'))).toContain('immediately creates a replacement');
+  expect(describePodLoss(pod())).toContain('isn’t replaced');
 });

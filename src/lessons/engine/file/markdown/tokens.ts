@@ -8,7 +8,7 @@ import { isBlockTag, leadingTag } from './html.ts';
 
 /** A paragraph with more formatting characters than this stays plain text, because the parser's time is quadratic in their number. */
 const MARKS_MAX = 300;
-const LETTERS_MAX = 10_000;
+const FORMATTED_LENGTH_MAX = 10_000;
 
 /** Matches a `:::note Title` admonition, as in VitePress and Docusaurus, and captures its kind and title. Hugo uses shortcodes instead. */
 const COLONS = /^:{3,} *\{?([a-z][\w-]*)\}?(.*)$/i;
@@ -84,7 +84,7 @@ function createLexer(): Lexer {
   const readInline = lexer.inlineTokens.bind(lexer);
   lexer.inlineTokens = (source, tokens = []) => {
     const text = withoutImages(source);
-    if (text.length <= LETTERS_MAX && (text.match(/[*_~[<]/g)?.length ?? 0) <= MARKS_MAX) return readInline(source, tokens);
+    if (text.length <= FORMATTED_LENGTH_MAX && (text.match(/[*_~[<]/g)?.length ?? 0) <= MARKS_MAX) return readInline(source, tokens);
     tokens.push({ type: 'unread', raw: source });
     return tokens;
   };

@@ -1,6 +1,6 @@
 /** Turns Markdown and the HTML in it into one tree. Its elements are named after HTML tags, and carry their line numbers. */
 import type { MarkedToken, Token, Tokens } from 'marked';
-import { demandReadable } from '../file-text.ts';
+import { checkParserLimits } from '../file-text.ts';
 import { LessonError, type Place } from '../lesson-error.ts';
 import { warn } from '../reading.ts';
 import { decodeEntities } from './entities.ts';
@@ -206,6 +206,6 @@ class TreeBuilder {
 }
 
 export function readTree(text: string, place: Place): TreeNode[] {
-  demandReadable({ text, place });
+  checkParserLimits({ text, place });
   return new TreeBuilder(text, place).fill(element('', place), blockTokens(text)).children;
 }

@@ -1,11 +1,11 @@
 /** Tracks a machine's established connections, delivers their packets, and detects dead peers with keep-alives. */
 import { createConnectionEnd, type ConnectionEnd } from '../connection-end.ts';
-import { ByNumber } from '../../machine/by-number.ts';
+import { IntegerMap } from '../../machine/integer-map.ts';
 import type { ProcessScope, ScopeOwner } from '../../machine/process-scope.ts';
 import { NetworkError, type Address, type Peer } from '../network.ts';
 import type { ConnectionPacket, EndId, Endpoint, Transmit } from '../packets.ts';
 import type { Direction, PacketFilter } from './packet-filter.ts';
-import { fateOf, hasMoved, type Path } from './paths.ts';
+import { packetOutcome, hasMoved, type Path } from './paths.ts';
 import type { Routing } from './routing.ts';
 import type { RelayedSession } from './relayed-session.ts';
 import type { Gate } from './relays.ts';
@@ -87,7 +87,7 @@ export interface Connections {
   readonly count: number;
 }
 
-interface Held {
+interface TrackedConnection {
   readonly end: ConnectionEnd;
   readonly owner: ScopeOwner;
   readonly remoteId: EndId;
@@ -115,21 +115,21 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: Con
 }
 
 export function createConnections({ queue, timers, random, transmit, routing, filter }: ConnectionsOptions): Connections {
-  const ends = new ByNumber<Held>();
+  const ends = new IntegerMap<TrackedConnection>();
   let nextEnd: EndId = 1 + random.below(0x7fff_ffff);
   let remoteEnds = 0;
   let endsWithUserTimeout = 0;
   let sweeping = false;
   /** Blocked packets that are waiting to be retransmitted, by connection and direction. Flow control limits their number. */
-  const stalled = new Map<Held, Record<Direction, ConnectionPacket[]>>();
-  const passes = (held: Held, direction: Direction, packet: ConnectionPacket): boolean => {
-    if (stalled.size === 0 && held.path.holder === undefined && !filter.isActive() && !routing.isEdited()) return true;
-    const fate = fateOf(routing, filter, held.path, direction, packet.t === 'data' ? packet.message : '');
-    if (fate === 'pass' && !stalled.get(held)?.[direction].length) return true;
-    if (fate === 'reset') queue.enqueue(() => resetSender(held, direction));
+  const stalled = new Map<TrackedConnection, Record<Direction, ConnectionPacket[]>>();
+  const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean => {
+    if (stalled.size === 0 && tracked.path.holder === undefined && !filter.isActive() && !routing.isEdited()) return true;
+    const fate = packetOutcome(routing, filter, tracked.path, direction, packet.t === 'data' ? packet.message : '');
+    if (fate === 'pass' && !stalled.get(tracked)?.[direction].length) return true;
+    if (fate === 'reset') queue.enqueue(() => resetSender(tracked, direction));
     else {
-      if (!stalled.has(held)) stalled.set(held, { in: [], out: [] });
-      stalled.get(held)![direction].push(packet);
+      if (!stalled.has(tracked)) stalled.set(tracked, { in: [], out: [] });
+      stalled.get(tracked)![direction].push(packet);
     }
     return false;
   };
@@ -137,13 +137,13 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
    * Handles a packet that was rejected with a TCP reset: it fails this end, and resets the sender. For an outgoing packet, a remote peer
    * finds out only when it next sends.
    */
-  const resetSender = ({ end, machine, remoteId }: Held, direction: Direction): void => {
+  const resetSender = ({ end, machine, remoteId }: TrackedConnection, direction: Direction): void => {
     if (direction === 'in' || machine === undefined) transmit(machine, { t: 'reset', to: remoteId });
     end.fail(connectionReset());
   };
-  const send = (held: Held, packet: ConnectionPacket): void => {
-    const { machine, relay } = held;
-    if (!passes(held, 'out', packet)) return;
+  const send = (tracked: TrackedConnection, packet: ConnectionPacket): void => {
+    const { machine, relay } = tracked;
+    if (!passes(tracked, 'out', packet)) return;
     if (relay && !relay.gate.isOpen) relay.gate.hold(() => transmit(machine, packet));
     else transmit(machine, packet);
   };
@@ -154,10 +154,10 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
   };
   const sweep = (): void => {
     sweeping = false;
-    for (const held of stalled.keys())
-      if (!ends.has(held.end.id) && timers.nowMs - held.end.lastReceivedMs > ORPHAN_MS) stalled.delete(held);
-    for (const held of ends.values()) {
-      const { end, machine, remoteId, userTimeoutMs, relay, path } = held;
+    for (const tracked of stalled.keys())
+      if (!ends.has(tracked.end.id) && timers.nowMs - tracked.end.lastReceivedMs > ORPHAN_MS) stalled.delete(tracked);
+    for (const tracked of ends.values()) {
+      const { end, machine, remoteId, userTimeoutMs, relay, path } = tracked;
       if (machine === undefined && !relay && !path.holder) continue;
       // Apply the load balancer's idle timeout. If it's longer than the keep-alive interval, a keep-alive normally prevents it. This sweep
       // also sends the keep-alives and can run seconds late, so apply such a timeout only after a keep-alive has gone unanswered.
@@ -168,35 +168,35 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
         (relay.session.idleMs <= KEEP_ALIVE_IDLE_MS || end.pingedMs !== undefined)
       ) {
         relay.session.end('idle');
-        resetSender(held, 'in');
+        resetSender(tracked, 'in');
         continue;
       }
       const unansweredMs = end.unansweredSinceMs === undefined ? 0 : timers.nowMs - end.unansweredSinceMs;
       if (unansweredMs >= userTimeoutMs) end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out', 'read'));
       // The simulated TCP has no ACKs, so a ping checks that the other machine is still reachable.
-      else if (unansweredMs > 0 && userTimeoutMs !== Infinity) send(held, { t: 'ping', to: remoteId, from: end.id });
+      else if (unansweredMs > 0 && userTimeoutMs !== Infinity) send(tracked, { t: 'ping', to: remoteId, from: end.id });
       else if (end.pingedMs !== undefined) {
         if (timers.nowMs - end.pingedMs >= KEEP_ALIVE_TIMEOUT_MS)
           end.fail(new NetworkError('ETIMEDOUT', 'read: connection timed out', 'read'));
       } else if (timers.nowMs - end.lastReceivedMs >= KEEP_ALIVE_IDLE_MS) {
         end.pingedMs = timers.nowMs;
-        send(held, { t: 'ping', to: remoteId, from: end.id });
+        send(tracked, { t: 'ping', to: remoteId, from: end.id });
       }
     }
     maybeSweep();
   };
   const deliver = (machine: Address | undefined, packet: ConnectionPacket): boolean => {
-    const held = ends.get(packet.to);
-    if (!held || held.machine !== machine) return false;
-    if (held.relay && !held.relay.gate.isOpen) {
-      held.relay.gate.hold(() => deliver(machine, packet));
+    const tracked = ends.get(packet.to);
+    if (!tracked || tracked.machine !== machine) return false;
+    if (tracked.relay && !tracked.relay.gate.isOpen) {
+      tracked.relay.gate.hold(() => deliver(machine, packet));
       return true;
     }
-    if (!passes(held, 'in', packet)) return true;
-    held.end.lastReceivedMs = timers.nowMs;
-    held.end.pingedMs = undefined;
-    held.end.unansweredSinceMs = undefined;
-    feed(held.end, packet, (answer) => send(held, answer));
+    if (!passes(tracked, 'in', packet)) return true;
+    tracked.end.lastReceivedMs = timers.nowMs;
+    tracked.end.pingedMs = undefined;
+    tracked.end.unansweredSinceMs = undefined;
+    feed(tracked.end, packet, (answer) => send(tracked, answer));
     return true;
   };
   return {
@@ -213,7 +213,7 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
         scope,
         transmit: (packet) => {
           if (packet.t === 'data') end.unansweredSinceMs ??= timers.nowMs;
-          send(held, packet);
+          send(tracked, packet);
         },
         nowMs: timers.nowMs,
         onGone: () => {
@@ -223,8 +223,8 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
           if (isBounded) endsWithUserTimeout--;
         },
       });
-      const held: Held = { end, owner: scope.owner, remoteId, machine, namespace, userTimeoutMs, relay, path };
-      ends.set(id, held);
+      const tracked: TrackedConnection = { end, owner: scope.owner, remoteId, machine, namespace, userTimeoutMs, relay, path };
+      ends.set(id, tracked);
       if (isRemote) remoteEnds++;
       if (isBounded) endsWithUserTimeout++;
       maybeSweep();
@@ -232,13 +232,14 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     },
     deliver,
     retransmit() {
-      for (const [held, packets] of [...stalled]) {
-        stalled.delete(held);
-        for (const packet of packets.out) send(held, packet);
-        for (const packet of packets.in) deliver(held.machine, packet);
+      for (const [tracked, packets] of [...stalled]) {
+        stalled.delete(tracked);
+        for (const packet of packets.out) send(tracked, packet);
+        for (const packet of packets.in) deliver(tracked.machine, packet);
       }
-      for (const held of ends.values())
-        if ((held.end.unansweredSinceMs ?? held.end.pingedMs) !== undefined && hasMoved(routing, held.path)) resetSender(held, 'out');
+      for (const tracked of ends.values())
+        if ((tracked.end.unansweredSinceMs ?? tracked.end.pingedMs) !== undefined && hasMoved(routing, tracked.path))
+          resetSender(tracked, 'out');
     },
     resetThrough(gate, backend) {
       for (const { end, machine, remoteId, relay } of ends.values()) {
@@ -248,7 +249,7 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
       }
     },
     resetAll(namespace) {
-      for (const held of ends.values()) if (held.namespace === namespace) held.end.connection.reset();
+      for (const tracked of ends.values()) if (tracked.namespace === namespace) tracked.end.connection.reset();
     },
     list: () =>
       Array.from(ends.values(), ({ owner, end: { connection } }) => ({

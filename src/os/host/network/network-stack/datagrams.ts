@@ -38,10 +38,10 @@ export function createDatagrams({
       const waiting: ((datagram: Datagram) => void)[] = [];
       const unread: Datagram[] = [];
       const close = (): void => {
-        letGo();
+        unregister();
         space.sockets.delete(bound);
       };
-      const letGo = scope.hold('listener', close);
+      const unregister = scope.hold('listener', close);
       const take = (datagram: Datagram): void => {
         const receiver = waiting.shift();
         if (receiver) receiver(datagram);
@@ -58,7 +58,7 @@ export function createDatagrams({
             if (space.name !== 'host' && isBroadcast(address)) return true;
             const target = isLoopback(address) ? { address: own, port: toPort } : rules.rewrite({ address, port: toPort }, 'UDP', own);
             const source = { address: own, port: bound };
-            const isUseful = typeof target !== 'string' && (isLoopback(address) || !podLinks.missesAnswer(own, address, target));
+            const isUseful = typeof target !== 'string' && (isLoopback(address) || !podLinks.losesReply(own, address, target));
             if (isUseful && filter.datagram({ local: source, remote: target }, 'out', payload) !== 'accept') return space.name !== 'host';
             if (isUseful && traffic.allowsDatagram('egress', source, target)) send(source, target, payload);
             return target !== 'reject';

@@ -1,7 +1,7 @@
 /** The client side of connecting: routing, the TLS handshake, hand-overs from a load balancer to a backend, and timeouts. */
 import type { ConnectionEnd } from '../connection-end.ts';
-import { shownOf, whyServerRefused } from '../handshake.ts';
-import { ByNumber } from '../../machine/by-number.ts';
+import { presentedCertificateOf, whyServerRefused } from '../handshake.ts';
+import { IntegerMap } from '../../machine/integer-map.ts';
 import type { ProcessScope } from '../../machine/process-scope.ts';
 import { NetworkError, type Address, type Connection, type DialOptions, type Peer, type SessionEnd } from '../network.ts';
 import type { ClientHello, EndId, Endpoint, Packet, ServerHello } from '../packets.ts';
@@ -84,12 +84,12 @@ const tracing = ({ traceparent }: DialOptions): { traceparent?: string } => (tra
  * Returns the source address after masquerading, if any. It comes from a Service rule, or is the node's address if the bridge plugin's
  * `ipMasq` is on and a pod's traffic leaves the machine.
  */
-const maskOf = ({ podLinks, address }: StackParts, client: Address, { target, machine }: Destination): Address | undefined =>
+const masqueradeAddressOf = ({ podLinks, address }: StackParts, client: Address, { target, machine }: Destination): Address | undefined =>
   target.mask ?? (machine !== undefined && client !== address && podLinks.bridge()?.masquerades ? address : undefined);
 
 export function createDiallers(parts: StackParts): Diallers {
   const { namespaces, routing, connections, transmit, queue, timers, verifyCache, wallMs } = parts;
-  const dialling = new ByNumber<Dialling>();
+  const dialling = new IntegerMap<Dialling>();
   const sessions = new Map<string, ClientSession>();
   const fail = (id: EndId, error: NetworkError): void => {
     const dial = dialling.get(id);
@@ -148,12 +148,12 @@ export function createDiallers(parts: StackParts): Diallers {
     const isLocal = isLoopback(requested.address) || requested.address === 'localhost';
     const own = space.addresses[0]!;
     const target = isLocal ? { ...requested, address: own } : requested;
-    const way =
-      isLocal && !parts.rules.holdsForLoopback(target)
+    const nextHop =
+      isLocal && !parts.rules.appliesToLoopback(target)
         ? { target, machine: undefined }
         : resolveDestination(parts, target, own, options.traceparent);
-    if (way instanceof NetworkError) return settle(way);
-    const staysHere = isLocal && way !== 'drop' && way.target.address === own && way.target.port === requested.port;
+    if (nextHop instanceof NetworkError) return settle(nextHop);
+    const staysHere = isLocal && nextHop !== 'drop' && nextHop.target.address === own && nextHop.target.port === requested.port;
     const id = connections.newId();
     const isTls = options.rootCas !== undefined || options.insecureSkipVerify === true || options.identity !== undefined;
     const sessionKey = isTls ? sessionKeyOf(requested.address, requested.port, options) : '';
@@ -161,7 +161,7 @@ export function createDiallers(parts: StackParts): Diallers {
     const local: Endpoint = { address: staysHere ? LOOPBACK : own, port: namespaces.ephemeralPort(space) };
     const timedOut = (): void => fail(dial.id, new NetworkError('ETIMEDOUT', 'i/o timeout', 'dial-timeout'));
     const stopTimer = timers.set(options.timeoutMs ?? DIAL_TIMEOUT_MS, () => queue.enqueue(timedOut));
-    const letGo = scope.hold('connection', () => {
+    const unregister = scope.hold('connection', () => {
       stopTimer();
       dial.relay?.session?.end('closed');
       dialling.delete(dial.id);
@@ -180,7 +180,7 @@ export function createDiallers(parts: StackParts): Diallers {
       isRetried: false,
       settle: (outcome) => {
         stopTimer();
-        letGo();
+        unregister();
         if (outcome instanceof NetworkError) dial.relay?.session?.end('closed');
         else dial.relay?.session?.stopConnectTimer();
         settle(outcome instanceof NetworkError ? outcome : outcome.connection);
@@ -189,7 +189,7 @@ export function createDiallers(parts: StackParts): Diallers {
     dialling.set(id, dial);
     const send = (by: ReturnType<typeof resolveDestination>): boolean => {
       if (by === 'drop' || by instanceof NetworkError) return false;
-      if (!staysHere && parts.podLinks.missesAnswer(own, requested.address, by.target)) return false;
+      if (!staysHere && parts.podLinks.losesReply(own, requested.address, by.target)) return false;
       if (!parts.traffic.allows('egress', own, by.target.address, by.target.port, 'TCP')) return false;
       const loopback = !staysHere ? undefined : isLoopback(requested.address) ? requested.address : LOOPBACK;
       const { address, port } = by.target;
@@ -201,17 +201,17 @@ export function createDiallers(parts: StackParts): Diallers {
       const path: Path = { ...ends, isMarked: by.target.mask !== undefined, holder: routing.holderOf(address), needsRoute: true };
       const verdict = parts.filter.opening(path, 'out');
       if (verdict === 'drop') return false;
-      const mask = maskOf(parts, own, by);
+      const mask = masqueradeAddressOf(parts, own, by);
       const extras = { ...(loopback && { loopback }), ...(hello && { hello }), ...(mask && { mask }), ...tracing(options) };
       dial.sent = { machine: by.machine, path, syn: { t: 'syn', from: id, source: local, destination: { address, port }, ...extras } };
       if (verdict === 'accept') transmit(by.machine, dial.sent.syn);
       else transmit(undefined, { t: verdict === 'unreachable' ? verdict : 'refused', to: id });
       return true;
     };
-    if (send(way)) return;
-    if (way !== 'drop') parts.traffic.recordRefusal('egress', own, way.target.address, way.target.port, options.traceparent);
+    if (send(nextHop)) return;
+    if (nextHop !== 'drop') parts.traffic.recordRefusal('egress', own, nextHop.target.address, nextHop.target.port, options.traceparent);
     // Try again whenever the rules change, because a pod may start before kube-proxy has written the rule that it needs.
-    parts.traffic.repeat(() => dialling.get(id) !== dial || send(way === 'drop' ? resolveDestination(parts, requested, own) : way));
+    parts.traffic.repeat(() => dialling.get(id) !== dial || send(nextHop === 'drop' ? resolveDestination(parts, requested, own) : nextHop));
   };
   return {
     dial: (scope, space, address, port, options) =>
@@ -240,7 +240,7 @@ export function createDiallers(parts: StackParts): Diallers {
         transmit(machine, {
           t: 'certificate',
           to: packet.from,
-          shown: shownOf(packet.hello.wantsCertificate ? dial.options.identity : undefined),
+          shown: presentedCertificateOf(packet.hello.wantsCertificate ? dial.options.identity : undefined),
         });
       });
     },
@@ -261,15 +261,15 @@ export function createDiallers(parts: StackParts): Diallers {
       const dial = dialling.get(packet.to);
       const report = (how: SessionEnd): void => packet.session && transmit(from, { t: 'session-end', from: packet.to, how });
       if (!dial) return report('closed');
-      const way = packet.via ?? routing.routeTo(packet.destination.address);
-      const machine = way === parts.address ? undefined : way;
+      const nextHop = packet.via ?? routing.routeTo(packet.destination.address);
+      const machine = nextHop === parts.address ? undefined : nextHop;
       const hello = dial.hello ? { hello: dial.hello } : {};
       const mask = packet.mask ? { mask: packet.mask } : {};
       const gate = parts.relays.gate(from, packet.port);
       const session = packet.session && startRelayedSession(parts, packet.session, report, () => onBackendFailed(packet.to, 'unanswered'));
       if (packet.port === undefined) dial.relay ??= { gate };
       else dial.relay = { gate, backend: packet.destination.address, session };
-      if (way === 'none')
+      if (nextHop === 'none')
         return session
           ? onBackendFailed(packet.to, 'refused')
           : fail(packet.to, new NetworkError('EHOSTUNREACH', 'connect: no route to host', 'no-route'));
@@ -278,7 +278,7 @@ export function createDiallers(parts: StackParts): Diallers {
         from: packet.to,
         source: dial.local,
         ...(isLoopback(packet.destination.address)
-          ? { destination: { ...packet.destination, address: way! }, loopback: packet.destination.address }
+          ? { destination: { ...packet.destination, address: nextHop! }, loopback: packet.destination.address }
           : { destination: packet.destination }),
         ...(packet.port !== undefined && { proxy: from ?? parts.address }),
         ...hello,

@@ -1,6 +1,6 @@
 /** The server side of connecting: binding ports, accepting connections and the TLS handshake. */
 import { isIpv4 } from '#stdlib';
-import { checkClient, shownOf } from '../handshake.ts';
+import { checkClient, presentedCertificateOf } from '../handshake.ts';
 import type { ProcessScope } from '../../machine/process-scope.ts';
 import { NetworkError, type Address, type Connection, type Listener, type ListenOptions, type Peer, type TlsProblem } from '../network.ts';
 import type { ClientHello, EndId, Packet } from '../packets.ts';
@@ -38,7 +38,7 @@ export interface Listeners {
 function pathOf(parts: StackParts, syn: Syn): Path {
   const { source, destination, loopback, proxy, relay, mask } = syn;
   const isHost = parts.namespaces.isHost(destination.address);
-  const client = loopback ? (isHost ? LOOPBACK : destination.address) : (proxy ?? filteredAs(parts, syn));
+  const client = loopback ? (isHost ? LOOPBACK : destination.address) : (proxy ?? sourceForPolicies(parts, syn));
   return {
     local: loopback && isHost ? { ...destination, address: loopback } : destination,
     remote: { address: client, port: source.port },
@@ -79,7 +79,7 @@ function forward(parts: StackParts, machine: Address | undefined, syn: Syn): voi
  * Returns the source address that NetworkPolicies see. A machine filters before it masquerades, so the address is only the masqueraded one
  * if another machine did the SNAT.
  */
-const filteredAs = ({ address }: StackParts, { source, mask }: Syn): Address => (mask && mask !== address ? mask : source.address);
+const sourceForPolicies = ({ address }: StackParts, { source, mask }: Syn): Address => (mask && mask !== address ? mask : source.address);
 
 /** Lets a load balancer choose a backend, which the client then dials directly. */
 function handOver(parts: StackParts, listener: BoundListener, machine: Address | undefined, packet: Syn): void {
@@ -121,12 +121,12 @@ function bind(
   space.listeners.set(bound, [...taken, listener]);
   parts.reserved.release('TCP', { address: space.addresses[0]!, port: bound });
   const close = (): void => {
-    letGo();
+    unregister();
     const rest = (space.listeners.get(bound) ?? []).filter((other) => other !== listener);
     if (rest.length > 0) space.listeners.set(bound, rest);
     else space.listeners.delete(bound);
   };
-  const letGo = scope.hold('listener', close);
+  const unregister = scope.hold('listener', close);
   return scope.guard(
     Promise.resolve({
       port: bound,
@@ -195,7 +195,7 @@ export function createListeners(parts: StackParts): Listeners {
         message: 'remote error: tls: internal error',
         kind: 'server-has-no-certificate',
       });
-    const answer = { ...shownOf(shown), wantsCertificate: clientCas.length > 0 };
+    const answer = { ...presentedCertificateOf(shown), wantsCertificate: clientCas.length > 0 };
     accepting.set(id, { listener, syn: packet, stopTimer: timers.set(DIAL_TIMEOUT_MS, () => forget(id)) });
     transmit(machine, { t: 'accepted', to: packet.from, from: id, backend: packet.destination.address, hello: answer });
   };
@@ -228,7 +228,7 @@ export function createListeners(parts: StackParts): Listeners {
     if (!namespaces.at(destination.address)) return transmit(machine, { t: 'unreachable', to: from });
     const isIngressAllowed = (): boolean =>
       packet.loopback !== undefined ||
-      parts.traffic.allows('ingress', destination.address, filteredAs(parts, packet), destination.port, 'TCP');
+      parts.traffic.allows('ingress', destination.address, sourceForPolicies(parts, packet), destination.port, 'TCP');
     const enter = (): void => whenAllowed(parts, machine, packet, () => deliver(machine, packet));
     if (isIngressAllowed()) return enter();
     parts.traffic.recordRefusal('ingress', destination.address, packet.source.address, destination.port, packet.traceparent);

@@ -30,7 +30,7 @@ export const hasMoved = (routing: Routing, { holder, remote }: Path): boolean =>
  * Decides whether a packet of an open connection passes, stalls, or resets its sender. Only a REJECT rule that sends a TCP reset causes a
  * reset. After an ICMP error, TCP just retransmits, as with DROP.
  */
-export function fateOf(
+export function packetOutcome(
   routing: Routing,
   filter: PacketFilter,
   path: Path,

@@ -22,7 +22,7 @@ export interface PodLinkFilter extends PodLinks {
    * Whether a Service's reply to a pod on the same node would be lost. Without bridge-nf-call-iptables, the reply skips the reverse DNAT,
    * and arrives from the backend's address instead of the Service's.
    */
-  missesAnswer(client: Address, requested: Address, backend: { readonly address: Address; readonly mask?: Address }): boolean;
+  losesReply(client: Address, requested: Address, backend: { readonly address: Address; readonly mask?: Address }): boolean;
   /** Attaches a new namespace. */
   attach(address: Address): void;
   save(): SavedPodLinks;
@@ -59,7 +59,7 @@ export function createPodLinks(namespaces: Namespaces, onChange: () => void): Po
       if (bridge?.isUp === false || detached.has(local)) return true;
       return !forwarding.isOn && !namespaces.at(remote);
     },
-    missesAnswer: (client, requested, { address, mask }) =>
+    losesReply: (client, requested, { address, mask }) =>
       !forwarding.filtersBridge && address !== requested && !mask && isPod(client) && isPod(address),
   };
 }

@@ -27,7 +27,7 @@ export interface ServiceRules {
   /** Returns the rewritten destination, or the same object if no rule matches. */
   rewrite(destination: Endpoint, protocol: Protocol, client: Address, traceparent?: string): Verdict;
   /** Whether a node port rule also applies to 127.0.0.1. Only iptables mode does that (route_localnet). */
-  holdsForLoopback(destination: Endpoint): boolean;
+  appliesToLoopback(destination: Endpoint): boolean;
   /** Replaces all rules of `owner`. */
   set(owner: string, rules: readonly ServiceRule[]): void;
   /** Lists one owner's rules, or all rules. */
@@ -111,7 +111,7 @@ export function createServiceRules(
       if (traceparent) recordSpan('service.rule', attributesOf(rule, destination, client, verdict), traceparent);
       return verdict;
     },
-    holdsForLoopback: (destination) => ruleFor(destination, 'TCP')?.mode === undefined,
+    appliesToLoopback: (destination) => ruleFor(destination, 'TCP')?.mode === undefined,
     set(owner, rules) {
       if (rules.length > 0) tables.set(owner, rules);
       else tables.delete(owner);

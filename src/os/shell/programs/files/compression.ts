@@ -45,7 +45,7 @@ async function replace(process: Tool, name: string, isUnpacking: boolean, option
   if (!options.has('k')) files.remove(path);
 }
 
-const packing = (always: { readonly unpacks?: boolean; readonly prints?: boolean }): Program =>
+const gzipProgram = (always: { readonly unpacks?: boolean; readonly prints?: boolean }): Program =>
   applet(
     { flags: 'cdfknqv123456789', ignored: 'v', long: { stdout: 'c', decompress: 'd', keep: 'k', force: 'f' } },
     async (process, options) => {
@@ -74,7 +74,7 @@ const packing = (always: { readonly unpacks?: boolean; readonly prints?: boolean
   );
 
 export const compressionPrograms: readonly (readonly [string, Program])[] = [
-  ['gzip', packing({})],
-  ['gunzip', packing({ unpacks: true })],
-  ['zcat', packing({ unpacks: true, prints: true })],
+  ['gzip', gzipProgram({})],
+  ['gunzip', gzipProgram({ unpacks: true })],
+  ['zcat', gzipProgram({ unpacks: true, prints: true })],
 ];

@@ -13,15 +13,15 @@ import {
   isInside,
   isSameFile,
   readDestination,
-  readOverwriting,
-  type Overwriting,
+  readOverwritePolicy,
+  type OverwritePolicy,
 } from './destination.ts';
 
 /** The settings and state of one run of cp. */
-interface Copying {
+interface CopyContext {
   readonly process: Tool;
   readonly options: GivenOptions;
-  readonly overwriting: Overwriting;
+  readonly overwriting: OverwritePolicy;
   readonly isRecursive: boolean;
   readonly pace: Pace;
   /** Directories whose content is left out (-x). */
@@ -39,17 +39,17 @@ interface Pair {
   readonly top?: string;
 }
 
-function followsLinks({ options, isRecursive }: Copying, isOperand: boolean): boolean {
+function followsLinks({ options, isRecursive }: CopyContext, isOperand: boolean): boolean {
   const choice = options.last('L', 'P', 'H', 'd', 'a')?.name;
   return choice === undefined ? !isRecursive : choice === 'L' || (choice === 'H' && isOperand);
 }
 
 /** Returns an error message if a source can't be copied to its destination. */
-function findObstacle(copying: Copying, { source, shown }: Pair, stat: FileStat): string | undefined {
-  const { files, cwd, isBusybox } = copying.process;
+function findCopyError(context: CopyContext, { source, shown }: Pair, stat: FileStat): string | undefined {
+  const { files, cwd, isBusybox } = context.process;
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
   const existing = files.stat(to);
-  if (stat.kind === 'directory' && !copying.isRecursive) return `${isBusybox ? '' : '-r not specified; '}omitting directory '${source}'`;
+  if (stat.kind === 'directory' && !context.isRecursive) return `${isBusybox ? '' : '-r not specified; '}omitting directory '${source}'`;
   if (isSameFile(files, from, to) || (stat.kind !== 'symlink' && canonicalPath(files, from) === canonicalPath(files, to)))
     return `'${source}' and '${shown}' are the same file`;
   if (stat.kind === 'directory') {
@@ -60,14 +60,14 @@ function findObstacle(copying: Copying, { source, shown }: Pair, stat: FileStat)
     return isBusybox ? `can't create '${shown}': Is a directory` : `cannot overwrite directory '${shown}' with non-directory`;
   if (shown.endsWith('/'))
     return `${isBusybox || existing ? `${isBusybox ? "can't" : 'cannot'} stat` : 'cannot create regular file'} '${shown}': Not a directory`;
-  if (copying.options.has('s') && !source.startsWith('/') && directoryName(to) !== cwd)
+  if (context.options.has('s') && !source.startsWith('/') && directoryName(to) !== cwd)
     return `${shown}: can make relative symbolic links only in current directory`;
   return undefined;
 }
 
 /** Copies a file or a link. Returns an error message if it refuses to. Throws FileError. */
-async function copyFile(copying: Copying, { source, shown, top }: Pair, stat: FileStat): Promise<string | undefined> {
-  const { process, options, overwriting, written } = copying;
+async function copyFile(context: CopyContext, { source, shown, top }: Pair, stat: FileStat): Promise<string | undefined> {
+  const { process, options, overwriting, written } = context;
   const { files, cwd } = process;
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
   const existing = files.stat(to) ?? files.stat(to, { follow: false });
@@ -85,34 +85,34 @@ async function copyFile(copying: Copying, { source, shown, top }: Pair, stat: Fi
   else if (existing && !content) files.remove(to);
   if (content) files.write(to, content, { mode: files.stat(to)?.mode ?? stat.mode });
   else files.symlink(options.has('s') ? source : files.readLink(from), to);
-  if (content) keepAttributes(copying, to, stat);
+  if (content) keepAttributes(context, to, stat);
   written.add(to);
   if (options.has('v')) await process.stdout.write(`'${source}' -> '${shown}'${backup ? ` (backup: '${shown}${backup}')` : ''}\n`);
   return undefined;
 }
 
-function keepAttributes({ process, options }: Copying, path: string, stat: FileStat): void {
+function keepAttributes({ process, options }: CopyContext, path: string, stat: FileStat): void {
   if (!options.last('a', 'p', 'preserve')) return;
   process.files.changeMode(path, stat.mode);
   process.files.changeTime(path, stat.modifiedMs);
 }
 
 /** Copies a directory and all that is in it. Returns the problem, if there is one. Throws FileError. */
-async function copyDirectory(copying: Copying, { source, shown, top }: Pair, stat: FileStat): Promise<string | undefined> {
-  const { process } = copying;
+async function copyDirectory(context: CopyContext, { source, shown, top }: Pair, stat: FileStat): Promise<string | undefined> {
+  const { process } = context;
   const { files, cwd } = process;
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
   // List the names before copying anything, so that a copy made inside the source isn't copied again.
-  const names = top !== undefined && copying.mountPoints.has(from) ? [] : files.list(from);
+  const names = top !== undefined && context.mountPoints.has(from) ? [] : files.list(from);
   if (!files.stat(to)) {
     files.makeDirectory(to, { mode: stat.mode });
-    if (copying.options.has('v')) await process.stdout.write(`'${source}' -> '${shown}'\n`);
+    if (context.options.has('v')) await process.stdout.write(`'${source}' -> '${shown}'\n`);
   }
   const destination = top ?? entryPath(files, to);
   for (const name of names)
     if (entryPath(files, joinPath(from, name)) !== destination)
-      await copy(copying, { source: joinPath(source, name), shown: joinPath(shown, name), top: destination });
-  keepAttributes(copying, to, stat);
+      await copy(context, { source: joinPath(source, name), shown: joinPath(shown, name), top: destination });
+  keepAttributes(context, to, stat);
   if (top !== undefined || !isInside(files, to, from)) return undefined;
   return process.isBusybox
     ? `recursion detected, omitting directory '${shown}'`
@@ -120,20 +120,20 @@ async function copyDirectory(copying: Copying, { source, shown, top }: Pair, sta
 }
 
 /** Copies one source and prints what went wrong. */
-async function copy(copying: Copying, pair: Pair): Promise<void> {
-  const { process } = copying;
+async function copy(context: CopyContext, pair: Pair): Promise<void> {
+  const { process } = context;
   const { source, shown, top } = pair;
-  await copying.pace.spend();
-  const follow = source.endsWith('/') || followsLinks(copying, top === undefined);
+  await context.pace.spend();
+  const follow = source.endsWith('/') || followsLinks(context, top === undefined);
   const stat = process.files.stat(resolvePath(process.cwd, source), { follow });
   let problem: string | undefined;
   try {
     if (!stat) problem = `${process.isBusybox ? "can't" : 'cannot'} stat '${source}': No such file or directory`;
-    else problem = findObstacle(copying, pair, stat);
+    else problem = findCopyError(context, pair, stat);
     if (stat && problem === undefined) {
-      if (top === undefined && copying.options.has('parents'))
+      if (top === undefined && context.options.has('parents'))
         process.files.makeDirectory(directoryName(resolvePath(process.cwd, shown)), { recursive: true });
-      problem = await (stat.kind === 'directory' ? copyDirectory : copyFile)(copying, pair, stat);
+      problem = await (stat.kind === 'directory' ? copyDirectory : copyFile)(context, pair, stat);
     }
   } catch (error) {
     // Pass a symbolic link loop up to the top level, or it would be reported again at every level of the recursion.
@@ -143,7 +143,7 @@ async function copy(copying: Copying, pair: Pair): Promise<void> {
   }
   if (problem === undefined) return;
   await process.stderr.write(`cp: ${problem}\n`);
-  copying.status = 1;
+  context.status = 1;
 }
 
 const ATTRIBUTES = ['mode', 'timestamps', 'ownership', 'links', 'context', 'xattr', 'all'];
@@ -159,10 +159,10 @@ export const cp = applet(
   async (process, options) => {
     for (const attribute of options.values('preserve').flatMap((list) => (list === '' ? [] : list.split(','))))
       readKeyword('--preserve', attribute, Object.fromEntries(ATTRIBUTES.map((name) => [name, name])));
-    const overwriting = readOverwriting(process, options, ['i', 'n']);
+    const overwriting = readOverwritePolicy(process, options, ['i', 'n']);
     const destination = readDestination(process, options);
     if (options.has('parents') && !destination.isDirectory) throw new MisuseError('with --parents, the destination must be a directory');
-    const copying: Copying = {
+    const context: CopyContext = {
       process,
       options,
       overwriting,
@@ -176,8 +176,8 @@ export const cp = applet(
       const shown = options.has('parents')
         ? joinPath(destination.target, source.replace(/^\/+/, ''))
         : destinationName(destination, source);
-      await copy(copying, { source, shown });
+      await copy(context, { source, shown });
     }
-    return copying.status;
+    return context.status;
   },
 );

@@ -78,7 +78,7 @@ const BACKUP_CONTROLS: Readonly<Record<string, BackupControl>> = {
 };
 
 /** The policy for a destination file that already exists. */
-export interface Overwriting {
+export interface OverwritePolicy {
   readonly makesBackups: boolean;
   /** Whether the file may be replaced; under -i the user decides. */
   allows(shown: string, source: FileStat, existing: FileStat): Promise<boolean>;
@@ -87,7 +87,12 @@ export interface Overwriting {
 }
 
 /** Reads -n, -u, -i, -b, -S and --backup. Of the `overriding` options, only the last one given counts. Throws UsageError. */
-export function readOverwriting(process: Tool, options: GivenOptions, overriding: readonly string[], verb = 'overwrite'): Overwriting {
+export function readOverwritePolicy(
+  process: Tool,
+  options: GivenOptions,
+  overriding: readonly string[],
+  verb = 'overwrite',
+): OverwritePolicy {
   const update = readKeyword('--update', options.value('update') || (options.last('u', 'update') ? 'older' : 'all'), {
     all: 'all',
     none: 'none',

@@ -9,8 +9,8 @@ import {
   entryPath,
   isSameFile,
   readDestination,
-  readOverwriting,
-  type Overwriting,
+  readOverwritePolicy,
+  type OverwritePolicy,
 } from './destination.ts';
 
 /** Returns `path` relative to `directory`. Both must be absolute. */
@@ -25,7 +25,7 @@ function relativePath(directory: string, path: string): string {
 async function link(
   process: Tool,
   options: GivenOptions,
-  overwriting: Overwriting,
+  overwriting: OverwritePolicy,
   target: string,
   shown: string,
 ): Promise<string | undefined> {
@@ -65,7 +65,7 @@ export const ln = applet(
   async (process, options) => {
     const isSymbolic = options.has('s');
     if (options.has('r') && !isSymbolic) throw new UsageError('cannot do --relative without --symbolic');
-    const overwriting = readOverwriting(process, options, ['f', 'i'], 'replace');
+    const overwriting = readOverwritePolicy(process, options, ['f', 'i'], 'replace');
     const destination =
       options.operands.length === 1 && !options.last('t', 'T')
         ? { sources: options.operands, target: '.', isDirectory: true }

@@ -5,7 +5,7 @@ import { joinPath, resolvePath } from '../../paths.ts';
 import { modeText } from './attributes.ts';
 import { forEachOperand, needOperands } from './operands.ts';
 
-const RIGHTS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1 };
+const PERMISSION_BITS: Readonly<Record<string, number>> = { r: 4, w: 2, x: 1 };
 const CLASSES = [
   { letter: 'u', shift: 6, special: 0o4000 },
   { letter: 'g', shift: 3, special: 0o2000 },
@@ -20,7 +20,7 @@ function applyClause(mode: number, who: string, operator: string, rights: string
     if (!everybody && !who.includes(letter)) continue;
     let bits = 0;
     for (const right of rights) {
-      if (right in RIGHTS) bits |= RIGHTS[right]! << shift;
+      if (right in PERMISSION_BITS) bits |= PERMISSION_BITS[right]! << shift;
       else if (right === 'X' && (isDirectory || (mode & 0o111) !== 0)) bits |= 1 << shift;
       else if (right === 's') bits |= special;
       else if (right === 't' && everybody) bits |= 0o1000;

@@ -3,10 +3,10 @@ import { FileError } from '#host';
 import { applet, type Tool } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
 import { baseName, resolvePath } from '../../paths.ts';
-import { DESTINATION_OPTIONS, destinationName, isInside, isSameFile, readDestination, readOverwriting } from './destination.ts';
+import { DESTINATION_OPTIONS, destinationName, isInside, isSameFile, readDestination, readOverwritePolicy } from './destination.ts';
 
 /** Returns an error message if `source` can't be moved to the destination `shown`. Throws FileError where rename(2) would fail. */
-function findObstacle({ files, cwd, isBusybox }: Tool, source: string, shown: string): string | undefined {
+function findMoveError({ files, cwd, isBusybox }: Tool, source: string, shown: string): string | undefined {
   const [from, to] = [resolvePath(cwd, source), resolvePath(cwd, shown)];
   const stat = files.stat(from, { follow: false });
   if (!stat) return `${isBusybox ? "can't rename" : 'cannot stat'} '${source}': No such file or directory`;
@@ -26,7 +26,7 @@ export const mv = applet(
   { flags: 'fnviubT', values: 'tS', long: { ...DESTINATION_OPTIONS, 'no-clobber': 'n' }, longOptionalValues: ['backup', 'update'] },
   async (process, options) => {
     const { files, cwd, isBusybox } = process;
-    const overwriting = readOverwriting(process, options, ['f', 'i', 'n']);
+    const overwriting = readOverwritePolicy(process, options, ['f', 'i', 'n']);
     const destination = readDestination(process, options);
     const moved = new Set<string>();
     /** Moves one file. Returns an error message if it can't. Throws FileError. */
@@ -49,7 +49,7 @@ export const mv = applet(
       const shown = destinationName(destination, source);
       let problem: string | undefined;
       try {
-        problem = findObstacle(process, source, shown) ?? (await move(source, shown));
+        problem = findMoveError(process, source, shown) ?? (await move(source, shown));
       } catch (error) {
         problem = `${isBusybox ? `can't rename '${source}'` : `cannot move '${source}' to '${shown}'`}: ${failureText(error)}`;
       }

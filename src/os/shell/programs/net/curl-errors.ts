@@ -1,6 +1,6 @@
 /** curl's messages and exit codes for a failed transfer. */
 import { CertificateError, type NetworkError } from '#host';
-import { withCause } from '../../outside.ts';
+import { withNoInternetNote } from '../../outside.ts';
 
 /** A failure that curl prints as `curl: (code) text`. */
 export class CurlError extends Error {
@@ -28,7 +28,7 @@ export function curlFailure(error: NetworkError, url: URL, elapsedMs: number): C
     case 'EHOSTUNREACH':
       return new CurlError(
         7,
-        withCause(`Failed to connect to ${url.hostname} port ${port} after ${elapsedMs} ms: No route to host`, url.hostname),
+        withNoInternetNote(`Failed to connect to ${url.hostname} port ${port} after ${elapsedMs} ms: No route to host`, url.hostname),
       );
     case 'ETIMEDOUT':
       return new CurlError(28, `Failed to connect to ${url.hostname} port ${port} after ${elapsedMs} ms: Timeout was reached`);

@@ -15,7 +15,7 @@ import {
 import { encodeBase64 } from '#stdlib';
 import { UsageError, type GivenOptions } from '../../applet.ts';
 import { failureText } from '../../messages.ts';
-import { pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
+import { pageResponse, withNoInternetNote, type Outside, type Page } from '../../outside.ts';
 import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
@@ -59,7 +59,7 @@ async function targetOf(process: Process, url: URL, options: GivenOptions): Prom
   const { host, port } = endpointOf(url, options);
   const pinned = options.values('resolve').find((one) => one.startsWith(`${host}:${port}:`));
   const [address] = pinned ? [pinned.split(':').slice(2).join(':')] : await addressesOf(process, host);
-  if (address === undefined) throw new CurlError(6, withCause(`Could not resolve host: ${host}`, host));
+  if (address === undefined) throw new CurlError(6, withNoInternetNote(`Could not resolve host: ${host}`, host));
   if (url.protocol !== 'https:') return { address, port };
   const rootCas: Certificate[] = options.has('cacert')
     ? readPem(process, options.value('cacert')!, 'CAfile', process.crypto.certificatesFromPem)

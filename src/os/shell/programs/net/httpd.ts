@@ -1,5 +1,5 @@
 /** BusyBox's httpd serves the files in a directory. CGI, the configuration file and users aren't supported. */
-import { costingCpu, listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
+import { withCpuCost, listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
 import { applet, UsageError } from '../../applet.ts';
 import { resolvePath } from '../../paths.ts';
 
@@ -51,7 +51,7 @@ const server =
         process.network,
         port,
         {},
-        costingCpu(process, async ({ path }) => answer(process, home, path)),
+        withCpuCost(process, async ({ path }) => answer(process, home, path)),
         (error) => process.telemetry.log('error', String(error)),
       );
     } catch (error) {

@@ -25,7 +25,7 @@ const macOf = (address: string): string =>
     .map((part) => Number(part).toString(16).padStart(2, '0'))
     .join(':')}`;
 
-const bytesOf = (text: string, crypto: Process['crypto']): string =>
+const shortHashOf = (text: string, crypto: Process['crypto']): string =>
   Array.from(crypto.sha256(text).subarray(0, 4), (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 const subnetOf = (address: string): string => address.slice(0, address.lastIndexOf('.'));
@@ -59,11 +59,17 @@ export function linksOf(process: Process): Link[] {
   const bridge = host && process.kernel?.podLinks.bridge();
   if (bridge) links.push({ ...device(BRIDGE, bridge.cidr), mtu: POD_MTU, isDown: !bridge.isUp });
   for (const { name, addresses } of podsOf(process))
-    links.push({ name: `veth${bytesOf(name, process.crypto)}`, hardware: macOf(addresses[0]!), addresses: [], mtu: POD_MTU, peer: '@if2' });
+    links.push({
+      name: `veth${shortHashOf(name, process.crypto)}`,
+      hardware: macOf(addresses[0]!),
+      addresses: [],
+      mtu: POD_MTU,
+      peer: '@if2',
+    });
   return links.map((link, at) => ({ ...link, index: at + 1 }));
 }
 
-export function demandDevice(process: Process, device: string, exitCode = 1): Link {
+export function requireDevice(process: Process, device: string, exitCode = 1): Link {
   const link = linksOf(process).find(({ name }) => name === device);
   if (!link) throw new IpError(`Cannot find device "${device}"`, exitCode, `can't find device '${device}'`);
   return link;
@@ -74,7 +80,7 @@ export const maskOf = (prefix: number): string =>
 
 /** Brings the bridge up or down, or deletes it. Throws UsageError for any other change. */
 export function changeLink(process: Process, device: string, change: string): number {
-  if (!demandDevice(process, device).isDown && change === 'up') return 0;
+  if (!requireDevice(process, device).isDown && change === 'up') return 0;
   if (device !== BRIDGE || !['up', 'down', 'delete'].includes(change))
     throw new UsageError(`the lab can only bring ${BRIDGE} up or down, or delete it`, 2);
   const { podLinks } = process.kernel!;
@@ -138,7 +144,7 @@ export const bridge = applet({ flags: 'sdoc', ignored: 'dc' }, (process, options
     if (!'link'.startsWith(object)) throw new UsageError(`Object "${object}" is unknown, try "bridge help".`);
     const links = linksOf(process);
     const device = options.operands[options.operands.indexOf('dev') + 1 || Infinity];
-    if (device !== undefined) demandDevice(process, device, 255);
+    if (device !== undefined) requireDevice(process, device, 255);
     const ports = links.filter((link) => isVeth(link) && link.name === (device ?? link.name));
     const line = (link: Link): string =>
       `${link.index}: ${link.name}${link.peer ?? ''}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu ${link.mtu} master cni0 state forwarding priority 32 cost 2 \n`;

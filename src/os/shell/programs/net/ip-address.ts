@@ -2,7 +2,7 @@
 import { prefixLengthOf, type Process } from '#host';
 import { cidrContains } from '#stdlib';
 import { matchesPattern } from '../../pattern.ts';
-import { BRIDGE, broadcastOf, demandDevice, isVeth, linksOf, type Link, type LinkAddress } from './interfaces.ts';
+import { BRIDGE, broadcastOf, requireDevice, isVeth, linksOf, type Link, type LinkAddress } from './interfaces.ts';
 import {
   addressOf,
   IpError,
@@ -97,11 +97,11 @@ export const showAddresses = (process: Process, args: readonly string[], display
     return display.family && addresses.length === 0 ? [] : linkEntry(link, addresses, display);
   });
 
-function removeAddresses(process: Process, doomed: readonly LinkAddress[]): void {
+function removeAddresses(process: Process, toRemove: readonly LinkAddress[]): void {
   const { addresses } = networkAdmin(process);
-  const fixed = doomed.find(({ address }) => !addresses.list().some((extra) => extra.address === address));
+  const fixed = toRemove.find(({ address }) => !addresses.list().some((extra) => extra.address === address));
   if (fixed) throw unsupported(`removing ${fixed.address}, the first address of ${fixed.device}`);
-  for (const { address } of doomed) addresses.remove(address);
+  for (const { address } of toRemove) addresses.remove(address);
 }
 
 export function flushAddresses(process: Process, args: readonly string[]): void {
@@ -132,7 +132,7 @@ export function changeAddress(process: Process, verb: string, args: readonly str
   const [local = '', device] = [words.get('local'), words.get('dev')];
   const cidr = readPrefix(local);
   if (device === undefined) throw new IpError('Not enough information: "dev" argument is required.', 1);
-  const known = demandDevice(process, device).addresses.find(
+  const known = requireDevice(process, device).addresses.find(
     ({ address, prefixLength }) => address === addressOf(cidr) && (!local.includes('/') || prefixLength === prefixLengthOf(cidr)),
   );
   networkAdmin(process);

@@ -2,7 +2,7 @@
 import { bestRoute, DEFAULT_ROUTE, initialRoutes, prefixLengthOf, subnetRoute, type Process, type Route } from '#host';
 import { cidrContains, ipv4Range, isIpv4, networkAddress, netmaskLength } from '#stdlib';
 import { applet, UsageError } from '../../applet.ts';
-import { BRIDGE, demandDevice, linksOf, maskOf } from './interfaces.ts';
+import { BRIDGE, requireDevice, linksOf, maskOf } from './interfaces.ts';
 import { addressOf, IpError, networkAdmin, readPrefix, readArguments, unsupported, type Entry, type Arguments } from './ip-command.ts';
 
 const ROUTES_MAX = 1_024;
@@ -12,7 +12,7 @@ const TYPE_ERRORS = { blackhole: 'Invalid argument', unreachable: 'No route to h
 /** An unreachable gateway. It has its own class because `route` and `ip` word this error differently. */
 class InvalidGatewayError extends IpError {}
 
-const answer = (text: string): IpError => new IpError(`RTNETLINK answers: ${text}`);
+const netlinkError = (text: string): IpError => new IpError(`RTNETLINK answers: ${text}`);
 const deviceOf = ({ type, device = 'eth0' }: Route): string | undefined => (type ? undefined : device);
 const scopeOf = ({ type, via }: Route): string => (type || via ? 'global' : 'link');
 
@@ -50,7 +50,7 @@ function readRoute(process: Process, args: readonly string[]): Arguments {
     unsupported: 'nexthop mtu onlink tos root local throw',
   });
   if ((words.get('table') ?? 'main') !== 'main') throw unsupported('other routing tables than "main"');
-  if (words.has('dev')) demandDevice(process, words.get('dev')!);
+  if (words.has('dev')) requireDevice(process, words.get('dev')!);
   for (const address of [words.get('via'), words.get('src')])
     if (address !== undefined && !isIpv4(address)) throw new IpError(`Error: inet address is expected rather than "${address}".`, 1);
   if (!/^\d{1,9}$/.test(words.get('metric') ?? '0'))
@@ -93,7 +93,7 @@ export function getRoute(process: Process, args: readonly string[]): Entry[] {
   const address = addressOf(readPrefix(target));
   const isLocal = address.startsWith('127.') || linksOf(process).some(({ addresses }) => addresses.some((own) => own.address === address));
   const route: Route | undefined = isLocal ? { cidr: address, device: 'lo', source: address } : bestRoute(routesOf(process), address);
-  if (!route || route.type) throw answer(route?.type ? TYPE_ERRORS[route.type] : 'Network is unreachable');
+  if (!route || route.type) throw netlinkError(route?.type ? TYPE_ERRORS[route.type] : 'Network is unreachable');
   const { uid } = process.credentials;
   const { text, json } = entryOf(isLocal ? 'local' : undefined, address, [
     ['via', 'gateway', route.via],
@@ -108,7 +108,7 @@ function newRoute(process: Process, words: Arguments): Route {
   const [via, device, source] = ['via', 'dev', 'src'].map((key) => words.get(key));
   const type = TYPES.find((each) => each === words.get('type'));
   if (networkAddress(cidr) !== addressOf(cidr)) throw new IpError('Error: Invalid prefix for given prefix length.');
-  if (!type && !via && !device) throw answer('No such device');
+  if (!type && !via && !device) throw netlinkError('No such device');
   const onLink = routesOf(process).filter((route) => scopeOf(route) === 'link' && (!device || deviceOf(route) === device));
   const toGateway = via === undefined ? undefined : bestRoute(onLink, via);
   if (via && !toGateway) throw new InvalidGatewayError('Error: Nexthop has invalid gateway.');
@@ -116,7 +116,7 @@ function newRoute(process: Process, words: Arguments): Route {
   if (source && source !== process.network.addresses[0]) throw unsupported("another source than the machine's first address");
   const metric = Number(words.get('metric')) || undefined;
   const route: Route = { cidr, via, type, device: device ?? toGateway?.device, source, metric, protocol: words.get('proto') };
-  if ((type && via) || !isSelected(route, words)) throw answer('Invalid argument');
+  if ((type && via) || !isSelected(route, words)) throw netlinkError('Invalid argument');
   return route;
 }
 
@@ -135,16 +135,16 @@ export function changeRoute(process: Process, verb: string, args: readonly strin
   };
   const selected = all.filter((route) => isSelected(route, words));
   if (verb === 'flush') return commit(selected);
-  if (verb === 'delete' && selected.length === 0) throw answer('No such process');
+  if (verb === 'delete' && selected.length === 0) throw netlinkError('No such process');
   if (verb === 'delete') return commit(selected.slice(0, 1));
   const route = newRoute(process, words);
-  const rivals = all.filter(
+  const conflicting = all.filter(
     ({ cidr, metric, via }) => cidr === route.cidr && metric === route.metric && (verb !== 'append' || via === route.via),
   );
-  if (rivals.length > 0 && (verb === 'add' || verb === 'append')) throw answer('File exists');
-  if (rivals.length === 0 && verb === 'change') throw answer('No such file or directory');
+  if (conflicting.length > 0 && (verb === 'add' || verb === 'append')) throw netlinkError('File exists');
+  if (conflicting.length === 0 && verb === 'change') throw netlinkError('No such file or directory');
   if (table.length >= ROUTES_MAX) throw unsupported(`more than ${ROUTES_MAX} routes`);
-  commit(rivals.slice(0, 1), route);
+  commit(conflicting.slice(0, 1), route);
 }
 
 /** Translates the words after `route add` or `route del` for `ip route`. */

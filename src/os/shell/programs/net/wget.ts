@@ -15,7 +15,7 @@ import {
 } from '#host';
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
 import { openForWriting } from '../../io.ts';
-import { nothingOutside, pageResponse, withCause, type Outside, type Page } from '../../outside.ts';
+import { nothingOutside, pageResponse, withNoInternetNote, type Outside, type Page } from '../../outside.ts';
 import { DownloadError, resolveOutside } from '../../resolver.ts';
 import { joinPath, resolvePath } from '../../paths.ts';
 import { addressesOf } from '../../resolve.ts';
@@ -46,7 +46,7 @@ function readUrl(text: string): URL {
 /** A failure that GNU's wget retries, unlike a refused connection. */
 class TransientError extends UsageError {}
 
-function complaint(error: NetworkError, address: string): UsageError {
+function toUsageError(error: NetworkError, address: string): UsageError {
   if (error.kind === 'request-deadline') return new TransientError('download timed out');
   const reasons: Readonly<Record<string, string>> = {
     ECONNREFUSED: 'Connection refused',
@@ -55,7 +55,7 @@ function complaint(error: NetworkError, address: string): UsageError {
   };
   const reason = reasons[error.code];
   const Failure = error.code === 'ETIMEDOUT' ? TransientError : UsageError;
-  if (reason) return new Failure(withCause(`can't connect to remote host (${address}): ${reason}`, address));
+  if (reason) return new Failure(withNoInternetNote(`can't connect to remote host (${address}): ${reason}`, address));
   if (error.code === 'EPROTO') return new UsageError(`TLS error: ${error.message}`);
   return new TransientError('error getting response');
 }
@@ -75,7 +75,7 @@ async function sendRequest(process: Process, url: URL, options: GivenOptions, ou
   if (page !== undefined) return { response: pageResponse(page), url, close: () => undefined };
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
   const [address] = await addressesOf(process, url.hostname);
-  if (address === undefined) throw new UsageError(withCause(`bad address '${url.hostname}'`, url.hostname));
+  if (address === undefined) throw new UsageError(withNoInternetNote(`bad address '${url.hostname}'`, url.hostname));
   if (!options.has('q')) await process.stderr.write(`Connecting to ${url.host} (${address}:${port})\n`);
   const tls = url.protocol === 'https:' ? { insecureSkipVerify: true, serverName: url.hostname } : {};
   const client = createHttpClient(process.network, process.clock, { address, port, ...tls, traceparent: traced.traceparent });
@@ -107,7 +107,7 @@ async function sendRequest(process: Process, url: URL, options: GivenOptions, ou
     return { response, url, close: () => client.close() };
   } catch (error) {
     client.close();
-    throw error instanceof NetworkError ? complaint(error, address) : error;
+    throw error instanceof NetworkError ? toUsageError(error, address) : error;
   }
 }
 

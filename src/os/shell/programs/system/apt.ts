@@ -11,7 +11,7 @@ import { hasPrograms, install, programsOf, releaseValue, uninstall } from './mir
 const LISTS = '/var/lib/apt/lists/deb.debian.org_dists_bookworm_InRelease';
 const INSTALLED = '/var/lib/dpkg/status';
 
-const note = (process: Tool, path: string, text: string): void => {
+const appendToFile = (process: Tool, path: string, text: string): void => {
   process.files.makeDirectory(path.slice(0, path.lastIndexOf('/')), { recursive: true });
   process.files.append(path, text);
 };
@@ -20,7 +20,7 @@ const isInstalled = (process: Tool, name: string): boolean =>
   process.files.stat(INSTALLED)?.kind === 'file' && process.files.readText(INSTALLED).includes(`Package: ${name}\n`);
 
 async function update(process: Tool): Promise<number> {
-  if (!process.files.stat(LISTS)) note(process, LISTS, 'Origin: Debian\nSuite: stable\n');
+  if (!process.files.stat(LISTS)) appendToFile(process, LISTS, 'Origin: Debian\nSuite: stable\n');
   const codename = releaseValue(process, 'VERSION_CODENAME') ?? 'bookworm';
   const mirror = releaseValue(process, 'ID') === 'ubuntu' ? 'http://archive.ubuntu.com/ubuntu' : 'http://deb.debian.org/debian';
   await process.stdout.write(
@@ -29,12 +29,12 @@ async function update(process: Tool): Promise<number> {
   return 0;
 }
 
-export const SMALL_MIRROR = 'W: The lab has no Internet: its mirror has only packages of programs the lab knows.';
+export const LIMITED_MIRROR_WARNING = 'W: The lab has no Internet: its mirror has only packages of programs the lab knows.';
 
 /** Installs a package that the mirror has, and records it without a version. */
 async function unpackFromMirror(process: Tool, name: string): Promise<void> {
   install(process, programsOf(name)!);
-  note(process, INSTALLED, `Package: ${name}\nStatus: install ok installed\n\n`);
+  appendToFile(process, INSTALLED, `Package: ${name}\nStatus: install ok installed\n\n`);
   await process.stdout.write(`Selecting previously unselected package ${name}.\nUnpacking ${name} ...\nSetting up ${name} ...\n`);
 }
 
@@ -46,7 +46,7 @@ async function aptInstall(process: Tool, options: GivenOptions, names: readonly 
   const missing = packages.filter(({ programs }) => programs === undefined);
   for (const { name } of missing)
     await process.stderr.write(
-      hasLists ? `E: Unable to locate package ${name}\n${SMALL_MIRROR}\n` : `E: Unable to locate package ${name}\n`,
+      hasLists ? `E: Unable to locate package ${name}\n${LIMITED_MIRROR_WARNING}\n` : `E: Unable to locate package ${name}\n`,
     );
   if (missing.length) return 100;
   const absent = packages.filter(({ name, programs }) => !isInstalled(process, name) && !hasPrograms(process, programs!));

@@ -84,7 +84,7 @@ export function numberOf(process: Tool, path: string, text: string, complaint: s
   return Number(entry?.[2] ?? 0);
 }
 
-const owning = (isGroupOnly: boolean): Program =>
+const ownershipProgram = (isGroupOnly: boolean): Program =>
   applet(
     { flags: 'RhvcfHLP', ignored: 'vc', longValues: ['reference'], long: { recursive: 'R', 'no-dereference': 'h', verbose: 'v' } },
     async (process, options) => {
@@ -122,8 +122,8 @@ const owning = (isGroupOnly: boolean): Program =>
   );
 
 /** chown accepts USER, USER:GROUP or :GROUP, and the options -R and -h. */
-export const chown = owning(false);
-export const chgrp = owning(true);
+export const chown = ownershipProgram(false);
+export const chgrp = ownershipProgram(true);
 
 /** su [-] [-c COMMAND] [-s SHELL] [USER] */
 export const su = (programs: Programs): Program =>

@@ -1,7 +1,7 @@
 /** column aligns its input as a table (`-t`), or fills columns with its lines. */
 import { textWidth } from '#stdlib';
 import { applet, UsageError, type GivenOptions } from '../../applet.ts';
-import { demandLength } from '../../input.ts';
+import { checkTextLength } from '../../input.ts';
 import { countsOf } from './arguments.ts';
 import { fromBinary, readBinaryLines, readInputs } from './inputs.ts';
 
@@ -26,7 +26,7 @@ function table(lines: readonly string[], options: GivenOptions): string[] {
   const widths: number[] = [];
   for (const row of rows) row.forEach((cell, at) => (widths[at] = Math.max(widths[at] ?? 0, widthOf(cell))));
   const gap = options.value('o') ?? '  ';
-  demandLength(rows.length * widths.reduce((sum, width) => sum + width + gap.length, 0));
+  checkTextLength(rows.length * widths.reduce((sum, width) => sum + width + gap.length, 0));
   const padded = (cell: string, at: number): string => (at === widths.length - 1 ? cell : cell + ' '.repeat(widths[at]! - widthOf(cell)));
   return rows.map((row) => widths.map((_, at) => padded(row[at] ?? '', at)).join(gap));
 }

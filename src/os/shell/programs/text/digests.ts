@@ -130,7 +130,7 @@ async function checkLists(process: Tool, algorithm: Algorithm, options: GivenOpt
   return status;
 }
 
-const summing = (algorithm: Algorithm): Program =>
+const checksumProgram = (algorithm: Algorithm): Program =>
   applet(SUM_OPTIONS, async (process, options) => {
     const conflict = findConflict(process, options);
     if (conflict) throw misuse(process, conflict);
@@ -143,10 +143,10 @@ const summing = (algorithm: Algorithm): Program =>
     });
   });
 
-export const md5sum = summing('md5');
-export const sha1sum = summing('sha1');
-export const sha256sum = summing('sha256');
-export const sha512sum = summing('sha512');
+export const md5sum = checksumProgram('md5');
+export const sha1sum = checksumProgram('sha1');
+export const sha256sum = checksumProgram('sha256');
+export const sha512sum = checksumProgram('sha512');
 
 const POLYNOMIAL = 0x04c11db7;
 

@@ -1,6 +1,6 @@
 /** envsubst replaces `$NAME` and `${NAME}` in its input with environment variables. */
 import { applet, UsageError } from '../../applet.ts';
-import { demandLength, readText } from '../../input.ts';
+import { checkTextLength, readText } from '../../input.ts';
 
 const REFERENCE = /\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g;
 
@@ -13,7 +13,7 @@ export function substituteVariables(text: string, values: Readonly<Record<string
     const name = (bare ?? braced)!;
     if (!Object.hasOwn(values, name)) return reference;
     length += values[name]!.length - reference.length;
-    demandLength(length);
+    checkTextLength(length);
     return values[name]!;
   });
 }

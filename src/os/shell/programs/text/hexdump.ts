@@ -4,7 +4,7 @@
  */
 import { binaryString } from '#stdlib';
 import { applet, UsageError } from '../../applet.ts';
-import { demandItems } from '../../input.ts';
+import { checkItemCount } from '../../input.ts';
 import { readEscapes } from '../../printf.ts';
 import { countsOf } from './arguments.ts';
 import { escapedByte, inRadix, integerText, OFFSET_SYNTAX, printable, printRows, readDump, requireSeekable } from './dump.ts';
@@ -58,7 +58,7 @@ function parseConversion(text: string, givenSize: number): Conversion {
 function parseFormat(format: string): Unit[] {
   return [...format.matchAll(/(\d+)?\s*(?:\/\s*(\d+)\s+)?"([^"]*)"|\S/g)].map(([, count, bytes, text]) => {
     if (text === undefined) throw new UsageError(`bad format {${format}}`);
-    demandItems(Number(count));
+    checkItemCount(Number(count));
     const parts = toBinary(readEscapes(text, false).text).split(/(%[-\d.]*(?:_[aA]?)?.?)/);
     const pieces = parts.map((part, at) => (at % 2 === 0 ? part : parseConversion(part, Number(bytes ?? 0))));
     const size = pieces.reduce((sum, piece) => sum + (typeof piece === 'string' ? 0 : piece.size), 0);

@@ -5,7 +5,7 @@
 import { emptyReader, FileError, type ByteReader, type ByteWriter } from '#host';
 import { binaryString, bytesOf, bytesOfBinaryString, textOf } from '#stdlib';
 import { UsageError, type GivenOptions, type Input, type Tool } from '../../applet.ts';
-import { demandItems, demandLength, heldInput } from '../../input.ts';
+import { checkItemCount, checkTextLength, memoryLimitedInput } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
 import { createPace, pacedReader } from '../../pace.ts';
@@ -142,7 +142,7 @@ export async function* binaryBlocks(reader: ByteReader, end = '\n'): AsyncGenera
     const lines = binaryString(chunk).split(end);
     lines[0] = rest + lines[0]!;
     rest = lines.pop()!;
-    demandLength(rest.length);
+    checkTextLength(rest.length);
     if (lines.length > 0) yield [lines, end];
   }
   if (rest !== '') yield [[rest], ''];
@@ -155,7 +155,7 @@ export async function* binaryLines(reader: ByteReader, end: string): AsyncGenera
 /** Reads all lines as binary strings. Throws MemoryExhausted. */
 export async function readBinaryLines(reader: ByteReader, end = '\n'): Promise<string[]> {
   const all: string[] = [];
-  for await (const [lines] of binaryBlocks(heldInput(reader), end)) for (const line of lines) demandItems(all.push(line));
+  for await (const [lines] of binaryBlocks(memoryLimitedInput(reader), end)) for (const line of lines) checkItemCount(all.push(line));
   return all;
 }
 
@@ -167,7 +167,7 @@ export const mapLines = (process: Tool, options: GivenOptions, change: (line: st
   readInputs(process, options.operands, async ({ reader }) => {
     for await (const [lines, end] of binaryBlocks(reader, lineEndOf(options))) {
       let text = '';
-      for (const line of lines) demandLength((text += change(line, end)).length);
+      for (const line of lines) checkTextLength((text += change(line, end)).length);
       await writeBinary(process.stdout, text);
     }
   });

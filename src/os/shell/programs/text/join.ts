@@ -1,6 +1,6 @@
 /** comm and join compare two sorted files line by line. They report unsorted input only once a line without a match has been seen. */
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { demandItems } from '../../input.ts';
+import { checkItemCount } from '../../input.ts';
 import { checkOperands, countsOf, parseCount, quoted } from './arguments.ts';
 import { binaryLines, fromBinary, lineEndOf, openInput, toBinary, warn, writeBinary } from './inputs.ts';
 import { compareValues, foldCase } from './orderings.ts';
@@ -121,7 +121,7 @@ function readKeyField(process: Tool, options: GivenOptions, side: Side): number 
 async function takeGroup(files: SortedFiles, side: Side): Promise<Row[]> {
   const group: Row[] = [];
   do {
-    demandItems(group.push(files.rows[side]!));
+    checkItemCount(group.push(files.rows[side]!));
     await files.advance(side);
   } while (files.rows[side]?.key === group[0]!.key);
   return group;

@@ -1,6 +1,6 @@
 /** fold, expand and unexpand lay text out by its columns. GNU's count a column for each byte, and BusyBox's for each character. */
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { demandLength } from '../../input.ts';
+import { checkTextLength } from '../../input.ts';
 import { countsOf } from './arguments.ts';
 import { mapLines } from './inputs.ts';
 
@@ -64,7 +64,7 @@ function convertBlanks(
         column = byte === '\t' ? (nextStop(column) ?? column + 1) : columnAfter(process, column, byte);
         if (blanks) columns.push(column);
       }
-      demandLength(column);
+      checkTextLength(column);
       // BusyBox's unexpand treats a line's first run of blanks as indentation, even if a word precedes it.
       isIndentation &&= blanks !== undefined || (process.isBusybox === true && process.name === 'unexpand' && at === 0);
       return blanks && (isEverywhere || isIndentation) ? convert(run, columns, (stop) => nextStop(stop - 1) === stop) : run;

@@ -2,7 +2,7 @@
 import { BrokenPipeError, type ByteWriter } from '#host';
 import { binaryString, hasRawBytes } from '#stdlib';
 import { applet, tolerate, UsageError, type Tool } from '../../applet.ts';
-import { demandItems, heldInput, ITEMS_MAX, readBytes } from '../../input.ts';
+import { checkItemCount, memoryLimitedInput, ITEMS_MAX, readBytes } from '../../input.ts';
 import { failureText } from '../../messages.ts';
 import {
   binaryBlocks,
@@ -26,8 +26,8 @@ export const tac = applet(
   (process, options) =>
     readInputs(process, options.operands, async ({ reader }) => {
       const separator = toBinary(options.value('s') ?? '\n') || '\0';
-      const parts = binaryString(await readBytes(heldInput(reader))).split(separator, ITEMS_MAX + 2);
-      demandItems(parts.length - 1);
+      const parts = binaryString(await readBytes(memoryLimitedInput(reader))).split(separator, ITEMS_MAX + 2);
+      checkItemCount(parts.length - 1);
       const records = parts.map((part, at) =>
         options.has('b') ? (at > 0 ? separator : '') + part : part + (at < parts.length - 1 ? separator : ''),
       );

@@ -1,6 +1,6 @@
 /** nl numbers lines. In GNU's, the lines `\:\:\:`, `\:\:` and `\:` start a page's header, body and footer, each with its own style. */
 import { applet, MisuseError, type Tool } from '../../applet.ts';
-import { demandItems } from '../../input.ts';
+import { checkItemCount } from '../../input.ts';
 import { compileOrRefuse, regexpsFor } from '../../regular-expression.ts';
 import { countsOf } from './arguments.ts';
 import { fromBinary, mapLines, toBinary } from './inputs.ts';
@@ -23,7 +23,7 @@ export const nl = applet(
   async (process, options) => {
     const count = countsOf(process, options);
     const width = count('w', 'invalid line number field width', { min: process.isBusybox ? 0 : 1 }) ?? 6;
-    demandItems(width);
+    checkItemCount(width);
     const step = count('i', 'invalid line number increment', { min: -Infinity }) ?? 1;
     const first = count('v', 'invalid starting line number', { min: -Infinity }) ?? 1;
     const blankRun = count('l', 'invalid line number of blank lines', { min: 1 }) ?? 1;

@@ -1,6 +1,6 @@
 /** seq and factor. */
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { demandItems, linesOf } from '../../input.ts';
+import { checkItemCount, linesOf } from '../../input.ts';
 import { createPace } from '../../pace.ts';
 import { formatWithoutEscapes } from '../../printf.ts';
 import { checkOperands, misuse, quoted } from './arguments.ts';
@@ -35,7 +35,7 @@ function formatterOf({ isBusybox }: Tool, options: GivenOptions): (value: number
   const decimals = Math.max(0, ...given.slice(0, -1).map(decimalsOf));
   const bounds = isBusybox ? given : [given[0]!, given.at(-1)!].map((text) => (/e/i.test(text) ? String(Number(text)) : text));
   const width = options.has('w') ? Math.max(...bounds.map((text) => text.replace(/^\+|\..*/g, '').length)) + (decimals && decimals + 1) : 0;
-  demandItems(width * LINES_PER_WRITE);
+  checkItemCount(width * LINES_PER_WRITE);
   return (value) => (value < 0 ? `-${(-value).toFixed(decimals).padStart(width - 1, '0')}` : value.toFixed(decimals).padStart(width, '0'));
 }
 

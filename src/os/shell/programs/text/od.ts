@@ -1,6 +1,6 @@
 /** od prints bytes as integers or characters. It has no floating-point types. */
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { demandItems } from '../../input.ts';
+import { checkItemCount } from '../../input.ts';
 import { countsOf, parseCount } from './arguments.ts';
 import { escapedByte, inRadix, integerText, OFFSET_SYNTAX, printable, printRows, readDump } from './dump.ts';
 import { warn } from './inputs.ts';
@@ -73,7 +73,7 @@ export const od = applet(
       ),
     );
     let rowBytes = parseCount(process, (options.value('w') ?? '16') || '32', "invalid -w argument '%s'");
-    demandItems(rowBytes);
+    checkItemCount(rowBytes);
     const largest = Math.max(...types.map(({ size }) => size));
     if (rowBytes === 0 || rowBytes % largest !== 0) {
       await warn(process, `warning: invalid width ${rowBytes}; using ${largest} instead`);

@@ -1,6 +1,6 @@
 /** shuf prints its input lines, its arguments or a range of numbers in random order. */
 import { applet, UsageError, type Tool } from '../../applet.ts';
-import { demandItems } from '../../input.ts';
+import { checkItemCount } from '../../input.ts';
 import { checkOperands, countsOf, misuse } from './arguments.ts';
 import { lineEndOf, openInput, openOutput, readBinaryLines, splitAtNewlines, toBinary, writeBinary } from './inputs.ts';
 
@@ -29,7 +29,7 @@ const randomBelow = ({ random }: Tool, end: number): number => Math.floor(random
 
 /** Picks `count` different items with a Fisher-Yates shuffle that remembers only the places it has swapped. */
 function pickDistinct(process: Tool, items: Items, count: number): string[] {
-  demandItems(count);
+  checkItemCount(count);
   const swapped = new Map<number, number>();
   return Array.from({ length: count }, (_, at) => {
     const other = at + randomBelow(process, items.length - at);

@@ -25,13 +25,13 @@ export interface SortKey {
  * A position in a sort key, as in `-k 2.3`. The field and the character both count from 1. In a key's end position, character 0 means the
  * end of the field.
  */
-interface Place {
+interface KeyPosition {
   readonly field: number;
   readonly character: number;
   readonly letters: string;
 }
 
-function parsePlace({ isBusybox }: Tool, spec: string, text: string, isEnd: boolean): Place {
+function parseKeyPosition({ isBusybox }: Tool, spec: string, text: string, isEnd: boolean): KeyPosition {
   const [, field, character, letters = '', rest] = /^(\d*)(?:\.(\d*))?([bdfghiMnRrV]*)(.*)$/s.exec(text)!;
   const refuse = (reason: string, detail = `invalid field specification '${spec}'`): never => {
     throw new UsageError(isBusybox ? (field && rest ? 'unknown key option' : 'bad field specification') : `${reason}: ${detail}`);
@@ -54,9 +54,9 @@ function readSeparator({ isBusybox }: Tool, options: GivenOptions): string | und
 }
 
 /** Extracts a sort key from a line. Without a separator, a field includes the blanks before it. */
-function keyText(line: string, separator: string | undefined, from: Place, to: Place | undefined): string {
+function keyText(line: string, separator: string | undefined, from: KeyPosition, to: KeyPosition | undefined): string {
   const fields = separator === undefined ? (line.match(/[ \t\n]*[^ \t\n]*/g) ?? []) : line.split(separator);
-  const offsetOf = ({ field, character, letters }: Place): number => {
+  const offsetOf = ({ field, character, letters }: KeyPosition): number => {
     const start = fields.slice(0, field - 1).reduce((sum, { length }) => sum + length + (separator ? 1 : 0), 0);
     if (character === 0) return start + (fields[field - 1]?.length ?? 0);
     return start + (letters.includes('b') ? line.slice(start).search(/[^ \t\n]|$/) : 0) + character;
@@ -96,7 +96,7 @@ export function readSortKeys(process: Tool, options: GivenOptions): SortKey[] {
   const common = [...KEY_LETTERS].filter((letter) => options.has(letter)).join('');
   const separator = readSeparator(process, options);
   return (options.has('k') ? options.values('k') : ['1']).map((spec) => {
-    const places = spec.split(/,(.*)/s, 2).map((text, at) => parsePlace(process, spec, text, at === 1));
+    const places = spec.split(/,(.*)/s, 2).map((text, at) => parseKeyPosition(process, spec, text, at === 1));
     const own = places.map(({ letters }) => letters).join('');
     const [from, to] = own ? places : places.map((place) => ({ ...place, letters: common }));
     const rank = rankerFor(process, own || common);

@@ -1,6 +1,6 @@
 /** split cuts a file into parts named PREFIXaa, PREFIXab and so on. */
 import { applet, MisuseError, UsageError } from '../../applet.ts';
-import { demandItems, heldInput, readBytes } from '../../input.ts';
+import { checkItemCount, memoryLimitedInput, readBytes } from '../../input.ts';
 import { resolvePath } from '../../paths.ts';
 import { checkOperands, countsOf } from './arguments.ts';
 import { afterLines } from './head-tail.ts';
@@ -33,14 +33,14 @@ export const split = applet(
     const size = count('b', 'invalid number of bytes', { min: 1, hasUnits: true });
     const lines = count('l', 'invalid number of lines', { min: 1 }) ?? 1000;
     const length = count('a', 'invalid suffix length') ?? 0;
-    demandItems(length);
+    checkItemCount(length);
     if (options.values('b').length + options.values('l').length > 1) throw new MisuseError('cannot split in more than one way');
     checkOperands(process, options, 0, 2);
     const first = options.value('d') ?? '';
     if (/\D/.test(first)) throw new MisuseError(`'${first}': invalid start value for numerical suffix`);
     const [input = '-', prefix = 'x'] = options.operands;
     const alphabet = options.has('d') ? '0123456789' : 'abcdefghijklmnopqrstuvwxyz';
-    let rest = await readBytes(heldInput(openInput(process, input)));
+    let rest = await readBytes(memoryLimitedInput(openInput(process, input)));
     for (let index = Number(first); rest.length > 0; index++) {
       const name = prefix + suffixOf(index, alphabet, length || 2, !length && !first) + (options.value('additional-suffix') ?? '');
       const path = resolvePath(process.cwd, name);

@@ -1,6 +1,6 @@
 /** tr translates, deletes and squeezes bytes. GNU's rejects incompatible sets, and BusyBox's accepts nearly anything. */
 import { applet, MisuseError, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { demandItems } from '../../input.ts';
+import { checkItemCount } from '../../input.ts';
 import { checkOperands, quoted } from './arguments.ts';
 import { toBinary, warn } from './inputs.ts';
 
@@ -55,7 +55,7 @@ function parseSet({ isBusybox }: Tool, set: string): Part[] {
     if (same) return { kind: 'equivalence', bytes: [byteOf(same)] };
     if (repeated) {
       const length = parseInt(count || '0', count.startsWith('0') ? 8 : 10);
-      demandItems((repeats += length));
+      checkItemCount((repeats += length));
       return { kind: length ? 'plain' : 'filler', bytes: Array<number>(length || 1).fill(byteOf(repeated)) };
     }
     if (byteOf(to) < byteOf(from) && !isBusybox)

@@ -1,7 +1,7 @@
 /** xxd prints bytes in hexadecimal, and with `-r` turns such a dump back into bytes. It doesn't patch an existing output file. */
 import { binaryString, toHex } from '#stdlib';
 import { applet, UsageError, type GivenOptions, type Tool } from '../../applet.ts';
-import { demandLength } from '../../input.ts';
+import { checkTextLength } from '../../input.ts';
 import { checkOperands, countsOf } from './arguments.ts';
 import { OFFSET_SYNTAX, printable, printRows, readDump, requireSeekable } from './dump.ts';
 import { openOutput, writeBinary } from './inputs.ts';
@@ -17,7 +17,7 @@ function reverse(dump: string, isPlain: boolean, columns: number, shift: number)
   let output = '';
   for (const [, address = '', digits = ''] of rows) {
     const [start, bytes] = [parseInt(address, 16) + shift, fromHex(digits)];
-    demandLength(start);
+    checkTextLength(start);
     if (start < output.length) throw new UsageError('Sorry, cannot seek backwards.', 5);
     if (bytes !== '') output = output.padEnd(start, '\0') + (isPlain ? bytes : bytes.slice(0, columns));
   }

@@ -15,7 +15,7 @@ import {
   type GoMap,
 } from '#stdlib/template';
 import { stringList } from '../data.ts';
-import { withMustTwins } from './lists.ts';
+import { withMustVariants } from './lists.ts';
 import { toText } from './strings.ts';
 
 function dict(...pairs: unknown[]): GoMap {
@@ -80,5 +80,5 @@ export const DICTIONARY_FUNCTIONS: GoFunctions = {
   pick: goFunction(['map', '...string'], (map, ...keys) => newMap(Object.entries(map).filter(([key]) => keys.includes(key)))),
   omit: goFunction(['map', '...string'], (map, ...keys) => newMap(Object.entries(map).filter(([key]) => !keys.includes(key)))),
   dig: goFunction(['...any'], dig),
-  ...withMustTwins({ merge: merging(false), mergeOverwrite: merging(true) }),
+  ...withMustVariants({ merge: merging(false), mergeOverwrite: merging(true) }),
 };

@@ -3,7 +3,7 @@ import { parseJson } from '#apimachinery';
 import { goFunction, isMap, newMap, sortedEntries, treeGuard, typed, typeOf, type GoFunctions } from '#stdlib/template';
 import { readYaml, writePrettyYaml, writeYaml, YamlError } from '#stdlib/yaml';
 import { fromData, jsonView, nilList, toData } from '../data.ts';
-import { withMustTwins } from './lists.ts';
+import { withMustVariants } from './lists.ts';
 import { checkStringLength, ofString } from './strings.ts';
 
 const unicodeEscape = (char: string): string => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
@@ -83,7 +83,7 @@ function decode(text: string, format: 'json' | 'yaml', wanted: 'map' | 'list'): 
 }
 
 export const FORMAT_FUNCTIONS: GoFunctions = {
-  ...withMustTwins({
+  ...withMustVariants({
     toJson: goFunction(['any'], (value) => writeJson(value, '', true)),
     toPrettyJson: goFunction(['any'], (value) => writeJson(value, '  ', true)),
     toRawJson: goFunction(['any'], (value) => writeJson(value, '', false)),

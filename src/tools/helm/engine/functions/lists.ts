@@ -57,7 +57,7 @@ const list = goFunction(['...any'], (...values) => values);
 /**
  * Adds the `must` variant of each function, such as `mustFirst` for `first`. It's an alias, because both fail a template in the same way.
  */
-export const withMustTwins = (functions: GoFunctions): GoFunctions => ({
+export const withMustVariants = (functions: GoFunctions): GoFunctions => ({
   ...functions,
   ...Object.fromEntries(Object.entries(functions).map(([name, one]) => [`must${name[0]!.toUpperCase()}${name.slice(1)}`, one])),
 });
@@ -67,7 +67,7 @@ export const LIST_FUNCTIONS: GoFunctions = {
   tuple: list,
   concat: goFunction(['...any'], concat),
   sortAlpha: goFunction(['any'], sortAlpha),
-  ...withMustTwins({
+  ...withMustVariants({
     append,
     push: append,
     prepend: goFunction(['any', 'any'], (all, item) => [item, ...items(all, 'Cannot prepend on type %s')]),

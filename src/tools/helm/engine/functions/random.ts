@@ -9,16 +9,16 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ';
 const PRINTABLE = String.fromCharCode(...Array.from({ length: 95 }, (_, at) => 32 + at));
 
 export function randomFunctions(random: Random): GoFunctions {
-  const drawing = (alphabet: string): GoFunction =>
+  const randomStringFrom = (alphabet: string): GoFunction =>
     goFunction(['int'], (length) => {
       checkListLength(length);
       return Array.from({ length }, () => alphabet[random.below(alphabet.length)]).join('');
     });
   return {
-    randAlphaNum: drawing(LETTERS + DIGITS),
-    randAlpha: drawing(LETTERS),
-    randNumeric: drawing(DIGITS),
-    randAscii: drawing(PRINTABLE),
+    randAlphaNum: randomStringFrom(LETTERS + DIGITS),
+    randAlpha: randomStringFrom(LETTERS),
+    randNumeric: randomStringFrom(DIGITS),
+    randAscii: randomStringFrom(PRINTABLE),
     randInt: goFunction(['int', 'int'], (min, max) =>
       max > min ? BigInt(min + random.below(max - min)) : fail('invalid argument to Intn'),
     ),

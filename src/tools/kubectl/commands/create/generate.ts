@@ -45,13 +45,13 @@ export function commandArgument({ args, dashAt }: Invocation): string[] {
  * Creates a generated object, except in a client dry run, and prints the result. `what` names its type in an error, such as `deployment`,
  * and `done` is the verb in the success message.
  */
-export async function createGenerated(...parts: Parameters<typeof makeGenerated>): Promise<void> {
-  const printResult = await makeGenerated(...parts);
+export async function createGenerated(...parts: Parameters<typeof createWithoutPrinting>): Promise<void> {
+  const printResult = await createWithoutPrinting(...parts);
   await printResult();
 }
 
 /** Like `createGenerated`, but doesn't print the result yet. It returns a function that prints it. */
-export async function makeGenerated(
+export async function createWithoutPrinting(
   invocation: Invocation,
   object: KubeObject,
   what: string | undefined,

@@ -173,7 +173,7 @@ async function debugNode(invocation: Invocation, node: string): Promise<Debugged
 }
 
 /** Waits for the container to start and attaches to it. Prints its log instead if it has already exited. */
-async function join(invocation: Invocation, { pod, container }: Debugged): Promise<void> {
+async function attachWhenStarted(invocation: Invocation, { pod, container }: Debugged): Promise<void> {
   const { session } = invocation;
   const resource = await session.discovery.resourceOf('pods');
   const stateOf = (object: KubeObject | undefined): 'running' | 'terminated' | undefined => {
@@ -233,7 +233,7 @@ async function run(invocation: Invocation): Promise<void> {
           ? await copyPod(invocation, pod)
           : await addEphemeral(invocation, pod);
     const attaches = flags.given('attach') ? flags.on('attach') : flags.on('stdin');
-    if (attaches) await join(invocation, debugged);
+    if (attaches) await attachWhenStarted(invocation, debugged);
   }
 }
 

@@ -3,7 +3,7 @@
  * they run.
  */
 import { releaseNamed } from '#releases';
-import type { OpenAside } from '../../../state/context.ts';
+import type { OpenExtraLabs } from '../../../state/context.ts';
 import { compareTexts } from '../../../i18n/en/compare.ts';
 import { reasonOf } from '../../../i18n/reason-of.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
@@ -20,7 +20,7 @@ interface Mark {
 
 const MARKS_MAX = 12;
 /** Returns the test command. Each run uses a new Deployment name, to avoid an AlreadyExists error. */
-const lineOf = (count: number): string => `kubectl create deployment shop-${count} --image=nginx`;
+const testCommand = (count: number): string => `kubectl create deployment shop-${count} --image=nginx`;
 
 /** The compare view's state. It can be started again after `end`. */
 export class Comparison {
@@ -51,7 +51,7 @@ export class Comparison {
   /** The command whose result is shown, or else the next one to run. */
   get line(): string {
     const isNext = this.sides.every(({ answer }) => answer === 'unasked');
-    return lineOf(this.#runCount + (isNext ? 1 : 0));
+    return testCommand(this.#runCount + (isNext ? 1 : 0));
   }
 
   /** A short status for each cluster. */
@@ -71,7 +71,7 @@ export class Comparison {
     return { light: this.sides.every(({ verdict }) => verdict === 'works') ? 'ok' : 'waits', label: status.whole, more, faults };
   }
 
-  async start(open: OpenAside, fork?: Fork): Promise<void> {
+  async start(open: OpenExtraLabs, fork?: Fork): Promise<void> {
     const generation = this.#generation;
     this.fork = fork;
     this.phase = 'starting';
@@ -110,7 +110,7 @@ export class Comparison {
   /** Runs the same command in both clusters concurrently. */
   async runOnBoth(): Promise<void> {
     await this.#switching;
-    const line = lineOf(++this.#runCount);
+    const line = testCommand(++this.#runCount);
     await this.attempt(() => Promise.all(this.sides.map((side) => side.run(line))));
   }
 

@@ -2,7 +2,7 @@
 <script lang="ts">
   import { compareTexts } from '../../../i18n/en/compare.ts';
   import { topologyTexts } from '../../../i18n/en/topology.ts';
-  import { evenNotice } from '../../../model/topology.ts';
+  import { evenMembersNotice } from '../../../model/topology.ts';
   import type { ComparedShape } from './shapes.ts';
 
   const { shape, onchange }: { shape: ComparedShape; onchange: (shape: ComparedShape) => void } = $props();
@@ -28,7 +28,7 @@
   </label>
   {@render count('controlPlanes')}
   {#if shape.topology === 'external'}{@render count('etcdMembers')}{/if}
-  <p class="soft" role="status">{evenNotice(shape)}</p>
+  <p class="soft" role="status">{evenMembersNotice(shape)}</p>
 </div>
 
 <style>

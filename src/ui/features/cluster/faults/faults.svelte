@@ -3,7 +3,7 @@
   verb.ts turns the lab's faults into actions.
 -->
 <script lang="ts">
-  import { illParts, illText, type IllPart } from '../../../model/cluster-summary.ts';
+  import { unhealthyParts, unhealthyText, type UnhealthyPart } from '../../../model/cluster-summary.ts';
   import { getViews } from '../../../state/context.ts';
   import { isolateMachines } from '#lab/faults';
   import { healAll, healFault } from './fault-actions.ts';
@@ -18,9 +18,9 @@
   const words = $derived(panelTexts().faults);
   const names = $derived([...lab.machines.keys()]);
   const injected = $derived(groupFaults(names, lab.faults));
-  const ill = $derived(illParts(lab.machines.values(), lab.pods.all));
+  const ill = $derived(unhealthyParts(lab.machines.values(), lab.pods.all));
   /** Returns the currently available remedies for a failed machine or component. */
-  const remediesFor = ({ machine, component }: IllPart): Verb[] =>
+  const remediesFor = ({ machine, component }: UnhealthyPart): Verb[] =>
     faultVerbs(component ? 'component' : 'machine', { lab: lab.lab, machine, machines: names, faults: lab.faults }, component?.name).filter(
       ({ fault, isPossible }) => fault === undefined && isPossible,
     );
@@ -49,11 +49,11 @@
       />
     </li>
   {/each}
-  {#each ill as part (illText(part))}
+  {#each ill as part (unhealthyText(part))}
     <li>
-      {illText(part)}
+      {unhealthyText(part)}
       <RestartButton machine={part.machine.name} />
-      <Verbs label={words.one(illText(part))} verbs={remediesFor(part)} />
+      <Verbs label={words.one(unhealthyText(part))} verbs={remediesFor(part)} />
     </li>
   {/each}
 </ul>

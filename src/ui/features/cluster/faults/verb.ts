@@ -1,6 +1,6 @@
 /** Defines verbs, the actions behind buttons and menu items, and builds them from the lab's faults and remedies. */
 import type { Lab, LabEvents, MachineInfo } from '#lab';
-import { faults as everyFault, type Fault, type FaultAct, type FaultContext } from '#lab/faults';
+import { faults as everyFault, type Fault, type FaultAction, type FaultContext } from '#lab/faults';
 import { inActiveLanguage } from '../../../i18n/languages.ts';
 import type { Translatable } from '../../../i18n/text-of.ts';
 import type { LabView } from '../../../state/lab/lab-view.svelte.ts';
@@ -22,7 +22,7 @@ export interface Verb {
 export const perform = ({ undo }: LabView, { label, act }: Verb): Promise<void> | undefined => (label ? undo.run(label, act) : act());
 
 /** The target machine and the cluster state that decide which faults are possible. */
-export interface Seen {
+export interface FaultTargetState {
   readonly lab: Lab | undefined;
   readonly machine: MachineInfo;
   readonly machines: readonly string[];
@@ -30,10 +30,10 @@ export interface Seen {
 }
 
 /** Returns the faults for one kind of target, with their remedies. A shared remedy appears once, after the last fault that it heals. */
-export function faultVerbs(of: Fault['of'], { lab, machine, machines, faults }: Seen, component?: string): Verb[] {
+export function faultVerbs(of: Fault['of'], { lab, machine, machines, faults }: FaultTargetState, component?: string): Verb[] {
   const target: FaultContext = { machine, component: machine.components.find(({ name }) => name === component), machines, faults };
   const offered = everyFault.filter((fault) => fault.of === of);
-  const acts = offered.flatMap((fault): FaultAct[] => [fault, ...(fault.remedy ? [fault.remedy] : [])]);
+  const acts = offered.flatMap((fault): FaultAction[] => [fault, ...(fault.remedy ? [fault.remedy] : [])]);
   const place = { machine: machine.name, ...(component !== undefined && { component }) };
   return acts
     .filter((act, at) => acts.lastIndexOf(act) === at)

@@ -7,8 +7,8 @@ const DIRECTIONS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowDown: [0, 1],
 };
 /** The elements that the arrow keys move between. On a select, they move the focus too, and Space opens its list. */
-const THINGS = 'button,select';
-type Thing = HTMLButtonElement | HTMLSelectElement;
+const FOCUSABLE_SELECTOR = 'button,select';
+type FocusableElement = HTMLButtonElement | HTMLSelectElement;
 /** The weight of sideways distance, relative to distance in the arrow's direction. */
 const ASIDE_WEIGHT = 2.5;
 /** The penalty for leaving the current row. It's high, so that Left and Right stay in the row until it ends. */
@@ -23,16 +23,17 @@ const gap = (from: number, fromSize: number, to: number, toSize: number): number
 /** Handles `keydown` on the map. */
 export function moveByArrow(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
   // Focus the first item, so that the browser's default for Shift+Tab leaves the map.
-  if (event.key === 'Tab' && event.shiftKey) event.currentTarget.querySelector<Thing>(THINGS)?.focus();
+  if (event.key === 'Tab' && event.shiftKey) event.currentTarget.querySelector<FocusableElement>(FOCUSABLE_SELECTOR)?.focus();
   const direction = DIRECTIONS[event.key];
   const from = event.target;
-  if (!direction || !(from instanceof Element) || !from.matches(THINGS) || event.ctrlKey || event.altKey || event.metaKey) return;
+  if (!direction || !(from instanceof Element) || !from.matches(FOCUSABLE_SELECTOR) || event.ctrlKey || event.altKey || event.metaKey)
+    return;
   if (from instanceof HTMLSelectElement) event.preventDefault();
   const here = from.getBoundingClientRect();
   const [stepX, stepY] = direction;
-  let nearest: Thing | undefined;
+  let nearest: FocusableElement | undefined;
   let least = Infinity;
-  for (const button of event.currentTarget.querySelectorAll<Thing>(THINGS)) {
+  for (const button of event.currentTarget.querySelectorAll<FocusableElement>(FOCUSABLE_SELECTOR)) {
     if (button === from || button.disabled) continue;
     const there = button.getBoundingClientRect();
     const ahead = between(here.x, here.width, there.x, there.width) * stepX + between(here.y, here.height, there.y, there.height) * stepY;

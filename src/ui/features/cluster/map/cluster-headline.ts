@@ -2,7 +2,7 @@
 import type { LabFault, MachineInfo } from '#lab';
 import { clusterSceneTexts } from '../../../i18n/en/cluster-scene.ts';
 import { isSystemPod } from './pod-groups.ts';
-import { etcdLeader, healthyBackends, illParts, illText, offText, type IllPart } from '../../../model/cluster-summary.ts';
+import { etcdLeader, healthyBackends, unhealthyParts, unhealthyText, offText, type UnhealthyPart } from '../../../model/cluster-summary.ts';
 import { apiEndpoint } from '../../../model/api-endpoint.ts';
 import { missingPart } from '../../../model/machine-roles.ts';
 import { etcdReach } from '../../../model/etcd-reach.ts';
@@ -20,11 +20,11 @@ export interface ClusterFacts {
   readonly leases?: readonly ForeignLease[];
 }
 
-function illSentence(part: IllPart, lease: ForeignLease | undefined): string {
+function unhealthySentence(part: UnhealthyPart, lease: ForeignLease | undefined): string {
   const { headline, others } = clusterSceneTexts();
   if (lease) return others.replaces(lease.name, lease.holder);
   const { machine, component } = part;
-  if (!component) return illText(part);
+  if (!component) return unhealthyText(part);
   const { tone, label } = stateStyle(component.state);
   return tone === 'frozen'
     ? headline.componentIs(component.name, machine.name, label)
@@ -49,14 +49,14 @@ export function machineTrouble(facts: ClusterFacts): string | undefined {
   const stopped = all.flatMap((machine) =>
     machine.components.filter(({ state }) => state === 'stopped').map((component) => ({ machine, component })),
   );
-  const ill = [...illParts(all, pods), ...stopped];
-  const leaseOf = ({ component }: IllPart) => facts.leases?.find(({ key }) => key === `kube-system/${component?.name}`);
+  const ill = [...unhealthyParts(all, pods), ...stopped];
+  const leaseOf = ({ component }: UnhealthyPart) => facts.leases?.find(({ key }) => key === `kube-system/${component?.name}`);
   const part = ill.find((each) => !leaseOf(each)) ?? ill[0];
   const [fault] = groupFaults([...machines.keys()], faults);
-  return outageOf(facts) ?? offText(all) ?? (part && illSentence(part, leaseOf(part))) ?? (fault && faultText(fault));
+  return outageOf(facts) ?? offText(all) ?? (part && unhealthySentence(part, leaseOf(part))) ?? (fault && faultText(fault));
 }
 
-function podNews(pods: readonly PodObject[]): string | undefined {
+function podSummary(pods: readonly PodObject[]): string | undefined {
   const { headline } = clusterSceneTexts();
   const own = pods.filter((pod) => !isSystemPod(pod) && podTone(pod) !== 'done' && !pod.metadata.deletionTimestamp);
   if (own.length === 0) return undefined;
@@ -77,5 +77,5 @@ export function clusterHeadline(facts: ClusterFacts): string {
   if (phase !== 'ready') return phase === 'failed' ? headline.notStarted : headline.starting;
   const notReady = nodes.filter((node) => nodeStatusLabels(node).includes('NotReady')).map(({ metadata }) => metadata.name);
   const healthy = nodes.length > 0 ? headline.idle(nodes.length) : headline.neutral;
-  return machineTrouble(facts) ?? (notReady.length > 0 ? headline.notReady(notReady) : (podNews(pods) ?? healthy));
+  return machineTrouble(facts) ?? (notReady.length > 0 ? headline.notReady(notReady) : (podSummary(pods) ?? healthy));
 }

@@ -1,7 +1,7 @@
 /** Derives the state that the map shows for a component. If the machine is off, frozen or stuck, so is the component. */
 import type { ComponentInfo, MachineInfo } from '#lab';
 import { componentOf } from '../../../model/cluster-summary.ts';
-import { actsNow, stateStyle } from '../../../model/state-styles.ts';
+import { isActiveLeader, stateStyle } from '../../../model/state-styles.ts';
 
 export interface ComponentDisplay {
   /** The state is `absent` if a running machine hasn't reported the component. */
@@ -15,5 +15,5 @@ export function componentDisplay(machine: MachineInfo, name: string): ComponentD
   const reported = componentOf(machine, name) ?? { name, state: 'absent' };
   const state = machine.state === 'down' ? 'off' : machine.state;
   const component = state === 'running' || state === 'booting' ? reported : { ...reported, state };
-  return { component, style: stateStyle(component.state), acts: actsNow(component) };
+  return { component, style: stateStyle(component.state), acts: isActiveLeader(component) };
 }

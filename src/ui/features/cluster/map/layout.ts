@@ -10,23 +10,23 @@ const DETAILS = ['log', 'addresses', 'legend', 'systemPods', 'notes'] as const;
 export type Detail = Readonly<Record<(typeof DETAILS)[number], boolean>>;
 
 /** A level of detail at which the map can be drawn. */
-interface Step extends Detail {
+interface DetailLevel extends Detail {
   /** Whether to use slim cards even if full cards would fit. */
   readonly isSlim: boolean;
   /** Components and gaps have the smallest height that fits their text. */
   readonly isDense: boolean;
 }
 
-const stepWithout = (count: number, isSlim = false, isDense = false): Step => ({
+const detailLevelWithout = (count: number, isSlim = false, isDense = false): DetailLevel => ({
   ...(Object.fromEntries(DETAILS.map((name, at) => [name, at >= count])) as Detail),
   isSlim,
   isDense,
 });
-const DENSE = stepWithout(DETAILS.length, true, true);
-const STEPS: readonly Step[] = [
-  ...DETAILS.map((_, count) => stepWithout(count)),
-  stepWithout(DETAILS.length),
-  stepWithout(DETAILS.length, true),
+const DENSE = detailLevelWithout(DETAILS.length, true, true);
+const DETAIL_LEVELS: readonly DetailLevel[] = [
+  ...DETAILS.map((_, count) => detailLevelWithout(count)),
+  detailLevelWithout(DETAILS.length),
+  detailLevelWithout(DETAILS.length, true),
   DENSE,
 ];
 
@@ -57,7 +57,7 @@ export interface RowLayout {
   readonly podLines: number;
 }
 
-export interface MapLayout extends Step {
+export interface MapLayout extends DetailLevel {
   readonly rows: readonly RowLayout[];
   readonly gapPx: number;
   /** Whether there's enough spare height to draw the components larger. */
@@ -119,17 +119,17 @@ export function agentLines(widthPx: number, hasVersions = false): number {
 /** The width of a line of pods in a card. */
 export const podLinePx = ({ form, widthPx }: Pick<RowLayout, 'form' | 'widthPx'>): number => widthPx - PARTS[form].sides;
 
-const partsOf = (form: RowLayout['form'], { isDense }: Step): typeof PARTS.card => PARTS[isDense ? 'dense' : form];
+const partsOf = (form: RowLayout['form'], { isDense }: DetailLevel): typeof PARTS.card => PARTS[isDense ? 'dense' : form];
 
-function cardHeight(row: RowNeeds, { form, widthPx, podLines }: RowLayout, step: Step): number {
-  const px = partsOf(form, step);
+function cardHeight(row: RowNeeds, { form, widthPx, podLines }: RowLayout, detailLevel: DetailLevel): number {
+  const px = partsOf(form, detailLevel);
   // A machine that only hosts etcd has no kube-proxy.
   const agents = Math.max(1, agentLines(widthPx, row.hasVersions) - (row.hasEtcd && !row.hasPlane ? 1 : 0));
   const loops = Math.ceil((row.hasCloud ? 3 : 2) / (widthPx >= PAIRED_PX ? 2 : 1));
   return (
     px.frame +
     (row.hasPlane ? px.part + px.loops * loops : 0) +
-    (row.hasEtcd ? px.part + (step.log ? px.log : 0) : 0) +
+    (row.hasEtcd ? px.part + (detailLevel.log ? px.log : 0) : 0) +
     // A card with no components needs one line to say that it's empty.
     px.part * Math.max(row.fronts ?? 0, row.hasNoAgents && row.hasNoPods ? 1 : 0) +
     (row.hasNoAgents ? 0 : px.agents + px.agentLine * agents) +
@@ -138,8 +138,8 @@ function cardHeight(row: RowNeeds, { form, widthPx, podLines }: RowLayout, step:
   );
 }
 
-const rowHeight = (row: RowNeeds, layout: RowLayout, step: Step): number =>
-  Math.ceil(row.machines / layout.columns) * (cardHeight(row, layout, step) + GAP.slim) - GAP.slim;
+const rowHeight = (row: RowNeeds, layout: RowLayout, detailLevel: DetailLevel): number =>
+  Math.ceil(row.machines / layout.columns) * (cardHeight(row, layout, detailLevel) + GAP.slim) - GAP.slim;
 
 const columnsOf = (inner: number, leastPx: number, gapPx: number): number => Math.max(1, Math.floor((inner + gapPx) / (leastPx + gapPx)));
 
@@ -147,47 +147,47 @@ const columnsOf = (inner: number, leastPx: number, gapPx: number): number => Mat
  * The number of pod lines to reserve in a row's cards. A worker node always gets one, so that the map doesn't jump when its first pod
  * arrives.
  */
-function keptPodLines(row: RowNeeds, linePx: number, step: Step): number {
-  const own = row.podLines(linePx, { ...step, systemPods: false });
-  return Math.max(isPlaneRow(row) || row.hasNoPods ? 0 : 1, own, Math.min(USUAL_POD_LINES, row.podLines(linePx, step)));
+function keptPodLines(row: RowNeeds, linePx: number, detailLevel: DetailLevel): number {
+  const own = row.podLines(linePx, { ...detailLevel, systemPods: false });
+  return Math.max(isPlaneRow(row) || row.hasNoPods ? 0 : 1, own, Math.min(USUAL_POD_LINES, row.podLines(linePx, detailLevel)));
 }
 
 /** Lays out the rows at minimum height. A row that has to wrap uses the card width that minimizes its height. */
-function leastRows(inner: number, rows: readonly RowNeeds[], step: Step): RowLayout[] {
+function leastRows(inner: number, rows: readonly RowNeeds[], detailLevel: DetailLevel): RowLayout[] {
   const cardPx = sharePx(inner, Math.max(1, ...rows.map(({ machines }) => machines)), GAP.card);
-  const form = step.isSlim || cardPx < WIDE_CARD_PX ? 'slim' : 'card';
+  const form = detailLevel.isSlim || cardPx < WIDE_CARD_PX ? 'slim' : 'card';
   const widestPx = Math.max(CARD_MAX_PX, Math.floor(inner / 4));
   return rows.map((row) => {
     const inColumns = (columns: number): RowLayout => {
       const widthPx = Math.min(widestPx, form === 'card' ? cardPx : sharePx(inner, columns, GAP.slim));
-      return { form, columns, widthPx, podLines: keptPodLines(row, podLinePx({ form, widthPx }), step) };
+      return { form, columns, widthPx, podLines: keptPodLines(row, podLinePx({ form, widthPx }), detailLevel) };
     };
     if (row.machines <= columnsOf(inner, SLIM_MIN_PX, GAP.slim)) return inColumns(row.machines);
     return [WIDE_CARD_PX, TWO_AGENTS_PX, SLIM_MIN_PX]
       .map((leastPx) => Math.ceil(row.machines / columnsOf(inner, leastPx, GAP.slim)))
       .map((lines) => inColumns(Math.ceil(row.machines / lines)))
-      .toSorted((a, b) => rowHeight(row, a, step) - rowHeight(row, b, step))[0]!;
+      .toSorted((a, b) => rowHeight(row, a, detailLevel) - rowHeight(row, b, detailLevel))[0]!;
   });
 }
 
 /** Returns the layout at one level of detail, or undefined if it doesn't fit. */
-function tryLayout(size: Size, rows: readonly RowNeeds[], step: Step): MapLayout | undefined {
+function tryLayout(size: Size, rows: readonly RowNeeds[], detailLevel: DetailLevel): MapLayout | undefined {
   const inner = innerOf(size.width);
-  const besideNotes = step.notes && size.width >= NOTES_MIN_PX ? leastRows(inner - EDGES.notes, rows, step) : undefined;
+  const besideNotes = detailLevel.notes && size.width >= NOTES_MIN_PX ? leastRows(inner - EDGES.notes, rows, detailLevel) : undefined;
   const notes = besideNotes?.every(({ form }) => form === 'card') ?? false;
   // `DETAILS` hides the Raft log before the margin notes, so reject a layout that has the log but no room for the notes.
-  if (step.log && !notes) return undefined;
-  const least = notes ? besideNotes! : leastRows(inner, rows, step);
-  const { head, bus } = AROUND[step.isDense ? 'dense' : 'usual'];
-  const heights = rows.map((row, at) => rowHeight(row, least[at]!, step));
-  let sparePx = size.height - footPx(size, step) - head - bus * (rows.length - 1) - heights.reduce((sum, each) => sum + each, 0);
+  if (detailLevel.log && !notes) return undefined;
+  const least = notes ? besideNotes! : leastRows(inner, rows, detailLevel);
+  const { head, bus } = AROUND[detailLevel.isDense ? 'dense' : 'usual'];
+  const heights = rows.map((row, at) => rowHeight(row, least[at]!, detailLevel));
+  let sparePx = size.height - footPx(size, detailLevel) - head - bus * (rows.length - 1) - heights.reduce((sum, each) => sum + each, 0);
   if (sparePx < 0) return undefined;
   const layouts = least.map((layout, at): RowLayout => {
     if (layout.podLines === 0 || layout.columns < rows[at]!.machines) return layout;
-    const linePx = partsOf(layout.form, step).podLine;
+    const linePx = partsOf(layout.form, detailLevel).podLine;
     const wanted = rows[at]!.podLines(podLinePx(layout), {
-      ...step,
-      systemPods: !isPlaneRow(rows[at]!) || step.systemPods,
+      ...detailLevel,
+      systemPods: !isPlaneRow(rows[at]!) || detailLevel.systemPods,
     });
     const more = Math.max(0, Math.min(wanted - layout.podLines, Math.floor(sparePx / linePx)));
     sparePx -= more * linePx;
@@ -195,7 +195,7 @@ function tryLayout(size: Size, rows: readonly RowNeeds[], step: Step): MapLayout
   });
   const isSlim = layouts.some(({ form }) => form === 'slim');
   return {
-    ...step,
+    ...detailLevel,
     notes,
     isSlim,
     rows: layouts,
@@ -218,22 +218,22 @@ const denseLayout = (width: number, rows: readonly RowNeeds[]): MapLayout => ({
  * decides `hasLongNames`.
  */
 export function layoutFor(size: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
-  for (const step of STEPS) {
-    const layout = tryLayout(size, rows, step);
+  for (const detailLevel of DETAIL_LEVELS) {
+    const layout = tryLayout(size, rows, detailLevel);
     if (layout) return { ...layout, hasLongNames: fitsTwice(layout.rows[0]?.widthPx ?? 0, longNamePx) };
   }
   return denseLayout(size.width, rows);
 }
 
 /** The layout when zoomed in: every machine has all of its parts, and the map scrolls. */
-export function nearLayout({ width }: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
+export function zoomedInLayout({ width }: Size, rows: readonly RowNeeds[], longNamePx = Infinity): MapLayout {
   const inner = innerOf(width);
   const columns = columnsOf(inner, WIDE_CARD_PX, GAP.card);
   const card = { form: 'card', columns, widthPx: Math.min(CARD_MAX_PX, sharePx(inner, columns, GAP.card)) } as const;
-  const step = { ...STEPS[0]!, notes: false };
+  const detailLevel = { ...DETAIL_LEVELS[0]!, notes: false };
   return {
-    ...step,
-    rows: rows.map(({ podLines }) => ({ ...card, podLines: podLines(podLinePx(card), step) })),
+    ...detailLevel,
+    rows: rows.map(({ podLines }) => ({ ...card, podLines: podLines(podLinePx(card), detailLevel) })),
     gapPx: GAP.card,
     isRoomy: false,
     hasLongNames: fitsTwice(card.widthPx, longNamePx),

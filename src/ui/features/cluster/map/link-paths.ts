@@ -1,5 +1,5 @@
 /** Computes SVG paths between measured boxes for the connections in a kubeadm cluster. */
-import { acrossTo, aroundTo, asOwn, betweenMembers, bottom, downTo, lineAbove, right, type Box, type Shape } from './link-shapes.ts';
+import { acrossTo, aroundTo, withoutTrunk, betweenMembers, bottom, downTo, lineAbove, right, type Box, type Shape } from './link-shapes.ts';
 
 /** A link of the map from machine `a` to machine `b`. */
 export interface LinkPath extends Shape {
@@ -72,7 +72,7 @@ function addDirectLinks(input: LinkInput, add: AddLink): void {
   if (server === undefined) return;
   if (input.server)
     add('workstation', workstation, server, [boxes.get(workstation), boxes.get(server)], (from, to) =>
-      asOwn(downTo(from, to, lineAbove(bottom(from), [to], 0.5), true)),
+      withoutTrunk(downTo(from, to, lineAbove(bottom(from), [to], 0.5), true)),
     );
   const workers = boxesOf(boxes, input.workers);
   const busY = lineAbove(lowest(boxesOf(boxes, [...controlPlanes, ...input.stores])), workers, 0.6);
@@ -102,8 +102,8 @@ export function linkPaths(input: LinkInput): LinkPath[] {
   const workers = boxesOf(boxes, input.workers);
   if (input.loadBalancer === undefined) addDirectLinks(input, add);
   else if (balancer) {
-    const station = boxes.get(input.workstation);
-    add('workstation', input.workstation, input.loadBalancer, [station, balancer], acrossTo);
+    const workstationBox = boxes.get(input.workstation);
+    add('workstation', input.workstation, input.loadBalancer, [workstationBox, balancer], acrossTo);
     const fanY = planes.length > 0 ? lineAbove(bottom(balancer), planes, 0.5) : 0;
     for (const name of input.controlPlanes)
       add(`backend/${name}`, input.loadBalancer, name, [balancer, boxes.get(name)], (from, to) =>
@@ -122,7 +122,7 @@ export function linkPaths(input: LinkInput): LinkPath[] {
     for (const plane of input.controlPlanes)
       for (const store of input.stores)
         add(`store/${plane}/${store}`, plane, store, [boxes.get(plane), boxes.get(store)], (from, to) =>
-          asOwn(downTo(from, to, storeY, false)),
+          withoutTrunk(downTo(from, to, storeY, false)),
         );
   }
   const cards = new Map(input.members.map((name) => [name, memberBox(input, name)] as const));

@@ -47,7 +47,7 @@ export const right = (box: Box): number => crisp(box.x + box.width);
 export const lineAbove = (above: number, row: readonly Box[], share: number): number =>
   crisp(above + (Math.min(...row.map(({ y }) => y)) - above) * share);
 
-function bent(points: readonly Corner[]): string {
+function roundedPath(points: readonly Corner[]): string {
   const corners = points.filter(({ x, y }, at) => at === 0 || x !== points[at - 1]!.x || y !== points[at - 1]!.y);
   let path = `M${corners[0]!.x} ${corners[0]!.y}`;
   for (let at = 1; at < corners.length; at++) {
@@ -65,16 +65,16 @@ function bent(points: readonly Corner[]): string {
 }
 
 /** Creates a shape without a shared trunk. */
-export const asOwn = ({ path, at }: Pick<Shape, 'path' | 'at'>): Shape => ({ path, trunk: '', branch: path, at });
+export const withoutTrunk = ({ path, at }: Pick<Shape, 'path' | 'at'>): Shape => ({ path, trunk: '', branch: path, at });
 
 /** Routes along a trunk to the line above a row, and then down to the box `to`. */
 function branching(trunk: readonly Corner[], to: Box, lineY: number, isOuter: boolean): Shape {
   const turn = { x: middleX(to), y: lineY };
   const end = { x: turn.x, y: top(to) };
   return {
-    path: bent([...trunk, { ...turn, isSharp: !isOuter }, end]),
-    trunk: bent([...trunk, turn]),
-    branch: bent([turn, end]),
+    path: roundedPath([...trunk, { ...turn, isSharp: !isOuter }, end]),
+    trunk: roundedPath([...trunk, turn]),
+    branch: roundedPath([turn, end]),
     at: { x: end.x, y: Math.max(crisp((lineY + to.y) / 2), end.y - LABEL_ABOVE) },
   };
 }
@@ -102,13 +102,14 @@ export function aroundTo(from: Box, to: Box, edgeX: number, lineY: number, isOut
 /** Routes horizontally between neighboring boxes, level with the second one's center. */
 export function acrossTo(from: Box, to: Box): Shape {
   const y = middleY(to);
-  return asOwn({ path: `M${right(from)} ${y}L${left(to)} ${y}`, at: { x: crisp((right(from) + to.x) / 2), y } });
+  return withoutTrunk({ path: `M${right(from)} ${y}L${left(to)} ${y}`, at: { x: crisp((right(from) + to.x) / 2), y } });
 }
 
 /** Connects neighboring etcd members directly. Other links detour below the row, turning down `asidePx` from the cards. */
 export function betweenMembers(a: Box, b: Box, isNext: boolean, belowY: number, asidePx: number): Shape {
   const [near, far] = a.x <= b.x ? [a, b] : [b, a];
-  const drawn = (points: readonly Point[], at: Point): Shape => asOwn({ path: bent(near === a ? points : points.toReversed()), at });
+  const drawn = (points: readonly Point[], at: Point): Shape =>
+    withoutTrunk({ path: roundedPath(near === a ? points : points.toReversed()), at });
   const middle = crisp((right(near) + far.x) / 2);
   if (isNext) {
     const y = crisp(near.y + Math.min(near.height, far.height) * 0.4);

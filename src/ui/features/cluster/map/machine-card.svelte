@@ -6,7 +6,7 @@
   import RestartButton from '../faults/restart-button.svelte';
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { drawnComponents } from '../../../model/cluster-summary.ts';
-  import { AGENTS, FRONTS } from '../../../model/machine-roles.ts';
+  import { AGENTS, ENDPOINT_COMPONENTS } from '../../../model/machine-roles.ts';
   import { machineRows } from '../../../model/machine-rows.ts';
   import FrontPart from './front-part.svelte';
   import { stateStyle } from '../../../model/state-styles.ts';
@@ -69,7 +69,11 @@
     <RestartButton machine={machine.name} tabindex={-1} />
   {:else}
     {#if names.length === 0}<p class="soft truncated">{isNarrow ? machine.address : texts.blank.card}</p>{/if}
-    {#each FRONTS.filter((name) => names.includes(name)) as name (name)}<FrontPart {machine} {name} isTight={width < PAIRED_PX} />{/each}
+    {#each ENDPOINT_COMPONENTS.filter((name) => names.includes(name)) as name (name)}<FrontPart
+        {machine}
+        {name}
+        isTight={width < PAIRED_PX}
+      />{/each}
     <SteeringParts
       {machine}
       {names}
@@ -77,7 +81,7 @@
       {layout}
       {width}
       {hasNotes}
-      isHeadFree={tag.tone === 'plain' && !FRONTS.some((name) => names.includes(name))}
+      isHeadFree={tag.tone === 'plain' && !ENDPOINT_COMPONENTS.some((name) => names.includes(name))}
     />
     {#if agents.length > 0}<NodeAgents {machine} names={agents} {hasNotes} {width} />{/if}
     {#if podLines > 0}

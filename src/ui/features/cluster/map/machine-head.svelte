@@ -4,7 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { stateStyle } from '../../../model/state-styles.ts';
   import { isSame } from '../../../state/router/route.ts';
-  import { countedName } from '../../../model/machine-rows.ts';
+  import { parseNumberedName } from '../../../model/machine-rows.ts';
   import { isUrgent, type MachineTag } from './machine-tag.ts';
   import Icon from '../../../components/icon.svelte';
 
@@ -12,7 +12,7 @@
   const { router } = getViews();
   const selection = $derived({ kind: 'machine', machine: machine.name } as const);
   /** The name without its trailing number. Only this part is truncated, so the number stays visible. */
-  const { stem } = $derived(countedName(machine.name));
+  const { stem } = $derived(parseNumberedName(machine.name));
 </script>
 
 <button

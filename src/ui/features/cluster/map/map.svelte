@@ -15,7 +15,7 @@
   import { partitionGroups } from '../../../model/fault-groups.ts';
   import { moveByArrow } from './arrow-keys.ts';
   import { Boxes } from './boxes.svelte.ts';
-  import { layoutFor, LEGEND_PX, nearLayout } from './layout.ts';
+  import { layoutFor, LEGEND_PX, zoomedInLayout } from './layout.ts';
   import LoadBalancer from './load-balancer.svelte';
   import { machineOfRole, machineRows } from '../../../model/machine-rows.ts';
   import { machineTag, type MachineTag } from './machine-tag.ts';
@@ -62,7 +62,7 @@
   const longNamePx = $derived(textWidth(mapTexts().parts.controllerManager));
   const size = $derived({ width: widthPx, height: heightPx - othersPx, hasFoot });
   const fitting = $derived.by(steady(() => layoutFor(size, needs, longNamePx)));
-  const layout = $derived.by(steady(() => (zoom.isNear ? nearLayout(size, needs, longNamePx) : fitting)));
+  const layout = $derived.by(steady(() => (zoom.isNear ? zoomedInLayout(size, needs, longNamePx) : fitting)));
   const pending = $derived(pods.get('') ?? []);
 
   function takeKey(event: KeyboardEvent & { currentTarget: HTMLElement }): void {

@@ -4,16 +4,16 @@
   import { mapTexts } from '../../../i18n/en/map.ts';
   import { componentOf } from '../../../model/cluster-summary.ts';
   import { stateStyle } from '../../../model/state-styles.ts';
-  import { keyOf, podSimulation, podStatusLabel, podTone, tileName, type PodObject } from '../../../model/objects.ts';
+  import { keyOf, podSimulation, podStatusLabel, podTone, workloadNameOf, type PodObject } from '../../../model/objects.ts';
   import { isSame } from '../../../state/router/route.ts';
-  import { podEnd } from './pod-owners.ts';
+  import { podNameSuffix } from './pod-owners.ts';
 
   const { pod, isSquare, isStale }: { pod: PodObject; isSquare: boolean; isStale: boolean } = $props();
   const { lab, router, trace, parameters } = getViews();
   const status = $derived(podStatusLabel(pod));
   const simulation = $derived(podSimulation(pod));
   const texts = $derived(mapTexts().pods);
-  const component = $derived(pod.metadata.namespace === 'kube-system' ? tileName(pod) : undefined);
+  const component = $derived(pod.metadata.namespace === 'kube-system' ? workloadNameOf(pod) : undefined);
   const isFrozen = $derived(
     component !== undefined && componentOf(lab.drawn.machines.get(pod.spec.nodeName ?? ''), component)?.state === 'frozen',
   );
@@ -42,7 +42,7 @@
   aria-pressed={isSame(router.selection, selection)}
   aria-label={texts.label(pod.metadata.name, pod.metadata.namespace ?? '', summary)}
   title={`${pod.metadata.name}: ${summary}${parameters.readonly ? '' : `\n${texts.menuHint}`}`}
-  onclick={() => router.select(selection)}>{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : podEnd(pod)}</button
+  onclick={() => router.select(selection)}>{isFrozen ? '‖' : simulation ? '≈' : ''}{isSquare ? '' : podNameSuffix(pod)}</button
 >
 
 <style>

@@ -1,7 +1,7 @@
 /** Arranges a machine's pods in lines. The learner's pods come first, and they're the last to lose their names. */
 import { podSimulation, podTone, type PodObject, type PodTone } from '../../../model/objects.ts';
 import type { Detail } from './layout.ts';
-import { podEnd, type PodOwner } from './pod-owners.ts';
+import { podNameSuffix, type PodOwner } from './pod-owners.ts';
 
 /** An owner's pods, with the measured widths of their label. */
 export interface PodGroup extends PodOwner {
@@ -39,7 +39,7 @@ const COUNTED_SQUARES = 2;
 const URGENCY: readonly PodTone[] = ['bad', 'waiting', 'ready', 'done'];
 
 /** Whether the group is a single pod without an owner. It shows its own name instead of a group label. */
-const isAlone = ({ name, pods }: PodOwner): boolean => pods.length === 1 && name === podEnd(pods[0]!);
+const isAlone = ({ name, pods }: PodOwner): boolean => pods.length === 1 && name === podNameSuffix(pods[0]!);
 
 /** Whether a run's pods show their names. */
 export const isNamed = ({ group, form }: Pick<PodRun, 'group' | 'form'>): boolean =>
@@ -47,7 +47,7 @@ export const isNamed = ({ group, form }: Pick<PodRun, 'group' | 'form'>): boolea
 
 /** The width of a pod's chip with its name. It includes the marks that precede the name of a failing or simulated pod. */
 const namePx = (pod: PodObject): number =>
-  (podEnd(pod).length + (podTone(pod) === 'bad' ? 2 : 0) + (podSimulation(pod) ? 1 : 0)) * LETTER_PX + FRAME_PX;
+  (podNameSuffix(pod).length + (podTone(pod) === 'bad' ? 2 : 0) + (podSimulation(pod) ? 1 : 0)) * LETTER_PX + FRAME_PX;
 const countPx = (count: number): number => (2 * String(count).length + 1) * LETTER_PX + 4;
 
 function labelPxOf(group: PodGroup, form: Form): number {

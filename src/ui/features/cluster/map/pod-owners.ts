@@ -1,5 +1,5 @@
 /** Groups a node's pods by owner and template version, so that a rollout is visible. */
-import { tileName, type PodObject } from '../../../model/objects.ts';
+import { workloadNameOf, type PodObject } from '../../../model/objects.ts';
 
 /** The pods of one owner in one version. */
 export interface PodOwner {
@@ -25,7 +25,8 @@ function templateOf({ metadata }: PodObject): string {
   const revision = hash && owner?.kind === 'DaemonSet' ? `${owner.name}-${hash}` : hash;
   return `${metadata.namespace}/${revision ?? owner?.name ?? metadata.name}`;
 }
-const workloadOf = (pod: PodObject): string => `${tileName(pod)} ${pod.metadata.namespace} ${pod.metadata.ownerReferences?.[0]?.kind}`;
+const workloadOf = (pod: PodObject): string =>
+  `${workloadNameOf(pod)} ${pod.metadata.namespace} ${pod.metadata.ownerReferences?.[0]?.kind}`;
 
 function grouped(pods: readonly PodObject[], keyOf: (pod: PodObject) => string): Map<string, PodObject[]> {
   const groups = new Map<string, PodObject[]>();
@@ -42,7 +43,7 @@ const youngest = (pods: readonly PodObject[]): string =>
   pods.reduce((latest, { metadata }) => ((metadata.creationTimestamp ?? '') > latest ? (metadata.creationTimestamp ?? '') : latest), '');
 
 /** The name suffix that distinguishes pods with the same owner. A pod without an owner keeps its full name. */
-export function podEnd({ metadata }: PodObject): string {
+export function podNameSuffix({ metadata }: PodObject): string {
   return metadata.ownerReferences?.[0] ? metadata.name.slice(metadata.name.lastIndexOf('-') + 1) : metadata.name;
 }
 
@@ -70,7 +71,12 @@ export function ownersOf(pods: readonly PodObject[], rollouts: ReadonlyMap<strin
   );
   const lines = [...groups].map(([key, own]): PodOwner => {
     const newest = rollouts.get(workloadOf(own[0]!));
-    return { key, name: tileName(own[0]!), pods: own, version: newest === undefined ? '' : newest === templateOf(own[0]!) ? 'new' : 'old' };
+    return {
+      key,
+      name: workloadNameOf(own[0]!),
+      pods: own,
+      version: newest === undefined ? '' : newest === templateOf(own[0]!) ? 'new' : 'old',
+    };
   });
   const placeOf = ({ key, version, pods: own }: PodOwner): string => `${workloadOf(own[0]!)} ${version} ${key}`;
   return lines.sort((a, b) => (placeOf(a) < placeOf(b) ? -1 : 1));

@@ -1,6 +1,6 @@
 /** Decides which pods are drawn on which machine. */
 import { isMirrorPod, type PodObject } from '../../../model/objects.ts';
-import { compareCounted, countedName } from '../../../model/machine-rows.ts';
+import { compareNumberedNames, parseNumberedName } from '../../../model/machine-rows.ts';
 
 /**
  * Groups pods by node name and sorts them by name. Unscheduled pods have the empty key. Mirror pods are skipped, because they're drawn as
@@ -13,7 +13,9 @@ export function podsByNode(pods: Iterable<PodObject>): ReadonlyMap<string, reado
     const node = pod.spec.nodeName ?? '';
     const group = groups.get(node) ?? [];
     groups.set(node, group);
-    group.push({ pod, ...countedName(pod.metadata.name) });
+    group.push({ pod, ...parseNumberedName(pod.metadata.name) });
   }
-  return new Map([...groups].map(([node, group]) => [node, group.sort((a, b) => compareCounted(a, b)).map(({ pod }) => pod)] as const));
+  return new Map(
+    [...groups].map(([node, group]) => [node, group.sort((a, b) => compareNumberedNames(a, b)).map(({ pod }) => pod)] as const),
+  );
 }

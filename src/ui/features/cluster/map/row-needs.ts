@@ -4,7 +4,7 @@ import type { ClusterSpec } from '#spec';
 import type { RowNeeds } from './layout.ts';
 import type { MachineRow } from '../../../model/machine-rows.ts';
 import { drawnComponents } from '../../../model/cluster-summary.ts';
-import { AGENTS, FRONTS } from '../../../model/machine-roles.ts';
+import { AGENTS, ENDPOINT_COMPONENTS } from '../../../model/machine-roles.ts';
 import { isUrgent, type MachineTag } from './machine-tag.ts';
 import type { LineCounter } from './pod-fit.ts';
 
@@ -23,7 +23,7 @@ export function rowNeeds(
       hasPlane: role === 'control-plane',
       ...(role === 'control-plane' && most(['cloud-controller-manager']) > 0 && { hasCloud: true }),
       hasEtcd: most(['etcd']) > 0,
-      fronts: most(FRONTS),
+      fronts: most(ENDPOINT_COMPONENTS),
       hasNoAgents: most(AGENTS) === 0,
       hasNoPods: role === 'host',
       hasFault: machines.some((machine) => isUrgent(tagOf(machine))),

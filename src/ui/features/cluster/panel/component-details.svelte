@@ -5,14 +5,14 @@
   import { componentOf } from '../../../model/cluster-summary.ts';
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
-  import { atOneMoment } from '../../../model/etcd-reach.ts';
+  import { withHighestCommit } from '../../../model/etcd-reach.ts';
   import { componentSentence } from '../../../model/explanations.ts';
   import { ageText, clockText, groupedNumber } from '../../../model/lab-clock.ts';
   import { electionLease, nodeLease } from '../../../model/leases.ts';
   import { withholdsDiagnoses } from '../../../state/neutral.ts';
   import { leaseSentence, whyComponent } from '../../../model/reasons.ts';
   import { componentLabel, stateStyle, roleLabel } from '../../../model/state-styles.ts';
-  import { withoutComponent } from '../../../model/without.ts';
+  import { describeComponentLoss } from '../../../model/without.ts';
   import LessonAbout from './lesson-about.svelte';
   import BreakIt from '../faults/break-it.svelte';
   import ComponentLog from './component-log.svelte';
@@ -46,7 +46,7 @@
   const words = $derived(panelTexts());
   const component = $derived(componentOf(machine, name));
   const look = $derived(stateStyle(component?.state ?? 'absent'));
-  const raft = $derived(atOneMoment(machine.name, component?.raft, lab.machines));
+  const raft = $derived(withHighestCommit(machine.name, component?.raft, lab.machines));
   const since = $derived(lab.machineList.since.get(`${machine.name}/${name}`));
   const otherFacts = $derived(
     Object.entries(component?.facts ?? {})
@@ -94,7 +94,7 @@
   {#if COMPONENT_SCENES[name]}<SceneButton show={COMPONENT_SCENES[name]} />{/if}
   <TalksTo {machine} {name} />
   <RecentActivity machine={machine.name} {name} />
-  <BreakIt {verbs} sentence={withoutComponent(name, machine.name, { machines: lab.machines, faults: lab.faults })} />
+  <BreakIt {verbs} sentence={describeComponentLoss(name, machine.name, { machines: lab.machines, faults: lab.faults })} />
   <LessonAbout thing={name} />
   <StateCharts subject={{ kind: 'component', machine: machine.name, component: name }} />
   <Facts {facts} />

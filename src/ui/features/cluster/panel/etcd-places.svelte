@@ -4,7 +4,7 @@
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { topologyTexts } from '../../../i18n/en/topology.ts';
-  import { etcdPlaces } from '../../../model/topology.ts';
+  import { etcdTopologyOptions } from '../../../model/topology.ts';
   import Button from '../../../components/button.svelte';
 
   const { spec }: { spec: ClusterSpec } = $props();
@@ -14,7 +14,7 @@
 
 <h3>{words.title}</h3>
 <dl class="compact-text">
-  {#each etcdPlaces(spec) as { topology, isHere, cost, survives } (topology)}
+  {#each etcdTopologyOptions(spec) as { topology, isHere, cost, survives } (topology)}
     <dt>
       {words.names[topology]}{#if isHere}<span>, {words.here}</span>{/if}
     </dt>

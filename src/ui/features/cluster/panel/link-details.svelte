@@ -5,7 +5,7 @@
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { talksTo } from '../../../model/explanations.ts';
   import { linkBetween, linkFaultLabel } from '../../../model/fault-groups.ts';
-  import { linkSentence, withoutLink } from '../../../model/links.ts';
+  import { linkSentence, describeLinkLoss } from '../../../model/links.ts';
   import { shortName } from '../../../model/state-styles.ts';
   import BreakIt from '../faults/break-it.svelte';
   import Facts from '../../../components/facts.svelte';
@@ -33,5 +33,5 @@
 
 <DetailsLayout name={words.name(machine.name, other.name)} sentence={linkSentence(machine, other, seen)}>
   <Facts facts={[[panelTexts().facts.state, fault ? linkFaultLabel(fault) : words.healthy], ...new Map(talks)]} />
-  <BreakIt sentence={withoutLink(machine, other, seen)} verbs={linkVerbs(lab.lab, machine.name, other.name, lab.faults)} />
+  <BreakIt sentence={describeLinkLoss(machine, other, seen)} verbs={linkVerbs(lab.lab, machine.name, other.name, lab.faults)} />
 </DetailsLayout>

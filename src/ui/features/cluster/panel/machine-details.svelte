@@ -11,7 +11,7 @@
   import { nodeLease } from '../../../model/leases.ts';
   import { leaseSentence } from '../../../model/reasons.ts';
   import { componentLabel, stateStyle } from '../../../model/state-styles.ts';
-  import { withoutMachine } from '../../../model/without.ts';
+  import { describeMachineLoss } from '../../../model/without.ts';
   import LessonAbout from './lesson-about.svelte';
   import SceneButton from '../scenes/scene-button.svelte';
   import BreakIt from '../faults/break-it.svelte';
@@ -58,7 +58,7 @@
   {#if drawnComponents(machine).includes('kubelet')}<SceneButton show="node" node={machine.name} />{/if}
   <BreakIt
     verbs={faultVerbs('machine', seen)}
-    sentence={isOn ? withoutMachine(machine, { machines: lab.machines, faults: lab.faults }) : kept}
+    sentence={isOn ? describeMachineLoss(machine, { machines: lab.machines, faults: lab.faults }) : kept}
   />
   <LessonAbout thing={machine.roles[0] ?? ''} />
   {#if machine.components.length > 0}

@@ -6,7 +6,7 @@
   import { getViews } from '../../../state/context.ts';
   import { pageCourse } from '../../../state/page-course.ts';
   import { specAddress } from '../../../state/parameters.ts';
-  import { evenNotice, machineCosts } from '../../../model/topology.ts';
+  import { evenMembersNotice, machineCosts } from '../../../model/topology.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { undoTexts } from '../../../i18n/en/undo.ts';
   import Button from '../../../components/button.svelte';
@@ -35,7 +35,7 @@
   let hostNames = $state(first.hosts?.join(', ') ?? '');
   const hosts = $derived(hostNames.split(/[\s,]+/).filter((name) => name !== ''));
   const isBlank = $derived(wanted.controlPlanes === 0);
-  const even = $derived(isBlank ? undefined : evenNotice(wanted));
+  const even = $derived(isBlank ? undefined : evenMembersNotice(wanted));
   const costs = $derived(machineCosts({ ...wanted, hosts }));
   let isConfirming = $state(false);
   /**

@@ -4,8 +4,15 @@
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { podSentence } from '../../../model/explanations.ts';
   import { ageText } from '../../../model/lab-clock.ts';
-  import { tileName, conditionHolds, podStatusLabel, readyText, type ContainerStatus, type PodObject } from '../../../model/objects.ts';
-  import { withoutPod } from '../../../model/without.ts';
+  import {
+    workloadNameOf,
+    conditionHolds,
+    podStatusLabel,
+    readyText,
+    type ContainerStatus,
+    type PodObject,
+  } from '../../../model/objects.ts';
+  import { describePodLoss } from '../../../model/without.ts';
   import { requestApi } from '../../../state/lab/api.ts';
   import LessonAbout from './lesson-about.svelte';
   import SceneButton from '../scenes/scene-button.svelte';
@@ -74,7 +81,7 @@
   <PodOwner {pod} />
   {#if pod.spec.nodeName}<SceneButton show="node" node={pod.spec.nodeName} pod="{namespace}/{name}" />{/if}
   <BreakIt
-    sentence={withoutPod(pod)}
+    sentence={describePodLoss(pod)}
     verbs={[
       {
         title: words.pod.remove,
@@ -86,7 +93,7 @@
       },
     ]}
   />
-  {#if namespace === 'kube-system'}<LessonAbout thing={tileName(pod)} />{/if}
+  {#if namespace === 'kube-system'}<LessonAbout thing={workloadNameOf(pod)} />{/if}
   <StateCharts subject={{ kind: 'pod', pod }} />
   {#if lab.traffic}
     <Lazy load={() => import('../map/traffic/pod-calls.svelte')} props={{ pod, calls: lab.traffic?.calls ?? [] }} />

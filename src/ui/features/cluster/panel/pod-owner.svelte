@@ -3,8 +3,8 @@
   import { getViews } from '../../../state/context.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import { reasonTexts } from '../../../i18n/en/reasons.ts';
-  import { keyOf, tileName, type PodObject } from '../../../model/objects.ts';
-  import { verdictOf } from '../../../model/activity.ts';
+  import { keyOf, workloadNameOf, type PodObject } from '../../../model/objects.ts';
+  import { schedulingDecisionOf } from '../../../model/activity.ts';
   import Button from '../../../components/button.svelte';
 
   const PLURALS: Readonly<Record<string, string>> = {
@@ -23,16 +23,19 @@
   /** Whether the pod belongs to a Deployment. Only the Deployment controller adds this label, so a standalone ReplicaSet's pods lack it. */
   const isDeployments = $derived(pod.metadata.labels?.['pod-template-hash'] !== undefined);
   const plural = $derived(owner?.kind === 'ReplicaSet' && !isDeployments ? 'replicasets' : PLURALS[owner?.kind ?? '']);
-  const name = $derived(tileName(pod));
+  const name = $derived(workloadNameOf(pod));
   const siblings = $derived(
     plural === undefined
       ? []
       : lab.pods.all.filter(
           (each) =>
-            each !== pod && each.metadata.namespace === namespace && each.metadata.ownerReferences !== undefined && tileName(each) === name,
+            each !== pod &&
+            each.metadata.namespace === namespace &&
+            each.metadata.ownerReferences !== undefined &&
+            workloadNameOf(each) === name,
         ),
   );
-  const verdict = $derived(verdictOf(lab.work.decisions.get(pod.metadata.uid ?? '')));
+  const verdict = $derived(schedulingDecisionOf(lab.work.decisions.get(pod.metadata.uid ?? '')));
 </script>
 
 {#if plural}

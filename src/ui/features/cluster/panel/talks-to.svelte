@@ -2,7 +2,7 @@
 <script lang="ts">
   import type { MachineInfo } from '#lab';
   import { getViews } from '../../../state/context.ts';
-  import { partnersOf, type TalkedTo } from '../../../model/explanations.ts';
+  import { partnersOf, type ConnectionPeer } from '../../../model/explanations.ts';
   import { shortName } from '../../../model/state-styles.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import Button from '../../../components/button.svelte';
@@ -11,9 +11,9 @@
   const { machine, name }: { machine: MachineInfo; name: string } = $props();
   const { lab, router } = getViews();
   const others = $derived(partnersOf(name, machine.name, [...lab.machines.values()], lab.spec?.topology ?? 'stacked'));
-  const isBalancer = ({ component }: TalkedTo): boolean => component === 'load-balancer';
+  const isBalancer = ({ component }: ConnectionPeer): boolean => component === 'load-balancer';
 
-  function open(other: TalkedTo): void {
+  function open(other: ConnectionPeer): void {
     if (isBalancer(other)) router.select({ kind: 'machine', machine: other.machine });
     else router.select({ kind: 'component', machine: other.machine, component: other.component });
   }

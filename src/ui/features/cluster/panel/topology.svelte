@@ -2,7 +2,7 @@
 <script lang="ts">
   import { topologyText } from '../../../model/cluster-summary.ts';
   import { getViews } from '../../../state/context.ts';
-  import { evenNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../model/topology.ts';
+  import { evenMembersNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../model/topology.ts';
   import { panelTexts } from '../../../i18n/en/panel.ts';
   import Lazy from '../../../components/lazy.svelte';
   import EtcdPlaces from './etcd-places.svelte';
@@ -55,7 +55,7 @@
   {#if spec.controlPlanes > 0}
     <EtcdPlaces {spec} />
     <Facts {facts} />
-    {#if evenNotice(spec)}<Notice class="compact-text">{evenNotice(spec)}</Notice>{/if}
+    {#if evenMembersNotice(spec)}<Notice class="compact-text">{evenMembersNotice(spec)}</Notice>{/if}
     <h3>{words.cluster.losses}</h3>
     <ul class="plain-list compact-text">
       {#each losses(spec) as loss (loss.of)}

@@ -1,6 +1,6 @@
 /** Turns a recorded etcd election into a sequence diagram. Every arrow is a message that a member really sent. */
 import { replayTexts } from '../../../i18n/en/replay.ts';
-import { byCountedName } from '../../../model/machine-rows.ts';
+import { byNaturalName } from '../../../model/machine-rows.ts';
 import type { FailoverStory } from '../../../model/failover-story.ts';
 import type { Span } from '../../../model/trace/followed-request.ts';
 import { count, text } from '../../../model/trace/span-fields.ts';
@@ -177,7 +177,7 @@ export function electionRecording(election: Election, context: ElectionContext):
     atMs = Math.max(atMs, draft.wallMs - wallMs);
     return { phase: texts.phases[phase], atMs, label, title, caption, note, raw, arrows, marks, states: statesOf(roles) };
   });
-  const members = names.map((name) => ({ name })).sort(byCountedName);
+  const members = names.map((name) => ({ name })).sort(byNaturalName);
   const lanes = [...(client ? [{ id: CLIENT_LANE, name: client.part }] : []), ...members.map(({ name }) => ({ id: name, name: 'etcd' }))];
   return { title: win ? texts.titleWon(win.wallMs - wallMs) : texts.titleOpen, wallMs, lanes, steps };
 }

@@ -1,6 +1,6 @@
 /** Lays out the replay's small map: a grid of machines, with arrows that run in the gaps between them. All sizes are in pixels. Pure. */
 import type { MachineInfo } from '#lab';
-import { byCountedName } from '../../../model/machine-rows.ts';
+import { byNaturalName } from '../../../model/machine-rows.ts';
 import { phaseRuns, placesOf, type Place, type Recording } from './recording.ts';
 
 export const MAP_WIDTH = 382;
@@ -53,7 +53,7 @@ function rowsOf(machines: readonly Pick<MachineInfo, 'name' | 'roles'>[], involv
     );
     const needed = all.filter(({ name }) => involved.has(name));
     const rowCount = Math.max(1, Math.ceil(needed.length / COLUMNS));
-    const shown = [...needed, ...all.filter((machine) => !needed.includes(machine))].slice(0, rowCount * COLUMNS).sort(byCountedName);
+    const shown = [...needed, ...all.filter((machine) => !needed.includes(machine))].slice(0, rowCount * COLUMNS).sort(byNaturalName);
     const names = (rank === 1 ? shown.reverse() : shown).map(({ name }) => name);
     return Array.from({ length: rowCount }, (_, row) => names.slice(row * COLUMNS, (row + 1) * COLUMNS)).filter((row) => row.length > 0);
   });

@@ -11,7 +11,7 @@ import { PAGE_USER_AGENT } from '../../../state/lab/watched-list.svelte.ts';
 import { findRecording, type Found } from './find-recording.ts';
 
 /** The polling interval, in real time. */
-const LOOK_MS = 250;
+const POLL_MS = 250;
 /** Lab milliseconds that a command's span may need to reach the page. */
 const SPAN_WAIT_MS = 2_000;
 
@@ -49,7 +49,7 @@ export class ReplaySearch {
 
   /** Polls until the returned function is called. */
   watch(): () => void {
-    return startTicker(new UpdateScheduler(), () => this.#look(), LOOK_MS);
+    return startTicker(new UpdateScheduler(), () => this.#poll(), POLL_MS);
   }
 
   async runExample(): Promise<void> {
@@ -73,7 +73,7 @@ export class ReplaySearch {
     this.status = this.found ? 'found' : 'none';
   }
 
-  #look(): void {
+  #poll(): void {
     if (this.status !== 'waiting') return;
     const { clock } = this.#views.lab;
     this.found = findRecording(this.#choice, this.#views, this.#expectedUntilMs > 0);

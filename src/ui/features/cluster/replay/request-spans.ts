@@ -2,7 +2,7 @@
 import type { FollowedRequest, Hop, Span } from '../../../model/trace/followed-request.ts';
 import { commandOf, commandsIn } from '../../../model/trace/hops.ts';
 import { count, endMsOf, text } from '../../../model/trace/span-fields.ts';
-import { verdictOf } from '../../../model/activity.ts';
+import { schedulingDecisionOf } from '../../../model/activity.ts';
 
 const WRITING = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 /** POST requests that store nothing. */
@@ -40,7 +40,7 @@ function leadsToPod({ span }: Hop): boolean {
 export function isRequestSettled({ hops }: FollowedRequest, root: Span, nowMs: number): boolean {
   const last = hops.at(-1);
   if (last?.kind === 'status') return true;
-  const isUnschedulable = last?.kind === 'schedule' && !verdictOf(last.span)?.node;
+  const isUnschedulable = last?.kind === 'schedule' && !schedulingDecisionOf(last.span)?.node;
   const quietMs = nowMs - Math.max(...hops.map(({ span = root }) => endMsOf(span)), endMsOf(root));
   return quietMs >= (hops.some(leadsToPod) && !isUnschedulable ? POD_START_MS : REACTION_MS);
 }

@@ -5,7 +5,7 @@ export const MARK_PX = 24;
 /** The shortest lab time that the strip spans. Once more has passed, the scale shrinks and the marks move left. */
 export const SPAN_MIN_MS = 5 * 60_000;
 /** The fraction of a crowded strip that is reserved for the newest marks' labels. */
-const WORDS_SHARE = 0.6;
+const LABELS_SHARE = 0.6;
 
 interface Mark {
   readonly wallMs: number;
@@ -26,13 +26,13 @@ interface Placed<T> {
  * older. Newer marks get labels first.
  */
 export function placeMarks<T extends Mark>(marks: readonly T[], stripPx: number, nowMs: number, chosen = -1): readonly Placed<T>[] {
-  let wordsPx = 0;
+  let labelsPx = 0;
   for (const { labelPx } of marks.toReversed()) {
-    const withItsPx = wordsPx + Math.max(0, labelPx - MARK_PX);
-    if (withItsPx > stripPx * WORDS_SHARE) break;
-    wordsPx = withItsPx;
+    const withItsPx = labelsPx + Math.max(0, labelPx - MARK_PX);
+    if (withItsPx > stripPx * LABELS_SHARE) break;
+    labelsPx = withItsPx;
   }
-  const fitting = Math.min(marks.length, Math.floor((stripPx - wordsPx) / MARK_PX));
+  const fitting = Math.min(marks.length, Math.floor((stripPx - labelsPx) / MARK_PX));
   const first = Math.min(marks.length - fitting, chosen < 0 ? Infinity : chosen);
   const placed = marks.slice(first, first + fitting).map((mark) => ({ mark, leftPx: 0, widthPx: MARK_PX, hasLabel: false }));
   let sparePx = stripPx - fitting * MARK_PX;

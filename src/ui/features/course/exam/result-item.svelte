@@ -6,7 +6,7 @@
   import { examTexts } from '../../../i18n/en/exam.ts';
   import Marked from '../../../i18n/marked.svelte';
   import Blocks from '../steps/blocks.svelte';
-  import { putOnPaper } from '../steps/on-paper.ts';
+  import { setStaticText } from '../steps/static-text.ts';
   import type { PathView } from '../../../state/course/path-view.svelte.ts';
   import GradedTask from '../task/graded-task.svelte';
   import { openTask } from '../../../state/course/open-task.ts';
@@ -32,7 +32,7 @@
     // Load a microtask later, because the course gets the new language in an effect that runs after this code.
     return isTest ? undefined : Promise.resolve([id, seed] as const).then((task) => views.learning.course!.practice.task(...task));
   }
-  putOnPaper();
+  setStaticText();
 </script>
 
 <details open={isFirst} data-item={id}>

@@ -6,10 +6,10 @@
   import Line from './line.svelte';
   import ManifestButton from './manifest-button.svelte';
   import MarkNotes from './mark-notes.svelte';
-  import { getPaper } from './on-paper.ts';
+  import { getStaticText } from './static-text.ts';
 
   const { blocks, at }: { blocks: readonly Block[]; at: number } = $props();
-  const paper = getPaper();
+  const paper = getStaticText();
   const hasCluster = paper?.hasCluster ?? true;
 </script>
 

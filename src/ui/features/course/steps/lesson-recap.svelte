@@ -3,11 +3,11 @@
   import type { Lesson } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Line from './line.svelte';
-  import { getPaper } from './on-paper.ts';
+  import { getStaticText } from './static-text.ts';
   import Icon from '../../../components/icon.svelte';
 
   const { lesson }: { lesson: Lesson } = $props();
-  const isPrinted = getPaper() !== undefined;
+  const isPrinted = getStaticText() !== undefined;
   const texts = $derived(learnTexts().end);
   const at = $derived(lesson.steps.length);
 </script>

@@ -28,11 +28,11 @@ import type { MapTarget } from './map-targets.ts';
 import { openLesson } from '../../../state/course/open-lesson.ts';
 import { mayDiscard } from '../../../state/course/leave-task.ts';
 import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
-import { isReading } from '../../../state/router/router.svelte.ts';
+import { showsNoCluster } from '../../../state/router/router.svelte.ts';
 import type { OpenFiles } from '../../workbench/workspace/open-files.svelte.ts';
 
 /** Something that a step asks the learner to do: `guess`, `act`, or the key of a command. */
-type Task = string;
+type StepAction = string;
 
 export class LessonView {
   readonly #views: Views;
@@ -49,7 +49,7 @@ export class LessonView {
   /** The commands of the step on screen, including those in its hints and its "Why" section. */
   readonly commands: readonly StepCommand[];
   /** The step's remaining actions, in order. */
-  readonly tasksLeft: readonly Task[];
+  readonly tasksLeft: readonly StepAction[];
   /** The values that the learner has entered for placeholders. */
   readonly filledIn = new SvelteMap<string, string>();
   #chosen = $state(0);
@@ -143,7 +143,7 @@ export class LessonView {
     return this.mayRun ? this.commands.filter(({ block }) => among.includes(block)).map(({ key }) => key) : [];
   }
 
-  #listTasksLeft(): Task[] {
+  #listTasksLeft(): StepAction[] {
     const { step, isPassed } = this;
     if (!step) return [];
     const { text, before } = step;
@@ -161,7 +161,7 @@ export class LessonView {
       this.commands.some(({ key: each, block }) => each === key && block.output?.runsUntilStopped) &&
       this.keysIn(text.slice(0, before.act)).at(-1) === key &&
       !!step.act;
-    const isDone = (task: Task): boolean =>
+    const isDone = (task: StepAction): boolean =>
       task === 'act'
         ? this.isOpen && this.now.hasActed
         : this.runs.runOf(task) !== undefined && (!this.runs.isBusy(task) || staysOpen(task));
@@ -337,14 +337,14 @@ export class LessonView {
 
   async resetStep(step = this.at): Promise<void> {
     if (!(await this.#mayGoBackTo(step))) return;
-    await this.#uncover();
+    await this.#closeReplayAndCompare();
     await this.attempt(() => this.#views.learning.course?.resetStep(step + 1));
   }
 
   /** Runs the actions of the step's button. A small screen switches to the scene meanwhile, unless the step is about terminal output. */
   async act(): Promise<void> {
     const { layout, router } = this.#views;
-    await this.#uncover();
+    await this.#closeReplayAndCompare();
     await this.#saveFile();
     if (layout.isCompact && !layout.isReadingStep) router.showTab('view');
     await this.attempt(() => this.session.act());
@@ -356,7 +356,7 @@ export class LessonView {
    * be saved.
    */
   async #prepareRun(): Promise<boolean> {
-    await this.#uncover();
+    await this.#closeReplayAndCompare();
     await this.#saveFile();
     // In an author's own lesson, save every open file, because its links and manifests can open any file.
     if (isOwnLesson(this.lesson.id) && this.#views.workbench.hasTabs) {
@@ -388,7 +388,7 @@ export class LessonView {
     const { terminals } = this.#views;
     const key = this.runs.keyOf(line);
     if (key !== undefined) return this.run(key);
-    await this.#uncover();
+    await this.#closeReplayAndCompare();
     const status = terminals.front?.tracker?.status;
     if (line === 'exit' && status !== 'login') return;
     if (status === 'ready' || status === 'typed' || line === 'exit') terminals.front?.run(line);
@@ -421,7 +421,7 @@ export class LessonView {
       const files = await this.#editor();
       await files.open(path, layout.isCompact);
       if (layout.isCompact) files.reveal();
-      else if (this.at === at && !isReading(this.#views.router.stage) && this.#views.router.stage !== 'files')
+      else if (this.at === at && !showsNoCluster(this.#views.router.stage) && this.#views.router.stage !== 'files')
         layout.show({ editor: true });
     });
   }
@@ -441,7 +441,7 @@ export class LessonView {
   }
 
   /** Closes an open replay or comparison, because both pause the lesson's cluster. */
-  async #uncover(): Promise<void> {
+  async #closeReplayAndCompare(): Promise<void> {
     const { router } = this.#views;
     if (router.stage !== 'compare' && !router.replay) return;
     if (router.stage === 'compare') router.navigate({ stage: router.home });

@@ -8,12 +8,12 @@
   import InlineRun from './inline-run.svelte';
   import LabLink from './lab-link.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
-  import { getPaper } from './on-paper.ts';
+  import { getStaticText } from './static-text.ts';
   import SeeLink from './see-link.svelte';
   import LessonImage from './lesson-image.svelte';
 
   const { parts, at, isPlain = false }: { parts: readonly Inline[]; at: number; isPlain?: boolean } = $props();
-  const paper = getPaper();
+  const paper = getStaticText();
   const open = paper ? undefined : getLesson();
   const view = paper ?? open!;
   const step = $derived(open && !isPlain ? stepAt(open.lesson, at) : undefined);

@@ -20,7 +20,7 @@ export function mapTargetAt(element: EventTarget | null): MapTarget | undefined 
 const namesMachine = (name: string, machine: string): boolean => name === machine || name === machine.replace(/-\d+$/, '');
 
 /** Whether a link's target matches a map item. */
-export function means(target: string, mapTarget: MapTarget | undefined): boolean {
+export function matchesTarget(target: string, mapTarget: MapTarget | undefined): boolean {
   if (!mapTarget) return false;
   const [first = '', component] = target.split('/');
   if (component) return namesMachine(first, mapTarget.machine) && mapTarget.components.includes(component);
@@ -28,9 +28,9 @@ export function means(target: string, mapTarget: MapTarget | undefined): boolean
 }
 
 /** Highlights the map items that match a target, and returns a function that removes the highlight. */
-export function light(target: string): () => void {
+export function highlightTarget(target: string): () => void {
   const meant = (name: string): Element[] =>
-    [...document.querySelectorAll('[data-thing]')].filter((each) => means(name, mapTargetAt(each)));
+    [...document.querySelectorAll('[data-thing]')].filter((each) => matchesTarget(name, mapTargetAt(each)));
   const exact = meant(target);
   // A small map omits node agents, so their machine is highlighted instead.
   const lit = exact.length > 0 ? exact : meant(target.split('/')[0]!);

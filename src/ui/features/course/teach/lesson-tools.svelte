@@ -8,7 +8,7 @@
   import OwnFileButton from './own-file-button.svelte';
   import PaperButtons from './paper-buttons.svelte';
   import { Task } from '../../../components/task.svelte.ts';
-  import { checkText } from './written.ts';
+  import { checkText } from './source-text.ts';
   import Button from '../../../components/button.svelte';
   import Notice from '../../../components/notice.svelte';
 

@@ -6,7 +6,7 @@
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import { teachTexts } from '../../../i18n/en/teach.ts';
   import Line from '../steps/line.svelte';
-  import { templateText } from './written.ts';
+  import { templateText } from './source-text.ts';
 
   const { guess, at, isKey }: { guess: Guess; at: number; isKey: boolean } = $props();
   const texts = $derived(teachTexts().paper);

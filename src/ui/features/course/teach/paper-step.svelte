@@ -7,7 +7,7 @@
   import Line from '../steps/line.svelte';
   import Solution from '../steps/solution.svelte';
   import PaperGuess from './paper-guess.svelte';
-  import { templateText } from './written.ts';
+  import { templateText } from './source-text.ts';
 
   const { step, at, isKey, isYourTurn = false }: { step: Step; at: number; isKey: boolean; isYourTurn?: boolean } = $props();
   const texts = $derived(teachTexts().paper);

@@ -10,7 +10,7 @@
   import { reasonOf } from '../../../i18n/reason-of.ts';
   import LessonIntro from '../steps/lesson-intro.svelte';
   import LessonRecap from '../steps/lesson-recap.svelte';
-  import { putOnPaper } from '../steps/on-paper.ts';
+  import { setStaticText } from '../steps/static-text.ts';
   import PaperStep from './paper-step.svelte';
   import Button from '../../../components/button.svelte';
 
@@ -21,7 +21,7 @@
   let dialog: Dialog;
   let hasVariants = $state(false);
   const reading = $derived(read(Math.abs(Math.trunc(chosenSeed))));
-  putOnPaper(undefined, () => isKey);
+  setStaticText(undefined, () => isKey);
 
   async function read(ofSeed: number) {
     const lesson = await course.lesson(id, ofSeed);

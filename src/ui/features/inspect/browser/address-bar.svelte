@@ -1,10 +1,10 @@
 <!-- The browser panel's address bar. The user types an address, or picks one from the cluster's Ingresses, HTTPRoutes and Services. -->
 <script lang="ts">
   import { browserTexts } from '../../../i18n/en/browser.ts';
-  import { ingressAddresses, routeAddresses, serviceAddresses, type Known } from '../../../model/browsable-addresses.ts';
+  import { ingressAddresses, routeAddresses, serviceAddresses, type RoutingObjects } from '../../../model/browsable-addresses.ts';
   import Button from '../../../components/button.svelte';
 
-  const { address, known, open }: { address: string; known: Known; open: (address: string) => void } = $props();
+  const { address, known, open }: { address: string; known: RoutingObjects; open: (address: string) => void } = $props();
   const words = $derived(browserTexts());
   const offers = $derived({
     Ingress: known.ingresses.flatMap(ingressAddresses),

@@ -3,11 +3,11 @@
   import { browserTexts } from '../../../i18n/en/browser.ts';
   import { headerOf } from './exchange.ts';
   import PageFrame from './page-frame.svelte';
-  import type { Visited } from './tab.svelte.ts';
+  import type { PageLoad } from './tab.svelte.ts';
   import ToggleGroup from '../../../components/toggle-group.svelte';
 
   const FORMS = ['page', 'text', 'headers'] as const;
-  const { visited, follow }: { visited: Visited; follow: (to: string, body?: string) => void } = $props();
+  const { visited, follow }: { visited: PageLoad; follow: (to: string, body?: string) => void } = $props();
   const { answer } = $derived(visited);
   const words = $derived(browserTexts());
   const isHtml = $derived(headerOf(answer, 'content-type')?.includes('html') ?? /^\s*</.test(answer.text));

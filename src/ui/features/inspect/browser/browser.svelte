@@ -8,7 +8,7 @@
   import AddressBar from './address-bar.svelte';
   import Answer from './answer.svelte';
   import { linkOf, Tab } from './tab.svelte.ts';
-  import WayTaken from './way-taken.svelte';
+  import RequestRoute from './request-route.svelte';
   import { urlOf, type Reachable } from '../../../model/browsable-addresses.ts';
   import { getViews } from '../../../state/context.ts';
   import { Api } from '../dashboard/api.svelte.ts';
@@ -113,7 +113,7 @@
       <samp>{visited.answer.text}</samp>
       {#if visited.answer.exitCode === CURL_UNTRUSTED}<Button onclick={trust}>{words.trust}</Button>{/if}
     {/if}
-    <WayTaken {visited} />
+    <RequestRoute {visited} />
   {/if}
 </div>
 

@@ -1,12 +1,12 @@
 /** Sends one request for the browser panel, either with curl on the workstation or through the API server's proxy. */
 import type { Lab } from '#lab';
-import { portOf, type Way } from '../../../model/browsable-addresses.ts';
+import { portOf, type AccessRoute } from '../../../model/browsable-addresses.ts';
 import { quoted } from '../../../model/shell-quote.ts';
 
 const ACCEPTED = 'text/html,*/*';
 const TIMEOUT_SECONDS = 20;
 /** Responses are truncated after this many characters. */
-const ANSWER_MAX = 200_000;
+const RESPONSE_LENGTH_MAX = 200_000;
 
 /** A request of the simulated browser. With a `body`, it's a form POST. */
 export interface BrowserRequest {
@@ -17,7 +17,7 @@ export interface BrowserRequest {
 }
 
 /** A response. If none arrived, `status` is undefined, `text` is the error message, and `exitCode` is curl's. */
-export interface Answer {
+export interface BrowserResponse {
   readonly status?: string;
   readonly headers: readonly (readonly [string, string])[];
   readonly text: string;
@@ -26,12 +26,12 @@ export interface Answer {
 }
 
 /** Returns the URL that is actually requested. */
-export function targetOf({ protocol, host, pathname, search }: URL, { by, at }: Way): string {
+export function targetOf({ protocol, host, pathname, search }: URL, { by, at }: AccessRoute): string {
   return `${by === 'proxy' ? `localhost:8001${at}` : `${protocol}//${by === 'nodePort' || by === 'loadBalancer' ? at : host}`}${pathname}${search}`;
 }
 
 /** Builds the request's curl command. Every argument that a page can influence is quoted. */
-export function curlLine({ url, body, cookie, isTrusted }: BrowserRequest, way: Way): string {
+export function curlLine({ url, body, cookie, isTrusted }: BrowserRequest, way: AccessRoute): string {
   const words = [
     way.by === 'proxy' && 'kubectl proxy & sleep 1;',
     'curl -i',
@@ -45,7 +45,7 @@ export function curlLine({ url, body, cookie, isTrusted }: BrowserRequest, way: 
   return words.filter(Boolean).join(' ') + (way.by === 'proxy' ? '; kill $!' : '');
 }
 
-async function byProxy(lab: Lab, { url, body }: BrowserRequest, { at }: Way, signal: AbortSignal): Promise<Answer> {
+async function byProxy(lab: Lab, { url, body }: BrowserRequest, { at }: AccessRoute, signal: AbortSignal): Promise<BrowserResponse> {
   const headers = { accept: ACCEPTED, ...(body !== undefined && { 'content-type': 'application/x-www-form-urlencoded' }) };
   const response = await lab.fetch(at + url.pathname + url.search, {
     signal,
@@ -54,24 +54,29 @@ async function byProxy(lab: Lab, { url, body }: BrowserRequest, { at }: Way, sig
   });
   const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
   let text = '';
-  while (reader && text.length <= ANSWER_MAX) {
+  while (reader && text.length <= RESPONSE_LENGTH_MAX) {
     const { value, done } = await reader.read();
     if (done) break;
     text += value;
   }
   await reader?.cancel();
-  return { status: `${response.status}`, headers: [...response.headers], text: text.slice(0, ANSWER_MAX), isCut: text.length > ANSWER_MAX };
+  return {
+    status: `${response.status}`,
+    headers: [...response.headers],
+    text: text.slice(0, RESPONSE_LENGTH_MAX),
+    isCut: text.length > RESPONSE_LENGTH_MAX,
+  };
 }
 
 /** Sends a request and returns its response. Rejects if the workstation or the API server is unreachable. */
-export async function exchange(lab: Lab, request: BrowserRequest, way: Way, signal: AbortSignal): Promise<Answer> {
+export async function exchange(lab: Lab, request: BrowserRequest, way: AccessRoute, signal: AbortSignal): Promise<BrowserResponse> {
   if (way.by === 'proxy') return byProxy(lab, request, way, signal);
   const enough = new AbortController();
   signal.addEventListener('abort', () => enough.abort(), { once: true });
   let length = 0;
   const onOutput = ({ text }: { text: string }): void => {
     length += text.length;
-    if (length > ANSWER_MAX) enough.abort();
+    if (length > RESPONSE_LENGTH_MAX) enough.abort();
   };
   const line = `${curlLine(request, way)} -sS -m ${TIMEOUT_SECONDS} -H 'Accept: ${ACCEPTED}'`;
   const { stdout, stderr, exitCode } = await lab.run(line, { session: 'browser', signal: enough.signal, onOutput });
@@ -82,9 +87,9 @@ export async function exchange(lab: Lab, request: BrowserRequest, way: Way, sign
   return {
     status: first.replace(/^\S+ /, ''),
     headers,
-    text: stdout.slice(end + 4, ANSWER_MAX),
-    isCut: length > ANSWER_MAX || exitCode !== 0,
+    text: stdout.slice(end + 4, RESPONSE_LENGTH_MAX),
+    isCut: length > RESPONSE_LENGTH_MAX || exitCode !== 0,
   };
 }
 
-export const headerOf = ({ headers }: Answer, name: string): string | undefined => headers.find(([key]) => key === name)?.[1];
+export const headerOf = ({ headers }: BrowserResponse, name: string): string | undefined => headers.find(([key]) => key === name)?.[1];

@@ -22,7 +22,7 @@ export interface Access {
   readonly name?: string;
 }
 
-export interface Send {
+export interface ApiWriteRequest {
   readonly method: 'POST' | 'PUT' | 'PATCH' | 'DELETE';
   readonly path: string;
   readonly body?: unknown;
@@ -76,7 +76,7 @@ export class Api {
   }
 
   /** Sends a write request, and returns the response body. */
-  send({ method, path, body, type, accept = 'application/json' }: Send): Promise<string> {
+  send({ method, path, body, type, accept = 'application/json' }: ApiWriteRequest): Promise<string> {
     const own = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json';
     const headers = { accept, 'content-type': type ?? own };
     return this.#request(path, {

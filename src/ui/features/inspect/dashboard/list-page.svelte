@@ -10,7 +10,7 @@
   import NamespaceChoice from './namespace-choice.svelte';
   import { accessTo, refusalsOf } from './permission.svelte.ts';
   import Refusals from './refusals.svelte';
-  import { placed } from './table-columns.ts';
+  import { layOutColumns } from './table-columns.ts';
   import { listPath, pluralKindName, type Resource } from './resources.ts';
   import ResourceTable from './resource-table.svelte';
   import Broken from './states/broken.svelte';
@@ -45,7 +45,7 @@
   const list = $derived(new WatchedList<TableRow>(path, { form, batched: lab.batched }));
   const rows = $derived([...list.items.values()]);
   const hasNamespaces = $derived(resource.isNamespaced && namespace === '');
-  const all = $derived(placed(columns, rows, { availablePx: widthPx - EDGES_PX, hasNamespaces, isWide, chosen }));
+  const all = $derived(layOutColumns(columns, rows, { availablePx: widthPx - EDGES_PX, hasNamespaces, isWide, chosen }));
   const shown = $derived(all.filter(({ isShown }) => isShown));
   const refusals = refusalsOf(() => [accessTo({ resource, namespace: namespace || 'default' }, 'create')]);
   const flag = $derived(resource.isNamespaced ? (namespace === '' ? ' -A' : ` -n ${namespace}`) : '');

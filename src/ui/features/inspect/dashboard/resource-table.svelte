@@ -8,7 +8,7 @@
   import SortHead from './sort-head.svelte';
   import type { PlacedColumn } from './table-columns.ts';
   import Row from './table-row.svelte';
-  import { arranged, idOf, type Column, type Order, type TableRow } from './table-rows.ts';
+  import { filterAndSort, idOf, type Column, type Order, type TableRow } from './table-rows.ts';
   import { getDashboard } from './context.ts';
   import Button from '../../../components/button.svelte';
 
@@ -27,7 +27,7 @@
   /** The sort order. By default, Events are sorted by their first column, Last Seen, and other kinds by namespace. */
   const order = $derived(chosen ?? { column: resource.kind === 'Event' ? (columns[0]?.name ?? '') : 'Namespace', isDown: false });
   const sorting = $derived({ order, keys: new WeakMap<TableRow, string>() });
-  const matching = $derived(arranged(rows, columns, filter.query, sorting.order, sorting.keys));
+  const matching = $derived(filterAndSort(rows, columns, filter.query, sorting.order, sorting.keys));
   const rowWindow = new RowWindow(
     () => matching,
     () => JSON.stringify([order, filter.query]),

@@ -1,6 +1,6 @@
 /** A Deployment's revisions: its ReplicaSets, each with the pod template that a rollback would restore. */
 import type { AnyObject, ShownObject } from './context.ts';
-import type { Send } from './api.svelte.ts';
+import type { ApiWriteRequest } from './api.svelte.ts';
 import { objectPath } from './resources.ts';
 
 interface Template {
@@ -25,7 +25,7 @@ export function revisionsOf(name: string, sets: Iterable<AnyObject>): readonly R
 }
 
 /** Builds the same patch as `kubectl rollout undo`: the old template without its pod-template-hash label. */
-export function rollBackTo({ template: { metadata, spec } }: Revision, { resource, namespace, name }: ShownObject): Send {
+export function rollBackTo({ template: { metadata, spec } }: Revision, { resource, namespace, name }: ShownObject): ApiWriteRequest {
   const labels = Object.fromEntries(Object.entries(metadata?.labels ?? {}).filter(([key]) => key !== 'pod-template-hash'));
   const value = { ...(metadata && { metadata: { ...metadata, labels } }), spec };
   return {

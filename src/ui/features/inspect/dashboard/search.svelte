@@ -6,7 +6,7 @@
   import { getViews } from '../../../state/context.ts';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import { getDashboard } from './context.ts';
-  import { placesOf, type Found } from './found.ts';
+  import { kindAndMachineResults, type SearchResult } from './search-results.ts';
   import { listPath, RESOURCE_GROUPS, type Resource } from './resources.ts';
 
   const SHOWN = 12;
@@ -18,10 +18,10 @@
   const { api } = getDashboard();
   let query = $state('');
   let at = $state(0);
-  let objects = $state.raw<readonly Found[]>([]);
+  let objects = $state.raw<readonly SearchResult[]>([]);
   let problems = $state.raw<readonly string[]>([]);
   const resources = $derived([...RESOURCE_GROUPS.flatMap((group) => group.resources), ...defined]);
-  const places = $derived(placesOf(router, resources, [...lab.machines.keys()]));
+  const places = $derived(kindAndMachineResults(router, resources, [...lab.machines.keys()]));
   const found = $derived.by(() => {
     const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
     const matches = [...places, ...objects].filter(({ title, about }) =>
@@ -31,7 +31,7 @@
   });
 
   /** Requests only the objects' metadata. */
-  async function readNames(resource: Resource): Promise<readonly Found[]> {
+  async function readNames(resource: Resource): Promise<readonly SearchResult[]> {
     const accept = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io,application/json';
     const { items } = JSON.parse(await api.text(listPath(resource, ''), accept)) as {
       items: { metadata: { name: string; namespace?: string } }[];
@@ -51,7 +51,7 @@
       );
   });
 
-  function choose(one: Found | undefined): void {
+  function choose(one: SearchResult | undefined): void {
     if (!one) return;
     onClose();
     one.go();

@@ -34,7 +34,7 @@ const rankOf = ({ name, index }: { name: string; index: number }): number =>
   index === 0 ? -1 : NEEDED.includes(name) ? NEEDED.indexOf(name) : NEEDED.length + 1 + SHOWN_IF_ROOM.indexOf(name);
 
 /** Returns every column in display order, with its width and visibility. */
-export function placed(columns: readonly Column[], rows: readonly TableRow[], options: ColumnOptions): readonly PlacedColumn[] {
+export function layOutColumns(columns: readonly Column[], rows: readonly TableRow[], options: ColumnOptions): readonly PlacedColumn[] {
   const { availablePx, hasNamespaces, isWide, chosen } = options;
   const all = columns.map((column, index) => ({ ...column, index, widthPx: 0, isShown: false }));
   if (hasNamespaces) all.splice(1, 0, { name: 'Namespace', type: 'string', priority: 0, index: -1, widthPx: 0, isShown: false });

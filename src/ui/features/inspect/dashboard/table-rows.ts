@@ -97,7 +97,7 @@ function keyFor(columns: readonly Column[], { column }: Order): (row: TableRow) 
  * Returns the sorted rows that match every word of `filter`, as text or as a label such as `app=web`. `keys` caches the sort keys for this
  * order.
  */
-export function arranged(
+export function filterAndSort(
   rows: Iterable<TableRow>,
   columns: readonly Column[],
   filter: string,

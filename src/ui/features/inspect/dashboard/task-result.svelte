@@ -1,7 +1,7 @@
 <!-- Shows a task's result and the equivalent kubectl command. Until a task has run, it shows `idleLine`. -->
 <script lang="ts">
   import type { Task } from '../../../components/task.svelte.ts';
-  import SameLine from './same-line.svelte';
+  import EquivalentCommand from './equivalent-command.svelte';
   import { dashboardTexts } from '../../../i18n/en/dashboard.ts';
   import Notice from '../../../components/notice.svelte';
 
@@ -11,7 +11,7 @@
 {#if task.error}<Notice tone="error">{task.error.message}</Notice>{/if}
 {#if task.isBusy}<p class="soft">{dashboardTexts().asking}</p>{/if}
 {#if task.message}<p role="status">{task.message()}</p>{/if}
-{#if task.command || idleLine}<SameLine line={task.command || idleLine} requests={task.requests} />{/if}
+{#if task.command || idleLine}<EquivalentCommand line={task.command || idleLine} requests={task.requests} />{/if}
 
 <style>
   p {

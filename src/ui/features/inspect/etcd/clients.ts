@@ -1,6 +1,6 @@
 /** Merges the client lists of all etcd members. */
 import type { MachineInfo } from '#lab';
-import type { Insides } from './side-by-side.ts';
+import type { MemberStates } from './log-comparison.ts';
 
 /** A client, identified by its origin and its certificate's common name. */
 interface Client {
@@ -12,7 +12,7 @@ interface Client {
 }
 
 /** Returns the clients sorted by origin. A client on a powered-off machine counts as disconnected, even before etcd notices. */
-export function clientsOf(insides: Insides, machines: readonly MachineInfo[]): Client[] {
+export function clientsOf(insides: MemberStates, machines: readonly MachineInfo[]): Client[] {
   const found = new Map<string, Client>();
   for (const [member, { clients }] of insides) {
     for (const { address, commonName, connections } of clients) {

@@ -15,14 +15,14 @@
   import KeySpace from './key-space.svelte';
   import Leases from './leases.svelte';
   import Maintenance from './maintenance.svelte';
-  import { MemberInsides } from './member-insides.svelte.ts';
+  import { MemberInspector } from './member-inspector.svelte.ts';
   import Members from './members.svelte';
-  import { bestFirst } from './side-by-side.ts';
+  import { bestFirst } from './log-comparison.ts';
   import Watchers from './watchers.svelte';
-  import WhoTalks from './who-talks.svelte';
+  import ClientList from './client-list.svelte';
 
   const { lab, parameters } = getViews();
-  const insides = new MemberInsides();
+  const insides = new MemberInspector();
   const best = $derived(bestFirst(insides.members)[0]);
   const second = $derived(Math.floor(lab.nowMs / 1_000));
   /** Whether to show the keys first. With only one member, there are no Raft logs to compare. */
@@ -53,7 +53,7 @@
       <div class="parts">
         {#if !areKeysFirst}<div class="wide"><KeySpace /></div>{/if}
         {#if best}
-          <WhoTalks insides={insides.members} />
+          <ClientList insides={insides.members} />
           <div class="pair"><Watchers insides={insides.members} /><Leases member={best} /></div>
           <div class="pair"><Maintenance member={best} /></div>
         {/if}

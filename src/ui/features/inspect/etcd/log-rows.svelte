@@ -3,11 +3,11 @@
   import type { etcdInside } from '#lab';
   import { etcdTexts } from '../../../i18n/en/etcd.ts';
   import { groupedNumber } from '../../../model/lab-clock.ts';
-  import { bestFirst, entryAt, heldBy, type Held, type Insides } from './side-by-side.ts';
+  import { bestFirst, entryAt, entryStateOn, type EntryState, type MemberStates } from './log-comparison.ts';
   import type { IconName } from '../../../components/icons.ts';
   import Icon from '../../../components/icon.svelte';
 
-  const MARKS: Readonly<Record<Held, IconName>> = {
+  const MARKS: Readonly<Record<EntryState, IconName>> = {
     committed: 'Check',
     written: 'Circle',
     received: 'CircleDashed',
@@ -15,7 +15,7 @@
     missing: 'X',
   };
 
-  const { insides, indexes, names }: { insides: Insides; indexes: readonly number[]; names: readonly string[] } = $props();
+  const { insides, indexes, names }: { insides: MemberStates; indexes: readonly number[]; names: readonly string[] } = $props();
   const texts = $derived(etcdTexts().log);
   const requestOf = (entry: etcdInside.Entry | undefined): string => (entry ? entry.request || texts.newLeader : '');
 </script>
@@ -32,7 +32,7 @@
         {@const member = insides.get(name)}
         {#if member}
           {@const entry = entryAt(member, index)}
-          {@const held = heldBy(member, index)}
+          {@const held = entryStateOn(member, index)}
           <td title={requestOf(entry)}>
             {#if entry}<span class="term soft">{texts.term(entry.term)}</span>{/if}
             {#if entry && entry.term !== leading?.term}

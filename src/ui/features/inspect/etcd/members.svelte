@@ -8,11 +8,11 @@
   import { groupedNumber } from '../../../model/lab-clock.ts';
   import { stateStyle, roleLabel } from '../../../model/state-styles.ts';
   import LogRows from './log-rows.svelte';
-  import type { Insides } from './side-by-side.ts';
+  import type { MemberStates } from './log-comparison.ts';
   import Button from '../../../components/button.svelte';
   import Icon from '../../../components/icon.svelte';
 
-  const { insides, indexes }: { insides: Insides; indexes: readonly number[] } = $props();
+  const { insides, indexes }: { insides: MemberStates; indexes: readonly number[] } = $props();
   const { lab, router } = getViews();
   const texts = $derived(etcdTexts().members);
   const reach = $derived(etcdReach(lab.machines, lab.faults));

@@ -3,9 +3,9 @@
   import { etcdTexts } from '../../../i18n/en/etcd.ts';
   import TypeLine from '../../workbench/terminal/type-line.svelte';
   import { lineOf } from './etcdctl.ts';
-  import type { Insides } from './side-by-side.ts';
+  import type { MemberStates } from './log-comparison.ts';
 
-  const { insides }: { insides: Insides } = $props();
+  const { insides }: { insides: MemberStates } = $props();
   const texts = $derived(etcdTexts().watchers);
 </script>
 

@@ -1,7 +1,7 @@
 /** Builds the URL of a stored cluster. */
 
 /** Parameters that would replace the stored cluster, or run something on it. */
-const OF_ONE_CLUSTER = [
+const CLUSTER_PARAMETERS = [
   'kubernetesVersion',
   'topology',
   'controlPlanes',
@@ -21,7 +21,7 @@ const OF_ONE_CLUSTER = [
 /** Returns the query string that opens a stored cluster, keeping the page's display parameters. */
 export function clusterAddress(search: string, cluster: string): string {
   const query = new URLSearchParams(search);
-  for (const name of [...OF_ONE_CLUSTER, 'ephemeral']) query.delete(name);
+  for (const name of [...CLUSTER_PARAMETERS, 'ephemeral']) query.delete(name);
   query.set('cluster', cluster);
   return `?${query}`;
 }

@@ -98,12 +98,12 @@
   });
   $effect(() => {
     if (!isShown || isCovered || session.state === 'loading' || !terminals.isKeyboardWanted) return;
-    terminals.takeKeyboard();
+    terminals.clearFocusRequest();
     if (terminals.isTranscript) shell?.querySelector('input')?.focus();
     else session.focus();
   });
   $effect(() => session.setScreenReaderMode(terminals.isScreenReaderMode && session.state !== 'loading'));
-  $effect(() => session.read(terminals.isTranscript && isShown));
+  $effect(() => session.setTranscriptShown(terminals.isTranscript && isShown));
   $effect(() => {
     if (tabId !== terminals.tabForLines || session.state !== 'open' || lab.phase !== 'ready' || terminals.waitingLines.length === 0) return;
     if (session.hasPrompted || session.tracker?.current) session.typeLines(terminals.takeLines(!session.hasPrompted));

@@ -269,7 +269,7 @@ export class ShellSession implements Shell {
   }
 
   /** Sets whether the transcript is visible. `lines` is only updated while it is. */
-  read(isRead: boolean): void {
+  setTranscriptShown(isRead: boolean): void {
     this.#isTranscriptShown = isRead;
     if (isRead) this.#batch.request();
   }

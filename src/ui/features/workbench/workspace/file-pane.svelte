@@ -42,7 +42,7 @@
 
   $effect(() => {
     if (files.focused !== tab || files.active !== tab) return;
-    files.takeFocus();
+    files.clearFocusRequest();
     editor?.focus();
   });
   // Close the review when the text changes, because its diff is then outdated. An error stays in view while the user fixes it.

@@ -76,10 +76,10 @@ export class OpenFiles {
    */
   #followAttempt(): void {
     this.#attempt = this.#views.learning.attempt;
-    this.#putAway(this.#all.filter(({ place, source }) => !place.key.startsWith('cluster/') && !source?.release));
+    this.#closeKeepingDrafts(this.#all.filter(({ place, source }) => !place.key.startsWith('cluster/') && !source?.release));
   }
 
-  #putAway(tabs: readonly Tab[]): void {
+  #closeKeepingDrafts(tabs: readonly Tab[]): void {
     for (const { draftId } of tabs) this.#views.recovered.release(draftId);
     this.#all = this.#all.filter((tab) => !tabs.includes(tab));
   }
@@ -102,7 +102,7 @@ export class OpenFiles {
       const [open, draft] = [this.#tabAt(path), drafted.find((each) => each.path === path)];
       // Keep a tab that is already open, such as a lesson step's file, unless it's unedited and there's a draft to replace it.
       if (open && (!draft || open === draft || open.isDirty)) continue;
-      if (open) this.#putAway([open]);
+      if (open) this.#closeKeepingDrafts([open]);
       const tab = draft ?? new Tab(path, undefined, place);
       tab.source = this.#sourceOf(tab);
       this.#all = [...this.#all, tab];
@@ -135,7 +135,7 @@ export class OpenFiles {
     return () => void (this.element === element && (this.element = undefined));
   }
 
-  takeFocus(): void {
+  clearFocusRequest(): void {
     this.focused = undefined;
   }
 
@@ -225,7 +225,7 @@ export class OpenFiles {
     tab.source?.release?.(workspaceTexts().terminal.interrupted);
     tab.source = undefined;
     if (!tab.isDirty) this.discard(tab);
-    else if (!this.tabs.includes(tab)) this.#putAway([tab]);
+    else if (!this.tabs.includes(tab)) this.#closeKeepingDrafts([tab]);
   }
 
   /** Writes a detached tab's text to a new file in the home directory, and opens that file in its place. */

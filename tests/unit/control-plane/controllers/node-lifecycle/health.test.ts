@@ -4,7 +4,7 @@ import type { Node } from '#api';
 import {
   evictionRate,
   planTaints,
-  silentConditions,
+  unknownConditions,
   zoneChangeLines,
   zoneStateOf,
   type ZoneState,
@@ -40,7 +40,7 @@ describe('node health', () => {
   ] as const)('taints %s', (_name, given, mayEvict, expected) => expect(keys(planTaints(given, mayEvict, 'now'))).toEqual(expected));
 
   it('says whether a silent node ever spoke', () => {
-    const conditions = silentConditions(node('True'), 'now');
+    const conditions = unknownConditions(node('True'), 'now');
     expect(conditions.map(({ type, status, reason }) => `${type} ${status} ${reason}`)).toEqual([
       'Ready Unknown NodeStatusUnknown',
       'MemoryPressure Unknown NodeStatusNeverUpdated',
@@ -48,7 +48,7 @@ describe('node health', () => {
       'PIDPressure Unknown NodeStatusNeverUpdated',
     ]);
     const again = { ...node('True'), status: { conditions: [...conditions] } } as Node;
-    expect(silentConditions(again, 'later')).toBe(again.status!.conditions);
+    expect(unknownConditions(again, 'later')).toBe(again.status!.conditions);
   });
 
   it.each([

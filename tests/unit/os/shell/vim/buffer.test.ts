@@ -12,9 +12,9 @@ test('undo and redo alternate between two states', () => {
   buffer.splice(0, 7, []);
   const after = stateOf(buffer);
   for (let round = 0; round < 2; round++) {
-    expect([buffer.travel('undo'), buffer.travel('undo')]).toEqual([true, false]);
+    expect([buffer.undoOrRedo('undo'), buffer.undoOrRedo('undo')]).toEqual([true, false]);
     expect([stateOf(buffer), buffer.marks.get('.')?.row]).toEqual([before, 2]);
-    expect([buffer.travel('redo'), buffer.travel('redo')]).toEqual([true, false]);
+    expect([buffer.undoOrRedo('redo'), buffer.undoOrRedo('redo')]).toEqual([true, false]);
     expect([stateOf(buffer), buffer.marks.get('.')?.row]).toEqual([after, 0]);
   }
 });
@@ -24,7 +24,7 @@ test('undo restores lowercase marks, and moves newer marks with their lines', ()
   buffer.marks.set('a', { row: 1, column: 0 }).set('A', { row: 1, column: 0 });
   buffer.splice(1, 1, []);
   buffer.marks.set('b', { row: 3, column: 0 });
-  buffer.travel('undo');
+  buffer.undoOrRedo('undo');
   expect(['a', 'A', 'b'].map((name) => buffer.marks.get(name)?.row)).toEqual([1, undefined, 4]);
 });
 
@@ -41,6 +41,6 @@ test.each([
   for (const at of changed) buffer.setLine(at, 'x');
   for (const at of inserted) buffer.splice(at, 0, ['x']);
   buffer.cursor = { row: 0, column: 0 };
-  buffer.travel('undo');
+  buffer.undoOrRedo('undo');
   expect(buffer.cursor).toEqual({ row, column });
 });

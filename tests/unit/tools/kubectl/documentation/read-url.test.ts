@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Process } from '#host';
-import { withCause } from '../../../../../src/os/shell/outside.ts';
+import { withNoInternetNote } from '../../../../../src/os/shell/outside.ts';
 import { readUrl } from '../../../../../src/tools/kubectl/documentation/read-url.ts';
 
 const process = {
@@ -26,6 +26,6 @@ describe('an address beyond the lab', () => {
     ['10.0.0.250', false],
     ['172.20.0.1', false],
   ])('is told from one within by curl and wget: %s', (host, isBeyond) =>
-    expect(withCause('no', host)).toBe(isBeyond ? 'no\n(the lab has no way to the Internet)' : 'no'),
+    expect(withNoInternetNote('no', host)).toBe(isBeyond ? 'no\n(the lab has no way to the Internet)' : 'no'),
   );
 });

@@ -5,13 +5,13 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { taskHeads, trackOf, type LessonProgress, type TaskResult } from '#lessons';
 import { PATH } from '../../../../../src/lessons/content/path.ts';
 import { QUESTIONS } from '../../../../../src/ui/features/course/quiz/questions.ts';
-import { attend } from '../../../../../src/ui/app/scorm/attendance.ts';
+import { startRecordSync } from '../../../../../src/ui/app/scorm/record-sync.ts';
 import { scormTexts } from '../../../../../src/ui/i18n/scorm-texts.ts';
-import { countedOf, resumed, standingOf, storedIn, withStored } from '../../../../../src/ui/app/scorm/learner-record.ts';
+import { stepCountsOf, resumed, scoreAndProgressOf, storedIn, withStored } from '../../../../../src/ui/app/scorm/learner-record.ts';
 import type { LearnerRecord } from '../../../../../src/ui/app/scorm/learner-record.ts';
 import * as packing from '../../../../../src/ui/app/scorm/suspend-data.ts';
 import { beginSession, findApi } from '../../../../../src/ui/app/scorm/run-time.ts';
-import type { Counted } from '../../../../../src/ui/state/course/scorm-package.ts';
+import type { StepCounts } from '../../../../../src/ui/state/course/scorm-package.ts';
 import { allLessons } from '../../../../lessons/chapter.ts';
 import { openLms } from '../../../../page/small-lms.ts';
 
@@ -29,8 +29,8 @@ const known = {
 
 const recordIn = (text: string): LearnerRecord => packing.recordIn(text, known);
 const suspendDataOf = (record: LearnerRecord, lengthMax: number): string => packing.suspendDataOf(record, lengthMax, known);
-const withProgress = (record: LearnerRecord, text: string, counted: Counted) => withStored(record, 'tabernetes-progress', text, counted);
-const withTasks = (record: LearnerRecord, tasks: Record<string, Partial<TaskResult>>, counted: Counted) =>
+const withProgress = (record: LearnerRecord, text: string, counted: StepCounts) => withStored(record, 'tabernetes-progress', text, counted);
+const withTasks = (record: LearnerRecord, tasks: Record<string, Partial<TaskResult>>, counted: StepCounts) =>
   withStored(record, 'tabernetes-tasks', JSON.stringify({ format: 1, tasks }), counted);
 
 /** A lesson's steps: `x` done by the learner, `-` played by the lab. Guesses are wrong, and hard to compress. */
@@ -53,17 +53,17 @@ test.for<[string, Record<string, string>[], number, number]>([
 ])('%s', ([, writes, score, progress]) => {
   const counted = { a: 3, b: 1 };
   const record = writes.reduce((before, marks) => withProgress(before, stored(marks), counted), recordIn(''));
-  expect(standingOf(record, counted)).toEqual({ score, progress });
+  expect(scoreAndProgressOf(record, counted)).toEqual({ score, progress });
 });
 
 test('an assignment counts its own tasks by their best grade, and resetting the progress takes nothing away', () => {
-  const counted = countedOf({ a: 4 }, ['a', 'b']);
+  const counted = stepCountsOf({ a: 4 }, ['a', 'b']);
   const graded = (points: number) => ({ best: { points, of: 6 } });
   const begun = withTasks(withProgress(recordIn(''), stored({ a: 'xxxx' }), counted), { a: graded(3), other: graded(6) }, counted);
-  expect(standingOf(begun, counted)).toEqual({ score: 50, progress: 0.5 });
+  expect(scoreAndProgressOf(begun, counted)).toEqual({ score: 50, progress: 0.5 });
   const nearly = withTasks(withTasks(begun, {}, counted), { b: graded(6) }, counted);
-  expect(standingOf(nearly, counted).score).toBe(83);
-  expect(standingOf(withTasks(nearly, { a: graded(6) }, counted), counted)).toEqual({ score: 100, progress: 1 });
+  expect(scoreAndProgressOf(nearly, counted).score).toBe(83);
+  expect(scoreAndProgressOf(withTasks(nearly, { a: graded(6) }, counted), counted)).toEqual({ score: 100, progress: 1 });
 });
 
 test('every step of every lesson fits into SCORM 1.2, with the newest guesses; into 2004 with all', () => {
@@ -91,14 +91,14 @@ describe('with the real lessons', async () => {
   const reloaded = (record: ReturnType<typeof recordIn>) => resumed(recordIn(suspendDataOf(record, 4_096)), counted);
 
   test.for(earlier.slice(0, 2))('a learner who finished $name of an earlier package keeps the standing', ({ suspendData, reported }) => {
-    expect(standingOf(recordIn(suspendData), counted).score).toBeLessThan(reported.score);
+    expect(scoreAndProgressOf(recordIn(suspendData), counted).score).toBeLessThan(reported.score);
     const record = resumed(recordIn(suspendData), counted);
-    expect(standingOf(record, counted)).toEqual(reported);
+    expect(scoreAndProgressOf(record, counted)).toEqual(reported);
     expect(record.progress).toEqual(recordIn(suspendData).progress);
     const afterReset = reloaded(withProgress(reloaded(record), stored({}), counted));
-    expect(standingOf(afterReset, counted)).toEqual(reported);
+    expect(scoreAndProgressOf(afterReset, counted)).toEqual(reported);
     const finished = stored(Object.fromEntries(Object.entries(counted).map(([id, steps]) => [id, 'x'.repeat(steps)])));
-    expect(standingOf(withProgress(afterReset, finished, counted), counted)).toEqual({ score: 100, progress: 1 });
+    expect(scoreAndProgressOf(withProgress(afterReset, finished, counted), counted)).toEqual({ score: 100, progress: 1 });
   });
 
   test('steps of a lesson that has joined the core count at once', () => {
@@ -134,7 +134,7 @@ describe('with the real lessons', async () => {
       ];
       return [id, { seed, attempts: 1 + (random[7]! % 4), first, best, hints: random[12]! % 4, atMs, firstMs: atMs - random[13]! }];
     });
-    const all = countedOf(Object.fromEntries(attempts.map(([id, { passed }]) => [id, passed.length])), known.tasks);
+    const all = stepCountsOf(Object.fromEntries(attempts.map(([id, { passed }]) => [id, passed.length])), known.tasks);
     const others = { 'tabernetes-review': tasks.map(([id]) => noise(id).toString('base64')).join(), 'tabernetes-faults': '{"faults":{}}' };
     const begun = withProgress({ best: {}, quizzes, others }, JSON.stringify({ format: 1, lessons: Object.fromEntries(attempts) }), all);
     const record = withTasks(begun, Object.fromEntries(tasks), all);
@@ -153,7 +153,7 @@ describe('with the real lessons', async () => {
     expect(Object.keys(squeezed.practice!.tasks).length).toBeLessThan(tasks.length);
     expect([kept.best, squeezed.best]).toEqual([record.best, record.best]);
     // Every prediction was wrong and some steps were disturbed. Neither costs a point.
-    expect(standingOf({ best: kept.best }, counted)).toEqual({ score: 100, progress: 1 });
+    expect(scoreAndProgressOf({ best: kept.best }, counted)).toEqual({ score: 100, progress: 1 });
   });
 });
 
@@ -209,7 +209,7 @@ describe.for([
     const lms = Object.assign(openLms([version, platform], host), { isLive });
     const session = beginSession(version, findApi(version, Object.assign(host, { parent: host }) as unknown as Window)!);
     let line = '';
-    const attendance = attend(session, { version, steps: { a: 2, b: 2 }, known }, browser, (text) => (line = text(scormTexts.en)));
+    const attendance = startRecordSync(session, { version, steps: { a: 2, b: 2 }, known }, browser, (text) => (line = text(scormTexts.en)));
     onTestFinished(() => void (lms.state === 'running' && attendance.end()));
     const lessons = attendance.progress('tabernetes-progress');
     return { ...attendance, lms, lessons, line: () => line, play: (marks: Record<string, string>) => lessons.write(stored(marks)) };
@@ -290,5 +290,5 @@ test('an author’s course keeps its progress when a later package reorders its 
   const later = ['new.md', ...paths.toReversed()];
   const reopened = resumed(packing.recordIn(text, { lessons: later, tasks: [] }), each(later, 6));
   expect(reopened.best).toEqual({ ...each(paths, [3, 3]), 'new.md': [0, 0] });
-  expect(standingOf(reopened, each(later, 6)).score).toBe(50);
+  expect(scoreAndProgressOf(reopened, each(later, 6)).score).toBe(50);
 });

@@ -1,7 +1,7 @@
 <!-- Draws calls between workloads as arrows. A failing call is dashed, with a cross, or with a barred circle if a policy blocked it. -->
 <script lang="ts">
   import type { Box } from '../link-shapes.ts';
-  import type { Edge } from '../../../../state/lab/call-book.ts';
+  import type { Edge } from '../../../../state/lab/call-tracker.ts';
 
   interface Props {
     lines: readonly { readonly edge: Edge; readonly path: string; readonly x: number; readonly y: number }[];

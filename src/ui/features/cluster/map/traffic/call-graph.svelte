@@ -7,7 +7,7 @@
   import Arrows from './arrows.svelte';
   import CallList from './call-list.svelte';
   import { nameOf, namespaceOf } from '../../../../model/traffic/directory.ts';
-  import { drawnOf, graphOf, PART_PX } from './graph-layout.ts';
+  import { edgesToDraw, graphOf, PART_PX } from './graph-layout.ts';
   import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
   import Icon from '../../../../components/icon.svelte';
 
@@ -17,7 +17,7 @@
   /** The height reserved for the list of failing calls, so that nothing shifts when a call fails. */
   const LIST_PX = 92;
   const texts = $derived(trafficTexts());
-  const graph = $derived(graphOf(drawnOf(traffic.edges, chosen), widthPx, heightPx - LIST_PX));
+  const graph = $derived(graphOf(edgesToDraw(traffic.edges, chosen), widthPx, heightPx - LIST_PX));
   const hasNamespaces = $derived(new Set(graph.parts.map(({ part }) => namespaceOf(part)).filter(Boolean)).size > 1);
 
   function open(part: string): void {

@@ -3,7 +3,7 @@
   import { getViews } from '../../../../state/context.ts';
   import { trafficTexts } from '../../../../i18n/en/traffic.ts';
   import { keyOf } from '../../../../model/objects.ts';
-  import { onePerEdge } from '../../../../state/lab/call-book.ts';
+  import { onePerEdge } from '../../../../state/lab/call-tracker.ts';
   import type { Call } from '../../../../model/traffic/call.ts';
   import { nameOf, type End } from '../../../../model/traffic/directory.ts';
   import PolicyLink from './policy-link.svelte';

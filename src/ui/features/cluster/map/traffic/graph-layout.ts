@@ -1,5 +1,5 @@
 /** Lays out the call graph in columns, with callers on the left. An edge that skips a column gets a gap there to pass through. */
-import type { Edge } from '../../../../state/lab/call-book.ts';
+import type { Edge } from '../../../../state/lab/call-tracker.ts';
 import { nameOf } from '../../../../model/traffic/directory.ts';
 
 /** The most edges to draw. A graph with more is unreadable. */
@@ -40,7 +40,7 @@ const heightOf = ({ part }: Slot): number => (part === undefined ? LANE_PX : PAR
 const filled = (slots: readonly Slot[], spacePx: number): number => slots.reduce((sum, slot) => sum + heightOf(slot) + spacePx, -spacePx);
 
 /** Selects the edges to draw, keeping their order. If there are too many, those of `chosen` have priority, followed by failing ones. */
-export function drawnOf(edges: readonly Edge[], chosen?: string): Edge[] {
+export function edgesToDraw(edges: readonly Edge[], chosen?: string): Edge[] {
   const weight = ({ from, to, isFailed }: Edge): number => 2 * Number(from === chosen || to === chosen) + Number(isFailed);
   const drawn = new Set(edges.toSorted((a, b) => weight(b) - weight(a)).slice(0, EDGES_MAX));
   return edges.filter((edge) => drawn.has(edge));

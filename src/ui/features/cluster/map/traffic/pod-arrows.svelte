@@ -9,7 +9,7 @@
   import { keyOf } from '../../../../model/objects.ts';
   import { zoomOf } from '../../../../components/styles/zoom-of.ts';
   import Arrows from './arrows.svelte';
-  import { drawnOf } from './graph-layout.ts';
+  import { edgesToDraw } from './graph-layout.ts';
   import { arcBetween } from './pod-arcs.ts';
   import type { Traffic } from '../../../../state/lab/traffic.svelte.ts';
 
@@ -19,7 +19,7 @@
   let behind = $state.raw<readonly Box[]>([]);
   const hops = $derived(trace.followed?.hops ?? []);
   const lines = $derived(
-    drawnOf(traffic.edges, chosen).flatMap((edge) => {
+    edgesToDraw(traffic.edges, chosen).flatMap((edge) => {
       const from = boxOf(edge.from);
       const to = boxOf(edge.to, from);
       return from && (to || edge.isFailed) ? [{ edge, ...arcBetween(from, to) }] : [];

@@ -15,7 +15,7 @@ const SAMPLES_MAX = 64;
  * Fetches a machine's new load samples and appends them to its history (`Track`). If the machine no longer has the sample that the fetch
  * starts from, it has restarted, and a new history begins.
  */
-async function extended(lab: Lab, machine: string, old: Track | undefined): Promise<Track[]> {
+async function extendTrack(lab: Lab, machine: string, old: Track | undefined): Promise<Track[]> {
   const read = (sinceMs = 0): Promise<management.LoadSample[]> =>
     lab.machines.inspect(machine, 'load', sinceMs) as Promise<management.LoadSample[]>;
   const sinceMs = old?.samples.at(-2)?.atMs;
@@ -46,7 +46,7 @@ export class LoadFeed {
       const known = this.tracks ?? [];
       const latest = names.map((name) => known.findLast(({ machine }) => machine === name));
       isWaiting = true;
-      const results = await Promise.allSettled(names.map((name, at) => extended(lab, name, latest[at])));
+      const results = await Promise.allSettled(names.map((name, at) => extendTrack(lab, name, latest[at])));
       isWaiting = false;
       if (isStopped || view.isRestoring) return;
       this.nowMs = lab.time.now;

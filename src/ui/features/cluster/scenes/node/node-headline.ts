@@ -2,7 +2,7 @@
 import type { MachineInfo } from '#lab';
 import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
 import { componentDisplay } from '../../map/component-display.ts';
-import { illText } from '../../../../model/cluster-summary.ts';
+import { unhealthyText } from '../../../../model/cluster-summary.ts';
 import { isDone, type PodView } from './node-pods.ts';
 
 function podHeadline({ name, containers, sandbox, stage }: PodView): string {
@@ -24,7 +24,7 @@ function podHeadline({ name, containers, sandbox, stage }: PodView): string {
 /** Returns the headline, or undefined if there's nothing to say beyond the node's name. */
 export function nodeHeadline(machine: MachineInfo, pods: readonly PodView[], shown: PodView | undefined): string | undefined {
   const { headline } = nodeSceneTexts();
-  if (machine.state !== 'running') return illText({ machine });
+  if (machine.state !== 'running') return unhealthyText({ machine });
   const isRunningPods = pods.some(({ containers }) => containers.some(({ state }) => state === 'running'));
   for (const agent of ['containerd', 'kubelet'] as const) {
     const { tone } = componentDisplay(machine, agent).style;

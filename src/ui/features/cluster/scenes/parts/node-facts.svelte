@@ -1,8 +1,8 @@
 <!-- Shows the nodes' current taints, labels and requests, without a scheduling decision. -->
 <script lang="ts">
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
-  import { amountText, leftOn, taintText } from '../../../../model/failures/node-fit.ts';
-  import { byCountedName } from '../../../../model/machine-rows.ts';
+  import { amountText, unrequestedOn, taintText } from '../../../../model/failures/node-fit.ts';
+  import { byNaturalName } from '../../../../model/machine-rows.ts';
   import type { NodeObject } from '../../../../model/objects.ts';
   import { getViews } from '../../../../state/context.ts';
 
@@ -21,20 +21,20 @@
         taints: node.spec?.taints?.map(taintText) ?? [],
         labels: Object.entries(node.metadata.labels ?? {}).filter(([key]) => !DEFAULT_LABEL.test(key) || labelKeys.includes(key)),
       }))
-      .sort(byCountedName),
+      .sort(byNaturalName),
   );
   const factCount = ({ taints, labels }: (typeof nodes)[number]): number => taints.length + labels.length;
   const rows = $derived(
     nodes
       .toSorted((a, b) => factCount(b) - factCount(a))
       .slice(0, ROWS_MAX)
-      .sort(byCountedName),
+      .sort(byNaturalName),
   );
 </script>
 
 {#snippet requests(node: NodeObject, resource: 'cpu' | 'memory')}
-  {@const all = leftOn(node, [], resource)}
-  {@const used = all - leftOn(node, lab.pods.all, resource)}
+  {@const all = unrequestedOn(node, [], resource)}
+  {@const used = all - unrequestedOn(node, lab.pods.all, resource)}
   <span class="line"
     ><i style:--share="{(100 * used) / (all || 1)}%"></i>{texts[`${resource}Of`](
       amountText(resource, used),

@@ -1,5 +1,5 @@
 /** Arranges the scheduler's record of a decision as tables that stay short in a large cluster. It's pure. */
-import { byCountedName } from '../../../../model/machine-rows.ts';
+import { byNaturalName } from '../../../../model/machine-rows.ts';
 import type { decisions } from '#lab';
 
 /** Above this number, nodes with the same result share a row, and only the best are listed with their scores. */
@@ -18,7 +18,7 @@ export function filterTableOf({ filters, rejected, scores = [], nodes: seen }: d
   rows: FilterRow[];
 } {
   const rejecting = new Set(Object.values(rejected).map(({ plugin }) => plugin));
-  const nodes = [...Object.keys(rejected).map((name) => ({ name })), ...scores].sort(byCountedName);
+  const nodes = [...Object.keys(rejected).map((name) => ({ name })), ...scores].sort(byNaturalName);
   const rows = new Map<string, FilterRow>();
   for (const { name } of nodes) {
     const rejection = rejected[name];

@@ -10,7 +10,7 @@
   import { WatchedList } from '../../../../state/lab/watched-list.svelte.ts';
   import { followList } from '../../../../state/lab/follow-list.svelte.ts';
   import { keyOf, type PodObject, type EventObject } from '../../../../model/objects.ts';
-  import { verdictOf } from '../../../../model/activity.ts';
+  import { schedulingDecisionOf } from '../../../../model/activity.ts';
   import { clientOf } from '../../../../model/trace/clients.ts';
   import { userOf } from '../../../../model/trace/span-fields.ts';
   import WhyLine from '../../why/why-line.svelte';
@@ -49,7 +49,7 @@
   const scheduler = $derived(pod?.spec.schedulerName ?? 'default-scheduler');
   const binding = $derived(lab.work.bindings.get(pod?.metadata.uid ?? ''));
   const span = $derived(spanOf(pod));
-  const recorded = $derived(verdictOf(span));
+  const recorded = $derived(schedulingDecisionOf(span));
   /** The scheduler's decision. It's ignored if another client has since bound the pod to a different node. */
   const decision = $derived(pod?.spec.nodeName && pod.spec.nodeName !== recorded?.node ? undefined : recorded);
   const options = $derived(

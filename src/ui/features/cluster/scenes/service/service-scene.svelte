@@ -7,7 +7,7 @@
   import { reasonOf } from '../../../../i18n/reason-of.ts';
   import { moveByArrow } from '../../map/arrow-keys.ts';
   import { isNode } from '../../../../model/machine-roles.ts';
-  import { byCountedName } from '../../../../model/machine-rows.ts';
+  import { byNaturalName } from '../../../../model/machine-rows.ts';
   import { keyOf } from '../../../../model/objects.ts';
   import { nameOf } from '../../../../model/traffic/directory.ts';
   import SceneHeadline from '../../map/scene-headline.svelte';
@@ -28,7 +28,7 @@
   const texts = $derived(serviceSceneTexts());
   const px = $state({ width: 0, height: 0 });
   let chosenEntry = $state<string>();
-  const nodes = $derived([...lab.machines.values()].filter(isNode).sort(byCountedName));
+  const nodes = $derived([...lab.machines.values()].filter(isNode).sort(byNaturalName));
   const machine = $derived(
     nodes.find(({ name }) => name === router.scene.node) ?? nodes.find(({ roles }) => roles.includes('worker')) ?? nodes[0],
   );

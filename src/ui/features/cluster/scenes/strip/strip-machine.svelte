@@ -9,9 +9,9 @@
   import { nodeSceneTexts } from '../../../../i18n/en/node-scene.ts';
   import { componentOf } from '../../../../model/cluster-summary.ts';
   import { isServing, memberMachines } from '../../../../model/etcd-reach.ts';
-  import { amountText, leftOn, taintText } from '../../../../model/failures/node-fit.ts';
+  import { amountText, unrequestedOn, taintText } from '../../../../model/failures/node-fit.ts';
   import { virtualIpsOf } from '../../../../model/api-endpoint.ts';
-  import { FRONTS, isHost, isNode } from '../../../../model/machine-roles.ts';
+  import { ENDPOINT_COMPONENTS, isHost, isNode } from '../../../../model/machine-roles.ts';
   import { RAFT_MARKS, roleLabel, shortName } from '../../../../model/state-styles.ts';
   import { getViews } from '../../../../state/context.ts';
   import { isUrgent, machineTag, type MachineTag } from '../../map/machine-tag.ts';
@@ -44,7 +44,7 @@
   const raft = $derived(hasPeers && isServing(machine, 'etcd') ? componentOf(machine, 'etcd')?.raft : undefined);
   const taints = $derived((node?.spec?.taints ?? []).filter(({ key }) => !key.startsWith('node.kubernetes.io/')).map(taintText));
   const versioned = $derived(['kube-apiserver', 'kubelet'].filter((component) => lab.drawn.versions.labels?.[`${name}/${component}`]));
-  const addresses = $derived(machine.components.filter((each) => FRONTS.includes(each.name)).flatMap(virtualIpsOf));
+  const addresses = $derived(machine.components.filter((each) => ENDPOINT_COMPONENTS.includes(each.name)).flatMap(virtualIpsOf));
   /** The components running on a host that isn't a node. Its card lists them instead of pods. */
   const running = $derived(
     isHost(machine) && !node ? machine.components.filter((each) => !each.raft && isServing(machine, each.name)) : [],
@@ -64,7 +64,7 @@
       >{name}</button
     >
     {#if hasCpu && node && !isLine && (roles.includes('worker') || taints.length === 0)}
-      <span class="soft">{texts.cpuLeft(amountText('cpu', leftOn(node, lab.drawn.pods.all, 'cpu')))}</span>
+      <span class="soft">{texts.cpuLeft(amountText('cpu', unrequestedOn(node, lab.drawn.pods.all, 'cpu')))}</span>
     {/if}
   </div>
   {#if notes.includes('tag')}<p class="tag" class:bad={tag.tone === 'fault'} title={tag.label}><Icon name={tag.mark} /> {tag.label}</p>{/if}

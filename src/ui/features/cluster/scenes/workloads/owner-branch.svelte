@@ -1,7 +1,7 @@
 <!-- Draws an owner above what it owns. Each arrow names the controller that acts, and quotes the last event that it recorded. -->
 <script lang="ts">
   import type { Snippet } from 'svelte';
-  import { countsOf, linkerOf, podGroups, revisionOf, type Counts, type Owner } from './owner-tree.ts';
+  import { countsOf, ownerReferenceManagerOf, podGroups, revisionOf, type Counts, type Owner } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { keyOf, type EventObject, type KubeObject } from '../../../../model/objects.ts';
@@ -53,7 +53,7 @@
     <b>{owner.custom ? texts.operator : texts.controller(owner.kind)}</b>
     {#if owner.custom && child}
       {@const write = lab.work.writers.get(child.metadata.uid ?? '')}
-      {@const manager = linkerOf(child)}
+      {@const manager = ownerReferenceManagerOf(child)}
       <span data-operator>{write ? controlPlaneSceneTexts().actor(clientOf(write), userOf(write)) : manager && texts.manager(manager)}</span
       >
     {/if}

@@ -82,7 +82,7 @@ const customReferences = ({ metadata }: KubeObject): NonNullable<KubeObject['met
   );
 
 /** Returns the field manager that set an object's owner references. */
-export const linkerOf = ({ metadata }: Pick<Workload, 'metadata'>): string | undefined =>
+export const ownerReferenceManagerOf = ({ metadata }: Pick<Workload, 'metadata'>): string | undefined =>
   metadata.managedFields?.find(({ fieldsV1 = {} }) => JSON.stringify(fieldsV1).includes('"f:ownerReferences"'))?.manager;
 
 /**
@@ -138,8 +138,8 @@ export function countsOf(owner: Owner): Counts {
   };
 }
 
-export function hasGap(owner: Owner): boolean {
-  if (owner.custom) return owner.children.some(hasGap) || owner.pods.some((pod) => !['ready', 'done'].includes(podTone(pod)));
+export function differsFromDesired(owner: Owner): boolean {
+  if (owner.custom) return owner.children.some(differsFromDesired) || owner.pods.some((pod) => !['ready', 'done'].includes(podTone(pod)));
   const { metadata, status } = owner.object;
   const { desired = 0, current, updated = desired, ready, succeeded = desired } = countsOf(owner);
   if (current === undefined) return succeeded < desired;

@@ -9,7 +9,16 @@
   import { untrack } from 'svelte';
   import { clientOf } from '../../../../model/trace/clients.ts';
   import { userOf } from '../../../../model/trace/span-fields.ts';
-  import { descendantsOf, hasGap, podsOf, rootsOf, WORKLOAD_PATHS, type CustomObject, type Owner, type Workload } from './owner-tree.ts';
+  import {
+    descendantsOf,
+    differsFromDesired,
+    podsOf,
+    rootsOf,
+    WORKLOAD_PATHS,
+    type CustomObject,
+    type Owner,
+    type Workload,
+  } from './owner-tree.ts';
   import { getViews } from '../../../../state/context.ts';
   import { controlPlaneSceneTexts } from '../../../../i18n/en/control-plane-scenes.ts';
   import { withholdsDiagnoses } from '../../../../state/neutral.ts';
@@ -56,7 +65,7 @@
   const owner = $derived(router.scene.workload ? chosen : roots.find(({ key }) => !/^(kube-|local-path-storage\/)/.test(key)));
   const subject = $derived.by(() => {
     const builtIn = owner ? descendantsOf(owner).filter(({ custom }) => !custom) : [];
-    const { kind, object } = builtIn.find(hasGap) ??
+    const { kind, object } = builtIn.find(differsFromDesired) ??
       builtIn[0] ?? { kind: 'Pod', object: owner?.pods.find((pod) => podTone(pod) !== 'ready') };
     return object && { kind, name: object.metadata.name, namespace: object.metadata.namespace! };
   });
@@ -71,7 +80,7 @@
     if (owner.kind === 'Pod') return texts.unowned;
     const name = `${owner.kind} ${owner.object.metadata.name}`;
     if (!hasWorkload(owner)) return texts.ownsNothing(name);
-    if (!hasGap(owner)) return owner.kind === 'CronJob' || owner.custom ? name : texts.settled(name);
+    if (!differsFromDesired(owner)) return owner.kind === 'CronJob' || owner.custom ? name : texts.settled(name);
     if (conditionHolds(owner.object.status?.conditions, 'Failed')) return texts.failed(name);
     const failing = pods.find((pod) => podTone(pod) === 'bad');
     return failing ? texts.failing(name, podStatusLabel(failing)) : texts.gap(name);

@@ -59,7 +59,7 @@ export interface RefusedFile {
 }
 
 /** The remaining budget for unpacking an archive. Nested archives share it, so that they can't multiply the limits. */
-interface Room {
+interface UnpackBudget {
   bytes: number;
   entries: number;
 }
@@ -72,25 +72,25 @@ function refused(file: string, error: unknown): RefusedFile {
 }
 
 /** Reads a result file, or an archive of them. Throws if the file as a whole can't be read. */
-function readFile(file: string, bytes: Uint8Array, room: Room, depth: number): (ResultFile | RefusedFile)[] {
-  if (isArchive(file)) return readArchive(file, bytes, room, depth + 1);
+function readFile(file: string, bytes: Uint8Array, budget: UnpackBudget, depth: number): (ResultFile | RefusedFile)[] {
+  if (isArchive(file)) return readArchive(file, bytes, budget, depth + 1);
   const results = readSavedFile(bytes, 'results');
   if (!isResults(results)) throw refusal('damaged');
   return [{ file, results }];
 }
 
-function readArchive(archive: string, bytes: Uint8Array, room: Room, depth: number): (ResultFile | RefusedFile)[] {
+function readArchive(archive: string, bytes: Uint8Array, budget: UnpackBudget, depth: number): (ResultFile | RefusedFile)[] {
   if (depth > ARCHIVE_DEPTH_MAX) throw refusal('notUnpacked');
   const entries: ZipEntry[] = [];
-  for (const entry of zipEntries(bytes)) if (!IGNORED.test(entry.path) && entries.push(entry) > room.entries) throw refusal('tooLarge');
+  for (const entry of zipEntries(bytes)) if (!IGNORED.test(entry.path) && entries.push(entry) > budget.entries) throw refusal('tooLarge');
   if (entries.length === 0) throw refusal('empty');
-  room.entries -= entries.length;
+  budget.entries -= entries.length;
   return entries.flatMap((entry) => {
     const file = `${archive}/${entry.path.replace(/^(\.?\/)+/, '').normalize('NFC')}`;
     try {
-      if (entry.sizeBytes > Math.min(bytesMaxOf(file), room.bytes)) throw refusal('tooLarge');
-      room.bytes -= entry.sizeBytes;
-      return readFile(file, entry.read(), room, depth);
+      if (entry.sizeBytes > Math.min(bytesMaxOf(file), budget.bytes)) throw refusal('tooLarge');
+      budget.bytes -= entry.sizeBytes;
+      return readFile(file, entry.read(), budget, depth);
     } catch (error) {
       return [refused(file, error)];
     }

@@ -1,5 +1,5 @@
 /** Defines a dashboard action: its API request, the equivalent kubectl command, and the permission that it needs. */
-import type { Access, Send } from '../api.svelte.ts';
+import type { Access, ApiWriteRequest } from '../api.svelte.ts';
 import type { ShownObject } from '../context.ts';
 import { namespaceFlag } from '../resources.ts';
 import type { Client } from '../api-task.ts';
@@ -29,7 +29,7 @@ export interface Action {
   /** The equivalent kubectl command. */
   line(shown: ShownObject, input: ActionInput): string;
   /** Returns a request to send, or sends requests itself and resolves to a summary. Without `act`, `line` runs in a terminal tab. */
-  act?(shown: ShownObject, input: ActionInput, api: Client): Send | Promise<string>;
+  act?(shown: ShownObject, input: ActionInput, api: Client): ApiWriteRequest | Promise<string>;
   /** The request to display for an action that runs kubectl. */
   request?(shown: ShownObject): string;
   needs(shown: ShownObject): Partial<Access> & { readonly verb: string };

@@ -2,10 +2,10 @@
 import { actionTexts } from '../../../../i18n/en/dashboard-actions.ts';
 import { objectPath } from '../resources.ts';
 import { flagOf, nameOf, type Action } from './action.ts';
-import type { Send } from '../api.svelte.ts';
+import type { ApiWriteRequest } from '../api.svelte.ts';
 
 /** The request that kubectl delete makes. */
-export const deletion = (path: string): Send => ({
+export const deletion = (path: string): ApiWriteRequest => ({
   method: 'DELETE',
   path,
   body: { apiVersion: 'v1', kind: 'DeleteOptions', propagationPolicy: 'Background' },

@@ -3,7 +3,7 @@
   import { untrack } from 'svelte';
   import { addonTexts } from '../../../../i18n/en/addons.ts';
   import { getDashboard } from '../context.ts';
-  import AddonWays from './addon-ways.svelte';
+  import AddonButton from './addon-button.svelte';
   import { Addon } from './addon.svelte.ts';
   import { ADDONS, type AddonName } from './addons.ts';
   import Unready from './unready.svelte';
@@ -33,7 +33,7 @@
       >
     </p>
   {/if}
-  <AddonWays {addon} />
+  <AddonButton {addon} />
 </section>
 
 <style>

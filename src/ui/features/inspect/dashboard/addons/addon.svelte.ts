@@ -19,9 +19,9 @@ export class Addon {
   readonly list: WatchedList<AnyObject>;
 
   constructor(name: AddonName) {
-    const sign = ADDONS[name];
+    const mainObject = ADDONS[name];
     this.name = name;
-    this.list = new WatchedList(watchPath(resourceOf(sign.plural)!, sign.namespace, sign.name), this.#lab);
+    this.list = new WatchedList(watchPath(resourceOf(mainObject.plural)!, mainObject.namespace, mainObject.name), this.#lab);
     // Watch as the administrator, because an account may be allowed to use an add-on without seeing its Deployment.
     follow(() => this.list, new Api(this.#lab));
   }

@@ -7,7 +7,7 @@
   import Broken from '../states/broken.svelte';
   import Starting from '../states/starting.svelte';
   import StateBox from '../states/state-box.svelte';
-  import AddonWays from './addon-ways.svelte';
+  import AddonButton from './addon-button.svelte';
   import { Addon } from './addon.svelte.ts';
   import type { AddonName } from './addons.ts';
   import Unready from './unready.svelte';
@@ -27,7 +27,7 @@
   <StateBox title={addonTexts().title(name, addonTexts().phases[addon.phase])}>
     {#if addon.phase === 'absent'}
       <p class="soft">{addonTexts().about[name]}</p>
-      <AddonWays {addon} />
+      <AddonButton {addon} />
       {#if parameters.readonly}<ReadOnlyNote />{/if}
     {:else}<Unready {name} />{/if}
   </StateBox>

@@ -3,7 +3,7 @@
   import { getViews } from '../../../../state/context.ts';
   import { objectTexts } from '../../../../i18n/en/dashboard-objects.ts';
   import { reasonTexts } from '../../../../i18n/en/reasons.ts';
-  import { verdictOf } from '../../../../model/activity.ts';
+  import { schedulingDecisionOf } from '../../../../model/activity.ts';
   import Linked from '../linked.svelte';
   import ObjectLink from '../object-link.svelte';
 
@@ -11,7 +11,7 @@
 
   const { uid }: { uid: string } = $props();
   const { lab } = getViews();
-  const verdict = $derived(verdictOf(lab.work.decisions.get(uid)));
+  const verdict = $derived(schedulingDecisionOf(lab.work.decisions.get(uid)));
   const scores = $derived<Score[]>([...(verdict?.scores ?? [])].sort((a, b) => b.total - a.total));
   const texts = $derived(reasonTexts().pod);
   const shares = ({ byPlugin = {} }: Score): string =>

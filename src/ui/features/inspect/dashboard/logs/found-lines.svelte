@@ -6,9 +6,9 @@
   import { getDashboard } from '../context.ts';
   import ObjectLink from '../object-link.svelte';
   import { messageOf, piecesOf } from './line-text.ts';
-  import type { Found, Source } from './stored-search.svelte.ts';
+  import type { LogSearchResult, Source } from './stored-search.svelte.ts';
 
-  const { lines, query }: { lines: Found['lines']; query: string } = $props();
+  const { lines, query }: { lines: LogSearchResult['lines']; query: string } = $props();
   const { router } = getViews();
   const { api, pods } = getDashboard();
 

@@ -5,7 +5,7 @@
   import { logTexts } from '../../../../i18n/en/logs.ts';
   import { clockText, groupedNumber } from '../../../../model/lab-clock.ts';
   import { getDashboard } from '../context.ts';
-  import SameLine from '../same-line.svelte';
+  import EquivalentCommand from '../equivalent-command.svelte';
   import FoundLines from './found-lines.svelte';
   import SearchFields from './search-fields.svelte';
   import { searchPath, StoredSearch } from './stored-search.svelte.ts';
@@ -58,7 +58,7 @@
       {#if found.store.dropped > 0}{logTexts().dropped(groupedNumber(found.store.dropped))}{/if}
     </p>
   {:else if !search.problem}<p class="soft">{logTexts().asking}</p>{/if}
-  <SameLine line={`kubectl get --raw '${searchPath(request)}'`} />
+  <EquivalentCommand line={`kubectl get --raw '${searchPath(request)}'`} />
 </div>
 
 <style>

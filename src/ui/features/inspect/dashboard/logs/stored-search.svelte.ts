@@ -15,7 +15,7 @@ export type Source = Readonly<Record<(typeof LABELS)[number] | 'uid', string>>;
 /** The store's query parameters. An empty value matches everything. */
 type Filters = Record<(typeof LABELS)[number] | 'text' | 'level' | 'since', string>;
 
-export interface Found {
+export interface LogSearchResult {
   readonly lines: readonly {
     readonly id: number;
     readonly timeMs: number;
@@ -43,7 +43,7 @@ export function searchPath(parameters: Readonly<Record<string, string>>): string
 export class StoredSearch {
   filters = $state<Filters>({ namespace: '', pod: '', container: '', node: '', text: '', level: '', since: '' });
   isFollowing = $state(true);
-  found = $state.raw<Found>();
+  found = $state.raw<LogSearchResult>();
   problem = $state('');
   /** Whether the latest search's stream has ended. */
   hasEnded = false;
@@ -67,13 +67,13 @@ export class StoredSearch {
     if (!response.ok || !response.body) throw await refusalOf(response);
     const decoder = new TextDecoder();
     let rest = '';
-    let found: Found | undefined;
+    let found: LogSearchResult | undefined;
     for await (const chunk of chunksOf(response.body)) {
       if (signal.aborted) return;
       const answers = (rest + decoder.decode(chunk, { stream: true })).split('\n');
       rest = answers.pop()!;
       for (const answer of answers) {
-        const next = JSON.parse(answer) as Found;
+        const next = JSON.parse(answer) as LogSearchResult;
         const lines = [...(found?.lines ?? []), ...next.lines].sort((a, b) => a.timeMs - b.timeMs).slice(-LINES_MAX);
         this.found = found = { ...next, lines, matched: next.matched + (found?.matched ?? 0) };
         this.problem = '';

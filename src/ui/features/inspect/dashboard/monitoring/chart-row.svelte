@@ -2,7 +2,7 @@
 <script lang="ts">
   import { monitoringTexts } from '../../../../i18n/en/monitoring.ts';
   import type { Chart } from './charts.ts';
-  import { figureOf, scaleOf, stepAt, type Clock, type Curve } from './curves.ts';
+  import { formatWithUnit, scaleOf, stepAt, type TimeAxis, type Curve } from './curves.ts';
   import type { Mark, Monitor } from './monitor.svelte.ts';
   import Plot from './plot.svelte';
   import type { Result } from './prometheus.ts';
@@ -13,7 +13,7 @@
     /** Undefined for the user's own query. */
     chart?: Chart;
     monitor: Monitor;
-    clock: Clock;
+    clock: TimeAxis;
     marks: readonly Mark[];
     result: Result;
     cells: readonly { name: string; values: Curve['values'] }[];
@@ -26,7 +26,7 @@
   const texts = $derived(monitoringTexts());
   const unit = $derived(chart?.unit ?? 'plain');
   const scale = $derived(scaleOf(result.curves, chart?.topMin ?? 0));
-  const figure = (value: number): string => figureOf(value, unit, texts.decimal);
+  const figure = (value: number): string => formatWithUnit(value, unit, texts.decimal);
 
   function formatValue(values: Curve['values']): string {
     const value = values[stepAt(clock, monitor.cursorMs ?? clock.toMs)];

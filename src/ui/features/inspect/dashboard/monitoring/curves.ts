@@ -5,7 +5,7 @@ export const SCRAPE_MS = 15_000;
 const STEPS_MAX = 120;
 
 /** The time axis that all charts share. */
-export interface Clock {
+export interface TimeAxis {
   readonly fromMs: number;
   readonly toMs: number;
   readonly stepMs: number;
@@ -26,17 +26,17 @@ export interface Scale {
 export type Unit = 'leads' | 'seconds' | 'share' | 'plain';
 
 /** Returns the time axis for the last `minutes`. It's aligned to the step size, so that a curve keeps its shape as it moves. */
-export function clockOf(nowMs: number, minutes: number): Clock {
+export function timeAxisOf(nowMs: number, minutes: number): TimeAxis {
   const stepMs = Math.max(SCRAPE_MS, (minutes * 60_000) / STEPS_MAX);
   const toMs = Math.floor(nowMs / stepMs) * stepMs;
   return { fromMs: toMs - minutes * 60_000, toMs, stepMs };
 }
 
 /** Returns the index of the time axis step that is nearest to `atMs`. */
-export const stepAt = ({ fromMs, stepMs }: Clock, atMs: number): number => Math.round((atMs - fromMs) / stepMs);
+export const stepAt = ({ fromMs, stepMs }: TimeAxis, atMs: number): number => Math.round((atMs - fromMs) / stepMs);
 
 /** Converts Prometheus' [seconds, value] pairs to one value per step. NaN and infinities become gaps. */
-export function valuesOf(clock: Clock, samples: readonly (readonly [number, string])[]): Curve['values'] {
+export function valuesOf(clock: TimeAxis, samples: readonly (readonly [number, string])[]): Curve['values'] {
   const values = new Array<number | undefined>(stepAt(clock, clock.toMs) + 1).fill(undefined);
   for (const [seconds, text] of samples) if (Number.isFinite(Number(text))) values[stepAt(clock, seconds * 1_000)] = Number(text);
   return values;
@@ -68,7 +68,7 @@ export function pathOf(values: Curve['values'], { bottom, top }: Scale): string 
 }
 
 /** Formats a rounded value with its unit. `decimal` is the language's decimal separator. */
-export function figureOf(value: number, unit: Unit, decimal: string): string {
+export function formatWithUnit(value: number, unit: Unit, decimal: string): string {
   const short = (each: number): string =>
     String(Math.abs(each) >= 10 ? Math.round(each) : Number(each.toPrecision(2))).replace('.', decimal);
   if (unit === 'share') return `${short(value * 100)} %`;

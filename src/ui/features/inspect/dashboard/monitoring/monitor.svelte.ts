@@ -1,6 +1,6 @@
 /** The Monitoring page's state: the latest data from Prometheus, and the cursor that all charts share. */
 import type { Lab } from '#lab';
-import { clockOf } from './curves.ts';
+import { timeAxisOf } from './curves.ts';
 import { read, type Reading } from './prometheus.ts';
 
 /** The request timeout, in lab time. A dead machine never responds. */
@@ -48,7 +48,7 @@ export class Monitor {
     const { signal } = controller;
     this.#pending = { sinceMs: nowMs, queryKey, controller };
     try {
-      const reading = await read((path) => this.#fetch(path, { signal }), clockOf(nowMs, minutes), own);
+      const reading = await read((path) => this.#fetch(path, { signal }), timeAxisOf(nowMs, minutes), own);
       if (signal.aborted) return;
       this.reading = reading;
       this.failure = undefined;

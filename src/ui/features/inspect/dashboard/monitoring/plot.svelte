@@ -1,11 +1,11 @@
 <!-- A small chart with the shared marks and cursor. Screen reader and keyboard users use its caption and the time slider instead. -->
 <script lang="ts">
-  import { pathOf, stepAt, type Clock, type Curve, type Scale } from './curves.ts';
+  import { pathOf, stepAt, type TimeAxis, type Curve, type Scale } from './curves.ts';
   import type { Mark, Monitor } from './monitor.svelte.ts';
 
   interface Props {
     monitor: Monitor;
-    clock: Clock;
+    clock: TimeAxis;
     marks: readonly Mark[];
     values: Curve['values'];
     scale: Scale;

@@ -2,7 +2,7 @@
 import type { Lab } from '#lab';
 import { refusalOf } from '../../../../state/lab/refusal.ts';
 import { CHARTS } from './charts.ts';
-import { valuesOf, type Clock, type Curve } from './curves.ts';
+import { valuesOf, type TimeAxis, type Curve } from './curves.ts';
 
 const API = '/api/v1/namespaces/monitoring/services/prometheus:9090/proxy/api/v1';
 /** The maximum number of series per query. */
@@ -33,7 +33,7 @@ export interface Result {
 
 /** All of the page's data from one refresh. */
 export interface Reading {
-  readonly clock: Clock;
+  readonly clock: TimeAxis;
   /** Keyed by query. */
   readonly results: ReadonlyMap<string, Result>;
   readonly alerts: readonly Alert[];
@@ -45,7 +45,7 @@ async function dataOf<T>(response: Response): Promise<T> {
   return ((await response.json()) as { data: T }).data;
 }
 
-async function queryRange(get: Get, query: string, clock: Clock): Promise<Result> {
+async function queryRange(get: Get, query: string, clock: TimeAxis): Promise<Result> {
   const range = `start=${clock.fromMs / 1_000}&end=${clock.toMs / 1_000}&step=${clock.stepMs / 1_000}`;
   const response = await get(`${API}/query_range?query=${encodeURIComponent(query)}&${range}`);
   if (!response.ok && response.headers.get('content-type')?.includes('json')) {
@@ -59,7 +59,7 @@ async function queryRange(get: Get, query: string, clock: Clock): Promise<Result
 }
 
 /** Runs every chart's query, and the user's query `own` unless it's empty. Rejects if Prometheus is unreachable. */
-export async function read(get: Get, clock: Clock, own: string): Promise<Reading> {
+export async function read(get: Get, clock: TimeAxis, own: string): Promise<Reading> {
   // Send one request first, so that a struggling server doesn't get all of them.
   const { activeTargets } = await dataOf<{ activeTargets: Target[] }>(await get(`${API}/targets?state=active`));
   const queries = new Set([...CHARTS.map(({ query }) => query), own].filter(Boolean));

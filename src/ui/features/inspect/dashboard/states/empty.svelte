@@ -4,7 +4,7 @@
   import { dashboardTexts } from '../../../../i18n/en/dashboard.ts';
   import { kindSentence } from '../../../../model/explanations.ts';
   import { getDashboard } from '../context.ts';
-  import { firstLine } from '../first-lines.ts';
+  import { exampleCommandFor } from '../example-commands.ts';
   import { pluralKindName, type Resource } from '../resources.ts';
   import StateBox from './state-box.svelte';
   import Button from '../../../../components/button.svelte';
@@ -12,7 +12,7 @@
   const { resource, namespace }: { resource: Resource; namespace: string } = $props();
   const { router, parameters } = getViews();
   const { type } = getDashboard();
-  const line = $derived(parameters.readonly ? undefined : firstLine(resource, namespace));
+  const line = $derived(parameters.readonly ? undefined : exampleCommandFor(resource, namespace));
 </script>
 
 <StateBox title={dashboardTexts().empty.title(pluralKindName(resource.kind), namespace)}>

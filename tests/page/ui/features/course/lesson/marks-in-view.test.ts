@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { commandsIn, lessonHeads, lessonOf, lineText, marksOf, type Lesson } from '#lessons';
 import { followLesson, markedCommands } from '../../../../../lessons/plays.ts';
 import { isInSample } from '../../../../../simulation/sample.ts';
-import type { Ran } from '../../../../../../src/authoring/check/lessons/run-buttons.ts';
+import type { CommandRun } from '../../../../../../src/authoring/check/lessons/run-buttons.ts';
 import { stepScene } from '../../../../../../src/ui/features/course/lesson/step-scene.ts';
 import { markProblems } from '../../../../evidence.ts';
 import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
@@ -18,7 +18,7 @@ import { LessonPage } from '../../../../lesson-page.ts';
 interface PrintedStep {
   readonly id: string;
   readonly large: string;
-  readonly runs: readonly Ran[];
+  readonly runs: readonly CommandRun[];
 }
 
 const lessons = (await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!))).filter(
@@ -30,10 +30,10 @@ let tab: LabPage;
 let shownStep = 0;
 
 const literal = (text: string): string => text.replace(/\W/gu, (sign) => `\\x{${sign.codePointAt(0)!.toString(16)}}`);
-const fileOf = (id: string, { command }: Ran): string => `${id}-${command.line}`;
+const fileOf = (id: string, { command }: CommandRun): string => `${id}-${command.line}`;
 
 /** The page has another cluster, so a mark with values is replaced by what it found. */
-function marksFor({ command, output, marked }: Ran): object[] {
+function marksFor({ command, output, marked }: CommandRun): object[] {
   return marksOf(command.output).map(({ by, text, below, isOnEveryLine, says }, at) => {
     const { line, start, end } = marked[at]![0]!;
     const found = output.split(/\r?\n/)[line]!;
@@ -56,7 +56,7 @@ const stepText = ({ id, large, runs }: PrintedStep): string =>
 /** Follows a lesson's text in the simulation, which fails if a mark's words aren't printed. */
 async function printedSteps(lesson: Lesson): Promise<PrintedStep[]> {
   const marked = (await followLesson(lesson)).filter(({ command }) => markedCommands(lesson).includes(command));
-  const stepOf = ({ command }: Ran): number => lesson.steps.findIndex(({ text }) => commandsIn(text).includes(command));
+  const stepOf = ({ command }: CommandRun): number => lesson.steps.findIndex(({ text }) => commandsIn(text).includes(command));
   return ['terminal', 'scene']
     .map((large) => ({ id: lesson.id, large, runs: marked.filter((ran) => stepScene(lesson, stepOf(ran)).large === large) }))
     .filter(({ runs }) => runs.length > 0);

@@ -5,13 +5,13 @@ import { filterTableOf, scoreTableOf } from '../../../../../../src/ui/features/c
 import { attachmentsOf } from '../../../../../../src/ui/features/cluster/scenes/workloads/attachments.ts';
 import {
   countsOf,
-  hasGap,
+  differsFromDesired,
   podGroups,
   podsOf,
   rootsOf,
   WORKLOAD_PATHS,
 } from '../../../../../../src/ui/features/cluster/scenes/workloads/owner-tree.ts';
-import { verdictOf } from '../../../../../../src/ui/model/activity.ts';
+import { schedulingDecisionOf } from '../../../../../../src/ui/model/activity.ts';
 import { isActive } from '../../../../../../src/ui/model/cluster-summary.ts';
 import type { PodObject } from '../../../../../../src/ui/model/objects.ts';
 import type { Span } from '../../../../../../src/ui/model/trace/followed-request.ts';
@@ -32,7 +32,7 @@ async function access(line: string) {
 }
 
 const decisionOn = (pod: string) =>
-  verdictOf(spans.findLast(({ name, attributes }) => name === 'schedule' && attributes['k8s.pod.name'] === pod))!;
+  schedulingDecisionOf(spans.findLast(({ name, attributes }) => name === 'schedule' && attributes['k8s.pod.name'] === pod))!;
 
 async function workload(key: string) {
   const lists = [];
@@ -216,7 +216,11 @@ test('a gap stays open while the controller manager is frozen', async () => {
   await student.sh('kubectl set env deployment web --from=secret/db && kubectl rollout status deployment web && sleep 5');
   const look = async () => {
     const web = await workload('default/Deployment/web');
-    return [countsOf(web).current, hasGap(web), isActive(await student.settle(student.lab.machines.list()), 'kube-controller-manager')];
+    return [
+      countsOf(web).current,
+      differsFromDesired(web),
+      isActive(await student.settle(student.lab.machines.list()), 'kube-controller-manager'),
+    ];
   };
   expect(await look()).toEqual([2, false, true]);
   expect(attachmentsOf(podsOf(await workload('default/Deployment/web')))).toEqual([{ kind: 'Secret', name: 'db' }]);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { layoutFor, nearLayout, type RowNeeds } from '../../../../../../src/ui/features/cluster/map/layout.ts';
+import { layoutFor, zoomedInLayout, type RowNeeds } from '../../../../../../src/ui/features/cluster/map/layout.ts';
 
 const planes = (machines: number, hasEtcd = true): RowNeeds => ({
   machines,
@@ -84,7 +84,7 @@ describe('the layout of the map', () => {
   });
 
   test('shows all parts when zoomed in', () => {
-    const near = nearLayout({ width: 360, height: 300 }, [planes(3), workers(20)]);
+    const near = zoomedInLayout({ width: 360, height: 300 }, [planes(3), workers(20)]);
     expect(near.rows.map(({ form }) => form)).toEqual(['card', 'card']);
     expect(near).toMatchObject({ log: true, systemPods: true });
   });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { fitPods, isNamed, joinLines } from '../../../../../../src/ui/features/cluster/map/pod-fit.ts';
 import { podGroups } from '../../../../../../src/ui/features/cluster/map/pod-groups.ts';
-import { ownersOf, podEnd } from '../../../../../../src/ui/features/cluster/map/pod-owners.ts';
+import { ownersOf, podNameSuffix } from '../../../../../../src/ui/features/cluster/map/pod-owners.ts';
 import type { PodObject } from '../../../../../../src/ui/model/objects.ts';
 
 const replicas = (owner: string, count: number, namespace = 'default'): PodObject[] =>
@@ -22,7 +22,7 @@ const drawn = (...args: Parameters<typeof fit>): string[] =>
     runs
       .flatMap((run) => [
         ...(run.hasLabel ? [run.group.name] : []),
-        ...run.pods.map((pod) => (isNamed(run) ? podEnd(pod) : '□')),
+        ...run.pods.map((pod) => (isNamed(run) ? podNameSuffix(pod) : '□')),
         ...(run.form === 'count' ? [`of ${run.group.pods.length}`] : []),
       ])
       .join(' '),
@@ -46,7 +46,7 @@ test('names continue on the next line, and the largest owner is the first to los
 
 test('an owner with too many pods is counted, and its failing pod keeps a square', () => {
   expect(drawn(replicas('web', 40), 1)).toEqual(['web □ □ of 40']);
-  expect(fit(replicas('web', 40), 1).lines[0]![0]!.pods.map(podEnd)).toEqual(['p0007', 'p0000']);
+  expect(fit(replicas('web', 40), 1).lines[0]![0]!.pods.map(podNameSuffix)).toEqual(['p0007', 'p0000']);
 });
 
 test('the pods of owners that have no room at all are counted on the last line', () => {
@@ -58,7 +58,7 @@ test('the pods of owners that have no room at all are counted on the last line',
 
 test('the middle lines of an owner become one block, which breaks where they did', () => {
   const blocks = joinLines(fit([...replicas('web', 12), ...replicas('www', 4)], 9).lines);
-  expect(blocks.map(({ runs, breaks }) => [runs[0]!.pods.length, ...[...breaks].map(podEnd)])).toEqual([
+  expect(blocks.map(({ runs, breaks }) => [runs[0]!.pods.length, ...[...breaks].map(podNameSuffix)])).toEqual([
     [3],
     [9, 'p0006', 'p0009'],
     [3],

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ownersOf, podEnd, rolloutsOf } from '../../../../../../src/ui/features/cluster/map/pod-owners.ts';
+import { ownersOf, podNameSuffix, rolloutsOf } from '../../../../../../src/ui/features/cluster/map/pod-owners.ts';
 import type { PodObject } from '../../../../../../src/ui/model/objects.ts';
 
 const pod = (name: string, owner?: readonly [kind: string, name: string], minute = 0): PodObject => ({
@@ -25,7 +25,7 @@ test('pods stand by what made them, a rollout on two lines, the newer version fi
     ownersOf(
       pods,
       rolloutsOf(pods, () => undefined),
-    ).map(({ name, version: which, pods: own }) => [name, which, own.map(podEnd).join(' ')]),
+    ).map(({ name, version: which, pods: own }) => [name, which, own.map(podNameSuffix).join(' ')]),
   ).toEqual([
     ['bare', '', 'bare'],
     ['db', '', '0'],

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { placed } from '../../../../../../src/ui/features/inspect/dashboard/table-columns.ts';
+import { layOutColumns } from '../../../../../../src/ui/features/inspect/dashboard/table-columns.ts';
 import {
-  arranged,
+  filterAndSort,
   cellText,
   statusStyle,
   tableForm,
@@ -23,7 +23,7 @@ const rows = [
   row('dns', 'Pending', 0, '2026-01-05T09:00:00Z', 'kube-system'),
 ];
 const names = (filter: string, order: string, isDown = false): string[] =>
-  arranged(rows, columns, filter, { column: order, isDown }).map(({ metadata }) => metadata.name);
+  filterAndSort(rows, columns, filter, { column: order, isDown }).map(({ metadata }) => metadata.name);
 
 describe('rows of a table', () => {
   test('are in the order of any column, numbers as numbers and names as one counts', () => {
@@ -91,7 +91,9 @@ describe('rows of a table', () => {
   test('keep Namespace, Ready and Status on a phone', () => {
     const rows = [{ metadata: { name: 'a', namespace: 'kube-system' }, cells: ['a'.repeat(40), '0/1', 'Running', '0'] }];
     const all = ['Name', 'Ready', 'Status', 'Restarts'].map((name) => column(name));
-    const shown = placed(all, rows, { availablePx: 300, hasNamespaces: true, isWide: false, chosen: {} }).filter(({ isShown }) => isShown);
+    const shown = layOutColumns(all, rows, { availablePx: 300, hasNamespaces: true, isWide: false, chosen: {} }).filter(
+      ({ isShown }) => isShown,
+    );
     expect(shown.map(({ name }) => name)).toEqual(['Name', 'Namespace', 'Ready', 'Status']);
   });
 });

@@ -1,7 +1,7 @@
 /** What the page knows about the editors in a terminal. */
 import xterm from '@xterm/headless';
 import { expect, test } from 'vitest';
-import { COMMAND_MARKS, editorMark, LOGIN_MARKS } from '../../../../../../src/os/shell/command-marks.ts';
+import { COMMAND_MARKS, editorMark, NESTED_SHELL_MARKS } from '../../../../../../src/os/shell/command-marks.ts';
 import { ProgramState } from '../../../../../../src/ui/features/workbench/terminal/program-state.ts';
 
 const [ENTER, LEAVE, CONTROL_V] = ['\x1b[?1049h', '\x1b[?1049l', editorMark('ctrl-v', true)];
@@ -18,7 +18,7 @@ async function stateAfter(output: string): Promise<ProgramState> {
 
 test.each([
   ['is killed', false, EDIT + COMMAND_MARKS.end(137)],
-  ['is killed behind ssh', false, EDIT + LOGIN_MARKS.end(137)],
+  ['is killed behind ssh', false, EDIT + NESTED_SHELL_MARKS.end(137)],
   ['is stopped', true, EDIT + STOP + COMMAND_MARKS.end(0)],
   ['is stopped while another one saves', true, EDIT + STOP + EDIT + QUIT],
   ['is resumed and saves', false, EDIT + STOP + ENTER + QUIT],

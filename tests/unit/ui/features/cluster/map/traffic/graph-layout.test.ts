@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { graphOf, PART_PX } from '../../../../../../../src/ui/features/cluster/map/traffic/graph-layout.ts';
-import type { Edge } from '../../../../../../../src/ui/state/lab/call-book.ts';
+import type { Edge } from '../../../../../../../src/ui/state/lab/call-tracker.ts';
 
 test('no part covers another, with circles and calls to itself too', () => {
   const edges = ['ab', 'bc', 'ca', 'ad', 'cd', 'dd', 'ae', 'fg'].map((key): Edge => ({

@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest';
-import { clockOf, figureOf, pathOf, scaleOf, valuesOf } from '../../../../../../../src/ui/features/inspect/dashboard/monitoring/curves.ts';
+import {
+  timeAxisOf,
+  formatWithUnit,
+  pathOf,
+  scaleOf,
+  valuesOf,
+} from '../../../../../../../src/ui/features/inspect/dashboard/monitoring/curves.ts';
 
 test('no line crosses a missing sample or NaN', () => {
-  const values = valuesOf(clockOf(67_000, 1), [
+  const values = valuesOf(timeAxisOf(67_000, 1), [
     [0, '0'],
     [15, '1'],
     [45, 'NaN'],
@@ -21,7 +27,7 @@ test.each([
 });
 
 test('figures have their unit', () => {
-  expect([figureOf(0.00396, 'seconds', '.'), figureOf(1.54, 'seconds', ','), figureOf(0.321, 'share', '.')]).toEqual([
+  expect([formatWithUnit(0.00396, 'seconds', '.'), formatWithUnit(1.54, 'seconds', ','), formatWithUnit(0.321, 'share', '.')]).toEqual([
     '4 ms',
     '1,5 s',
     '32 %',

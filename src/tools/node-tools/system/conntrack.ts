@@ -1,0 +1,25 @@
+/** `conntrack -L` lists the kernel's tracked connections. */
+import type { Process, Program, SocketInfo } from '#host';
+
+const VERSION = 'conntrack v1.4.7 (conntrack-tools)';
+/** How long Linux remembers an established connection without traffic: five days. */
+const ESTABLISHED_SECONDS = 431_999;
+
+export const conntrack: Program = async ({ argv, network, stdout, stderr }: Process) => {
+  if (argv[0] === '-V' || argv[0] === '--version') return stdout.write(`${VERSION}\n`).then(() => 0);
+  if (argv[0] !== '-L' && argv[0] !== '--dump') {
+    await stderr.write(`${VERSION}: only -L is there: connections end with their processes here, and no entry outlives them\n`);
+    return 2;
+  }
+  const lines = network.sockets().flatMap(({ local, remote }) => {
+    if (!remote) return [];
+    const tupleText = (from: SocketInfo['local'], to: SocketInfo['local']): string =>
+      `src=${from.address} dst=${to.address} sport=${from.port} dport=${to.port}`;
+    return [
+      `tcp      6 ${ESTABLISHED_SECONDS} ESTABLISHED ${tupleText(local, remote)} ${tupleText(remote, local)} [ASSURED] mark=0 use=1\n`,
+    ];
+  });
+  await stdout.write(lines.join(''));
+  await stderr.write(`${VERSION}: ${lines.length} flow entries have been shown.\n`);
+  return 0;
+};
