@@ -3,9 +3,6 @@ import type { etcd } from '#contracts';
 import type { Clock } from '#host';
 import type { Etcd, EtcdWatch, EtcdWatchListener } from '../../../../../src/control-plane/apiserver/store/etcd.ts';
 
-interface Entry {
-  kv: etcd.KeyValue;
-}
 interface OpenWatch {
   request: etcd.WatchCreateRequest;
   listener: EtcdWatchListener;
@@ -28,9 +25,8 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
   let compacted = 0;
   let leases = 0;
   let nextWatch = 1;
-  const current = new Map<string, Entry>();
+  const current = new Map<string, etcd.KeyValue>();
   const history: { revision: number; event: etcd.WatchEvent }[] = [];
-  const snapshots = new Map<number, Map<string, etcd.KeyValue>>();
   const watches = new Set<OpenWatch>();
   const leased = new Map<string, Set<string>>();
   const calls: string[] = [];
@@ -38,10 +34,10 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
   const inRange = (key: string, start: string, end: string | undefined): boolean =>
     end === undefined || end === '' ? key === start : key >= start && (end === '\0' || key < end);
 
-  const remember = (): void => {
-    snapshots.set(revision, new Map([...current].map(([key, entry]) => [key, entry.kv])));
+  const valuesAt = (at: number): etcd.KeyValue[] => {
+    const last = new Map(history.filter((each) => each.revision <= at).map(({ event }) => [event.kv.key, event]));
+    return [...last.values()].filter(({ type }) => type === 'PUT').map(({ kv }) => kv);
   };
-  remember();
 
   const deliver = (events: etcd.WatchEvent[]): void => {
     for (const watch of [...watches]) {
@@ -53,7 +49,7 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
     }
   };
   const put = (request: etcd.PutRequest, events: etcd.WatchEvent[]): void => {
-    const old = current.get(request.key)?.kv;
+    const old = current.get(request.key);
     const kv: etcd.KeyValue = {
       key: request.key,
       value: request.value,
@@ -64,7 +60,7 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
     };
     if (old && old.lease !== '0') leased.get(old.lease)?.delete(request.key);
     if (request.lease) leased.get(request.lease)?.add(request.key);
-    current.set(request.key, { kv });
+    current.set(request.key, kv);
     events.push({ type: 'PUT', kv });
   };
   const remove = (start: string, end: string | undefined, events: etcd.WatchEvent[]): number => {
@@ -77,20 +73,19 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
   };
   const commit = (events: etcd.WatchEvent[]): void => {
     for (const event of events) history.push({ revision, event });
-    remember();
     deliver(events);
   };
   const range = (request: etcd.RangeRequest): etcd.RangeResponse => {
     if (request.revision && request.revision > revision) throw new Error('etcdserver: mvcc: required revision is a future revision');
     if (request.revision && request.revision <= compacted) throw new Error('etcdserver: mvcc: required revision has been compacted');
-    const at = request.revision ? snapshots.get(request.revision)! : new Map([...current].map(([key, entry]) => [key, entry.kv]));
-    const found = [...at.values()].filter((kv) => inRange(kv.key, request.key, request.rangeEnd)).sort((a, b) => (a.key < b.key ? -1 : 1));
+    const at = request.revision ? valuesAt(request.revision) : [...current.values()];
+    const found = at.filter((kv) => inRange(kv.key, request.key, request.rangeEnd)).sort((a, b) => (a.key < b.key ? -1 : 1));
     const limit = request.limit ?? 0;
     const kvs = limit > 0 ? found.slice(0, limit) : found;
     return { header: header(), kvs, more: kvs.length < found.length, count: found.length };
   };
   const holds = (compare: etcd.Compare): boolean => {
-    const kv = current.get(compare.key)?.kv;
+    const kv = current.get(compare.key);
     const [actual, wanted] =
       compare.target === 'MOD'
         ? [kv?.modRevision ?? 0, compare.modRevision]
@@ -135,7 +130,7 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
       return revision;
     },
     keys: () => [...current.keys()].sort(),
-    value: (key) => current.get(key)?.kv.value,
+    value: (key) => current.get(key)?.value,
     async range(request) {
       calls.push(`range ${request.key}`);
       if (store.isDown) throw new Error('etcdserver: request timed out');

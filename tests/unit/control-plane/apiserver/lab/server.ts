@@ -2,14 +2,17 @@
 import {
   createCrypto,
   createMetrics,
+  NO_CHECKPOINT,
   seededRandom,
   type BodyChunk,
   type Certificate,
   type HttpAnswer,
   type IncomingRequest,
   type Capacity,
+  type Checkpoint,
   type Process,
 } from '#host';
+import type { etcd } from '#contracts';
 import { loadRegexps } from '#stdlib';
 import { CURRENT, releaseNamed } from '#releases';
 import { createApiServer, type ApiServer } from '../../../../../src/control-plane/apiserver/server.ts';
@@ -108,21 +111,59 @@ async function textOf(answer: HttpAnswer): Promise<string> {
   return text;
 }
 
-export async function startLab(
-  options: {
-    config?: Partial<ApiServerConfig>;
-    etcd?: MemoryEtcd;
-    clock?: ManualClock;
-    kubelets?: KubeletConnector;
-    connect?: ApiServerOptions['connect'];
-    /** An auditor on the lab's clock. */
-    audit?: (nowMs: () => number) => ApiServerOptions['audit'];
-    seed?: string;
-    started?: boolean;
-    readonly capacity?: Capacity;
-    readonly load?: Process['load'];
-  } = {},
-): Promise<Lab> {
+interface LabOptions {
+  config?: Partial<ApiServerConfig>;
+  etcd?: MemoryEtcd;
+  clock?: ManualClock;
+  kubelets?: KubeletConnector;
+  connect?: ApiServerOptions['connect'];
+  /** An auditor on the lab's clock. */
+  audit?: (nowMs: () => number) => ApiServerOptions['audit'];
+  seed?: string;
+  started?: boolean;
+  readonly capacity?: Capacity;
+  readonly load?: Process['load'];
+  /** Any other options of the server. */
+  readonly server?: Partial<ApiServerOptions>;
+}
+
+const DEFAULT_OBJECT_KEYS = /^\/registry\/(\w*role\w*|priority\w+|flowschemas|namespaces|apiregistration\.k8s\.io)\//;
+const DEFAULT_OBJECT_HOOKS = [
+  'rbac/bootstrap-roles',
+  'scheduling/bootstrap-system-priority-classes',
+  'priority-and-fairness-config-producer',
+];
+const afterDefaultObjects: Checkpoint = {
+  ...NO_CHECKPOINT,
+  map: <T>() => new Map(DEFAULT_OBJECT_HOOKS.map((hook) => [hook, true as T])),
+};
+let defaultObjects: Promise<etcd.RequestOp[]> | undefined;
+
+async function recordDefaultObjects(): Promise<etcd.RequestOp[]> {
+  const { etcd } = await createLab({ seed: 'default objects' });
+  const keys = etcd.keys().filter((key) => DEFAULT_OBJECT_KEYS.test(key));
+  return keys.map((key) => ({ put: { key, value: etcd.value(key)! } }));
+}
+
+/** Starts a server. Creating the default objects is slow, so they're copied from an earlier server unless the test sets an etcd or a release. */
+export async function startLab(options: LabOptions = {}): Promise<Lab> {
+  if (options.etcd || options.config?.release || options.started === false) return createLab(options);
+  const clock = options.clock ?? createManualClock();
+  const etcd = createMemoryEtcd(clock);
+  await etcd.txn({ compare: [], success: await (defaultObjects ??= recordDefaultObjects()), failure: [] });
+  return createLab({ ...options, clock, etcd, server: { checkpoint: afterDefaultObjects, ...options.server } });
+}
+
+/** The fastest server. It runs no post-start hooks or controllers, and has only the namespace `default` with its ServiceAccount. */
+export async function startBareLab(options: LabOptions = {}): Promise<Lab> {
+  const lab = await createLab({ ...options, started: false });
+  await lab.server.core.caches.startAll();
+  for (const path of ['/api/v1/namespaces', '/api/v1/namespaces/default/serviceaccounts'])
+    await lab.ask({ method: 'POST', path, body: { metadata: { name: 'default' } } });
+  return lab;
+}
+
+async function createLab(options: LabOptions): Promise<Lab> {
   const clock = options.clock ?? createManualClock();
   const etcd = options.etcd ?? createMemoryEtcd(clock);
   const random = seededRandom(options.seed ?? 'apiserver-test');
@@ -151,6 +192,7 @@ export async function startLab(
     ...(options.connect ? { connect: options.connect } : {}),
     ...(options.audit ? { audit: options.audit(() => clock.wallMs()) } : {}),
     log: (level, message) => logs.push(`${level} ${message}`),
+    ...options.server,
   });
   if (options.started !== false) await server.start();
   const answer = (ask: ApiRequest): Promise<HttpAnswer> => server.handler(requestOf(ask, new AbortController().signal));
