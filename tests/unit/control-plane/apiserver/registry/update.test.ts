@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { startLab, startLabWithAccount, type Lab } from '../lab/server.ts';
+import { startBareLab, startLab, startLabWithAccount, type Lab } from '../lab/server.ts';
 import { configMap, expectCachesUnchanged, maps } from './fixtures.ts';
+import { failureOf, patch, post, put } from '../lab/requests.ts';
 
 it("releases a Service's IP and node port with its last finalizer", async () => {
   const lab = await startLab();
@@ -41,4 +42,13 @@ describe('objects', () => {
     expect(again.status).toBe(200);
     expect(again.json.metadata.resourceVersion).toBe(created.json.metadata.resourceVersion);
   });
+});
+
+it('treats the UID as a precondition in a PUT, and as an immutable field in a patch', async () => {
+  const lab = await startBareLab();
+  const { uid } = (await post(lab, maps, configMap('a'))).json.metadata;
+  expect(failureOf(await put(lab, `${maps}/a`, configMap('a', {}, { uid: 'other' })))).toMatch(
+    new RegExp(`^409 .*Precondition failed: UID in precondition: other, UID in object meta: ${uid}$`),
+  );
+  expect(failureOf(await patch(lab, `${maps}/a`, { metadata: { uid: 'other' } }))).toMatch(/^422 .*metadata.uid: .*field is immutable$/);
 });
