@@ -35,14 +35,12 @@ function podUsage({ spec }: Pod): Usage {
   return { ...usage, ...short };
 }
 
-/** Whether a pod counts against a quota, which it does until it has finished. */
-const countsAgainstQuota = ({ status }: Pod): boolean => status?.phase !== 'Succeeded' && status?.phase !== 'Failed';
+const hasFinished = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
-/** Returns one object's quota usage. */
+/** Returns one object's quota usage. A finished pod counts only against `count/pods`. */
 export function usageOf(group: string, plural: string, object: KubeObject): Usage {
-  if (plural === 'pods' && group === '' && !countsAgainstQuota(object as Pod)) return {};
   const usage: Record<string, Quantity> = { [`count/${plural}${group === '' ? '' : `.${group}`}`]: one };
-  if (group !== '') return usage;
+  if (group !== '' || (plural === 'pods' && hasFinished(object as Pod))) return usage;
   if (counted.has(plural)) usage[plural] = one;
   if (plural === 'pods') return { ...usage, ...podUsage(object as Pod) };
   if (plural === 'services') {
