@@ -67,6 +67,15 @@ const isBestEffort = ({ spec }: Pod): boolean =>
     ({ resources }) => Object.keys(resources?.requests ?? {}).length + Object.keys(resources?.limits ?? {}).length === 0,
   );
 
+/** Whether a pod affinity or anti-affinity term lists or selects namespaces. */
+const hasCrossNamespaceAffinity = ({ spec }: Pod): boolean =>
+  [spec?.affinity?.podAffinity, spec?.affinity?.podAntiAffinity]
+    .flatMap((rules) => [
+      ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
+      ...(rules?.preferredDuringSchedulingIgnoredDuringExecution ?? []).map(({ podAffinityTerm }) => podAffinityTerm),
+    ])
+    .some((term) => Boolean(term.namespaces?.length || term.namespaceSelector));
+
 function matchesClass(operator: string, values: readonly string[] = [], name = ''): boolean {
   if (operator === 'Exists') return name !== '';
   if (operator === 'DoesNotExist') return name === '';
@@ -97,6 +106,7 @@ export function isInScope({ spec }: ResourceQuota, group: string, plural: string
     if (scopeName === 'NotBestEffort') return !isBestEffort(pod);
     if (scopeName === 'Terminating') return pod.spec?.activeDeadlineSeconds !== undefined;
     if (scopeName === 'NotTerminating') return pod.spec?.activeDeadlineSeconds === undefined;
+    if (scopeName === 'CrossNamespacePodAffinity') return hasCrossNamespaceAffinity(pod);
     return scopeName === 'PriorityClass' && matchesClass(operator, values, pod.spec?.priorityClassName);
   });
 }
