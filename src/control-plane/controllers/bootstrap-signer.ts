@@ -14,7 +14,7 @@ const KEY = 'kube-public/cluster-info';
 const PREFIX = 'jws-kubeconfig-';
 
 /** A detached JSON Web Signature (HS256) of `content`: the middle part is left out. */
-export function detachedSignature(crypto: Pick<Crypto, 'hmacSha256'>, content: string, { id, secret }: BootstrapToken): string {
+function detachedSignature(crypto: Pick<Crypto, 'hmacSha256'>, content: string, { id, secret }: BootstrapToken): string {
   const encoder = new TextEncoder();
   const head = encodeBase64Url(encoder.encode(JSON.stringify({ alg: 'HS256', kid: id })));
   const payload = encodeBase64Url(encoder.encode(content));
@@ -22,7 +22,7 @@ export function detachedSignature(crypto: Pick<Crypto, 'hmacSha256'>, content: s
 }
 
 /** Returns cluster-info's data with one signature for each signing token, and without any other signatures. */
-export function signedData(
+function signedData(
   data: Readonly<Record<string, string>>,
   tokens: readonly BootstrapToken[],
   crypto: Pick<Crypto, 'hmacSha256'>,

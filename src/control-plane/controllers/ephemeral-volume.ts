@@ -6,7 +6,7 @@ import { errorMessage } from '#stdlib';
 import type { ManagerController } from './manager/settings.ts';
 
 /** Builds the claims for a pod's generic ephemeral volumes, as pairs of volume name and claim. */
-export function ephemeralClaims(pod: Pod): [string, PersistentVolumeClaim][] {
+function ephemeralClaims(pod: Pod): [string, PersistentVolumeClaim][] {
   return (pod.spec?.volumes ?? []).flatMap(({ name, ephemeral }) => {
     const template = ephemeral?.volumeClaimTemplate;
     if (!template) return [];

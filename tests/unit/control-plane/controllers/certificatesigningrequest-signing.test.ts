@@ -1,66 +1,67 @@
-/** What the signers of the controller manager sign, and what they refuse. */
+import { expect, test } from 'vitest';
 import type { CertificateSigningRequest } from '#api';
-import type { CertificateRequest } from '#host';
-import { describe, expect, it } from 'vitest';
-import { isToBeSigned, planCertificate } from '../../../../src/control-plane/controllers/certificatesigningrequest-signing/plan.ts';
+import { createCrypto, seededRandom } from '#host';
+import { certificateSigning } from '../../../../src/control-plane/controllers/certificatesigningrequest-signing.ts';
+import { Bench, DROPPED, LOGGED, objectOf, reactionTo, retriedAfter, run, START_MS, timeAt } from './control-loop-bench.ts';
 
-const nowMs = Date.parse('2026-01-02T03:04:05Z');
-const year = 365 * 24 * 3_600_000;
-const csr = (signer: string, usages: CertificateSigningRequest['spec']['usages'], more: object = {}): CertificateSigningRequest => ({
-  apiVersion: 'certificates.k8s.io/v1',
-  kind: 'CertificateSigningRequest',
-  metadata: { name: 'jane' },
-  spec: { request: '', signerName: `kubernetes.io/${signer}`, usages, ...more },
-  status: { conditions: [{ type: 'Approved', status: 'True', reason: 'KubectlApprove' }] },
-});
-const request = (commonName: string, organizations: string[], dnsNames: string[] = []): CertificateRequest => ({
-  subject: { commonName, organizations },
-  publicKey: new Uint8Array(65),
-  dnsNames,
-  ipAddresses: [],
-});
-const plan = (object: CertificateSigningRequest, of: CertificateRequest) => planCertificate(object, of, nowMs, nowMs + 10 * year);
+const crypto = createCrypto(seededRandom('signing'));
+const key = crypto.generateKey();
+const validity = { notBeforeMs: START_MS, notAfterMs: START_MS + 86_400_000 };
+const ca = crypto.issueCertificate({ subject: { commonName: 'ca', organizations: [] }, isCa: true, ...validity }, key.publicKey, key);
+const subject = { commonName: 'jane', organizations: ['developers'] };
+const request = btoa(crypto.certificateRequestToPem({ subject }, crypto.generateKey()));
+const options = {
+  files: { '/ca.crt': crypto.certificatesToPem([ca]), '/ca.key': crypto.keyToPem(key) },
+  settings: { clusterSigningCertFile: '/ca.crt', clusterSigningKeyFile: '/ca.key', clusterSigningDurationMs: 3_600_000 },
+};
 
-describe('the signers', () => {
-  it('give a client a certificate for a year, or for as long as it asks if that is less', () => {
-    const jane = request('jane', ['developers']);
-    expect(plan(csr('kube-apiserver-client', ['client auth']), jane)).toEqual({
-      subject: jane.subject,
-      dnsNames: [],
-      ipAddresses: [],
-      usages: ['client auth'],
-      notBeforeMs: nowMs - 300_000,
-      notAfterMs: nowMs + year,
-    });
-    expect(plan(csr('kube-apiserver-client', ['client auth'], { expirationSeconds: 3600 }), jane)).toMatchObject({
-      notAfterMs: nowMs + 3_600_000,
-    });
+const ID = 'certificatesigningrequests jane';
+const approved = { type: 'Approved', status: 'True' };
+const csr = (spec: object = {}) =>
+  objectOf('CertificateSigningRequest', 'jane', {
+    spec: { request, signerName: 'kubernetes.io/kube-apiserver-client', usages: ['client auth'], ...spec },
+    status: { conditions: [approved] },
   });
+const unparsable = csr({ request: btoa('text') });
 
-  it('refuse usages that are not theirs, and kubelets that are none', () => {
-    const jane = request('jane', ['developers']);
-    expect(plan(csr('kube-apiserver-client', ['server auth', 'client auth']), jane)).toEqual({
-      problem: 'invalid usages for this signer: [client auth server auth]',
-    });
-    expect(plan(csr('kube-apiserver-client-kubelet', ['client auth']), jane)).toEqual({
-      problem: 'subject organization is not system:nodes',
-    });
-    const node = request('system:node:worker-1', ['system:nodes'], ['worker-1']);
-    expect(plan(csr('kubelet-serving', ['server auth', 'digital signature']), node)).toMatchObject({ usages: ['server auth'] });
-    expect(plan(csr('kube-apiserver-client-kubelet', ['client auth']), node)).toHaveProperty('problem');
-  });
-
-  it('look only at what is approved, unanswered and theirs', () => {
-    const approved = csr('kube-apiserver-client', ['client auth']);
-    expect(isToBeSigned(approved)).toBe(true);
-    expect(isToBeSigned({ ...approved, status: {} })).toBe(false);
-    expect(isToBeSigned({ ...approved, status: { ...approved.status, certificate: 'x' } })).toBe(false);
-    expect(isToBeSigned({ ...approved, spec: { ...approved.spec, signerName: 'example.com/own' } })).toBe(false);
-  });
+test('issues a certificate that the CA has signed', async () => {
+  const bench = await run(certificateSigning, [csr()], options);
+  const [certificate] = crypto.certificatesFromPem(atob(bench.get<CertificateSigningRequest>(ID)!.status!.certificate!));
+  expect(certificate).toMatchObject({ subject, notAfterMs: START_MS + 3_600_000 });
+  expect([crypto.isSignedBy(certificate!, ca), bench.writes]).toEqual([true, ['update certificatesigningrequests/status jane']]);
 });
 
-it('signs for --cluster-signing-duration, but not beyond the end of the CA', () => {
-  const planFor = (years: number) =>
-    planCertificate(csr('kube-apiserver-client', ['client auth']), request('jane', []), nowMs, nowMs + 10 * year, years * year);
-  expect([planFor(5), planFor(100)]).toMatchObject([{ notAfterMs: nowMs + 5 * year }, { notAfterMs: nowMs + 10 * year }]);
+test.each([
+  ['invalid usages for this signer: [server auth]', csr({ usages: ['server auth'] })],
+  ['unable to parse csr "jane": ', unparsable],
+])('marks a CSR Failed with the message %s', async (message, object) => {
+  const bench = await run(certificateSigning, [object], options);
+  const times = { lastUpdateTime: timeAt(0), lastTransitionTime: timeAt(0) };
+  const failed = {
+    type: 'Failed',
+    status: 'True',
+    reason: 'SignerValidationFailure',
+    message: expect.stringContaining(message) as unknown,
+  };
+  expect(bench.get(ID)?.status).toEqual({ conditions: [approved, { ...failed, ...times }] });
+});
+
+test.each(['clusterSigningCertFile', 'clusterSigningKeyFile'])('signs nothing without %s', async (setting) => {
+  const bench = await run(certificateSigning, [csr()], { ...options, settings: { ...options.settings, [setting]: '' } });
+  expect([bench.writes, bench.logs.error]).toEqual([[], []]);
+});
+
+test('logs a CA file without a certificate, and stops retrying once the CSR is denied', async () => {
+  const bench = await run(certificateSigning, [csr()], { ...options, files: {} });
+  await bench.patch(ID, { status: { conditions: [{ type: 'Denied', status: 'True' }] } });
+  await bench.clock.advance(100);
+  expect(bench.logs.error).toEqual([expect.stringContaining('/ca.crt holds no certificate')]);
+});
+
+test.each([
+  ['NotFound', DROPPED],
+  ['Conflict', retriedAfter(20)],
+  ['Forbidden', LOGGED],
+] as const)('an update that fails with %s is %s', async (reason, expected) => {
+  expect(await reactionTo(reason, 'update', certificateSigning, new Bench([unparsable], options))).toBe(expected);
 });

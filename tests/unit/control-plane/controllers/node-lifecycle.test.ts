@@ -1,59 +1,119 @@
-import { describe, expect, it } from 'vitest';
-import type { Event, Node, Pod } from '#api';
-import { nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
-import { cluster } from './manager-bench.ts';
+import { describe, expect, test } from 'vitest';
+import type { Node, Pod } from '#api';
+import { nodeLifecycleController as controller } from '../../../../src/control-plane/controllers/node-lifecycle.ts';
+import { Bench, DROPPED, LOGGED, objectOf, reactionTo, retriedAfter, run, timeAt } from './control-loop-bench.ts';
 
-describe('kube-controller-manager', () => {
-  it('finds a silent node after 50 s, taints it, unreadies its pods and evicts them when their toleration is over', async () => {
-    const { simulation, api, manager } = await cluster('silent');
-    api.put(nodeOf('worker-1', { podCIDR: 'x' }));
-    api.put(nodeOf('worker-2', { podCIDR: 'y' }));
-    const tolerations = ['not-ready', 'unreachable'].map((key) => ({
-      key: `node.kubernetes.io/${key}`,
-      operator: 'Exists',
-      effect: 'NoExecute',
-      tolerationSeconds: 300,
-    }));
-    api.put({
-      ...podOf('web', { nodeName: 'worker-1', tolerations }),
-      status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },
-    });
-    manager();
-    const renew = (node: string): void =>
-      void api.put({
-        apiVersion: 'coordination.k8s.io/v1',
-        kind: 'Lease',
-        metadata: { name: node, namespace: 'kube-node-lease' },
-        spec: { renewTime: new Date(simulation.nowMs).toISOString() },
-      });
-    const step = async (seconds: number): Promise<void> => {
-      for (let at = 0; at < seconds; at += 10) {
-        renew('worker-2');
-        await simulation.run(10_000);
-      }
-    };
-    await step(40);
-    expect(api.get<Node>('nodes', 'worker-1')?.spec?.taints ?? []).toEqual([]);
-    await step(20);
-    const silent = api.get<Node>('nodes', 'worker-1')!;
-    expect(silent.status?.conditions?.find(({ type }) => type === 'Ready')).toMatchObject({
-      status: 'Unknown',
-      reason: 'NodeStatusUnknown',
-      message: 'Kubelet stopped posting node status.',
-    });
-    expect(silent.spec?.taints?.map(({ key, effect }) => `${key}:${effect}`)).toEqual([
-      'node.kubernetes.io/unreachable:NoSchedule',
-      'node.kubernetes.io/unreachable:NoExecute',
-    ]);
-    expect(api.get<Pod>('pods', 'default/web')?.status?.conditions?.[0]).toMatchObject({ type: 'Ready', status: 'False' });
-    await step(280);
-    expect(api.get('pods', 'default/web')).toBeDefined();
-    await step(30);
-    expect(api.get('pods', 'default/web')).toBeUndefined();
-    const texts = api.list<Event>('events').map(({ source, reason, message }) => `${source?.component} ${reason} ${message}`);
-    expect(texts).toContain('node-controller RegisteredNode Node worker-1 event: Registered Node worker-1 in Controller');
-    expect(texts).toContain('node-controller NodeNotReady Node worker-1 status is now: NodeNotReady');
-    expect(texts).toContain('taint-eviction-controller TaintManagerEviction Marking for deletion Pod default/web');
-    expect(api.get<Node>('nodes', 'worker-2')?.spec?.taints ?? []).toEqual([]);
+const node = (name: string, ready = 'True', zone = 'east') =>
+  objectOf(
+    'Node',
+    name,
+    { status: { conditions: [{ type: 'Ready', status: ready }] } },
+    { labels: { 'topology.kubernetes.io/zone': zone } },
+  );
+const pod = (name: string, nodeName: string, ready = 'True') =>
+  objectOf('Pod', name, {
+    spec: { nodeName },
+    status: {
+      conditions: [
+        { type: 'PodScheduled', status: 'False' },
+        { type: 'Ready', status: ready },
+      ],
+    },
   });
+const lease = (name: string, seconds: number) =>
+  objectOf('Lease', name, { spec: { renewTime: timeAt(seconds) } }, { namespace: 'kube-node-lease' });
+const taintsOf = (bench: Bench, name: string) =>
+  bench.get<Node>(`nodes ${name}`)?.spec?.taints?.map(({ key, effect }) => `${key}:${effect}`);
+const evicting = (bench: Bench) => bench.names('nodes').filter((name) => taintsOf(bench, name)?.join().includes('NoExecute'));
+const notReadyEvents = (bench: Bench) => bench.events.filter((event) => event.includes('NodeNotReady'));
+
+describe('heartbeats', () => {
+  test('a node that is silent for more than 50 s becomes Unknown, with taints and unready pods', async () => {
+    const bench = await run(controller, [node('a'), node('b'), pod('web', 'a'), pod('starting', 'a', 'False'), pod('other', 'b')]);
+    await bench.clock.advance(30_000);
+    await bench.put(lease('b', 30));
+    await bench.clock.advance(40_000);
+    expect([bench.writes, bench.timesOf('update')]).toEqual([
+      ['update nodes/status a', 'patch pods/status default/web', 'patch nodes a'],
+      [55_000],
+    ]);
+    expect(taintsOf(bench, 'a')).toEqual(['node.kubernetes.io/unreachable:NoSchedule', 'node.kubernetes.io/unreachable:NoExecute']);
+    expect(bench.get<Pod>('pods default/web')?.status?.conditions).toContainEqual({
+      type: 'Ready',
+      status: 'False',
+      lastTransitionTime: timeAt(55),
+    });
+    expect(notReadyEvents(bench)).toEqual([
+      'Normal NodeNotReady a: Node a status is now: NodeNotReady',
+      'Warning NodeNotReady web: Node is not ready',
+    ]);
+  });
+
+  test('a node that has never posted its status gets the startup grace period', async () => {
+    const bench = await run(controller, [objectOf('Node', 'a')]);
+    await bench.clock.advance(70_000);
+    expect([bench.timesOf('update'), notReadyEvents(bench)]).toEqual([[65_000], []]);
+  });
+
+  test('the pods of an unready node are marked only once, and its taints are removed when it recovers', async () => {
+    const bench = await run(controller, [node('a', 'False'), node('b'), pod('web', 'a')]);
+    await bench.put(pod('web', 'a'));
+    await bench.clock.advance(5_000);
+    expect([bench.timesOf('patch pods'), evicting(bench)]).toEqual([[0], ['a']]);
+    await bench.patch('nodes a', { status: node('a').status });
+    expect(taintsOf(bench, 'a')).toEqual([]);
+  });
+
+  test('a removed node is forgotten, so that a new one of its name gets a full grace period', async () => {
+    const bench = await run(controller, [node('a')]);
+    await bench.remove('nodes a');
+    await bench.clock.advance(20_000);
+    await bench.put(node('a'));
+    await bench.clock.advance(50_000);
+    const registered = 'Normal RegisteredNode a: Node a event: Registered Node a in Controller';
+    expect(bench.events).toEqual([registered, 'Normal RemovingNode a: Node a event: Removing Node a from Controller', registered]);
+    expect([bench.writes, bench.logs.error]).toEqual([[], []]);
+    expect(bench.logs.info.filter((line) => line.includes('newState="Normal"'))).toHaveLength(2);
+  });
+});
+
+describe('NoExecute taints', () => {
+  test('are added to one node every 10 s in each zone', async () => {
+    const bench = await run(controller, [node('a', 'False'), node('b', 'False'), node('c'), node('d', 'False', 'west')]);
+    await bench.clock.advance(5_000);
+    expect(evicting(bench)).toEqual(['a', 'd']);
+    await bench.clock.advance(5_000);
+    expect(evicting(bench)).toEqual(['a', 'b', 'd']);
+  });
+
+  test('are added despite other taints', async () => {
+    const tainted = { ...node('a', 'False'), spec: { taints: [{ key: 'own', effect: 'NoExecute' }] } };
+    expect(taintsOf(await run(controller, [tainted, node('b')]), 'a')).toContain('node.kubernetes.io/not-ready:NoExecute');
+  });
+
+  test.each([
+    ['all nodes are down', [node('a', 'False'), node('b', 'False', 'west')], 'Entering master disruption mode'],
+    [
+      'most of a small zone is down',
+      [node('a', 'False'), node('b', 'False'), node('c', 'False'), node('d')],
+      'newState="PartialDisruption"',
+    ],
+  ])('are held back while %s', async (_, nodes, line) => {
+    const bench = await run(controller, nodes);
+    await bench.clock.advance(20_000);
+    expect([evicting(bench), bench.logs.info.slice(1)]).toEqual([[], [expect.stringContaining(line)]]);
+    await bench.patch('nodes b', { status: node('b').status });
+    await bench.clock.advance(5_000);
+    expect(evicting(bench)).toEqual(['a']);
+  });
+});
+
+test.each([
+  ['patch nodes', 'NotFound', DROPPED],
+  ['patch nodes', 'Conflict', retriedAfter(20)],
+  ['patch nodes', 'Forbidden', LOGGED],
+  ['patch pods', 'NotFound', DROPPED],
+  ['patch pods', 'Forbidden', LOGGED],
+] as const)('a request to %s that fails with %s is %s', async (request, reason, expected) => {
+  expect(await reactionTo(reason, request, controller, new Bench([node('a', 'False'), pod('web', 'a')]))).toBe(expected);
 });

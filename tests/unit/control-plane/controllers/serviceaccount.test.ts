@@ -1,20 +1,26 @@
-import { describe, expect, it } from 'vitest';
-import type { ConfigMap } from '#api';
-import { cluster, namespace } from './manager-bench.ts';
+import { expect, test } from 'vitest';
+import { serviceAccountController } from '../../../../src/control-plane/controllers/serviceaccount.ts';
+import { Bench, DROPPED, LOGGED, objectOf, reactionTo, run } from './control-loop-bench.ts';
 
-describe('kube-controller-manager', () => {
-  it('gives every namespace its default ServiceAccount and the cluster CA, again when they are deleted', async () => {
-    const { simulation, api, manager } = await cluster('accounts');
-    manager();
-    await simulation.until(
-      () => api.get('serviceaccounts', 'default/default') !== undefined && api.get('configmaps', 'default/kube-root-ca.crt') !== undefined,
-      10_000,
-      'both are there',
-    );
-    expect(api.get<ConfigMap>('configmaps', 'default/kube-root-ca.crt')?.data).toEqual({ 'ca.crt': 'PEM\n' });
-    api.put(namespace('team'));
-    await simulation.until(() => api.get('serviceaccounts', 'team/default') !== undefined, 1_000, 'the new namespace has one');
-    api.remove('serviceaccounts', 'team/default');
-    await simulation.until(() => api.get('serviceaccounts', 'team/default') !== undefined, 1_000, 'it is back');
-  });
+const team = objectOf('Namespace', 'team');
+
+test('creates the default ServiceAccount in active namespaces, and again after it is deleted', async () => {
+  const bench = await run(serviceAccountController, [team, objectOf('Namespace', 'old', { status: { phase: 'Terminating' } })]);
+  expect(bench.writes).toEqual(['create serviceaccounts team/default']);
+  await bench.remove('serviceaccounts team/default');
+  expect(bench.names('serviceaccounts')).toEqual(['default']);
+});
+
+test('creates nothing in a namespace that is gone', async () => {
+  const bench = await run(serviceAccountController, [team]);
+  await bench.remove('namespaces team');
+  await bench.remove('serviceaccounts team/default');
+  expect([bench.names('serviceaccounts'), bench.logs.error]).toEqual([[], []]);
+});
+
+test.each([
+  ['AlreadyExists', DROPPED],
+  ['Forbidden', LOGGED],
+] as const)('a create that fails with %s is %s', async (reason, expected) => {
+  expect(await reactionTo(reason, 'create', serviceAccountController, new Bench([team]))).toBe(expected);
 });

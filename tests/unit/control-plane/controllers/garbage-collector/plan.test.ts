@@ -30,6 +30,23 @@ describe('garbage', () => {
       false,
       { action: 'delete', propagationPolicy: 'Orphan' },
     ],
+    ['without dependents whose owner waits goes', owned(1), ['waiting'], false, { action: 'delete', propagationPolicy: 'Background' }],
+    ['with dependents whose owner is gone goes', owned(1), ['absent'], true, { action: 'delete', propagationPolicy: 'Background' }],
+    [
+      'with the foregroundDeletion finalizer keeps that policy',
+      owned(1, { finalizers: ['foregroundDeletion'] }),
+      ['absent'],
+      false,
+      { action: 'delete', propagationPolicy: 'Foreground' },
+    ],
+    [
+      'in foreground deletion is not deleted again',
+      owned(1, { deletionTimestamp: 'now', finalizers: ['foregroundDeletion'] }),
+      ['absent'],
+      false,
+      { action: 'keep' },
+    ],
+    ['that is terminating keeps its owners', owned(2, { deletionTimestamp: 'now' }), ['solid', 'absent'], false, { action: 'keep' }],
     ['that is going already is left alone', owned(1, { deletionTimestamp: 'now' }), ['absent'], false, { action: 'keep' }],
   ] as const)('that %s', (_name, object, states, hasDependents, expected) => {
     expect(planCollection(object as never, ({ uid }) => states[Number(uid.slice(1))]!, hasDependents)).toEqual(expected);

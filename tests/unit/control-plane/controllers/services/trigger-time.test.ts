@@ -22,3 +22,10 @@ it('is an annotation that goes when there is no new time', () => {
   expect(withTriggerTime(set, undefined)).toEqual({ other: 'x' });
   expect(withTriggerTime(undefined, undefined)).toBeUndefined();
 });
+
+it('starts again for a Service that was forgotten', () => {
+  const times = createTriggerTimes();
+  times.next('default/web', service, []);
+  times.forget('default/web');
+  expect(times.next('default/web', service, [])).toBe('2026-01-05T09:00:10Z');
+});

@@ -1,0 +1,78 @@
+import { expect, test } from 'vitest';
+import type { LeadingContext } from '#client';
+import type { Process } from '#host';
+import { AccountToken, existingAccounts } from '../../../../../src/control-plane/controllers/manager/account-token.ts';
+import { Bench, objectOf, START_MS } from '../control-loop-bench.ts';
+
+const RENEW_MS = 48 * 60_000;
+const account = objectOf('ServiceAccount', 'robot', {}, { namespace: 'kube-system' });
+const [CREATE, REQUEST] = ['create serviceaccounts kube-system/robot', 'create serviceaccounts/token kube-system/robot'];
+
+/** `saved` is the checkpoint to resume from, and `snapshot` returns the next one. */
+function setUp(objects: object[] = [], saved: Record<string, unknown> = {}) {
+  const bench = new Bench(objects);
+  let serial = 0;
+  bench.responses['/api/v1/namespaces/kube-system/serviceaccounts/robot/token'] = () => ({ status: { token: `token-${++serial}` } });
+  const savers = new Map<string, () => unknown>();
+  const checkpoint = {
+    within: () => checkpoint,
+    keep(name: string, save: () => unknown) {
+      savers.set(name, save);
+      return saved[name];
+    },
+  };
+  const leading = bench.context() as unknown as LeadingContext;
+  const token = new AccountToken({ clock: bench.clock, checkpoint } as unknown as Process, leading, 'robot');
+  const snapshot = () => Object.fromEntries([...savers].map(([name, save]) => [name, save()]));
+  return { bench, token, snapshot, ensure: () => token.ensureAccount(() => existingAccounts(leading)) };
+}
+
+test('creates a missing ServiceAccount, and requests a token for an hour', async () => {
+  const { bench, token, ensure, snapshot } = setUp();
+  expect([await ensure(), token.text, bench.writes]).toEqual([false, 'token-1', [CREATE, REQUEST]]);
+  expect(bench.bodyOf(REQUEST)).toMatchObject({ spec: { expirationSeconds: 3600 } });
+  expect(snapshot()).toEqual({ 'token/robot': ['token-1', START_MS + RENEW_MS], 'account/robot': true });
+});
+
+test('requests the token of an existing ServiceAccount only when it is needed, and only once', async () => {
+  const { bench, token, ensure, snapshot } = setUp([account]);
+  expect(snapshot()['account/robot']).toBe(false);
+  expect([await ensure(), bench.writes, snapshot()['account/robot']]).toEqual([true, [], true]);
+  await Promise.all([token.ready(), token.ready()]);
+  expect(bench.writes).toEqual([REQUEST]);
+});
+
+test('creates the ServiceAccount if the list fails', async () => {
+  const { bench, ensure } = setUp([account]);
+  bench.failOnce('list', 'Forbidden');
+  expect([await ensure(), bench.writes, bench.logs.error]).toEqual([false, [CREATE, REQUEST], []]);
+});
+
+test('renews the token after 48 minutes, recreates a deleted ServiceAccount, and stops with the controller', async () => {
+  const { bench, token, ensure } = setUp([account]);
+  await ensure();
+  await token.ready();
+  await bench.remove('serviceaccounts kube-system/robot');
+  await bench.clock.advance(RENEW_MS);
+  bench.stop();
+  await bench.clock.advance(RENEW_MS);
+  expect([token.text, bench.timesOf(REQUEST), bench.timesOf(CREATE)]).toEqual(['token-2', [0, RENEW_MS], [RENEW_MS]]);
+});
+
+test('logs a failure, and is ready only after the retry a second later', async () => {
+  const { bench, token } = setUp([], { 'token/robot': ['expired', START_MS] });
+  bench.failOnce(CREATE, 'Forbidden');
+  const ready = token.ready().then(() => token.text);
+  await bench.clock.advance(2_000);
+  expect([await ready, bench.timesOf(REQUEST)]).toEqual(['token-1', [1_000]]);
+  expect(bench.logs.error).toEqual(['unable to get token for service account "kube-system/robot": Forbidden']);
+});
+
+test('uses a saved token until it is due', async () => {
+  const { bench, token, ensure } = setUp([], { 'token/robot': ['saved', START_MS + 60_000], 'account/robot': true });
+  await ensure();
+  await token.ready();
+  expect([token.text, bench.requests]).toEqual(['saved', []]);
+  await bench.clock.advance(60_000);
+  expect([token.text, bench.writes, bench.timesOf(REQUEST)]).toEqual(['token-1', [CREATE, REQUEST], [60_000]]);
+});
