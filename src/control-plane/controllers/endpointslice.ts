@@ -126,7 +126,7 @@ export function planSlices(
     contents.forEach(({ slice, stay }, at) => {
       if (!stay.length && !(isOnlyEmpty && at === 0)) return;
       kept.add(slice.metadata.name);
-      const next = sliceOf(service, ports.length || !slice.ports?.length ? ports : [], stay, slice);
+      const next = sliceOf(service, ports, stay, slice);
       if (!semanticEqual(next, slice)) update.push(next);
     });
     for (; rest.length; rest.splice(0, MAX_ENDPOINTS)) create.push(sliceOf(service, ports, rest.slice(0, MAX_ENDPOINTS)));

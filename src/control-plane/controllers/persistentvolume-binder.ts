@@ -176,9 +176,8 @@ export const persistentVolumeBinder: ManagerController = defineController({
       const volume = volumes.lister.get(name);
       if (!volume) return;
       const reference = volume.spec?.claimRef;
-      if (!reference) return setPhase(client, volume, 'Available');
       // A claimRef without a UID reserves the volume for a future claim.
-      if (!reference.uid) return setPhase(client, volume, 'Available');
+      if (!reference?.uid) return setPhase(client, volume, 'Available');
       const claim = claims.lister.get(`${reference.namespace ?? ''}/${reference.name ?? ''}`);
       if (claim?.metadata.uid === reference.uid) return claim.spec?.volumeName === name ? setPhase(client, volume, 'Bound') : undefined;
       return release(context, volume);

@@ -1,6 +1,5 @@
 /** persistentvolume-protection-controller: a finalizer keeps a deleted volume until it's no longer bound. */
 import type { PersistentVolume } from '#api';
-import { objectKey } from '#apimachinery';
 import { defineController, resources, watchObjects } from '#client';
 import type { ManagerController } from './manager/settings.ts';
 import { setFinalizer } from './persistentvolume-protection/finalizer.ts';
@@ -17,7 +16,7 @@ export const volumeProtection: ManagerController = defineController({
       watches: [watchObjects(volumes)],
       async reconcile(key) {
         const volume: PersistentVolume | undefined = volumes.lister.get(key);
-        if (!volume || objectKey(volume) !== key) return;
+        if (!volume) return;
         const isWanted = !volume.metadata.deletionTimestamp || volume.status?.phase === 'Bound';
         await setFinalizer(client, resources.persistentvolumes, volume, FINALIZER, isWanted);
       },
