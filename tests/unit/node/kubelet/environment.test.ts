@@ -118,3 +118,86 @@ describe('the environment of a container', () => {
     );
   });
 });
+
+describe('the variables of Services', () => {
+  const service = (name: string, namespace: string, clusterIP: string, ports: object[] = [{ port: 80 }]) =>
+    ({ metadata: { name, namespace }, spec: { clusterIP, ports } }) as Service;
+  const services = [service('db', 'default', '10.96.0.7')];
+  const withServices = (given: Pod, env: Container['env'] = [], reader: ApiReader = { ...api, services: async () => services }) =>
+    makeEnvironment(given, { name: 'c', env }, reader, facts, () => undefined);
+
+  it('describe every port, and the first one without its number', () => {
+    const ports = [{ port: 53, protocol: 'UDP', name: 'dns-udp' }, { port: 80 }];
+    expect(
+      serviceVariables([service('a', 'shop', '10.96.0.7', ports), service('portless', 'shop', '10.96.0.8', [])], 'shop', true),
+    ).toEqual({
+      A_SERVICE_HOST: '10.96.0.7',
+      A_SERVICE_PORT: '53',
+      A_SERVICE_PORT_DNS_UDP: '53',
+      A_PORT: 'udp://10.96.0.7:53',
+      A_PORT_53_UDP: 'udp://10.96.0.7:53',
+      A_PORT_53_UDP_PROTO: 'udp',
+      A_PORT_53_UDP_PORT: '53',
+      A_PORT_53_UDP_ADDR: '10.96.0.7',
+      A_PORT_80_TCP: 'tcp://10.96.0.7:80',
+      A_PORT_80_TCP_PROTO: 'tcp',
+      A_PORT_80_TCP_PORT: '80',
+      A_PORT_80_TCP_ADDR: '10.96.0.7',
+    });
+  });
+
+  it("are sorted, and prefer a Service named kubernetes in the pod's namespace", () => {
+    const all = [service('kubernetes', 'shop', 'own'), service('kubernetes', 'default', 'api'), service('a', 'shop', 'a'), ...services];
+    const hosts = Object.entries(serviceVariables(all, 'shop', true)).filter(([name]) => name.endsWith('_HOST'));
+    expect(hosts.map(([, value]) => value)).toEqual(['a', 'own']);
+  });
+
+  it("come after the container's own, which may refer to them", async () => {
+    const env = await withServices(pod, [{ name: 'URL', value: '$(DB_SERVICE_HOST)' }]);
+    expect(Object.entries(env).slice(0, 2)).toEqual([
+      ['URL', '10.96.0.7'],
+      ['DB_SERVICE_HOST', '10.96.0.7'],
+    ]);
+  });
+
+  it('are left out with enableServiceLinks: false', async () => {
+    expect(await withServices({ ...pod, spec: { containers: [], enableServiceLinks: false } })).toEqual({});
+  });
+
+  it('must have been listed, except for a static pod', async () => {
+    const unlisted = { ...api, services: async () => undefined };
+    await expect(withServices(pod, [], unlisted)).rejects.toThrow('services have not yet been read at least once');
+    const metadata = { ...pod.metadata, annotations: { 'kubernetes.io/config.source': 'file' } };
+    expect(await withServices({ ...pod, metadata }, [], unlisted)).toEqual({});
+  });
+});
+
+describe('a source of variables', () => {
+  const fromSecret = { name: 'c', envFrom: [{ secretRef: { name: 'db', optional: true } }] };
+
+  it('may be a whole Secret', async () => {
+    expect(await make(fromSecret)).toEqual({ password: 's3cret' });
+  });
+
+  it('names the Secret that lacks a key', async () => {
+    await expect(make({ env: [{ name: 'X', valueFrom: { secretKeyRef: { name: 'db', key: 'k' } } }] })).rejects.toThrow(
+      "couldn't find key k in Secret default/db",
+    );
+  });
+
+  it('needs an API server, and passes on a failure to reach it', async () => {
+    const read = (reader?: ApiReader) => makeEnvironment(pod, fromSecret, reader, facts, () => undefined);
+    const error = new Error('refused');
+    await expect(read()).rejects.toThrow('the kubelet has no API server to read from');
+    await expect(read({ ...api, secret: () => Promise.reject(error) })).rejects.toBe(error);
+  });
+
+  it("may be a file, and is empty if the kubelet doesn't know its kind", async () => {
+    const env = [
+      ...['set', 'unset'].map((key) => ({ name: key, valueFrom: { fileKeyRef: { volumeName: 'v', path: 'p', key } } })),
+      { name: 'new', valueFrom: {} },
+    ];
+    const variables = await makeEnvironment(pod, { name: 'c', env }, api, facts, ({ key }) => (key === 'set' ? 'value' : undefined));
+    expect(variables).toStrictEqual({ set: 'value', new: '' });
+  });
+});

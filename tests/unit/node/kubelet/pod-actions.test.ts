@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Pod } from '../../../../src/kubernetes/api/index.ts';
 import { containerHash, nextSandboxAttempt, planPod, type ProbeResults } from '../../../../src/node/kubelet/pod-actions.ts';
 import type { RuntimePod } from '../../../../src/node/kubelet/cri-client.ts';
+import { containerOf, exited, podOf, running, runtimeOf, sandboxOf, sidecarOf } from './pod-fixtures.ts';
 
 const noProbes: ProbeResults = { liveness: () => undefined, startup: () => undefined };
 const pod = (spec: object): Pod =>
@@ -187,4 +188,42 @@ describe('what is to be done for a pod', () => {
     expect(summary(pod({}), known, { liveness: () => undefined, startup: () => false })).toBe('kill a, start a');
     expect(summary(pod({ restartPolicy: 'Never' }), known, { liveness: () => false, startup: () => undefined })).toBe('kill a');
   });
+});
+
+describe('a sidecar with a startup probe', () => {
+  const given = podOf({ initContainers: [sidecarOf('proxy', { startupProbe: {} })] });
+
+  it.each([
+    [undefined, ''],
+    [true, 'start app'],
+    [false, 'kill proxy, init proxy'],
+  ])('whose result is %s leads to "%s"', (result, expected) => {
+    expect(summary(given, runtimeOf([running('proxy')]), { ...noProbes, startup: () => result })).toBe(expected);
+  });
+
+  it.each([
+    [false, [], 'Init container proxy failed liveness probe'],
+    [true, ['proxy'], 'Container proxy resize requires restart'],
+  ])('with the liveness %s and the resizes %j is killed with "%s"', (isAlive, resized, message) => {
+    const { steps } = planPod(given, runtimeOf([running('proxy')]), { probes: { liveness: () => isAlive, startup: () => true }, resized });
+    expect(steps[0]).toMatchObject({ kill: { message }, starts: true });
+  });
+});
+
+it.each([
+  ['has no IP address', {}, [sandboxOf({ ip: '' })]],
+  ["is on the host's network", {}, [sandboxOf({ hostNetwork: true })]],
+  ["isn't on the host's network", { hostNetwork: true }, [sandboxOf()]],
+  ["isn't the only ready one", {}, [sandboxOf({}, 1), sandboxOf()]],
+])('replaces a sandbox that %s', (_why, spec, sandboxes) => {
+  expect(summary(podOf(spec), runtimeOf([running('app')], sandboxes))).toBe(`sandbox ${sandboxes.length}, start app`);
+});
+
+it.each([
+  ['starts in an existing sandbox', runtimeOf([running('app')]), ['debug']],
+  ["doesn't restart", runtimeOf([running('app'), exited('debug', 1)]), []],
+  ["doesn't start with a new sandbox", undefined, ['app']],
+])('an ephemeral container %s', (_what, known, expected) => {
+  const { steps } = planPod(podOf({ ephemeralContainers: [containerOf('debug')] }), known, { probes: noProbes, resized: [] });
+  expect(steps.flatMap(({ container, starts }) => (starts ? container.name : []))).toEqual(expected);
 });

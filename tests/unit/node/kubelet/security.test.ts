@@ -1,7 +1,7 @@
 /** The security context of a container: what is taken from the pod, and who may not be root. */
 import { describe, expect, it } from 'vitest';
 import type { Container, Pod } from '#api';
-import { rootProblem, securityOf } from '../../../../src/node/kubelet/security.ts';
+import { commonUserOf, rootProblem, securityOf } from '../../../../src/node/kubelet/security.ts';
 
 const container = (securityContext: object = {}): Container => ({ name: 'a', image: 'x', securityContext }) as Container;
 const pod = (securityContext: object = {}, more: object = {}): Pod =>
@@ -27,6 +27,18 @@ describe('the security context of a container', () => {
       pod(),
       container({ readOnlyRootFilesystem: true, capabilities: { add: ['NET_ADMIN'], drop: ['ALL'] } }),
       { readOnlyRootFilesystem: true, addCapabilities: ['NET_ADMIN'], dropCapabilities: ['ALL'], pidMode: 'CONTAINER' },
+    ],
+    [
+      'has its profiles, and may forbid new privileges',
+      pod({ seccompProfile: { type: 'Localhost', localhostProfile: 'a.json' }, supplementalGroupsPolicy: 'Strict' }),
+      container({ appArmorProfile: { type: 'RuntimeDefault' }, allowPrivilegeEscalation: false }),
+      {
+        seccomp: { profileType: 'Localhost', localhostRef: '/var/lib/kubelet/seccomp/a.json' },
+        apparmor: { profileType: 'RuntimeDefault' },
+        supplementalGroupsPolicy: 'Strict',
+        noNewPrivs: true,
+        pidMode: 'CONTAINER',
+      },
     ],
     ['shares the processes of its pod', pod({}, { shareProcessNamespace: true }), container(), { pidMode: 'POD' }],
     ['or of the machine', pod({}, { hostPID: true }), container(), { pidMode: 'NODE' }],
@@ -62,4 +74,15 @@ describe('runAsNonRoot', () => {
   ])('%s', (_what, given, own, uid, problem) => {
     expect(rootProblem(given, own, { uid })).toBe(problem);
   });
+});
+
+it("can't verify runAsNonRoot for an image whose user is a name", () => {
+  expect(rootProblem(pod({ runAsNonRoot: true }), container(), { uid: 101, username: 'nginx' })).toContain('non-numeric user (nginx)');
+});
+
+it.each([
+  [{}, 1],
+  [{ runAsUser: 2 }, undefined],
+])('finds the common user of a pod whose init container has %j', (own, user) => {
+  expect(commonUserOf(pod({ runAsUser: 1 }, { containers: [container()], initContainers: [container(own)] }))).toBe(user);
 });
