@@ -2,8 +2,8 @@
  * Plans in-place resizes (KEP-1287). A container's applied resources are in a runtime annotation. If the spec differs, the change is
  * applied, rejected (Infeasible) or postponed until it fits (Deferred). Pure.
  */
-import type { Container, Pod } from '#api';
-import { milliValue, quantityValue } from '#apimachinery';
+import { podTotals, type Container, type Pod } from '#api';
+import { milliValue, quantityValue, type Quantity } from '#apimachinery';
 import { ANNOTATION_RESOURCES, type RuntimePod } from './cri-client.ts';
 import type { NodeFacts } from './field-values.ts';
 import { longRunningOf, newest } from './pod-actions.ts';
@@ -36,16 +36,12 @@ export function appliedResources(runtime: RuntimePod | undefined, name: string):
   return text === undefined ? undefined : (JSON.parse(text) as Resources);
 }
 
-const amount = (resource: string, quantity: string | number | undefined): number =>
+const amount = (resource: string, quantity: Quantity | string | number | undefined): number =>
   quantity === undefined ? 0 : resource === 'cpu' ? milliValue(quantity) : quantityValue(quantity);
 
-const requestOf = ({ resources }: Container, resource: string): number =>
-  amount(resource, resources?.requests?.[resource] ?? resources?.limits?.[resource]);
-
-/** Returns the pod-level request, or else the sum of the containers' requests. */
-export const podRequest = (pod: Pod, resource: string): number =>
-  amount(resource, pod.spec?.resources?.requests?.[resource]) ||
-  longRunningOf(pod).reduce((sum, container) => sum + requestOf(container, resource), 0);
+/** Returns how much of a resource a pod takes on its node. Like the scheduler, it counts init containers and the pod's overhead. */
+export const podRequest = ({ spec }: Pod, resource: string): number =>
+  amount(resource, podTotals(spec, 'requests')[resource]) + amount(resource, spec?.overhead?.[resource]);
 
 function problemOf(pod: Pod, others: readonly Pod[], allocatable: NodeFacts['allocatable']): ResizeProblem | undefined {
   const room = { cpu: allocatable.cpuMillis, memory: allocatable.memoryBytes };
