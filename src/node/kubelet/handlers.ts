@@ -154,8 +154,10 @@ async function grpcHealth(
         ok: false,
         output: `error: this server does not implement the grpc health protocol (grpc.health.v1.Health): ${error.message}`,
       };
+    if (error instanceof RpcError && error.code === 'DeadlineExceeded' && client.isConnected)
+      return { ok: false, output: `timeout: health rpc did not complete within ${timeoutSeconds}s` };
     if (error instanceof RpcError && error.code !== 'Unavailable' && error.code !== 'DeadlineExceeded')
-      return { ok: false, output: `error: health rpc failed: ${rpcText(error)}` };
+      return { ok: false, output: `error: health rpc probe failed: ${rpcText(error)}` };
     return {
       ok: false,
       output: `timeout: failed to connect service "${host}:${port}" within ${timeoutSeconds}s: context deadline exceeded`,
