@@ -125,7 +125,7 @@ function hostsFileOf(pod: Pod, podIp: string, settings: KubeletSettings, files: 
   const added = aliases ? `\n# Entries added by HostAliases.\n${aliases}` : '';
   if (pod.spec?.hostNetwork) return `# Kubernetes-managed hosts file (host network).\n${files.readText('/etc/hosts')}${added}`;
   return [
-    '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::\tip6-localnet\nfe00::\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n',
+    '# Kubernetes-managed hosts file.\n127.0.0.1\tlocalhost\n::1\tlocalhost ip6-localhost ip6-loopback\nfe00::0\tip6-localnet\nfe00::0\tip6-mcastprefix\nfe00::1\tip6-allnodes\nfe00::2\tip6-allrouters\n',
     podIp ? `${podIp}\t${fqdn ? `${fqdn}\t` : ''}${hostname}\n` : '',
     added,
   ].join('');
