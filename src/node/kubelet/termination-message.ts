@@ -13,6 +13,6 @@ export function terminationMessage(files: Files, uid: string, status: cri.Contai
   const path = terminationMessagePathOf(uid, status.labels[LABEL_CONTAINER_NAME] ?? '', status.metadata.attempt);
   const text = files.stat(path)?.kind === 'file' ? files.readText(path) : '';
   const wantsLog = status.annotations[ANNOTATION_TERMINATION_POLICY] === 'FallbackToLogsOnError';
-  if (text || status.exitCode === 0 || !wantsLog) return text.slice(0, MESSAGE_LENGTH_MAX);
+  if (text || status.exitCode === 0 || !wantsLog) return text.slice(-MESSAGE_LENGTH_MAX);
   return logTail(files, status.logPath, LOG_LINES_MAX).slice(-LOG_LENGTH_MAX);
 }
