@@ -163,15 +163,16 @@ export function createPodWorkers(options: PodWorkersOptions): PodWorkers {
     const { lifecycle } = worker.record;
     if (lifecycle.state !== 'terminating' || !lifecycle.isStoppingContainers) return;
     const seconds = graceOf(worker);
-    void context.cri.pod(worker.record.pod.metadata.uid!).then(
-      (runtime) =>
+    void context.cri
+      .pod(worker.record.pod.metadata.uid!)
+      .then((runtime) =>
         Promise.all(
           (runtime?.containers ?? [])
             .filter((status) => status.state === 'CONTAINER_RUNNING')
             .map((status) => context.cri.stopContainer(status.id, seconds)),
         ),
-      (error: unknown) => telemetry.log('error', `cannot shorten the grace period: ${String(error)}`),
-    );
+      )
+      .catch((error: unknown) => telemetry.log('error', `cannot shorten the grace period: ${String(error)}`));
   };
   return {
     update(pod) {
