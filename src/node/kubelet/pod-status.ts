@@ -88,8 +88,8 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
     if (latest?.state === 'CONTAINER_EXITED') lastState = state;
     state = { waiting: { ...(wait.message && { message: wait.message }), reason: wait.reason } };
   }
-  const isRunning = latest?.state === 'CONTAINER_RUNNING' && state.running !== undefined;
-  const initSucceeded = isInit && !isRestartable(container) && latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0;
+  const isRunning = latest?.state === 'CONTAINER_RUNNING';
+  const hasSucceeded = latest?.state === 'CONTAINER_EXITED' && latest.exitCode === 0;
   const restartCount = latest?.metadata.attempt ?? 0;
   const given = (latest && appliedResources(runtime, container.name)) ?? container.resources;
   const requests = given?.requests && Object.keys(given.requests).length ? given.requests : given?.limits;
@@ -102,7 +102,7 @@ function containerStatusOf(input: StatusInput, container: Container, isInit: boo
     lastState,
     name: container.name,
     // A regular init container is only ready once it has succeeded, not while it's running.
-    ready: isInit && !isRestartable(container) ? initSucceeded : isRunning && input.isReady(container, latest),
+    ready: isInit && !isRestartable(container) ? hasSucceeded : isRunning && input.isReady(container, latest),
     ...(latest && { resources: withoutEmpty(given) }),
     restartCount,
     started: isRunning && input.isStarted(container, latest),
