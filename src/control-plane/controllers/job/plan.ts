@@ -1,5 +1,5 @@
 /** Pure functions that decide whether a Job has succeeded or failed, how many pods should run, and with which completion indexes. */
-import type { Job, Pod } from '#api';
+import { isPodTerminal, type Job, type Pod } from '#api';
 import { asDouble, parseTime } from '#apimachinery';
 import { BURST_REPLICAS, isPodActive } from '../workloads/pod-control.ts';
 import { earlierFailures, isFailed, replacesOnlyFailed, totalOf, type Accounting } from './accounting.ts';
@@ -92,16 +92,16 @@ function retryDelayMs(pods: readonly Pod[], failed: number, nowMs: number): numb
   return Math.max(0, Math.max(...ends) + backOffMs(failed) - nowMs);
 }
 
-/** Returns the indexes to run now, and the shortest remaining per-index backoff. */
+/** Returns the indexes to run now, and the shortest remaining per-index backoff. `holders` are the pods that still occupy their index. */
 function planIndexes(
   job: Job,
   accounting: Accounting,
-  active: readonly Pod[],
+  holders: readonly Pod[],
   count: number,
   nowMs: number,
 ): Pick<PodPlan, 'create' | 'waitMs'> {
   const taken = new Set([...accounting.succeededIndexes, ...accounting.failedIndexes]);
-  for (const pod of active) taken.add(indexOf(pod) ?? -1);
+  for (const pod of holders) taken.add(indexOf(pod) ?? -1);
   const waits: number[] = [];
   for (const [index, pod] of accounting.toReplace) {
     const waitMs = endOf(pod, nowMs) + backOffMs(earlierFailures(pod) + 1) - nowMs;
@@ -115,16 +115,16 @@ function planIndexes(
 /** Plans pod creations and deletions for an unfinished Job. */
 export function planPods(job: Job, accounting: Accounting, pods: readonly Pod[], nowMs: number): PodPlan {
   const active = pods.filter(isPodActive);
-  const terminating = replacesOnlyFailed(job) ? pods.filter((pod) => pod.metadata.deletionTimestamp && !isFailed(pod, job)).length : 0;
+  const terminating = replacesOnlyFailed(job) ? pods.filter((pod) => pod.metadata.deletionTimestamp && !isPodTerminal(pod)) : [];
   const finishedIndexes = new Set([...accounting.succeededIndexes, ...accounting.failedIndexes]);
   const surplus = isIndexed(job) ? surplusPods(active, job.spec?.completions ?? 0, finishedIndexes) : [];
   const kept = active.filter((pod) => !surplus.includes(pod));
   const difference = wantedPods(job, accounting, kept.length) - kept.length;
   if (difference <= 0) return { create: [], remove: difference < 0 ? [...surplus, ...kept.slice(difference)] : surplus, waitMs: 0 };
-  const count = Math.min(BURST_REPLICAS, Math.max(0, difference - terminating));
+  const count = Math.min(BURST_REPLICAS, Math.max(0, difference - terminating.length));
   const isPerIndex = job.spec?.backoffLimitPerIndex !== undefined;
   const waitMs = isPerIndex ? 0 : retryDelayMs(pods, totalOf(accounting).failed, nowMs);
   if (waitMs > 0) return { create: [], remove: surplus, waitMs };
   if (!isIndexed(job)) return { create: Array.from({ length: count }, () => undefined), remove: surplus, waitMs: 0 };
-  return { ...planIndexes(job, accounting, kept, count, nowMs), remove: surplus };
+  return { ...planIndexes(job, accounting, [...kept, ...terminating], count, nowMs), remove: surplus };
 }
