@@ -115,6 +115,8 @@ export function jobSync(context: ManagerContext, control: PodControl) {
         return podOf(job, index, index === undefined ? undefined : accounting.toReplace.get(index));
       });
     if (mayAct && plan.remove.length > 0) {
+      // Unless the Job has failed, stop tracking the pods first, so that deleting them doesn't count against backoffLimit.
+      if (verdict?.type !== 'Failed') await Promise.all(plan.remove.map(removeFinalizer));
       const failure = await deletePods(control, job, plan.remove);
       error ??= failure;
     }
@@ -123,7 +125,7 @@ export function jobSync(context: ManagerContext, control: PodControl) {
       await client.updateStatus(resources.jobs, { ...job, status });
       announceEnd(job, job.status, status);
     }
-    // A pod's finalizer is only removed after the stored status accounts for the pod.
+    // A finished pod's finalizer is only removed after the stored status accounts for the pod.
     const remembered = new Set([...accounting.uncountedSucceeded, ...accounting.uncountedFailed]);
     for (const pod of pods) if (remembered.has(pod.metadata.uid ?? '') || accounting.released.includes(pod)) await removeFinalizer(pod);
     if (error !== undefined) throw error;
