@@ -15,6 +15,13 @@ export const isJobFinished = ({ status }: Job): boolean =>
 export const hasFailed = ({ status }: Job): boolean =>
   (status?.conditions ?? []).some((condition) => condition.type === 'Failed' && condition.status === 'True');
 
+/** Returns a time between `fromMs` and now that skips most missed times, but never the latest one. */
+function skipAhead(schedule: Schedule, fromMs: number, nowMs: number, zone: TimeZone | undefined): number {
+  for (let backMs = MINUTE_MS; nowMs - backMs > fromMs; backMs *= 2)
+    if ((nextTime(schedule, nowMs - backMs, zone) ?? Infinity) <= nowMs) return nowMs - backMs;
+  return fromMs;
+}
+
 /**
  * Returns the latest scheduled time that is due, whether too many runs were missed to count, and the next scheduled time. Times are
  * wall-clock milliseconds.
@@ -38,7 +45,7 @@ export function dueTime(
   while (nextMs !== undefined && nextMs <= nowMs) {
     dueMs = nextMs;
     missed++;
-    nextMs = nextTime(schedule, missed > MAX_MISSED ? Math.max(nextMs, nowMs - MINUTE_MS) : nextMs, zone);
+    nextMs = nextTime(schedule, missed > MAX_MISSED ? skipAhead(schedule, nextMs, nowMs, zone) : nextMs, zone);
   }
   return { tooMany: missed > MAX_MISSED, ...(dueMs !== undefined && { dueMs }), ...(nextMs !== undefined && { nextMs }) };
 }
