@@ -1,6 +1,6 @@
 /** Reconciles one CronJob. The controller only loads this file once a CronJob exists. */
 import { parseSchedule, type CronJob, type Job, type Schedule } from '#api';
-import { asDouble, formatTime, isAlreadyExists, isControlledBy, isNotFound, parseTime, deepEqual } from '#apimachinery';
+import { formatTime, isAlreadyExists, isControlledBy, isNotFound, deepEqual } from '#apimachinery';
 import { resources, type EventRecorder, type ReconcileResult, type RestClient } from '#client';
 import { errorMessage, timeZoneNamed, type TimeZone } from '#stdlib';
 import { dueTime, hasFailed, isJobFinished, jobOf, referenceOf, reviewJobs } from './plan.ts';
@@ -101,17 +101,7 @@ class Pass {
         'TooManyMissedTimes',
         'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew',
       );
-    const deadline = this.cronJob.spec?.startingDeadlineSeconds;
-    const isPastDeadline = dueMs !== undefined && deadline !== undefined && dueMs + asDouble(deadline) * 1_000 < nowMs;
-    if (isPastDeadline)
-      this.recordEvent(
-        'Warning',
-        'MissSchedule',
-        `Missed scheduled time to start a job: ${new Date(dueMs).toUTCString().replace('GMT', '+0000')}`,
-      );
-    const { lastScheduleTime } = this.status;
-    const isDone = dueMs !== undefined && lastScheduleTime !== undefined && parseTime(String(lastScheduleTime)) === dueMs;
-    if (dueMs !== undefined && !isPastDeadline && !isDone) await this.start(dueMs);
+    if (dueMs !== undefined) await this.start(dueMs);
     return nextMs === undefined ? undefined : { requeueAfterMs: nextMs - nowMs + REQUEUE_MARGIN_MS };
   }
 }
