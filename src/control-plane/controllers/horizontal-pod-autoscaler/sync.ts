@@ -1,28 +1,21 @@
 /** Reconciles one autoscaler. The controller only loads this file once an autoscaler exists. */
 import type { HorizontalPodAutoscaler, Pod } from '#api';
-import { deepEqual, formatTime, isConflict, isNotFound, parseSelector, setCondition, type Condition } from '#apimachinery';
+import {
+  deepEqual,
+  formatTime,
+  isConflict,
+  isNotFound,
+  parseGroupVersion,
+  parseSelector,
+  setCondition,
+  type Condition,
+} from '#apimachinery';
 import { podKnownTo, resources } from '#client';
-import { kindByGroupKind } from '#api';
 import { errorMessage } from '#stdlib';
 import { evaluateMetric, type MetricResult } from './metrics.ts';
 import { pace, type ScalingHistory, type Paced } from './pace.ts';
 import type { ManagerContext } from '../manager/settings.ts';
-
-interface Scale {
-  readonly metadata: { readonly name: string; readonly namespace?: string; readonly resourceVersion?: string };
-  readonly spec: { readonly replicas?: number };
-  readonly status?: { readonly replicas?: number; readonly selector?: string };
-}
-
-/** Returns the path of the target's scale subresource, or undefined if the target isn't a built-in kind. */
-function scalePath(autoscaler: HorizontalPodAutoscaler): string | undefined {
-  const { apiVersion = 'v1', kind, name } = autoscaler.spec!.scaleTargetRef;
-  const group = apiVersion.includes('/') ? apiVersion.split('/')[0]! : '';
-  const target = kindByGroupKind(group, kind);
-  if (!target) return undefined;
-  const root = group === '' ? `/api/${target.version}` : `/apis/${group}/${target.version}`;
-  return `${root}/namespaces/${autoscaler.metadata.namespace ?? ''}/${target.plural}/${name}/scale`;
-}
+import { scalePath, type Scale } from '../workloads/scale.ts';
 
 /** The replica counts and metrics that one reconcile writes to the autoscaler's status. */
 interface PassResult {
@@ -77,7 +70,14 @@ class Pass {
     const { client, clock, events, informers } = this.context;
     const { release } = this.context.settings;
     const { namespace = '' } = this.autoscaler.metadata;
-    const selector = scale.status?.selector ?? '';
+    const selector = scale.status?.selector;
+    // A custom resource has a selector only if its definition sets labelSelectorPath.
+    if (!selector) {
+      events.event(this.autoscaler, 'Warning', 'SelectorRequired', 'selector is required');
+      this.reportCondition('ScalingActive', 'False', 'InvalidSelector', "the HPA target's scale is missing a selector");
+      events.event(this.autoscaler, 'Warning', 'FailedComputeMetricsReplicas', 'selector is required');
+      return { metrics: [] };
+    }
     const chosen = parseSelector(selector);
     const pods = informers
       .informer(resources.pods)
@@ -201,9 +201,10 @@ export async function syncAutoscaler(
   };
   let found: PassResult = { current: autoscaler.status?.currentReplicas ?? 0, desired: autoscaler.status?.desiredReplicas ?? 0 };
   try {
-    const path = scalePath(autoscaler);
-    const { kind, apiVersion = '' } = autoscaler.spec!.scaleTargetRef;
-    if (path === undefined) throw new Error(`no matches for kind "${kind}" in group "${apiVersion}"`);
+    const target = autoscaler.spec!.scaleTargetRef;
+    const path = await scalePath(client, target, autoscaler.metadata.namespace ?? '');
+    if (path === undefined)
+      throw new Error(`no matches for kind "${target.kind}" in group "${parseGroupVersion(target.apiVersion ?? '').group}"`);
     found = await new Pass(context, autoscaler, history, reportCondition, selectors).run(path);
   } catch (error) {
     reportCondition(
