@@ -3,7 +3,7 @@ import type { Deployment, Pod, ReplicaSet } from '#api';
 import { controllerOf, isConflict, isNotFound, objectKey, selectorFromLabelSelector, type LabelSelector } from '#apimachinery';
 import { defineController, resources, watchObjects, type ReconcileResult } from '#client';
 import { DeploymentPass } from './deployment/pass.ts';
-import { isComplete, NO_DEADLINE } from './deployment/status.ts';
+import { untilDeadlineMs } from './deployment/status.ts';
 import { claim } from './workloads/pod-control.ts';
 import type { ManagerController } from './manager/settings.ts';
 
@@ -11,7 +11,7 @@ export const deploymentController: ManagerController = defineController({
   name: 'deployment-controller',
   workers: 5,
   build(context) {
-    const { client, informers } = context;
+    const { client, informers, clock } = context;
     const deployments = informers.informer(resources.deployments);
     const replicasets = informers.informer(resources.replicasets);
     const pods = informers.informer(resources.pods);
@@ -52,6 +52,7 @@ export const deploymentController: ManagerController = defineController({
       async reconcile(key): Promise<ReconcileResult | void> {
         const deployment = deployments.lister.get(key);
         if (!deployment) return undefined;
+        const leftMs = untilDeadlineMs(deployment, clock.wallMs());
         try {
           await sync(deployment);
         } catch (error) {
@@ -59,9 +60,7 @@ export const deploymentController: ManagerController = defineController({
           if (isConflict(error)) return { requeueAfterMs: 10 };
           throw error;
         }
-        const deadline = deployment.spec?.progressDeadlineSeconds;
-        const waits = deadline && deadline !== NO_DEADLINE && !isComplete(deployment, deployment.status ?? {});
-        return waits ? { requeueAfterMs: deadline * 1000 + 1000 } : undefined;
+        return leftMs === undefined ? undefined : { requeueAfterMs: leftMs + 1000 };
       },
     };
   },

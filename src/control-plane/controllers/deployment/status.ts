@@ -12,7 +12,7 @@ type Conditions = NonNullable<DeploymentStatus['conditions']>;
 export type ConditionUpdate = Readonly<Record<'type' | 'status' | 'reason' | 'message', string>>;
 
 /** With this `progressDeadlineSeconds`, a rollout never times out. */
-export const NO_DEADLINE = 2 ** 31 - 1;
+const NO_DEADLINE = 2 ** 31 - 1;
 
 /** The condition type and status that go with each reason. */
 const REASONS = {
@@ -55,6 +55,14 @@ export const progressOf = ({ status }: Deployment): Conditions[number] | undefin
 export const isComplete = (deployment: Deployment, status: DeploymentStatus): boolean =>
   (status.observedGeneration ?? 0) >= (deployment.metadata.generation ?? 0) &&
   [status.replicas, status.updatedReplicas, status.availableReplicas].every((count = 0) => count === desiredOf(deployment));
+
+/** Returns the time until an unfinished rollout exceeds its progress deadline, or undefined if it has none or already has. */
+export function untilDeadlineMs(deployment: Deployment, nowMs: number): number | undefined {
+  const deadline = deployment.spec?.progressDeadlineSeconds ?? NO_DEADLINE;
+  if (deadline === NO_DEADLINE || isComplete(deployment, deployment.status ?? {})) return undefined;
+  const leftMs = (maybeParseTime(progressOf(deployment)?.lastUpdateTime) ?? nowMs) + deadline * 1000 - nowMs;
+  return leftMs < 0 ? undefined : leftMs;
+}
 
 /** Returns the Progressing condition for a pause or resume, if any. A pause doesn't overwrite ProgressDeadlineExceeded. */
 export function pauseCondition(deployment: Deployment): ConditionUpdate | undefined {
