@@ -19,8 +19,10 @@ export interface Expectations {
 
 export function createExpectations(clock: Clock): Expectations {
   const open = new Map<string, { creations: number; deletions: Set<string>; sinceMs: number }>();
+  const isExpired = ({ sinceMs }: { sinceMs: number }): boolean => clock.monotonicMs() - sinceMs > EXPIRE_MS;
   const entryOf = (key: string) => {
-    const entry = open.get(key) ?? { creations: 0, deletions: new Set<string>(), sinceMs: 0 };
+    const known = open.get(key);
+    const entry = known && !isExpired(known) ? known : { creations: 0, deletions: new Set<string>(), sinceMs: 0 };
     entry.sinceMs = clock.monotonicMs();
     open.set(key, entry);
     return entry;
@@ -38,7 +40,7 @@ export function createExpectations(clock: Clock): Expectations {
     deleted: (key, name) => void open.get(key)?.deletions.delete(name),
     areMet(key) {
       const entry = open.get(key);
-      return !entry || (entry.creations === 0 && entry.deletions.size === 0) || clock.monotonicMs() - entry.sinceMs > EXPIRE_MS;
+      return !entry || (entry.creations === 0 && entry.deletions.size === 0) || isExpired(entry);
     },
     forget: (key) => void open.delete(key),
   };
