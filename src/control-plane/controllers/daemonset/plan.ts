@@ -40,11 +40,7 @@ export function daemonPod(daemonset: DaemonSet, nodeName: string, hash: string):
   const template = daemonset.spec!.template as PodTemplateSpec;
   const pod = podFromTemplate(template, daemonset);
   const spec = pod.spec!;
-  const nodeTerm = [{ key: 'metadata.name', operator: 'In' as const, values: [nodeName] }];
-  const required = spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
-  const terms = required?.nodeSelectorTerms?.length
-    ? required.nodeSelectorTerms.map((term) => ({ ...term, matchFields: nodeTerm }))
-    : [{ matchFields: nodeTerm }];
+  const terms = [{ matchFields: [{ key: 'metadata.name', operator: 'In' as const, values: [nodeName] }] }];
   spec.affinity = {
     ...spec.affinity,
     nodeAffinity: { ...spec.affinity?.nodeAffinity, requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: terms } },
