@@ -161,7 +161,7 @@ export function daemonsetStatus(
   for (const node of nodes) {
     const own = grouped.get(node.metadata.name) ?? [];
     if (!nodeShouldRun(daemonset, node).run) {
-      if (own.length && !nodeShouldRun(daemonset, node).stay) misscheduled++;
+      if (own.length) misscheduled++;
       continue;
     }
     desired++;
