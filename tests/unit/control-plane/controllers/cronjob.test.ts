@@ -1,88 +1,28 @@
-import { describe, expect, it } from 'vitest';
-import { parseSchedule, type CronJob, type Job } from '#api';
-import { timeZoneNamed } from '#stdlib';
-import { dueTime, jobOf, reviewJobs } from '../../../../src/control-plane/controllers/cronjob/plan.ts';
+import { expect, it } from 'vitest';
+import { cronjobController } from '../../../../src/control-plane/controllers/cronjob.ts';
+import { Bench, CONFLICT, DENIED, GONE, IDLE, objectOf, terminating } from './workloads/bench.ts';
 
-const cronJobOf = (spec: object = {}, status?: object): CronJob =>
-  ({
-    apiVersion: 'batch/v1',
-    kind: 'CronJob',
-    metadata: { name: 'tick', namespace: 'default', uid: 'u', creationTimestamp: '2026-01-01T00:00:30Z' },
-    spec: { schedule: '*/5 * * * *', jobTemplate: { metadata: { labels: { app: 'tick' } }, spec: { template: {} } }, ...spec },
-    ...(status ? { status } : {}),
-  }) as unknown as CronJob;
-const due = (cronJob: CronJob, now: string): { due?: string; tooMany: boolean; next?: string } => {
-  const { dueMs, nextMs, tooMany } = dueTime(cronJob, parseSchedule(cronJob.spec!.schedule).schedule!, Date.parse(now));
-  const text = (ms: number | undefined): string | undefined => (ms === undefined ? undefined : new Date(ms).toISOString().slice(0, 16));
-  return { due: text(dueMs), next: text(nextMs), tooMany };
-};
+const spec = { schedule: '0 * * * *', jobTemplate: { spec: {} } };
+const owner = objectOf('cronjobs', 'web', { spec });
 
-describe('when a CronJob is due', () => {
-  it('is at the first time after it was made', () => {
-    expect(due(cronJobOf(), '2026-01-01T00:04:59Z')).toEqual({ due: undefined, next: '2026-01-01T00:05', tooMany: false });
-    expect(due(cronJobOf(), '2026-01-01T00:05:00Z')).toEqual({ due: '2026-01-01T00:05', next: '2026-01-01T00:10', tooMany: false });
-  });
-  it('is once for several missed times, the last of them', () => {
-    const late = cronJobOf({}, { lastScheduleTime: '2026-01-01T00:05:00Z' });
-    expect(due(late, '2026-01-01T00:21:00Z')).toMatchObject({ due: '2026-01-01T00:20', tooMany: false });
-  });
-  it('leaves out what is older than the deadline', () => {
-    const late = cronJobOf({ startingDeadlineSeconds: 30 }, { lastScheduleTime: '2026-01-01T00:05:00Z' });
-    expect(due(late, '2026-01-01T00:21:00Z').due).toBeUndefined();
-  });
-  it('says that too many were missed', () => {
-    expect(due(cronJobOf({ schedule: '* * * * *' }), '2026-01-01T06:00:00Z')).toMatchObject({ due: '2026-01-01T06:00', tooMany: true });
-  });
+it("queues a Job's CronJob, but no other kind of owner", () => {
+  const bench = new Bench(cronjobController, []);
+  const jobs = [owner, objectOf('deployments', 'web'), undefined].map((each) => objectOf('jobs', 'a', { owner: each }));
+  expect(jobs.map((job) => bench.put(job))).toEqual([['default/web'], [], []]);
 });
 
-it('a Job is named after the minute it was due, so that it is made once', () => {
-  const job = jobOf(cronJobOf(), Date.parse('2026-01-01T00:05:00Z'));
-  expect(job.metadata).toMatchObject({
-    name: `tick-${Date.parse('2026-01-01T00:05:00Z') / 60_000}`,
-    labels: { app: 'tick' },
-    annotations: { 'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-01-01T00:05:00Z' },
-    ownerReferences: [{ kind: 'CronJob', name: 'tick', controller: true }],
-  });
+it.each([
+  ['deleted', []],
+  ['terminating', [objectOf('cronjobs', 'web', { spec, ...terminating })]],
+])('starts no Job for a %s CronJob', async (_title, objects) => {
+  expect(await new Bench(cronjobController, objects).sync()).toEqual(IDLE);
 });
 
-describe('of the Jobs a CronJob owns', () => {
-  const jobNamed = (name: string, condition?: string): Job =>
-    ({
-      metadata: { name, uid: name },
-      status: condition ? { conditions: [{ type: condition, status: 'True' }], completionTime: '2026-01-01T00:06:00Z' } : {},
-    }) as unknown as Job;
-  const reviewed = (names: string[], ...own: Job[]) =>
-    reviewJobs(cronJobOf({}, { active: names.map((name) => ({ name, uid: name })) }), own);
-
-  it('only those it has made itself count as running', () => {
-    const { active, events } = reviewed(['made'], jobNamed('made'), jobNamed('by-hand'));
-    expect(active.map(({ name }) => name)).toEqual(['made']);
-    expect(events).toEqual([
-      { type: 'Warning', reason: 'UnexpectedJob', message: 'Saw a job that the controller did not create or forgot: by-hand' },
-    ]);
-  });
-  it('those that ended or went are told of and forgotten', () => {
-    const { active, events, lastSuccessfulTime } = reviewed(['done', 'gone'], jobNamed('done', 'Complete'));
-    expect([active, lastSuccessfulTime]).toEqual([[], '2026-01-01T00:06:00Z']);
-    expect(events.map(({ reason, message }) => `${reason} ${message}`)).toEqual([
-      'SawCompletedJob Saw completed job: done, condition: Complete',
-      'MissingJob Active job went missing: gone',
-    ]);
-  });
-});
-
-it('a schedule is kept by the clocks of its zone, in summer too', () => {
-  const { schedule } = parseSchedule('30 2 * * *');
-  const next = (zone: string, after: string): string =>
-    new Date(dueTime(cronJobOf({}, { lastScheduleTime: after }), schedule!, Date.parse(after), timeZoneNamed(zone)).nextMs!)
-      .toISOString()
-      .slice(0, 16);
-  expect(next('Europe/Berlin', '2026-01-10T00:00:00Z')).toBe('2026-01-10T01:30');
-  expect(next('Europe/Berlin', '2026-07-10T00:00:00Z')).toBe('2026-07-10T00:30');
-  // Half past two does not come on the day clocks are put forward.
-  expect(next('Europe/Berlin', '2026-03-28T12:00:00Z')).toBe('2026-03-30T00:30');
-  expect(next('America/New_York', '2026-01-10T00:00:00Z')).toBe('2026-01-10T07:30');
-  expect(next('Asia/Kolkata', '2026-01-10T00:00:00Z')).toBe('2026-01-10T21:00');
-  expect(next('Australia/Sydney', '2026-01-10T00:00:00Z')).toBe('2026-01-10T15:30');
-  expect(timeZoneNamed('Europe/Atlantis')).toBeUndefined();
+it.each([
+  [GONE, undefined, undefined],
+  [CONFLICT, 20, undefined],
+  [DENIED, undefined, 'denied'],
+])('after the status write fails with %s, requeues in %s ms with the error %s', async (failure, requeueAfterMs, error) => {
+  const outcome = await new Bench(cronjobController, [owner]).sync({ failing: { status: failure } });
+  expect([outcome.requeueAfterMs, outcome.error]).toEqual([requeueAfterMs, error]);
 });

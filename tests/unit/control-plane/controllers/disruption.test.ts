@@ -1,81 +1,108 @@
-/** What disruption budgets allow: the disruption controller's arithmetic, and what an eviction takes from it. */
 import { describe, expect, it } from 'vitest';
 import type { Pod, PodDisruptionBudget } from '#api';
-import {
-  disruptedPods,
-  disruptionStatus,
-  expectedPods,
-  selectorText,
-  untilStaleMs,
-} from '../../../../src/control-plane/controllers/disruption/plan.ts';
-import { spend } from '../../../../src/control-plane/apiserver/subresources/eviction.ts';
+import { disruptionController } from '../../../../src/control-plane/controllers/disruption.ts';
+import { ago, Bench, CONFLICT, DENIED, GONE, IDLE, objectOf, podOf, selector } from './workloads/bench.ts';
 
-const NOW = Date.parse('2026-01-01T00:10:00Z');
-const budgetOf = (spec: object, status?: object): PodDisruptionBudget =>
-  ({ apiVersion: 'policy/v1', kind: 'PodDisruptionBudget', metadata: { name: 'b', generation: 1 }, spec, status }) as PodDisruptionBudget;
-const podNamed = (name: string, ready = true, metadata: object = {}): Pod =>
-  ({
-    metadata: { name, ...metadata },
-    status: { phase: 'Running', conditions: [{ type: 'Ready', status: ready ? 'True' : 'False' }] },
-  }) as Pod;
+const WEB = ['default/web'];
+const STATUS = 'status PodDisruptionBudget web';
+const budgetOf = (spec: object = { minAvailable: 1 }, status?: object) =>
+  objectOf('poddisruptionbudgets', 'web', { spec: { selector, ...spec }, status });
+const statusOf = (bench: Bench) => bench.get<PodDisruptionBudget>('PodDisruptionBudget').status;
+const unrelated = podOf('a', 'Ready', { labels: {} });
 
-describe('a disruption budget', () => {
+describe('counting', () => {
+  it('allows the healthy pods beyond minAvailable, and writes that once', async () => {
+    const bench = new Bench(disruptionController, [budgetOf(), unrelated, podOf('b'), podOf('c'), podOf('d', 'Running')]);
+    expect(await bench.sync()).toEqual({ writes: [STATUS], events: [] });
+    expect(statusOf(bench)).toMatchObject({ expectedPods: 3, desiredHealthy: 1, currentHealthy: 2, disruptionsAllowed: 1 });
+    bench.nowMs += 60_000;
+    expect(await bench.sync()).toEqual(IDLE);
+  });
+
   it.each([
-    [{ minAvailable: 2 }, { expected: 3, desired: 2 }],
-    [{ minAvailable: '50%' }, { expected: 5, desired: 3 }],
-    [{ maxUnavailable: 1 }, { expected: 5, desired: 4 }],
-    [{ maxUnavailable: '30%' }, { expected: 5, desired: 3 }],
-    [{ maxUnavailable: 9 }, { expected: 5, desired: 0 }],
-  ])('%j of 3 pods whose owners want 5', (spec, expected) => expect(expectedPods(budgetOf(spec), 3, 5)).toEqual(expected));
-
-  it('counts pods that are ready and neither going nor granted to go', () => {
-    const budget = budgetOf({ minAvailable: 1 }, { disruptedPods: { granted: '2026-01-01T00:09:00Z', late: '2026-01-01T00:07:00Z' } });
-    const pods = [
-      podNamed('a'),
-      podNamed('b'),
-      podNamed('unready', false),
-      podNamed('going', true, { deletionTimestamp: '2026-01-01T00:09:59Z' }),
-      podNamed('granted'),
-      podNamed('late'),
-    ];
-    const { disrupted, overdue, waitMs } = disruptedPods(budget, pods, NOW);
-    expect([Object.keys(disrupted), overdue.map(({ metadata }) => metadata.name), waitMs]).toEqual([['granted'], ['late'], 60_000]);
-    const status = disruptionStatus(budget, pods, { expected: 6, desired: 1 }, disrupted, NOW);
-    expect(status).toMatchObject({ currentHealthy: 3, disruptionsAllowed: 2, expectedPods: 6, observedGeneration: 1 });
-    expect(status.conditions).toMatchObject([{ type: 'DisruptionAllowed', status: 'True', reason: 'SufficientPods', message: '' }]);
-    expect(disruptionStatus(budget, [], { expected: 0, desired: 0 }, {}, NOW).disruptionsAllowed).toBe(0);
+    [undefined, ['Normal NoPods: No matching pods found']],
+    [{}, []],
+  ])('with the selector %j, records %j', async (selector, events) => {
+    expect((await new Bench(disruptionController, [budgetOf({ selector, minAvailable: 1 }), unrelated]).sync()).events).toEqual(events);
   });
 
-  it('gives one disruption to each eviction until none is left', () => {
-    const counted = { currentHealthy: 3, desiredHealthy: 2, expectedPods: 3, disruptionsAllowed: 1, observedGeneration: 1 };
-    const spent = spend(budgetOf({}, counted), 'a', NOW);
-    expect(spent.status).toMatchObject({
+  it.each([{ maxUnavailable: 1 }, { minAvailable: '50%' }])(
+    'with %j, warns about pods without a controller and allows nothing',
+    async (spec) => {
+      const bench = new Bench(disruptionController, [budgetOf(spec), podOf('a')]);
+      expect((await bench.sync()).events).toEqual([
+        expect.stringMatching(/^Warning UnmanagedPods: .*{app: web,}.* were found to be unmanaged/),
+      ]);
+      expect(statusOf(bench)).toMatchObject({ expectedPods: 0, disruptionsAllowed: 0 });
+    },
+  );
+
+  it("allows nothing, and keeps the last counts, if the expected pods can't be computed", async () => {
+    const budget = budgetOf({ maxUnavailable: 1 }, { currentHealthy: 2, disruptionsAllowed: 1 });
+    const bench = new Bench(disruptionController, [budget, podOf('a', 'Ready', { owner: objectOf('replicasets', 'gone') })]);
+    expect((await bench.sync()).events).toEqual([
+      'Warning CalculateExpectedPodCountFailed: Failed to calculate the number of expected pods: found no controllers for pod "a"',
+    ]);
+    expect(statusOf(bench)).toMatchObject({
+      currentHealthy: 2,
       disruptionsAllowed: 0,
-      disruptedPods: { a: '2026-01-01T00:10:00Z' },
-      conditions: [{ type: 'DisruptionAllowed', status: 'False', reason: 'InsufficientPods' }],
+      conditions: [{ status: 'False', reason: 'SyncFailed' }],
     });
-    const refusal = (budget: PodDisruptionBudget): string | undefined => {
-      try {
-        spend(budget, 'b', NOW);
-      } catch (error) {
-        return (error as { status: { details: { causes: { message: string }[] } } }).status.details.causes[0]!.message;
-      }
-      return undefined;
-    };
-    expect(refusal(spent)).toBe('The disruption budget b needs 2 healthy pods and has 3 currently');
-    expect(refusal(budgetOf({}))).toBe('The disruption budget b is still being processed by the server.');
   });
 
-  it('is named as Go prints its selector', () =>
-    expect(selectorText({ matchLabels: { b: '2', a: '1' }, matchExpressions: [{ key: 'k', operator: 'In', values: ['x', 'y'] }] })).toBe(
-      '&LabelSelector{MatchLabels:map[string]string{a: 1,b: 2,},MatchExpressions:[]LabelSelectorRequirement{LabelSelectorRequirement{Key:k,Operator:In,Values:[x y],},},}',
-    ));
-
-  it('forgets after two minutes that a pod was to go that stayed', () => {
-    const marked = podNamed('a');
-    marked.status!.conditions!.push({ type: 'DisruptionTarget', status: 'True', lastTransitionTime: '2026-01-01T00:09:30Z' } as never);
-    expect(untilStaleMs(marked, NOW)).toBe(90_000);
-    expect(untilStaleMs(marked, NOW + 100_000)).toBe(0);
-    expect(untilStaleMs(podNamed('b'), NOW)).toBeUndefined();
+  it("counts an evicted pod as healthy again if it isn't deleted within two minutes", async () => {
+    const bench = new Bench(disruptionController, [budgetOf({ minAvailable: 0 }, { disruptedPods: { a: ago(100) } }), podOf('a')]);
+    expect((await bench.sync()).requeueAfterMs).toBe(20_001);
+    expect(statusOf(bench)).toMatchObject({ disruptedPods: { a: ago(100) }, disruptionsAllowed: 0 });
+    bench.nowMs += 20_001;
+    expect((await bench.sync()).events).toEqual(["Warning NotDeleted: Pod was expected by PDB default/web to be deleted but it wasn't"]);
+    expect([statusOf(bench)?.disruptedPods, statusOf(bench)?.disruptionsAllowed]).toEqual([undefined, 1]);
   });
+
+  it.each([
+    [GONE, {}],
+    [CONFLICT, { requeueAfterMs: 20 }],
+    [DENIED, { error: 'denied' }],
+  ])('after the status write fails with %s, the result is %j', async (failure, result) => {
+    const bench = new Bench(disruptionController, [budgetOf(), podOf('a')]);
+    expect(await bench.sync({ failing: { status: failure } })).toEqual({ writes: [STATUS], events: [], ...result });
+  });
+
+  it.each(['default/web', 'pod:default/a'])('does nothing for %s once it is gone', async (key) => {
+    expect(await new Bench(disruptionController, []).sync({ key })).toEqual(IDLE);
+  });
+});
+
+describe('watches', () => {
+  it('queue a budget for a pod that it selects or used to select', () => {
+    const bench = new Bench(disruptionController, [budgetOf()]);
+    expect([unrelated, podOf('a'), unrelated].map((pod) => bench.put(pod))).toEqual([[], WEB, WEB]);
+  });
+
+  it.each(['deployments', 'replicasets', 'statefulsets', 'replicationcontrollers'] as const)(
+    'queue a budget when its %s are scaled',
+    (plural) => {
+      const sized = (replicas: number, name = 'web') => objectOf(plural, name, { spec: { replicas } });
+      const bench = new Bench(disruptionController, [budgetOf({ maxUnavailable: 1 }), podOf('a', 'Ready', { owner: sized(1) })]);
+      expect([sized(1), sized(1), sized(2), sized(2, 'other')].map((owner) => bench.put(owner))).toEqual([WEB, [], WEB, []]);
+      bench.put(budgetOf({ minAvailable: 1 }));
+      expect(bench.put(sized(3))).toEqual([]);
+    },
+  );
+});
+
+it("clears DisruptionTarget from a pod that isn't deleted within two minutes", async () => {
+  const key = 'pod:default/a';
+  const ready = { type: 'Ready', status: 'True' };
+  const target = { type: 'DisruptionTarget', status: 'True', reason: 'EvictionByEvictionAPI', lastTransitionTime: ago(100) };
+  const bench = new Bench(disruptionController, []);
+  expect(bench.put(podOf('a', 'Running', { status: { conditions: [ready, target] } }))).toEqual([key]);
+  expect(await bench.sync({ key })).toEqual({ ...IDLE, requeueAfterMs: 20_000 });
+  bench.nowMs += 20_000;
+  await bench.sync({ key });
+  expect(bench.get<Pod>('Pod', 'a').status?.conditions).toEqual([
+    ready,
+    { type: 'DisruptionTarget', status: 'False', lastTransitionTime: ago(-20) },
+  ]);
+  expect(await bench.sync({ key })).toEqual(IDLE);
 });

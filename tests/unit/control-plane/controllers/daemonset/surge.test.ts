@@ -1,30 +1,30 @@
-import { describe, expect, it } from 'vitest';
-import type { DaemonSet, Node, Pod } from '#api';
-import { planSurge } from '../../../../../src/control-plane/controllers/daemonset/surge.ts';
-import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
-import { pod, ready } from '../fixtures.ts';
+import { expect, it } from 'vitest';
+import { planSurge, surgeOf } from '../../../../../src/control-plane/controllers/daemonset/surge.ts';
+import { namesOf, NOW, terminating } from '../workloads/bench.ts';
+import { daemonOf, daemonSetOf, HASH, nodeOf, rolling } from './fixtures.ts';
 
-describe('daemon pods', () => {
-  const daemonset = (spec: object = {}, update: object = {}) =>
-    ({
-      apiVersion: 'apps/v1',
-      kind: 'DaemonSet',
-      metadata: { name: 'd', namespace: 'n' },
-      spec: { template: { spec: { containers: [], ...spec } }, ...update },
-    }) as unknown as DaemonSet;
+it.each([
+  [{}, 0],
+  [rolling({ maxSurge: 2 }), 2],
+  [rolling({ maxSurge: '10%' }), 1],
+  [{ updateStrategy: { type: 'OnDelete', rollingUpdate: { maxSurge: 2 } } }, 0],
+])('%j surges on %i of 3 nodes', (spec, expected) => expect(surgeOf(daemonSetOf(spec), 3)).toBe(expected));
 
-  it('surges: the new pod comes first, and the old one goes once it is available', () => {
-    const surging = daemonset({}, { updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 1, maxUnavailable: 0 } } });
-    const on = (node: string, hash: string, status: object = ready): Pod =>
-      pod(`${node}-${hash}`, { nodeName: node }, status, { labels: { 'controller-revision-hash': hash } });
-    const nodes = ['a', 'b'].map((name) => nodeOf(name) as unknown as Node);
-    const next = (...pods: Pod[]): [readonly string[], string[]] => {
-      const { create, remove } = planSurge(surging, nodes, pods, 'new', Date.parse('2025-02-01'));
-      return [create, remove.map(({ metadata }) => metadata.name)];
-    };
-    expect(next(on('a', 'old'), on('b', 'old'))).toEqual([['a'], []]);
-    expect(next(on('a', 'old'), on('b', 'old', {}))).toEqual([['b', 'a'], []]);
-    expect(next(on('a', 'old'), on('a', 'new', {}), on('b', 'old'))).toEqual([[], []]);
-    expect(next(on('a', 'old'), on('a', 'new'), on('b', 'old'))).toEqual([['b'], ['a-old']]);
-  });
+it.each([
+  ['starts as many new pods as maxSurge allows', [daemonOf('a-old'), daemonOf('b-old')], ['a'], []],
+  ['replaces an unavailable pod beyond maxSurge', [daemonOf('a-old'), daemonOf('b-old', 'Running')], ['b', 'a'], []],
+  ['waits until the new pod is available', [daemonOf('a-old'), daemonOf('a-new', 'Running'), daemonOf('b-old')], [], []],
+  ['then deletes the old pod and continues', [daemonOf('a-old'), daemonOf('a-new'), daemonOf('b-old')], ['b'], ['a-old']],
+  ['leaves updated nodes alone', [daemonOf('a-new'), daemonOf('b-new', 'Running')], [], []],
+  [
+    'ignores finished and terminating pods',
+    [daemonOf('a-old', 'Failed'), daemonOf('a-older', 'Succeeded'), daemonOf('b-old', 'Ready', terminating)],
+    [],
+    [],
+  ],
+  ["starts no pod on a node that doesn't allow one", [daemonOf('tainted-old')], [], []],
+])('%s', (_title, pods, create, remove) => {
+  const nodes = [nodeOf('a'), nodeOf('b'), nodeOf('tainted', 'NoSchedule')];
+  const plan = planSurge(daemonSetOf(rolling({ maxSurge: 1 })), nodes, pods, HASH, NOW);
+  expect([plan.create, namesOf(plan.remove)]).toEqual([create, remove]);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Deployment, ReplicaSet } from '#api';
 import {
+  byAge,
   newReplicas,
   planOldReplicas,
   planProportional,
@@ -74,4 +75,39 @@ describe('deployment arithmetic', () => {
       });
     },
   );
+
+  it.each([
+    ['the newest of equal ReplicaSets grows first', 4, { b: 3, a: 2 }],
+    ['the oldest of equal ReplicaSets shrinks first', 2, { a: 1, b: 2 }],
+    ['scaling to zero leaves no surge', 0, { a: 0, b: 0 }],
+  ])('without max-replicas annotations, %s', (_title, desired, expected) => {
+    const scaled = planProportional(deployment(desired, 1, 0), [set('a', 2), set('b', 2)]);
+    expect(Object.fromEntries(scaled.map(({ replicaset, replicas }) => [replicaset.metadata.name, replicas]))).toEqual(expected);
+  });
+
+  it('allows neither surge nor unavailable pods under Recreate', () => {
+    expect(rolloutRange({ spec: { replicas: 4, strategy: { type: 'Recreate' } } } as Deployment)).toEqual({ floor: 4, ceiling: 4 });
+  });
+
+  it('shares a scale-down among three ReplicaSets', () => {
+    const scaled = planProportional(deployment(5, 1, 0), [set('a', 2), set('b', 4), set('c', 6)]);
+    expect(scaled.map(({ replicas }) => replicas)).toEqual([3, 2, 1]);
+  });
+
+  it('keeps available old pods before unavailable ones, and younger ReplicaSets before older ones', () => {
+    const scaled = planOldReplicas(deployment(10, 2, 2), set('z', 2), [set('a', 3), set('b', 4, 2), set('c', 3)]);
+    expect(scaled.map(({ replicaset, replicas }) => [replicaset.metadata.name, replicas])).toEqual([
+      ['a', 1],
+      ['b', 2],
+    ]);
+  });
+
+  it('sorts ReplicaSets by creation time, and then by name', () => {
+    const sets = [
+      ['c', '1'],
+      ['a', '2'],
+      ['b', '2'],
+    ].map(([name, creationTimestamp]) => ({ metadata: { name, creationTimestamp } }) as ReplicaSet);
+    expect([byAge(sets), byAge(sets.toReversed())]).toEqual([sets, sets]);
+  });
 });

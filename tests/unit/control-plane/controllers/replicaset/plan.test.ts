@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { ReplicaSet } from '#api';
-import { planReplicas } from '../../../../../src/control-plane/controllers/replicaset/plan.ts';
+import { planReplicas, replicaStatus } from '../../../../../src/control-plane/controllers/replicaset/plan.ts';
 import { pod, ready } from '../fixtures.ts';
+import { ago, NOW, objectOf, podOf, templateOf } from '../workloads/bench.ts';
 
 describe('a replica set', () => {
   it('gives up the least useful pods first: unassigned, not ready, cheap, doubled up, young', () => {
@@ -26,5 +27,39 @@ describe('a replica set', () => {
       'alone',
     ]);
     expect(planReplicas({ ...set, spec: { ...set.spec!, replicas: 10 } }, pods, () => related)).toEqual({ create: 3, remove: [] });
+  });
+});
+
+describe('the status', () => {
+  const replicaSetOf = (conditions?: object[]) =>
+    objectOf<ReplicaSet>('replicasets', 'web', { spec: { template: templateOf(), minReadySeconds: 30 }, status: { conditions } });
+
+  it('counts labeled, ready and available pods', () => {
+    const longReady = { conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: ago(30) }] };
+    const pods = [
+      podOf('a', 'Ready', { status: longReady }),
+      podOf('b'),
+      podOf('c'),
+      podOf('d', 'Running'),
+      podOf('e', 'Pending', { labels: {} }),
+    ];
+    expect(replicaStatus(replicaSetOf(), pods, undefined, NOW)).toEqual({
+      replicas: 5,
+      fullyLabeledReplicas: 4,
+      readyReplicas: 3,
+      availableReplicas: 1,
+      observedGeneration: 1,
+    });
+  });
+
+  it.each([
+    ['True', 'FailedCreate', 'first'],
+    ['True', 'FailedDelete', 'second'],
+    ['False', 'FailedCreate', 'second'],
+  ])('after ReplicaFailure=%s with %s, another FailedCreate leaves the %s message', (status, reason, message) => {
+    const owner = replicaSetOf([{ type: 'ReplicaFailure', status, reason, message: 'first' }]);
+    expect(replicaStatus(owner, [], { reason: 'FailedCreate', message: 'second' }, NOW).conditions).toMatchObject([
+      { type: 'ReplicaFailure', status: 'True', reason: 'FailedCreate', message },
+    ]);
   });
 });

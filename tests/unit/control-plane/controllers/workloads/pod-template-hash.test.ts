@@ -27,3 +27,20 @@ it('starts no rollout when an upgraded API server leaves out the null timestamp 
   expect(podTemplateHash(after)).toBe(podTemplateHash(before));
   expect(equalIgnoringHash(before, after)).toBe(true);
 });
+
+it('is the same in every version of the lab, because a new hash would restart the pods of stored DaemonSets', () => {
+  const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'c', image: 'nginx', args: ['b', 'a'] }] } };
+  expect([podTemplateHash(template), podTemplateHash(template, null), podTemplateHash(template, 1)]).toEqual([
+    '6587dd647d',
+    '6587dd647d',
+    'd5789b7df',
+  ]);
+});
+
+it("accepts a ReplicaSet template without a disabled feature's field only if it has the Deployment's hash", () => {
+  const spec = { containers: [{ name: 'c', image: 'nginx' }] };
+  const wanted = { metadata: { labels: { app: 'web' } }, spec: { ...spec, hostnameOverride: 'web' } };
+  const stored = (hash: string) => ({ metadata: { labels: { app: 'web', 'pod-template-hash': hash } }, spec });
+  expect(equalIgnoringHash(stored(podTemplateHash(wanted)), wanted)).toBe(true);
+  expect(equalIgnoringHash(stored('other'), wanted)).toBe(false);
+});
