@@ -13,6 +13,7 @@ export { rewordFor } from './error-wording.ts';
 export { tableOf } from './tables.ts';
 export { isPodTerminal, podQosClass } from './core/pod-qos.ts';
 export { containerTotals, podTotals } from './core/pod-resources.ts';
+export { hasHostPortConflict } from './core/host-ports.ts';
 export { claimNamesOf, volumeClaimName } from './core/volume-claims.ts';
 export { podTemplateOf } from './core/pod-warnings.ts';
 export { addUsage, isInScope, missingAmounts, usageOf, usageUnder, type Usage } from './core/quota-usage.ts';

@@ -2,7 +2,7 @@
  * The kubelet's admission checks (generalFilter): a pod's host ports must be free, and its requests must fit. Pods that set nodeName arrive
  * without the scheduler's checks. Taints and preemption aren't simulated here.
  */
-import type { Pod } from '#api';
+import { hasHostPortConflict, type Pod } from '#api';
 import { matchesNodeAffinity, resources } from '#client';
 import type { KubeletSettings } from './configuration.ts';
 import type { KubeletContext } from './context.ts';
@@ -11,23 +11,6 @@ import type { NodeFacts } from './field-values.ts';
 import { podRequest } from './resize.ts';
 import { isStaticPod } from './static-pods.ts';
 import { sysctlProblem } from './sysctls.ts';
-
-interface HostPort {
-  readonly address: string;
-  readonly key: string;
-}
-
-const EVERY_ADDRESS = '0.0.0.0';
-
-const hostPortsOf = ({ spec }: Pod): HostPort[] =>
-  (spec?.containers ?? []).flatMap(({ ports = [] }) =>
-    ports.flatMap(({ hostPort, hostIP, protocol = 'TCP' }) =>
-      hostPort ? [{ address: hostIP || EVERY_ADDRESS, key: `${protocol}/${hostPort}` }] : [],
-    ),
-  );
-
-const collide = (a: HostPort, b: HostPort): boolean =>
-  a.key === b.key && (a.address === b.address || a.address === EVERY_ADDRESS || b.address === EVERY_ADDRESS);
 
 /** Returns why a pod can't run next to the already admitted `others`, or undefined if it can. */
 export function admissionProblem(pod: Pod, others: readonly Pod[], room: NodeFacts['allocatable'], maxPods: number): Rejection | undefined {
@@ -49,9 +32,7 @@ export function admissionProblem(pod: Pod, others: readonly Pod[], room: NodeFac
       const used = others.reduce((sum, other) => sum + podRequest(other, resource), 0);
       if (used + requested > capacity) return short(resource, requested, used, capacity);
     }
-  const wanted = hostPortsOf(pod);
-  const taken = wanted.length === 0 ? [] : others.flatMap(hostPortsOf);
-  if (!wanted.some((port) => taken.some((other) => collide(port, other)))) return undefined;
+  if (!hasHostPortConflict(pod, others)) return undefined;
   return {
     reason: 'NodePorts',
     message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",

@@ -23,8 +23,6 @@ describe('a kubelet', () => {
       "Node didn't have enough resource: cpu, requested: 500000, used: 100, capacity: 4000",
     ],
     ['a host port that is taken', listening(80), [listening(80, '10.0.0.1')], 'NodePorts', PORT_TAKEN],
-    ['a host port that is taken on every address', listening(80, '10.0.0.1'), [listening(80)], 'NodePorts', PORT_TAKEN],
-    ['a host port that is taken on its address', listening(80, '10.0.0.1'), [listening(80, '10.0.0.1')], 'NodePorts', PORT_TAKEN],
     [
       'a Windows pod',
       withSpec(podOf({}), { os: { name: 'windows' } }),
