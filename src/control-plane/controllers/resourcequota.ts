@@ -77,7 +77,7 @@ async function listStored(
 const hardOf = ({ spec }: ResourceQuota): Record<string, string> =>
   Object.fromEntries(Object.entries(spec?.hard ?? {}).map(([name, amount]) => [name, canonicalQuantity(amount)]));
 
-async function statusOf(quota: ResourceQuota, list: ListObjects): Promise<Record<'hard' | 'used', Record<string, string>>> {
+async function statusOf(quota: ResourceQuota, list: ListObjects, nowMs: number): Promise<Record<'hard' | 'used', Record<string, string>>> {
   const hard = hardOf(quota);
   const counted = new Map(
     Object.keys(hard)
@@ -87,7 +87,7 @@ async function statusOf(quota: ResourceQuota, list: ListObjects): Promise<Record
   let usage: Usage = {};
   for (const { group, plural } of counted.values())
     for (const object of await list({ group, plural }))
-      if (isInScope(quota, group, plural, object)) usage = addUsage(usage, usageOf(group, plural, object));
+      if (isInScope(quota, group, plural, object)) usage = addUsage(usage, usageOf(group, plural, object, nowMs));
   return {
     hard,
     used: Object.fromEntries(Object.entries(usageUnder(quota, usage)).map(([name, amount]) => [name, formatQuantity(amount)])),
@@ -113,7 +113,7 @@ export const resourceQuotaController: ManagerController = defineController({
   name: 'resourcequota-controller',
   workers: 5,
   build(context) {
-    const { client, informers } = context;
+    const { client, clock, informers } = context;
     const quotas = informers.informer(resources.resourcequotas);
     const caches = WATCHED_RESOURCES.map((resource) => ({
       resource,
@@ -140,8 +140,9 @@ export const resourceQuotaController: ManagerController = defineController({
         const stored: ListObjects = (resource) => listStored(context, namespace, resource);
         const cached: ListObjects = (resource) => informerOf(resource)?.lister.inNamespace(namespace) ?? stored(resource);
         const current = { hard: quota.status?.hard ?? {}, used: quota.status?.used ?? {} };
-        if (deepEqual(await statusOf(quota, cached), current)) return { requeueAfterMs: isPolled(quota) ? POLL_MS : SYNC_MS };
-        const status = await statusOf(quota, stored);
+        const nowMs = clock.wallMs();
+        if (deepEqual(await statusOf(quota, cached, nowMs), current)) return { requeueAfterMs: isPolled(quota) ? POLL_MS : SYNC_MS };
+        const status = await statusOf(quota, stored, nowMs);
         try {
           await client.updateStatus(resources.resourcequotas, { ...quota, status });
         } catch (error) {

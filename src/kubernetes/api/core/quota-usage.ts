@@ -1,6 +1,7 @@
 // Computes an object's usage against a ResourceQuota: its count and, for pods, claims and Services, its resources (quota/v1/evaluator).
-import { addQuantity, parseQuantity, quantityFromUnits, zeroQuantity, type KubeObject, type Quantity } from '#apimachinery';
-import type { PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../types.ts';
+import { addQuantity, maybeParseTime, parseQuantity, quantityFromUnits, zeroQuantity, type KubeObject, type Quantity } from '#apimachinery';
+import type { PersistentVolumeClaim, Pod, ResourceClaim, ResourceQuota, Service } from '../types.ts';
+import { isPodTerminal } from './pod-qos.ts';
 import { hasPodResources, podTotals } from './pod-resources.ts';
 
 /** Amounts by the name a quota gives them: `pods`, `requests.cpu`, `count/deployments.apps`. */
@@ -18,6 +19,8 @@ const counted: ReadonlySet<string> = new Set([
 ]);
 
 const one = quantityFromUnits(1);
+/** The most devices that a claim can be allocated, which is what a request for all devices of a class is charged. */
+const DEVICES_MAX = 32;
 
 export function addUsage(a: Usage, b: Usage): Usage {
   const sum: Record<string, Quantity> = { ...a };
@@ -35,12 +38,31 @@ function podUsage({ spec }: Pod): Usage {
   return { ...usage, ...short };
 }
 
-const hasFinished = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+/** Whether a pod is still terminating one grace period after it was due to be gone, as on a node that has failed. */
+const isStuckTerminating = ({ metadata }: Pod, nowMs: number): boolean =>
+  nowMs > (maybeParseTime(metadata.deletionTimestamp) ?? Infinity) + (metadata.deletionGracePeriodSeconds ?? Infinity) * 1000;
 
-/** Returns one object's quota usage. A finished pod counts only against `count/pods`. */
-export function usageOf(group: string, plural: string, object: KubeObject): Usage {
+/** Returns the devices that a claim requests from each class. Of a request's alternatives, each class counts with its largest. */
+function deviceUsage({ spec }: ResourceClaim): Usage {
+  let usage: Usage = {};
+  for (const { exactly, firstAvailable = [] } of spec.devices?.requests ?? []) {
+    const largest = new Map<string, number>();
+    for (const { deviceClassName, allocationMode, count = 0 } of exactly ? [exactly] : firstAvailable)
+      largest.set(deviceClassName, Math.max(largest.get(deviceClassName) ?? 0, allocationMode === 'All' ? DEVICES_MAX : count));
+    for (const [name, count] of largest)
+      usage = addUsage(usage, { [`${name}.deviceclass.resource.k8s.io/devices`]: quantityFromUnits(count) });
+  }
+  return usage;
+}
+
+/**
+ * Returns one object's quota usage. A finished pod counts only against `count/pods`, and so does one that is stuck terminating at `nowMs`.
+ */
+export function usageOf(group: string, plural: string, object: KubeObject, nowMs = -Infinity): Usage {
   const usage: Record<string, Quantity> = { [`count/${plural}${group === '' ? '' : `.${group}`}`]: one };
-  if (group !== '' || (plural === 'pods' && hasFinished(object as Pod))) return usage;
+  if (group === 'resource.k8s.io' && plural === 'resourceclaims') return { ...usage, ...deviceUsage(object as ResourceClaim) };
+  if (group !== '') return usage;
+  if (plural === 'pods' && (isPodTerminal(object as Pod) || isStuckTerminating(object as Pod, nowMs))) return usage;
   if (counted.has(plural)) usage[plural] = one;
   if (plural === 'pods') return { ...usage, ...podUsage(object as Pod) };
   if (plural === 'services') {

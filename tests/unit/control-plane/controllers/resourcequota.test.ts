@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { resourceQuotaController as controller } from '../../../../src/control-plane/controllers/resourcequota.ts';
-import { Bench, LOGGED, objectOf, reactionTo, retriedAfter, run } from './control-loop-bench.ts';
+import { Bench, LOGGED, objectOf, reactionTo, retriedAfter, run, timeAt } from './control-loop-bench.ts';
 
 const ID = 'resourcequotas default/quota';
 const quota = (hard: object, spec: object = {}) => objectOf('ResourceQuota', 'quota', { spec: { hard, ...spec } });
@@ -22,10 +22,13 @@ const claim = objectOf('PersistentVolumeClaim', 'data', {
   spec: { storageClassName: 'fast', resources: { requests: { storage: '1Gi' } } },
 });
 
+const gpus = objectOf('ResourceClaim', 'a', { spec: { devices: { requests: [{ exactly: { deviceClassName: 'gpu', count: 2 } }] } } });
+
 test.each([
   ['requests.storage', claim, '1Gi'],
   ['fast.storageclass.storage.k8s.io/persistentvolumeclaims', claim, '1'],
   ['services.loadbalancers', objectOf('Service', 'web', { spec: { type: 'LoadBalancer' } }), '1'],
+  ['gpu.deviceclass.resource.k8s.io/devices', gpus, '2'],
   ['secrets', objectOf('Secret', 'a'), '1'],
   ['count/jobs.batch', objectOf('Job', 'a'), '1'],
   ['count/leases.coordination.k8s.io', objectOf('Lease', 'a'), '1'],
@@ -82,6 +85,14 @@ test.each([
   await bench.put(objectOf(kind, 'b'));
   await bench.clock.advance(periodMs);
   expect(bench.timesOf('update')).toEqual([0, 1_000 + periodMs]);
+});
+
+test('stops charging a pod that is stuck terminating at the next periodic recount', async () => {
+  const bench = await run(controller, [quota({ pods: '5' }), pod('a', { deletionTimestamp: timeAt(30), deletionGracePeriodSeconds: 30 })]);
+  await bench.clock.advance(300_000);
+  expect(usedOf(bench)).toEqual({ pods: '1' });
+  await bench.clock.advance(1_000);
+  expect(usedOf(bench)).toEqual({ pods: '0' });
 });
 
 test('does not poll a resource that has no objects', async () => {
