@@ -191,7 +191,7 @@ export const persistentVolumeBinder: ManagerController = defineController({
       if (!storageClass) return events.event(claim, 'Warning', 'ProvisioningFailed', `storageclass.storage.k8s.io "${name}" not found`);
       const { provisioner } = storageClass;
       if (provisioner === 'kubernetes.io/no-provisioner')
-        return events.event(claim, 'Normal', 'FailedBinding', 'no persistent volumes available for this claim and no storage class is set');
+        return events.event(claim, 'Warning', 'ProvisioningFailed', `no volume plugin matched name: ${provisioner}`);
       if (claim.metadata.annotations?.[PROVISIONER_ANNOTATIONS[1]] !== provisioner) {
         const annotations = Object.fromEntries(PROVISIONER_ANNOTATIONS.map((annotation) => [annotation, provisioner]));
         const changed = { ...claim, metadata: { ...claim.metadata, annotations: { ...claim.metadata.annotations, ...annotations } } };

@@ -66,7 +66,7 @@ function explainPending(claim: Claim, facts: Facts): string | undefined {
   if (volumeName) return texts.noSuchVolume(claim.metadata.name, volumeName);
   const rules = [
     [/storageclass\S* "(.+?)" not found/, object.noClass],
-    [/no persistent volumes available/, object.noVolume],
+    [/no persistent volumes available|no volume plugin matched/, object.noVolume],
   ] as const;
   return explainBy(rules, last);
 }

@@ -98,7 +98,10 @@ describe('a claim without a volume', () => {
 
   test.each([
     [NO_VOLUME, [claim()]],
-    [NO_VOLUME, [claim(fast), storageClass({ provisioner: 'kubernetes.io/no-provisioner' })]],
+    [
+      'Warning ProvisioningFailed data: no volume plugin matched name: kubernetes.io/no-provisioner',
+      [claim(fast), storageClass({ provisioner: 'kubernetes.io/no-provisioner' })],
+    ],
     ['Warning ProvisioningFailed data: storageclass.storage.k8s.io "fast" not found', [claim(fast)]],
     [
       'Normal WaitForFirstConsumer data: waiting for first consumer to be created before binding',
