@@ -1,7 +1,7 @@
 /** endpoints-controller: lists up to 1000 of a Service's pod addresses in an Endpoints object, the predecessor of EndpointSlices. */
 import type { Endpoints, Pod, Service } from '#api';
 import { deepEqual, isAlreadyExists, isConflict, isNotFound } from '#apimachinery';
-import { defineController, resources, watchObjects } from '#client';
+import { defineController, resources, watchObjects, type EventRecorder } from '#client';
 import { errorMessage } from '#stdlib';
 import { hasSelector, inheritedLabels, isPodReady, podsOf, resolvePorts, servicesSelecting } from './services/service-endpoints.ts';
 import type { ManagerController } from './manager/settings.ts';
@@ -49,6 +49,15 @@ function planSubsets(service: Service, pods: readonly Pod[]): Subset[] {
     ...(notReadyAddresses.length && { notReadyAddresses: notReadyAddresses.sort(byAddress) }),
     ...(ports?.length && { ports }),
   }));
+}
+
+/** Records a failed write. The Event is about the Endpoints, even if they don't exist yet. */
+function recordFailure(events: EventRecorder, service: Service, current: Endpoints | undefined, error: unknown): void {
+  const { name, namespace = '' } = service.metadata;
+  const detail = `${namespace}/${name}: ${errorMessage(error)}`;
+  if (current) return events.event(current, 'Warning', 'FailedToUpdateEndpoint', `Failed to update endpoint ${detail}`);
+  const reference = { apiVersion: 'v1', kind: 'Endpoints', namespace, name };
+  events.event({ reference }, 'Warning', 'FailedToCreateEndpoint', `Failed to create endpoint for service ${detail}`);
 }
 
 export const endpointsController: ManagerController = defineController({
@@ -107,8 +116,7 @@ export const endpointsController: ManagerController = defineController({
         } catch (error) {
           if (isConflict(error) || isAlreadyExists(error)) return { requeueAfterMs: BATCH_MS };
           if (isNotFound(error)) return undefined;
-          if (service)
-            events.event(service, 'Warning', 'FailedToUpdateEndpoint', `Failed to update endpoint ${key}: ${errorMessage(error)}`);
+          if (service) recordFailure(events, service, current, error);
           throw error;
         }
         return undefined;

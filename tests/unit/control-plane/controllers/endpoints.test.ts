@@ -77,8 +77,13 @@ test.each([
   ['NotFound', DROPPED, []],
   ['Conflict', retriedAfter(20), []],
   ['AlreadyExists', retriedAfter(20), []],
-  ['Forbidden', LOGGED, ['Warning FailedToUpdateEndpoint web: Failed to update endpoint default/web: Forbidden']],
-] as const)('a write that fails with %s is %s', async (reason, expected, events) => {
+  ['Forbidden', LOGGED, ['Warning FailedToCreateEndpoint web: Failed to create endpoint for service default/web: Forbidden']],
+] as const)('a create that fails with %s is %s', async (reason, expected, events) => {
   const bench = new Bench([webService()]);
   expect([await reactionTo(reason, 'create', endpointsController, bench), bench.events]).toEqual([expected, events]);
+});
+
+test('records a failed update', async () => {
+  const bench = await new Bench([webService(), objectOf('Endpoints', 'web')]).failOnce('update', 'Forbidden').start(endpointsController);
+  expect(bench.events).toEqual(['Warning FailedToUpdateEndpoint web: Failed to update endpoint default/web: Forbidden']);
 });
