@@ -102,7 +102,10 @@ const hasSlowSteps = ({ sandbox, steps }: PodPlan, runtime: RuntimePod | undefin
     ? steps.some(({ starts, kill }) => starts && !kill)
     : sandbox === 'stop' && Boolean(runtime?.containers.some(({ state }) => state === 'CONTAINER_RUNNING'));
 
-/** Starts the tracing span for a pod's sync. It's only called for a sync that creates a sandbox. */
+/**
+ * Starts the tracing span for a sync that creates a sandbox. If that fails, the span isn't ended and so never recorded, because a request's
+ * trace looks for the pulls and starts within the pod's first span.
+ */
 const beginSpan = ({ process }: KubeletContext, { metadata }: Pod): Span =>
   process.telemetry.span('syncPod', {
     'k8s.pod.name': metadata.name,

@@ -215,7 +215,7 @@ describe('a container', () => {
     });
   });
 
-  it.each<[object, object, object]>([
+  it.each<[object, Record<string, unknown>, object]>([
     [{ emptyDir: {} }, {}, {}],
     [{ emptyDir: { medium: 'Memory' } }, { readOnly: true }, { readOnly: true, isInMemory: true }],
     [{ persistentVolumeClaim: { readOnly: true } }, {}, { readOnly: true }],
@@ -230,8 +230,7 @@ describe('a container', () => {
     writeFiles(bench.files, { '/volumes/v/file': 'text' });
     const [actual] = (await configure(mounting(volume, mount), bench)).mounts;
     expect(actual).toEqual({ containerPath: '/v', hostPath: '/volumes/v', readOnly: false, ...expected });
-    if (actual!.hostPath)
-      expect(bench.files.stat(actual!.hostPath)?.kind).toBe(JSON.stringify(mount).includes('file') ? 'file' : 'directory');
+    if (actual!.hostPath) expect(bench.files.stat(actual!.hostPath)?.kind).toBe(mount['subPath'] === 'file' ? 'file' : 'directory');
   });
 
   it.each([
