@@ -14,7 +14,7 @@ export function isIpv6(text: string): boolean {
   if (halves.length > 2) return false;
   const groups = halves.flatMap((half) => (half === '' ? [] : half.split(':')));
   let count = groups.length;
-  if (groups.at(-1)?.includes('.')) {
+  if (halves.at(-1)!.includes('.')) {
     if (!isIpv4(groups.pop()!)) return false;
     count++;
   }

@@ -60,12 +60,14 @@ function fixedText(value: number, places: number): string {
   return /[02468]$/.test(cut) ? cut : value.toFixed(places);
 }
 
-function fractionText(value: number, { verb, precision, flags }: Directive): string | undefined {
+function fractionText(value: number, directive: Directive): string | undefined {
+  const { verb, precision, flags } = directive;
   const plus = flags.includes('+') && verb !== 'v' && value >= 0 ? '+' : '';
   if (!Number.isFinite(value)) return floatText(value);
+  if (verb === 'E' || verb === 'G') return fractionText(value, { ...directive, verb: verb.toLowerCase() })!.toUpperCase();
   if (verb === 'f' || verb === 'F') return plus + fixedText(value, precision ?? 6);
-  if (verb === 'e' || verb === 'E') return plus + withGoExponent(value.toExponential(precision ?? 6));
-  if (verb === 'v' || verb === 'g' || verb === 'G')
+  if (verb === 'e') return plus + withGoExponent(value.toExponential(precision ?? 6));
+  if (verb === 'v' || verb === 'g')
     return plus + (precision === undefined ? floatText(value) : String(Number(value.toPrecision(precision || 1))));
   return undefined;
 }

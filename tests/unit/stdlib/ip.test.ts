@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { cidrContains, ipv4Range, ipv4ToNumber, isCidr, isIpv4Cidr, numberToIpv4 } from '#stdlib';
+import { canonicalIp, cidrContains, ipv4Range, ipv4ToNumber, isCidr, isIpv4Cidr, numberToIpv4 } from '#stdlib';
 
 test.each([
   ['10.244.0.0/16', true, true],
@@ -23,4 +23,13 @@ test('a range starts at its network address, whichever address names it', () => 
     false,
   ]);
   expect(numberToIpv4(ipv4ToNumber('255.255.255.255'))).toBe('255.255.255.255');
+});
+
+test.each([
+  ['1.2.3.4::', undefined],
+  ['1:1.2.3.4::', undefined],
+  ['::1.2.3.4', '::102:304'],
+  ['0:0:0:0:0:ffff:1.2.3.4', '1.2.3.4'],
+])('an IPv4 part can only end an IPv6 address: %s', (text, canonical) => {
+  expect(canonicalIp(text)).toBe(canonical);
 });

@@ -51,6 +51,14 @@ function toInt(value: unknown): number {
   return number;
 }
 
+function toDouble(value: unknown): Double {
+  if (typeof value !== 'string') return new Double(int(value));
+  if (/^nan$/i.test(value)) return new Double(NaN);
+  if (/^[+-]?inf(inity)?$/i.test(value)) return new Double(value.startsWith('-') ? -Infinity : Infinity);
+  if (!/^[+-]?(\d+(\.\d*)?|\.\d+)(e[+-]?\d+)?$/i.test(value) || !Number.isFinite(Number(value))) throw conversionError('double');
+  return new Double(Number(value));
+}
+
 function toBool(value: unknown): boolean {
   if (typeof value === 'boolean') return value;
   if (['true', 't', '1', 'True', 'TRUE', 'T'].includes(stringOf(value))) return true;
@@ -123,7 +131,7 @@ export const globalFunctions: Readonly<Record<string, CelFunction>> = Object.fre
   string: textOf,
   int: toInt,
   uint: toInt,
-  double: (value: unknown) => new Double(typeof value === 'string' ? Number(value) : int(value)),
+  double: toDouble,
   bool: toBool,
   duration: (value: unknown) =>
     value instanceof Duration ? value : new Duration(converted(tryParseDuration(stringOf(value)), 'google.protobuf.Duration')),
