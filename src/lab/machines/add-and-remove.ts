@@ -102,5 +102,6 @@ export async function removeMachine(parts: ClusterParts, { name, role }: Planned
   const plan = stored.plan.filter((machine) => machine.name !== name);
   await replan(parts, { plan, links, disks, diskLatencies, machines, removed: [...stored.removed, name] });
   await wipe(parts, name);
+  parts.faults.publish();
   parts.events.emit('notice', factEvent({ what: 'taken-away', machine: name, role }));
 }

@@ -12,3 +12,13 @@ it("forgets a removed machine's disk fault", async () => {
   const { disks, diskLatencies } = (await store.load())!;
   expect({ disks, diskLatencies }).toEqual({ disks: { 'worker-2': 'full' }, diskLatencies: {} });
 });
+
+it('announces that the faults of a removed machine are gone', async () => {
+  const { lab } = await openFake({ spec: { workers: 2 } });
+  await lab.ready;
+  await lab.disk.fault('worker-1', 'full');
+  const announced: unknown[] = [];
+  lab.on('faults', (faults) => void announced.push(faults));
+  await lab.machines.remove('worker-1');
+  expect(announced.at(-1)).toEqual([]);
+});
