@@ -5,7 +5,7 @@
 import * as Comlink from 'comlink';
 import { createOpenCalls, isWorkerMissing, workerFailure } from './management-calls.ts';
 import type { TimeKeeper, TimeStatus } from './time-keeper.ts';
-import { realNowMs } from './time-protocol.ts';
+import { FREE_RUN_MAX_MS, realNowMs } from './time-protocol.ts';
 
 /** The clock's state for one data center. */
 interface ClockClient {
@@ -46,7 +46,9 @@ export function createSharedClock(worker: Comlink.Endpoint & Pick<Worker, 'termi
   void keeper.onStatus(Comlink.proxy(takeStatus));
   /** Returns the latest status, with lab time extrapolated in `free` mode. */
   const statusNow = (): TimeStatus =>
-    status.mode === 'free' ? { ...status, labMs: status.labMs + (realNowMs() - status.realMs) * status.rate } : status;
+    status.mode === 'free'
+      ? { ...status, labMs: status.labMs + Math.min(realNowMs() - status.realMs, FREE_RUN_MAX_MS) * status.rate }
+      : status;
   const notifyAfter = async (change: Promise<void>): Promise<void> => {
     await rejectIfWorkerMissing(change);
     takeStatus(await keeper.status());

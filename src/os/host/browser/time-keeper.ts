@@ -14,7 +14,15 @@
  * idle machine's clock can lag. time-protocol.ts defines the messages, and time-driver.ts is the machine's side.
  */
 import { ForcedGc } from './forced-gc.ts';
-import { realNowMs, SLEEP_GAP_MS, type KeeperMessage, type MachineTimeMessage, type TimeMode } from './time-protocol.ts';
+import {
+  FREE_RUN_MAX_MS,
+  FREE_STATUS_INTERVAL_MS,
+  realNowMs,
+  SLEEP_GAP_MS,
+  type KeeperMessage,
+  type MachineTimeMessage,
+  type TimeMode,
+} from './time-protocol.ts';
 
 /** How far each grant lets the machines advance their clocks, in lab milliseconds. */
 const GRANT_AHEAD_MS = 50;
@@ -27,7 +35,7 @@ const BEHIND_MAX = { labMs: 500, realMs: 25 } as const;
 const STUCK_AFTER_MS = 2_000;
 
 /** The longest gap between status reports: in real time for free mode, and in lab time for granted mode. */
-const STATUS_INTERVAL = { freeMs: 5_000, grantedMs: 10_000 } as const;
+const STATUS_INTERVAL = { freeMs: FREE_STATUS_INTERVAL_MS, grantedMs: 10_000 } as const;
 
 export interface TimeStatus {
   readonly labMs: number;
@@ -92,7 +100,16 @@ export function createTimeKeeper(): TimeKeeper {
   let lastStatusLabMs = 0;
   let measured = { labMs: 0, realMs: realNowMs(), rate: 1 };
   let listener: ((status: TimeStatus) => void) | undefined;
-  const nowMs = (): number => (mode === 'free' ? anchor.labMs + (realNowMs() - anchor.realMs) * rate : labMs);
+  let lastReadRealMs = realNowMs();
+  /** Returns the lab time. Like the machines, it leaves out a sleep of the device, or the next change of mode would make them jump. */
+  const nowMs = (): number => {
+    const realMs = realNowMs();
+    const sleptMs = realMs - lastReadRealMs - FREE_RUN_MAX_MS;
+    lastReadRealMs = realMs;
+    if (mode !== 'free') return labMs;
+    if (sleptMs > 0) anchor = { ...anchor, realMs: anchor.realMs + sleptMs };
+    return anchor.labMs + (realMs - anchor.realMs) * rate;
+  };
   const broadcast = (message: KeeperMessage): void => {
     for (const machine of machines.values()) machine.port.postMessage(message);
   };
@@ -205,6 +222,7 @@ export function createTimeKeeper(): TimeKeeper {
       grant(next);
     }
   };
+  watch();
   return {
     expect: (name) => void expected.add(name),
     attach(name, port) {

@@ -36,3 +36,9 @@ export const realNowMs = (): number => ORIGIN_MS + performance.now();
 
 /** The longest gap in real time that counts as a late timer. A longer one means that the device slept. */
 export const SLEEP_GAP_MS = 2_000;
+
+/** How often the time keeper reports its status in free mode, in real time. */
+export const FREE_STATUS_INTERVAL_MS = 5_000;
+
+/** The most real time that counts as lab time after a status in free mode. The rest of a longer gap is left out, because the device slept. */
+export const FREE_RUN_MAX_MS = FREE_STATUS_INTERVAL_MS + SLEEP_GAP_MS;
