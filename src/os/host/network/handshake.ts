@@ -50,14 +50,16 @@ export function whyUntrusted(
       (candidate) => candidate.subject.commonName === child.issuer.commonName && canBeRoot(candidate) && crypto.signed(candidate, child),
     );
     if (root) return wallMs !== undefined && wallMs > root.notAfterMs ? expired() : undefined;
-    const intermediate = chain.find(
+    const issuers = chain.filter(
       (candidate) =>
         candidate !== child &&
         candidate.isCa &&
         candidate.subject.commonName === child.issuer.commonName &&
         crypto.signed(candidate, child),
     );
-    if (!intermediate) return { message: 'x509: certificate signed by unknown authority' };
+    if (!issuers[0]) return { message: 'x509: certificate signed by unknown authority' };
+    const intermediate = issuers.find((candidate) => !whyExpired(candidate, wallMs));
+    if (!intermediate) return whyExpired(issuers[0], wallMs);
     below = intermediate;
   }
   return { message: 'x509: too many intermediates for path building' };
