@@ -222,9 +222,12 @@ export function isMirrorPod({ metadata }: PodObject): boolean {
   return metadata.annotations !== undefined && 'kubernetes.io/config.mirror' in metadata.annotations;
 }
 
+/** The suffix of a Deployment's ReplicaSet. Kubernetes encodes the hash without vowels, 0, 1 and 3, so a word doesn't match. */
+const TEMPLATE_HASH = /-[bcdfghjklmnpqrstvwxz24-9]{6,10}$/;
+
 /** Returns the name of a pod's workload, without a ReplicaSet's hash suffix. For a mirror pod or a pod without an owner, its own name. */
 export function workloadNameOf({ metadata }: PodObject): string {
   const owner = metadata.ownerReferences?.[0];
   if (!owner || owner.kind === 'Node') return metadata.name;
-  return owner.kind === 'ReplicaSet' ? owner.name.replace(/-[a-z0-9]{6,10}$/, '') : owner.name;
+  return owner.kind === 'ReplicaSet' ? owner.name.replace(TEMPLATE_HASH, '') : owner.name;
 }

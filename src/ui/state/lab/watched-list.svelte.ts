@@ -156,6 +156,8 @@ export class WatchedList<T extends KubeObject> {
     if (!response.ok) throw await refusalOf(response);
     const body = (await response.json()) as ListBody<T>;
     const items = this.#form.items(body);
+    // The list replaces any changes that are still buffered.
+    this.#changed.take();
     for (const key of goneKeys(this.items.keys(), items)) this.#changed.set(key, undefined);
     for (const item of items) this.#changed.set(keyOf(item), item);
     // Publish the first list immediately, or it would briefly look loaded but empty.

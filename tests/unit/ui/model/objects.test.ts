@@ -60,3 +60,8 @@ describe('what is told of a node on the map', () => {
     ['somebody’s taint', node({ taints: [{ key: 'gpu', effect: 'NoSchedule' }] }), ['gpu:NoSchedule']],
   ])('%s', (_, object, words) => expect(nodeStatusLabels(object)).toEqual(words));
 });
+
+test("a standalone ReplicaSet's name keeps its last word", () => {
+  const metadata = { name: 'web-frontend-2mxkq', ownerReferences: [{ kind: 'ReplicaSet', name: 'web-frontend' }] };
+  expect(workloadNameOf({ metadata, spec: { containers: [] } })).toBe('web-frontend');
+});

@@ -10,12 +10,14 @@ const CLUSTER_PARAMETERS = [
   'hosts',
   'proxyMode',
   'cloudProvider',
+  'runtime',
   'zones',
   'seed',
   'addons',
   'run',
   'lesson',
   'step',
+  'task',
 ];
 
 /** Returns the query string that opens a stored cluster, keeping the page's display parameters. */

@@ -52,4 +52,19 @@ describe('a watched list', () => {
     expect(asked.length).toBeGreaterThan(before);
     pods.stop();
   });
+
+  test('drops a buffered object that the next list lacks', async () => {
+    const events = [
+      { type: 'ADDED', object: item('brief', '6') },
+      { type: 'ERROR', object: { code: 410, metadata: {} } },
+    ];
+    const responses = [list('5'), new Response(events.map((event) => JSON.stringify(event)).join('\n')), list('9', item('a', '8'))];
+    let requests = 0;
+    const pods = new WatchedList('/api/v1/pods', { batched: () => ({ request: vi.fn(), cancel: vi.fn() }) });
+    pods.start(() => Promise.resolve(responses[requests++] ?? new Response(new ReadableStream())));
+    await eventually(() => expect(requests).toBe(4));
+    pods.catchUp();
+    expect([...pods.items.keys()]).toEqual(['default/a']);
+    pods.stop();
+  });
 });
