@@ -54,7 +54,7 @@ export { int64Of, type Int64 } from './int64.ts';
 export { decodeMarked, encodeMarked, type TextFormat } from './marked-text.ts';
 export { NESTING_MAX } from './nesting.ts';
 export { isObject } from './objects.ts';
-export { decodePercent, encodePercent } from './percent.ts';
+export { decodePercent, encodePercent, hasStrayPercent } from './percent.ts';
 export { quoteGo } from './quote.ts';
 export { bytesOf, createStreamDecoder, hasRawBytes, textOf, withoutByteOrderMark } from './raw-text.ts';
 export { alignTabs, formatTable, type TabLayout } from './tabwriter.ts';

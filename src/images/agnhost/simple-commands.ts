@@ -9,7 +9,7 @@ import {
   type FlagProgram,
   type Program,
 } from '#host';
-import { formatDuration } from '#stdlib';
+import { decodePercent, formatDuration, hasStrayPercent } from '#stdlib';
 import { goLog, klogHead } from '../base/go-log.ts';
 import { json, listenOn, serveUntilTerminated, text, untilTerminated } from '../base/http-server.ts';
 
@@ -79,7 +79,9 @@ export const serveHostname: FlagProgram = async (process, flags) => {
 /** Serves the files of the image over HTTP. */
 export const testWebserver: FlagProgram = (process, flags) =>
   serveUntilTerminated(process, flags.number('port', 80), async ({ path }) => {
-    const wanted = decodeURIComponent(path.split('?')[0]!);
+    const encoded = path.split('?')[0]!;
+    if (hasStrayPercent(encoded)) return text('400 Bad Request', 400);
+    const wanted = decodePercent(encoded);
     const stat = process.files.stat(wanted);
     if (stat?.kind === 'directory') return text(`<pre>\n${process.files.list(wanted).join('\n')}\n</pre>\n`);
     return stat ? text(process.files.readText(wanted)) : text('404 page not found\n', 404);

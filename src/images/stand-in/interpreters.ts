@@ -5,6 +5,7 @@
 import type { Image } from '#containerd/oci';
 import type { Process, Program } from '#host';
 import { resolvePath } from '#shell';
+import { decodePercent } from '#stdlib';
 import { commandOf } from '../base/entrypoint.ts';
 import { json, serveUntilTerminated, targetOf, text } from '../base/http-server.ts';
 import type { ImageFacts } from '../facts/index.ts';
@@ -91,7 +92,7 @@ const fileServer: Program = async (process) => {
   const port = Number(argv.find((word) => /^\d+$/.test(word)) ?? 8000);
   await stdout.write(`Serving HTTP on 0.0.0.0 port ${port} (http://0.0.0.0:${port}/) ...\n`);
   return serveUntilTerminated(process, port, async (request) => {
-    const path = decodeURIComponent(targetOf(request.path).path);
+    const path = decodePercent(targetOf(request.path).path);
     const full = `${cwd === '/' ? '' : cwd}${path}`.replace(/(.)\/$/, '$1') || '/';
     const stat = path.split('/').includes('..') ? undefined : files.stat(full);
     const time = new Date(clock.wallMs()).toUTCString().replace(/^\w+, (\d+) (\w+) (\d+) ([\d:]+) GMT$/, '$1/$2/$3 $4');

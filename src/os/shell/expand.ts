@@ -138,6 +138,9 @@ export async function expandParts(parts: readonly WordPart[], expander: Expander
         pieces.push(piece(part.text, quoted));
         break;
       case 'ProcessSubstitution':
+        // The parser also finds `>(` in a subscript such as `a[i>(1)]`, where it's a comparison and follows an operand.
+        if (part.operator === '>' && !quoted && (pieces.at(-1)?.text.endsWith('=') ?? true))
+          throw new ShellError(`${part.text}: the lab doesn't support >(...); use a pipe or a file`);
         pieces.push(piece(part.operator === '<' ? await expander.captureToFile(part) : part.text, true));
         break;
       case 'SingleQuoted':

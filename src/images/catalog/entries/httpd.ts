@@ -3,6 +3,7 @@
  * custom configuration.
  */
 import { withCpuCost, listenHttp, type HttpAnswer, type IncomingRequest, type Process, type Program } from '#host';
+import { decodePercent, hasStrayPercent } from '#stdlib';
 import { ON_ALPINE, type CatalogImage } from '../catalog-image.ts';
 import { userland, type System } from '../../base/userland.ts';
 import { knownVersions } from '../official-versions.ts';
@@ -35,8 +36,9 @@ const page = (status: number, title: string, text: string): HttpAnswer => ({
 });
 
 function answer({ files }: Process, { method, path }: IncomingRequest): HttpAnswer {
-  const wanted = decodeURIComponent(path.split('?')[0]!);
-  if (wanted.split('/').includes('..'))
+  const encoded = path.split('?')[0]!;
+  const wanted = decodePercent(encoded);
+  if (hasStrayPercent(encoded) || wanted.split('/').includes('..'))
     return page(400, 'Bad Request', 'Your browser sent a request that this server could not understand.<br />');
   if (method !== 'GET' && method !== 'HEAD')
     return page(405, 'Method Not Allowed', `The requested method ${method} is not allowed for this URL.`);

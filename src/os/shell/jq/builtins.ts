@@ -17,6 +17,12 @@ const plain =
   (compute: (value: unknown) => unknown): Builtin =>
   ({ value }) => [{ value: compute(value) }];
 
+/** Reports its input, or each result of its argument, and passes the input on. */
+const debug: Builtin = function* (item, [message], scope) {
+  for (const value of message ? results(message, item.value, scope) : [item.value]) scope.onDebug?.(value);
+  yield item;
+};
+
 /** Defines a builtin that calls `compute` for each combination of its arguments' values. */
 const withArgumentValues = (compute: (value: unknown, ...args: unknown[]) => unknown): Builtin =>
   function* ({ value }, args, scope) {
@@ -229,7 +235,6 @@ const valueFunctions: readonly (readonly [string, (value: unknown) => unknown])[
   ['fromdateiso8601', fromDate],
   ['todate', toDate],
   ['todateiso8601', toDate],
-  ['debug', (value) => value],
 ];
 
 const argumentFunctions: readonly (readonly [string, (value: unknown, ...args: never[]) => unknown])[] = [
@@ -283,7 +288,8 @@ export const builtins: ReadonlyMap<string, Builtin> = new Map<string, Builtin>([
   ...regexFunctions(withArgumentValues),
   ...Object.entries(COLLECTION_FUNCTIONS),
   ...Object.entries(SELECTION_FUNCTIONS),
-  ['debug/1', (item) => [item]],
+  ['debug/0', debug],
+  ['debug/1', debug],
   ['ascii_only/0', (item) => [item]],
   ['abs/0', absolute],
   ['empty/0', () => []],

@@ -45,6 +45,8 @@ export interface Scope {
   readonly meter: { left: number; limit?: number };
   /** The regular expression engine. It's loaded only if the filter mentions a function that needs it. */
   readonly regexps?: Regexps | undefined;
+  /** Receives the values that `debug` reports. */
+  readonly onDebug?: (value: unknown) => void;
 }
 
 /** The most evaluation steps allowed between two results. This many take less than a second. */

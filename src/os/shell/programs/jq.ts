@@ -3,7 +3,7 @@
  * language, start with ../jq/syntax.ts and ../jq/evaluate.ts.
  */
 import { BrokenPipeError, INPUT_LENGTH_MAX, type Process, type Program } from '#host';
-import { checkItemCount, ITEMS_MAX, lineBlocks, readBytes } from '../input.ts';
+import { checkItemCount, checkTextLength, ITEMS_MAX, lineBlocks, readBytes } from '../input.ts';
 import { builtins } from '../jq/builtins.ts';
 import { baseScope, results, STEPS_MAX } from '../jq/evaluate.ts';
 import { usesRegexps } from '../jq/regex-functions.ts';
@@ -166,7 +166,19 @@ async function runFilter(process: Process, filter: Filter, options: Options): Pr
       return waiting.length === 0;
     },
   };
-  const scope = baseScope(builtins, options.variables, inputs, { regexps });
+  // Filters run synchronously, so the messages of `debug` wait here until the next result or error.
+  let debugText = '';
+  const onDebug = (value: unknown): void => {
+    bounded(value);
+    debugText += `${JSON.stringify(['DEBUG:', value])}\n`;
+    checkTextLength(debugText.length);
+  };
+  const printDebugText = (): Promise<void> => {
+    const text = debugText;
+    debugText = '';
+    return process.stderr.write(text);
+  };
+  const scope = { ...baseScope(builtins, options.variables, inputs, { regexps }), onDebug };
   const pace = createPace(process);
   /** Charges the steps since the last result or input to `pace`, and resets the step budget. */
   const chargeSteps = (units: number): Promise<void> | undefined => {
@@ -182,14 +194,17 @@ async function runFilter(process: Process, filter: Filter, options: Options): Pr
       for (const value of results(filter, input, scope)) {
         last = value;
         any = true;
+        if (debugText) await printDebugText();
         await process.stdout.write(printed(value, options));
         await chargeSteps(8);
       }
     } catch (error) {
       if (!(error instanceof JqError)) throw error;
+      if (debugText) await printDebugText();
       await process.stderr.write(`jq: error (at <stdin>:0): ${error.message}\n`);
       status = 5;
     }
+    if (debugText) await printDebugText();
     await chargeSteps(1);
   };
   for await (const batch of inputBatches(process, options)) {

@@ -9,18 +9,20 @@ import { resolvePath } from '../paths.ts';
 import { DEFAULT_PATH, findExecutable, type Programs } from '../program.ts';
 import { watch } from './watch.ts';
 
-/** Resolves a command. If it can't be run, this prints an error and returns undefined. */
+/** Resolves a command. If it can't be run, this prints an error and returns the exit code. */
 async function launchOf(
   process: Tool,
   programs: Programs,
   words: readonly string[],
   env = process.env,
-): Promise<(Launch & { program: Program }) | undefined> {
+): Promise<(Launch & { program: Program }) | number> {
   const [name = '', ...argv] = words;
   const launch = prepareLaunch(name, argv, programs, { files: process.files, cwd: process.cwd, path: env['PATH'] });
   if (launch?.program) return launch;
-  await process.stderr.write(`${process.name}: ${launch ? `'${name}': ${launch.reason}` : notFoundText(process, name)}\n`);
-  return undefined;
+  await process.stderr.write(
+    `${process.name}: ${launch ? `${process.isBusybox ? "can't execute" : 'failed to run command'} '${name}': ${launch.reason}` : notFoundText(process, name)}\n`,
+  );
+  return launch?.code ?? 127;
 }
 
 const endOf = (options: GivenOptions): string => (options.has('0') ? '\0' : '\n');
@@ -109,7 +111,7 @@ const timeout = (programs: Programs): Program =>
       const more = secondsOf(options.value('k') ?? '');
       if (options.has('k') && more === undefined) throw new MisuseError(`invalid time interval '${options.value('k')!}'`, 125);
       const launch = await launchOf(process, programs, words);
-      if (!launch) return 127;
+      if (typeof launch === 'number') return launch;
       const child = spawnChild(process, launch);
       const kill = options.has('foreground') ? child.kill : child.killGroup;
       let isTimedOut = false;

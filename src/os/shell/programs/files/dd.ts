@@ -1,6 +1,6 @@
 /** dd: copies blocks; if, of, bs, ibs, obs, count, skip, seek, conv (notrunc, ucase, lcase, sync, noerror, fsync), status. */
 import { demandOrFillSpace, demandSpace, DiskError, FileError, type Program } from '#host';
-import { binaryString, bytesOfBinaryString } from '#stdlib';
+import { binaryString, bytesOfBinaryString, concatBytes } from '#stdlib';
 import { INPUT_MAX_BYTES } from '../../input.ts';
 import { openForReading, openForWriting } from '../../io.ts';
 import { failureText } from '../../messages.ts';
@@ -167,8 +167,9 @@ async function copyBlocks(process: Tool, given: ReadonlyMap<string, string>, tak
     rest = rest.subarray(block.length);
     if (block.length === size) copied.whole++;
     else copied.partial++;
-    copied.bytes += block.length;
-    await take(convert(block));
+    const padded = block.length < size && conversions.includes('sync') ? concatBytes([block, new Uint8Array(size - block.length)]) : block;
+    copied.bytes += padded.length;
+    await take(convert(padded));
   }
   return copied;
 }
@@ -277,7 +278,9 @@ export const dd: Program = async (process: Tool) => {
     const given = readOperands(process);
     const copied = await copy(process, given);
     if (given.get('status') === 'none') return 0;
-    const records = `${copied.whole}+${copied.partial} records`;
+    const outputSize = numberOf(given.get('bs') ?? given.get('obs'), 512);
+    const written = `${Math.floor(copied.bytes / outputSize)}+${Math.sign(copied.bytes % outputSize)}`;
+    const records = `${copied.whole}+${copied.partial} records in\n${written} records out`;
     const seconds = Math.max(process.clock.monotonicMs() - started, 0.5) / 1000;
     const rate = copied.bytes / seconds;
     const speed = rate < 1e6 ? `${(rate / 1e3).toFixed(1)} kB/s` : `${(rate / 1e6).toFixed(1)} MB/s`;
@@ -285,7 +288,7 @@ export const dd: Program = async (process: Tool) => {
     const summary = process.isBusybox
       ? `${copied.bytes} bytes${copied.bytes >= 1024 ? ` (${(copied.bytes / 1024).toFixed(1)}KB)` : ''} copied, ${seconds.toFixed(6)} seconds, ${binarySpeed}`
       : `${copied.bytes} byte${copied.bytes === 1 ? '' : 's'}${human(copied.bytes)} copied, ${Number(seconds.toPrecision(6))} s, ${speed}`;
-    await process.stderr.write(`${records} in\n${records} out\n${given.get('status') === 'noxfer' ? '' : `${summary}\n`}`);
+    await process.stderr.write(`${records}\n${given.get('status') === 'noxfer' ? '' : `${summary}\n`}`);
     return 0;
   } catch (error) {
     // Name the file in the error message as the user typed it.

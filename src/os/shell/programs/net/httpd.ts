@@ -1,5 +1,6 @@
 /** BusyBox's httpd serves the files in a directory. CGI, the configuration file and users aren't supported. */
 import { withCpuCost, listenHttp, NetworkError, type HttpAnswer, type Process, type Program } from '#host';
+import { decodePercent, hasStrayPercent } from '#stdlib';
 import { applet, UsageError } from '../../applet.ts';
 import { resolvePath } from '../../paths.ts';
 
@@ -21,8 +22,9 @@ const refusal = (status: number, reason: string, text: string): HttpAnswer => ({
 });
 
 function answer({ files, clock }: Process, home: string, target: string): HttpAnswer {
-  const path = decodeURIComponent(target.split('?')[0]!);
-  if (path.split('/').includes('..')) return refusal(400, 'Bad Request', 'Unsupported method');
+  const encoded = target.split('?')[0]!;
+  const path = decodePercent(encoded);
+  if (hasStrayPercent(encoded) || path.split('/').includes('..')) return refusal(400, 'Bad Request', 'Unsupported method');
   const wanted = resolvePath(home, `.${path}`);
   const full = files.stat(wanted)?.kind === 'directory' ? resolvePath(wanted, 'index.html') : wanted;
   if (files.stat(full)?.kind !== 'file') return refusal(404, 'Not Found', 'The requested URL was not found');

@@ -1,5 +1,5 @@
 /**
- * nc (netcat) connects a socket to the standard streams or to a program (-e), tests ports (-z), or listens (-l).
+ * nc (netcat) connects a socket to the standard streams, tests ports (-z), or listens (-l), optionally for a program (-e).
  * UDP and proxies aren't supported.
  */
 import {
@@ -144,6 +144,8 @@ export const nc =
       at < 0 ? process.argv : [...process.argv.slice(0, at), ...(process.argv[at] === '-e' ? [] : [process.argv[at]!.slice(0, -1)])];
     return applet({ flags: 'zvlnkN', values: 'wpiqs', ignored: 'is' }, async (tool, options) => {
       if (options.has('l')) return listen(tool, options, programs, command);
+      if (command) throw new UsageError('the lab supports the option -e only with -l');
+      if (options.has('p')) await tool.stderr.write('nc: warning: the lab ignores the option -p without -l\n');
       const [host, ports] = options.operands;
       if (host === undefined || ports === undefined) throw new UsageError('usage: nc [-lzvn] [-w seconds] [-p port] host port');
       const [address] = await addressesOf(tool, host);

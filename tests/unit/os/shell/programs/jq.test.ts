@@ -78,3 +78,9 @@ describe('jq', () => {
     ['limits and ranges', `jq -n -c '[limit(2; range(5))], [range(0; 6; 2)], (["a","b"] | join("-"))'`, '[0,1]\n[0,2,4]\n"a-b"\n'],
   ]);
 });
+
+check([
+  ['debug prints its input to standard error', "jq -n '{a: 1} | debug | .a'", '1\n', 0, '["DEBUG:",{"a":1}]\n'],
+  ['debug prints each message, even if no result follows', "jq -n 'debug(1, 2) | empty'", '', 0, '["DEBUG:",1]\n["DEBUG:",2]\n'],
+  ['debug prints before an error', `jq -n '"x" | debug | error'`, '', 5, '["DEBUG:","x"]\njq: error (at <stdin>:0): x\n'],
+]);
