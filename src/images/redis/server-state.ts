@@ -1,10 +1,22 @@
 /** A Redis server's configuration, clients and counters, and the INFO output. */
+import type { Connection } from '#host';
 import type { Database } from './database.ts';
 
 /** A client that has subscribed, or a replica. */
 export interface Subscriber {
   send(text: string): void;
 }
+
+/** A replica's link to its master. */
+export interface MasterLink {
+  readonly host: string;
+  readonly port: number;
+  isLinkUp: boolean;
+  connection?: Connection;
+}
+
+/** Whether a shutdown writes dump.rdb. By default, a master with save points does. */
+export type ShutdownMode = 'save' | 'nosave' | 'default';
 
 export interface ServerState {
   readonly version: string;
@@ -23,10 +35,10 @@ export interface ServerState {
   lastSaveMs: number;
   changesSinceSave: number;
   /** The master that this server replicates from, or undefined if it's a master itself. */
-  master: { readonly host: string; readonly port: number; isLinkUp: boolean } | undefined;
+  master: MasterLink | undefined;
   /** Writes dump.rdb, and lets file system errors propagate. */
   save(): void;
-  shutDown(): void;
+  shutDown(mode: ShutdownMode): void;
   /** Called when `replicaof` changes. */
   followMaster(): void;
 }

@@ -9,7 +9,7 @@ import { linesOfArguments, readConfiguration, SettingError, type Configuration }
 import { createDatabase } from './database.ts';
 import { createPersistence, type Persistence } from './persistence.ts';
 import { encodeCommand, encodeReply, ProtocolError, respReader, type Reply } from './resp.ts';
-import { type ServerState, type Subscriber } from './server-state.ts';
+import { type MasterLink, type ServerState, type ShutdownMode, type Subscriber } from './server-state.ts';
 import { createSession, execute, isFailure } from './session.ts';
 
 type Log = (mark: 'C' | 'M' | 'S' | 'signal-handler', text: string) => Promise<void>;
@@ -67,19 +67,21 @@ async function serveClient(process: Process, server: ServerState, connection: Co
 
 const MASTER_RETRY_MS = 1_000;
 
-/** Replicates from the `replicaof` master with a full sync and then a stream of writes. It reconnects until the setting is cleared. */
+/** Replicates from the `replicaof` master with a full sync and then a stream of writes. It reconnects until the setting changes. */
 async function follow(process: Process, server: ServerState, log: Log): Promise<void> {
-  if (server.master) return;
-  for (;;) {
-    const [host, port] = (server.config.get('replicaof') ?? '').split(' ');
-    server.master = host && port ? { host, port: Number(port), isLinkUp: false } : undefined;
-    const { master } = server;
-    if (!master) return;
+  const [host = '', port] = (server.config.get('replicaof') ?? '').split(' ');
+  if (server.master?.host === host && server.master.port === Number(port)) return;
+  server.master?.connection?.close();
+  const master: MasterLink | undefined = host && port ? { host, port: Number(port), isLinkUp: false } : undefined;
+  server.master = master;
+  while (master && server.master === master) {
     try {
       await log('S', `* Connecting to MASTER ${host}:${port}`);
       const address = /^[\d.]+$/.test(master.host) ? master.host : (await lookUp(process, master.host))[0];
       if (!address) throw new Error(`Unable to connect to MASTER: no address for ${master.host}`);
       const connection = await process.network.dial(address, master.port, { timeoutMs: 5_000 });
+      if (server.master !== master) return connection.close();
+      master.connection = connection;
       await log('S', '* MASTER <-> REPLICA sync started');
       const secret = server.config.get('masterauth');
       await connection.send((secret ? encodeCommand(['AUTH', secret]) : '') + encodeCommand(['SYNC']));
@@ -100,21 +102,27 @@ async function receiveFromMaster(connection: Connection, server: ServerState, pr
   for (let message = await connection.receive(); message !== undefined; message = await connection.receive()) {
     reader.push(typeof message === 'string' || message instanceof Uint8Array ? message : '');
     for (let value = reader.next(); value !== undefined; value = reader.next()) {
+      if (server.master?.connection !== connection) return;
       if (typeof value === 'string') {
         server.db.load(value);
-        server.master!.isLinkUp = true;
+        server.master.isLinkUp = true;
         await log('S', '* MASTER <-> REPLICA sync: Finished with success');
       } else if (Array.isArray(value)) {
         // Apply the master's write. This context has no `master`, which bypasses the READONLY check.
         execute(context, (value as readonly Reply[]).map(String), () => undefined);
       } else if (isFailure(value)) throw new Error(`MASTER aborted replication with an error: ${JSON.stringify(value)}`);
     }
-    if (server.config.get('replicaof') === '') return connection.close();
   }
 }
 
 /** Loads the saved data, and serves until shutdown. */
-async function run(process: Process, server: ServerState, persistence: Persistence, log: Log, ended: Promise<number>): Promise<number> {
+async function run(
+  process: Process,
+  server: ServerState,
+  persistence: Persistence,
+  log: Log,
+  ended: Promise<ShutdownMode>,
+): Promise<number> {
   const nowMs = (): number => process.clock.wallMs();
   const context = { db: server.db, server, nowMs };
   const loaded = persistence.load((words) => {
@@ -155,17 +163,17 @@ async function run(process: Process, server: ServerState, persistence: Persisten
   await log('M', '* Ready to accept connections tcp');
   const stopSaving = persistence.watch(process.clock, (text) => void log('M', `* ${text}`));
   void follow(process, server, log);
-  const code = await ended;
+  const mode = await ended;
   stopSaving();
   listener.close();
   await log('M', '* User requested shutdown...');
-  if (server.config.get('save') !== '' && !server.master) {
+  if (mode === 'save' || (mode === 'default' && server.config.get('save') !== '' && !server.master)) {
     await log('M', '* Saving the final RDB snapshot before exiting.');
     persistence.save();
     await log('M', '* DB saved on disk');
   }
   await log('M', '# Redis is now ready to exit, bye bye...');
-  return code;
+  return 0;
 }
 
 /** redis-server [FILE] [--setting value…]. */
@@ -189,8 +197,8 @@ export const redisServer: Program = async (process) => {
   }
   const { config, ignored } = given;
   const nowMs = (): number => process.clock.wallMs();
-  let shutDown: (code: number) => void = () => undefined;
-  const ended = new Promise<number>((resolve) => (shutDown = resolve));
+  let shutDown: (mode: ShutdownMode) => void = () => undefined;
+  const ended = new Promise<ShutdownMode>((resolve) => (shutDown = resolve));
   const persistence: Persistence = createPersistence(process.files, () => server, nowMs);
   const server: ServerState = {
     version,
@@ -209,11 +217,14 @@ export const redisServer: Program = async (process) => {
     changesSinceSave: 0,
     master: undefined,
     save: () => persistence.save(),
-    shutDown: () => shutDown(0),
+    shutDown,
     followMaster: () => void follow(process, server, log),
   };
   for (const signal of ['TERM', 'INT'] as const)
-    process.onSignal(signal, () => void log('signal-handler', `Received SIG${signal} scheduling shutdown...`).then(() => shutDown(0)));
+    process.onSignal(
+      signal,
+      () => void log('signal-handler', `Received SIG${signal} scheduling shutdown...`).then(() => shutDown('default')),
+    );
   await log('C', '* oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo');
   await log('C', `* Redis version=${version}, bits=64, commit=00000000, modified=0, pid=${process.pid}, just started`);
   await log(

@@ -22,6 +22,8 @@ export interface Session {
 }
 
 const IN_SUBSCRIPTION: readonly string[] = ['subscribe', 'unsubscribe', 'psubscribe', 'punsubscribe', 'ping', 'quit'];
+/** The session's own commands that EXEC can run. */
+const IN_TRANSACTION: readonly string[] = ['auth', 'hello', 'publish', 'unwatch'];
 
 const unknownCommand = (name: string, args: readonly string[]): Reply => ({
   error: `ERR unknown command '${name}', with args beginning with: ${args.map((arg) => `'${arg}' `).join('')}`,
@@ -107,9 +109,14 @@ function subscriptions(server: ServerState, self: Subscriber) {
   };
 }
 
-function findShutdownError(args: readonly string[]): Reply | undefined {
+/** Runs SHUTDOWN, which replies only with an error. */
+function shutDown(server: ServerState, args: readonly string[]): Reply | undefined {
   if (args.length === 1 && args[0]!.toUpperCase() === 'ABORT') return { error: 'ERR No shutdown in progress.' };
-  return args.every((word) => /^(nosave|save|now|force)$/i.test(word)) ? undefined : { error: 'ERR syntax error' };
+  const has = (option: string): boolean => args.some((word) => word.toLowerCase() === option);
+  if (!args.every((word) => /^(nosave|save|now|force)$/i.test(word)) || (has('save') && has('nosave')))
+    return { error: 'ERR syntax error' };
+  server.shutDown(has('save') ? 'save' : has('nosave') ? 'nosave' : 'default');
+  return undefined;
 }
 
 export function createSession({ context, self, address, onWrite }: SessionParts): Session {
@@ -163,7 +170,12 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
       server.replicas.set(self, address);
       return server.db.dump();
     },
-    shutdown: (args) => findShutdownError(args) ?? void server.shutDown(),
+    shutdown: (args) => shutDown(server, args),
+  };
+  const runQueued = (words: readonly string[]): Reply => {
+    const name = words[0]!.toLowerCase();
+    if (!Object.hasOwn(own, name)) return execute(context, words, onWrite);
+    return IN_TRANSACTION.includes(name) ? own[name]!(words.slice(1))! : { error: 'ERR Command not allowed inside a transaction' };
   };
   /** Handles a command after MULTI. EXEC and DISCARD end the transaction, and any other command is queued. */
   const inTransaction = (name: string, words: readonly string[]): Reply => {
@@ -172,7 +184,7 @@ export function createSession({ context, self, address, onWrite }: SessionParts)
       queue = undefined;
       if (queued.some((waiting) => findCommandError(waiting) && !Object.hasOwn(own, waiting[0]!.toLowerCase())))
         return { error: 'EXECABORT Transaction discarded because of previous errors.' };
-      return queued.map((waiting) => execute(context, waiting, onWrite));
+      return queued.map(runQueued);
     }
     if (name === 'discard') {
       queue = undefined;

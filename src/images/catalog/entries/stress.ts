@@ -9,13 +9,14 @@ import { userland } from '../../base/userland.ts';
 import { imageConfig, requireFacts } from '../../facts/image-config.ts';
 
 const MILLIS_PER_CPU = 1000;
+const SECONDS_PER_UNIT: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400, y: 365 * 86_400 };
 
 const option = (argv: readonly string[], ...names: readonly string[]): string | undefined => {
   const at = argv.findIndex((word) => names.includes(word));
   return at < 0 ? undefined : argv[at + 1];
 };
 
-/** The program in polinux/stress: `stress --cpu N --io N --vm N --vm-bytes SIZE --timeout SECONDS`. */
+/** The program in polinux/stress: `stress --cpu N --io N --vm N --vm-bytes SIZE --timeout DURATION`. */
 const stress: Program = async (process) => {
   const { argv, clock, stdout } = process;
   const count = (...names: readonly string[]): number => Number(option(argv, ...names) ?? 0);
@@ -25,7 +26,8 @@ const stress: Program = async (process) => {
   await log(`dispatching hogs: ${cpu} cpu, ${io} io, ${vm} vm, ${hdd} hdd`);
   const bytes = quantityBytes(option(argv, '--vm-bytes') ?? '256M');
   process.declareUsage({ cpuMillis: (cpu + vm + io) * MILLIS_PER_CPU, memoryBytes: vm * bytes });
-  const seconds = Number.parseFloat(option(argv, '-t', '--timeout') ?? 'Infinity');
+  const timeout = option(argv, '-t', '--timeout') ?? '';
+  const seconds = Number.parseFloat(timeout) * (SECONDS_PER_UNIT[timeout.slice(-1).toLowerCase()] ?? 1);
   const startedMs = clock.monotonicMs();
   const terminated = untilTerminated(process);
   await (Number.isFinite(seconds) ? Promise.race([terminated, clock.sleep(seconds * 1000)]) : terminated);

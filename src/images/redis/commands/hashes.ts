@@ -43,15 +43,17 @@ export const hashCommands: CommandTable = {
     return removed;
   }),
   hincrby: write(4, ({ db }, [key, field, by]) => {
+    const increment = integer(by);
     const { fields } = db.ensure(key!, 'hash');
     const before = fields.get(field!) ?? '0';
     if (!/^-?\d+$/.test(before)) throw new CommandError('ERR hash value is not an integer');
-    fields.set(field!, String(Number(before) + integer(by)));
+    fields.set(field!, String(Number(before) + increment));
     return Number(fields.get(field!));
   }),
   hincrbyfloat: write(4, ({ db }, [key, field, by]) => {
+    const increment = float(by);
     const { fields } = db.ensure(key!, 'hash');
-    const next = formatFloat(float(fields.get(field!) ?? '0') + float(by));
+    const next = formatFloat(float(fields.get(field!) ?? '0') + increment);
     fields.set(field!, next);
     return next;
   }),

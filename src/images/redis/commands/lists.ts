@@ -1,7 +1,7 @@
 /** Redis's list commands. The blocking ones don't block: they reply with nil at once if the list is empty. */
 import { CommandError } from '../database.ts';
 import { OK, type Reply } from '../resp.ts';
-import { integer, read, sliceOf, write, type Command, type CommandContext, type CommandTable } from './command.ts';
+import { integer, read, sliceOf, syntaxError, write, type Command, type CommandContext, type CommandTable } from './command.ts';
 
 type Side = 'left' | 'right';
 
@@ -40,9 +40,17 @@ const popFirst = (side: Side): Command =>
     return found === undefined ? null : [found, take(context, found, side, 1)[0]!];
   });
 
+function sideOf(word: string): Side {
+  const side = word.toLowerCase();
+  if (side !== 'left' && side !== 'right') throw syntaxError();
+  return side;
+}
+
 function move(context: CommandContext, from: string, to: string, source: Side, target: Side): string | null {
-  const [text] = take(context, from, source, 1);
-  if (text === undefined) return null;
+  if (itemsOf(context, from).length === 0) return null;
+  // Check the destination's type before removing the element.
+  context.db.of(to, 'list');
+  const text = take(context, from, source, 1)[0]!;
   const { items } = context.db.ensure(to, 'list');
   if (target === 'left') items.unshift(text);
   else items.push(text);
@@ -81,9 +89,7 @@ export const listCommands: CommandTable = {
   blpop: popFirst('left'),
   brpop: popFirst('right'),
   rpoplpush: write(3, (context, [from, to]) => move(context, from!, to!, 'right', 'left')),
-  lmove: write(5, (context, [from, to, source, target]) =>
-    move(context, from!, to!, source!.toLowerCase() as Side, target!.toLowerCase() as Side),
-  ),
+  lmove: write(5, (context, [from, to, source, target]) => move(context, from!, to!, sideOf(source!), sideOf(target!))),
   llen: read(2, (context, [key]) => itemsOf(context, key!).length),
   lrange: read(4, (context, [key, start, stop]) => {
     const items = itemsOf(context, key!);
@@ -109,6 +115,7 @@ export const listCommands: CommandTable = {
     return OK;
   }),
   linsert: write(5, ({ db }, [key, where, pivot, text]) => {
+    if (!/^(before|after)$/i.test(where!)) throw syntaxError();
     const items = db.of(key!, 'list')?.items;
     if (!items) return 0;
     const at = items.indexOf(pivot!);

@@ -105,8 +105,9 @@ const sortedSetCommands: CommandTable = {
     return scores.size - before;
   }),
   zincrby: write(4, ({ db }, [key, by, member]) => {
+    const increment = float(by);
     const { scores } = db.ensure(key!, 'zset');
-    scores.set(member!, (scores.get(member!) ?? 0) + float(by));
+    scores.set(member!, (scores.get(member!) ?? 0) + increment);
     return formatFloat(scores.get(member!)!);
   }),
   zrem: write(-3, ({ db }, [key, ...members]) => {

@@ -137,6 +137,39 @@ describe('the redis image', () => {
     }
   });
 
+  it.each([
+    ['RPUSH a x; SET b 1; RPOPLPUSH a b; LMOVE a b LEFT LEFT; LLEN a', /^1\nOK\n(WRONGTYPE.*\n\n){2}1\n$/],
+    ['RPUSH a x; LMOVE a b UP LEFT; LINSERT a NEAR x y; LLEN a', /^1\n(ERR syntax error\n\n){2}1\n$/],
+    ['HINCRBY a f x; HINCRBYFLOAT b f x; ZINCRBY c x m; DBSIZE', /^(ERR value is not.*\n\n){3}0\n$/],
+    ['MULTI; PUBLISH news hello; EXEC', /^OK\nQUEUED\n0\n$/],
+    ['SHUTDOWN SAVE NOSAVE', /^ERR syntax error/],
+  ])('answers %s', async (script, replies) => {
+    const { sh } = await runRedis(await createBench(), 'redis');
+    expect(await sh(`echo '${script.replaceAll('; ', '\n')}' | redis-cli`)).toMatch(replies);
+  });
+
+  it.each([
+    ['', '60 1', true],
+    ['NOSAVE', '60 1', false],
+    ['', '', false],
+    ['SAVE', '', true],
+  ])('SHUTDOWN %s with the save points "%s" saves: %s', async (option, points, isSaved) => {
+    const { sh } = await runRedis(await createBench(), 'redis');
+    const server = `redis-server --port 7000 --dir /tmp --save '${points}' >/dev/null &`;
+    const files = await sh(`${server} sleep 1; redis-cli -p 7000 SHUTDOWN ${option}; wait; ls /tmp`);
+    expect(files.includes('dump.rdb')).toBe(isSaved);
+  });
+
+  it('switches to another master, and takes writes right after REPLICAOF NO ONE', async () => {
+    const bench = await createBench();
+    const [first, second] = [await runRedis(bench, 'first'), await runRedis(bench, 'second')];
+    const replica = await runRedis(bench, 'replica', ['--replicaof', first.ip, '6379']);
+    await second.sh('redis-cli SET a second');
+    await replica.sh(`redis-cli REPLICAOF ${second.ip} 6379; sleep 1`);
+    expect(await first.sh('redis-cli SET a first; redis-cli INFO replication')).toContain('connected_slaves:0');
+    expect(await replica.sh('redis-cli GET a; redis-cli REPLICAOF NO ONE; redis-cli SET a own')).toBe('second\nOK\nOK\n');
+  });
+
   it('asks for its password, and a replica has what its master has and takes no writes', async () => {
     const bench = await createBench();
     const master = await runRedis(bench, 'master', ['--requirepass', 'secret']);
