@@ -60,7 +60,7 @@ async function ship(process: Process, flags: Flags): Promise<void> {
   const node = process.env['NODE_NAME'] ?? process.hostname;
   const bufferBytes = bytesOf(flags, 'buffer-kib', 1_024);
   const send = sender(process, flags.get('store') ?? 'http://log-store.logging.svc');
-  if (!files.stat(LINKS)) throw new Error(`${LINKS} is not there: mount the node's /var/log as a hostPath volume`);
+  if (!files.stat(LINKS)) throw new Error(`${LINKS} doesn't exist: mount the node's /var/log as a hostPath volume`);
   files.makeDirectory(STATE_DIRECTORY, { recursive: true });
   const earlier = files.stat(STATE) && (JSON.parse(files.readText(STATE)) as State);
   const state = earlier ?? { aliveMs: clock.wallMs(), positions: {}, gaps: [] };

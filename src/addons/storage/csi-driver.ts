@@ -38,7 +38,7 @@ async function serveNode(process: Process, name: string, port: number): Promise<
       mount.sizeBytes = requiredBytes;
     },
   };
-  if (!files.stat(PLUGINS_REGISTRY)) throw new Error(`${PLUGINS_REGISTRY} is not there: mount it as a hostPath volume`);
+  if (!files.stat(PLUGINS_REGISTRY)) throw new Error(`${PLUGINS_REGISTRY} doesn't exist: mount it as a hostPath volume`);
   await network.listen(port, { address: '127.0.0.1' }, (connection) => serveRpc(connection, { unary }));
   const socket = `${PLUGINS_REGISTRY}/${name}-reg.sock`;
   files.write(socket, String(port));

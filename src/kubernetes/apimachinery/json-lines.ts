@@ -17,7 +17,7 @@ export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>, par
       if (line !== '') yield parse(line);
     }
     rest = rest.slice(start);
-    if (rest.length > LINE_LENGTH_MAX) throw new Error(`a line of the stream is longer than ${LINE_LENGTH_MAX} letters`);
+    if (rest.length > LINE_LENGTH_MAX) throw new Error(`a line of the stream is longer than ${LINE_LENGTH_MAX} characters`);
   }
   rest += decoder.decode();
   if (rest.trim() !== '') yield parse(rest);

@@ -47,9 +47,9 @@ async function readConfig({ files, cwd, stderr }: Process, path: string): Promis
   try {
     config = JSON.parse(files.readText(full));
   } catch (error) {
-    throw new CrictlError(`config at ${path} is no JSON: ${errorMessage(error)}`);
+    throw new CrictlError(`config at ${path} isn't valid JSON: ${errorMessage(error)}`);
   }
-  if (!isObject(config)) throw new CrictlError(`config at ${path} is no JSON object`);
+  if (!isObject(config)) throw new CrictlError(`config at ${path} isn't a JSON object`);
   for (const [name, value] of Object.entries(config)) {
     if (!Object.hasOwn(FIELD_VALIDATORS, name)) await stderr.write(`Warning: "${name}" in ${path} has no effect in this lab\n`);
     else if (!FIELD_VALIDATORS[name as keyof ConfigFile](value))

@@ -74,7 +74,7 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     if (!node) missing.push(`node ${name} has not registered`);
     else if (!(renewed >= expected.sinceWallMs)) missing.push(`the kubelet of ${name} has not renewed its lease`);
     else if (!isTrue(node.status?.conditions, 'Ready')) missing.push(`node ${name} is not Ready`);
-    else if (hasCloud && !isInitializedByCloud(node)) missing.push(`node ${name} waits for the cloud`);
+    else if (hasCloud && !isInitializedByCloud(node)) missing.push(`node ${name} is waiting for the cloud-controller-manager`);
   }
   const activePods = pods.filter(
     (pod) => !pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed',
@@ -109,7 +109,7 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] && isOnExpectedNode(pod) && !startedSince(pod, expected.sinceWallMs))
       missing.push(`static pod ${pod.metadata.name} is not ready`);
   const stale = activePods.filter((pod) => isOnExpectedNode(pod) && runsSinceBefore(pod, expected.sinceWallMs)).length;
-  if (stale > 0) missing.push(`${stale} pods are still told of as they were before this boot`);
+  if (stale > 0) missing.push(`${stale} ${stale === 1 ? 'pod still has its' : 'pods still have their'} status from before this boot`);
   return missing;
 }
 

@@ -35,7 +35,7 @@ function configuration<T extends Configuration>(kind: string, plural: string, st
       usesRegexps: true,
       ...webhookValidation,
     },
-    columns: [nameColumn(), integerColumn('Webhooks', 'How many there are.', (object) => object.webhooks?.length ?? 0), ageColumn()],
+    columns: [nameColumn(), integerColumn('Webhooks', 'The number of webhooks.', (object) => object.webhooks?.length ?? 0), ageColumn()],
   });
 }
 

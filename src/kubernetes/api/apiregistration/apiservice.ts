@@ -79,10 +79,10 @@ export const apiService = defineKind<APIService>({
   },
   columns: [
     nameColumn(),
-    textColumn('Service', 'Who serves it.', ({ spec }) =>
+    textColumn('Service', 'The Service that serves the API, or Local.', ({ spec }) =>
       spec?.service ? `${spec.service.namespace ?? ''}/${spec.service.name ?? ''}` : 'Local',
     ),
-    textColumn('Available', 'Whether it answers.', ({ status }) => {
+    textColumn('Available', 'Whether the API is available.', ({ status }) => {
       const condition = status?.conditions?.find(({ type }) => type === 'Available');
       if (!condition) return 'Unknown';
       return condition.status === 'True' ? 'True' : `${condition.status} (${condition.reason ?? ''})`;

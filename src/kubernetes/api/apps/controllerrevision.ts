@@ -45,7 +45,7 @@ export const controllerRevision = defineKind<ControllerRevision>({
   },
   columns: [
     nameColumn(),
-    textColumn('Controller', 'Whose revision it is.', controllerCell),
+    textColumn('Controller', 'The controller that owns the revision.', controllerCell),
     textColumn('Revision', 'Number of the revision.', (object) => object.revision),
     ageColumn(),
   ],

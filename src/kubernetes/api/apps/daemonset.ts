@@ -116,10 +116,14 @@ export const daemonSet = defineKind<DaemonSet>({
   columns: [
     nameColumn(),
     integerColumn('Desired', 'Nodes that should run a pod.', (object) => status(object).desiredNumberScheduled),
-    integerColumn('Current', 'Nodes that run one.', (object) => status(object).currentNumberScheduled),
+    integerColumn('Current', 'Nodes that are running a pod.', (object) => status(object).currentNumberScheduled),
     integerColumn('Ready', 'Nodes whose pod is ready.', (object) => status(object).numberReady),
     integerColumn('Up-to-date', 'Nodes whose pod has the current template.', (object) => status(object).updatedNumberScheduled ?? 0),
-    integerColumn('Available', 'Nodes whose pod is ready long enough.', (object) => status(object).numberAvailable ?? 0),
+    integerColumn(
+      'Available',
+      'Nodes whose pod has been ready for at least minReadySeconds.',
+      (object) => status(object).numberAvailable ?? 0,
+    ),
     textColumn(
       'Node Selector',
       'Labels of the nodes.',

@@ -119,9 +119,13 @@ export const deployment = defineKind<Deployment>({
   },
   columns: [
     nameColumn(),
-    textColumn('Ready', 'Ready pods, of those wanted.', (object) => `${object.status?.readyReplicas ?? 0}/${object.spec?.replicas ?? 0}`),
-    textColumn('Up-to-date', 'Pods of the current template.', (object) => object.status?.updatedReplicas ?? 0),
-    textColumn('Available', 'Pods ready long enough.', (object) => object.status?.availableReplicas ?? 0),
+    textColumn(
+      'Ready',
+      'Ready replicas out of the desired number.',
+      (object) => `${object.status?.readyReplicas ?? 0}/${object.spec?.replicas ?? 0}`,
+    ),
+    textColumn('Up-to-date', 'Pods that use the current template.', (object) => object.status?.updatedReplicas ?? 0),
+    textColumn('Available', 'Pods that have been ready for at least minReadySeconds.', (object) => object.status?.availableReplicas ?? 0),
     ageColumn(),
     ...workloadColumns<Deployment & Workload>(),
   ],

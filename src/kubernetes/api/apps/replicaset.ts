@@ -57,8 +57,8 @@ export const replicaSet = defineKind<ReplicaSet>({
   },
   columns: [
     nameColumn(),
-    integerColumn('Desired', 'Pods wanted.', (object) => object.spec?.replicas ?? 0),
-    integerColumn('Current', 'Pods there are.', (object) => object.status?.replicas ?? 0),
+    integerColumn('Desired', 'The desired number of replicas.', (object) => object.spec?.replicas ?? 0),
+    integerColumn('Current', 'The current number of replicas.', (object) => object.status?.replicas ?? 0),
     integerColumn('Ready', 'Pods that are ready.', (object) => object.status?.readyReplicas ?? 0),
     ageColumn(),
     ...workloadColumns<ReplicaSet & Workload>(),

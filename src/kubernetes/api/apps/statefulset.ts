@@ -150,7 +150,11 @@ export const statefulSet = defineKind<StatefulSet>({
   },
   columns: [
     nameColumn(),
-    textColumn('Ready', 'Ready pods, of those wanted.', (object) => `${object.status?.readyReplicas ?? 0}/${object.spec?.replicas ?? 0}`),
+    textColumn(
+      'Ready',
+      'Ready replicas out of the desired number.',
+      (object) => `${object.status?.readyReplicas ?? 0}/${object.spec?.replicas ?? 0}`,
+    ),
     ageColumn(),
     ...workloadColumns<StatefulSet & Workload>().filter(({ name }) => name !== 'Selector'),
   ],

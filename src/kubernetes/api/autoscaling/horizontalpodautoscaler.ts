@@ -54,10 +54,12 @@ const columns = [
     'What it scales.',
     ({ spec: wanted }) => `${wanted?.scaleTargetRef.kind ?? ''}/${wanted?.scaleTargetRef.name ?? ''}`,
   ),
-  textColumn<HorizontalPodAutoscaler>('Targets', 'Metrics: present and wanted value.', targetsCell),
-  textColumn<HorizontalPodAutoscaler>('MinPods', 'Least pods.', ({ spec: wanted }) => String(wanted?.minReplicas ?? '<unset>')),
-  textColumn<HorizontalPodAutoscaler>('MaxPods', 'Most pods.', ({ spec: wanted }) => wanted?.maxReplicas ?? 0),
-  textColumn<HorizontalPodAutoscaler>('Replicas', 'Pods there are.', ({ status }) => status?.currentReplicas ?? 0),
+  textColumn<HorizontalPodAutoscaler>('Targets', 'The current and target value of each metric.', targetsCell),
+  textColumn<HorizontalPodAutoscaler>('MinPods', 'The minimum number of replicas.', ({ spec: wanted }) =>
+    String(wanted?.minReplicas ?? '<unset>'),
+  ),
+  textColumn<HorizontalPodAutoscaler>('MaxPods', 'The maximum number of replicas.', ({ spec: wanted }) => wanted?.maxReplicas ?? 0),
+  textColumn<HorizontalPodAutoscaler>('Replicas', 'The current number of replicas.', ({ status }) => status?.currentReplicas ?? 0),
   ageColumn<HorizontalPodAutoscaler>(),
 ];
 

@@ -42,7 +42,7 @@ export const cronJob = defineKind<CronJob>({
   },
   columns: [
     nameColumn(),
-    textColumn('Schedule', 'When Jobs are made, in cron form.', (object) => object.spec?.schedule ?? ''),
+    textColumn('Schedule', 'When Jobs are created, in cron format.', (object) => object.spec?.schedule ?? ''),
     textColumn('Timezone', 'The time zone of the schedule.', (object) => object.spec?.timeZone ?? '<none>'),
     {
       name: 'Suspend',
@@ -52,7 +52,7 @@ export const cronJob = defineKind<CronJob>({
       priority: 0,
       value: (object) => (object.spec?.suspend ? 'True' : 'False'),
     },
-    integerColumn('Active', 'Jobs that run.', (object) => object.status?.active?.length ?? 0),
+    integerColumn('Active', 'The number of running Jobs.', (object) => object.status?.active?.length ?? 0),
     textColumn('Last Schedule', 'Time since the last Job was due.', (object, nowMs) =>
       object.status?.lastScheduleTime ? ageOf(object.status.lastScheduleTime, nowMs) : '<none>',
     ),

@@ -94,8 +94,8 @@ export const job = defineKind<Job>({
   columns: [
     nameColumn(),
     textColumn('Status', 'State of the job in one word.', statusOf),
-    textColumn('Completions', 'Pods that succeeded, of those wanted.', completionsOf),
-    textColumn('Duration', 'Time it took or has taken.', durationOf),
+    textColumn('Completions', 'Succeeded pods out of the desired number.', completionsOf),
+    textColumn('Duration', 'How long the Job ran, or has been running.', durationOf),
     ageColumn(),
     ...workloadColumns<Job & Workload>(),
   ],

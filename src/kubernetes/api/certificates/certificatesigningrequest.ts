@@ -184,13 +184,13 @@ export const certificateSigningRequest = defineKind<CertificateSigningRequest>({
   },
   columns: [
     nameColumn(),
-    textColumn('Age', 'Time since it was made.', (object, nowMs) => ageOf(object.metadata.creationTimestamp, nowMs)),
-    textColumn('SignerName', 'Who is to sign.', (object) => object.spec.signerName || '<none>'),
-    textColumn('Requestor', 'Who asks.', (object) => object.spec.username ?? ''),
-    textColumn('RequestedDuration', 'How long it is to be valid.', ({ spec: { expirationSeconds } }) =>
+    textColumn('Age', 'Time since the request was created.', (object, nowMs) => ageOf(object.metadata.creationTimestamp, nowMs)),
+    textColumn('SignerName', 'The signer that should issue the certificate.', (object) => object.spec.signerName || '<none>'),
+    textColumn('Requestor', 'The user who created the request.', (object) => object.spec.username ?? ''),
+    textColumn('RequestedDuration', 'How long the certificate should be valid.', ({ spec: { expirationSeconds } }) =>
       expirationSeconds === undefined ? '<none>' : humanDuration(expirationSeconds * 1_000),
     ),
-    textColumn('Condition', 'Pending, approved, denied, failed, issued.', conditionCell),
+    textColumn('Condition', 'Whether the request is pending, approved, denied, failed or issued.', conditionCell),
   ],
   selectableFields: [{ name: 'spec.signerName', value: (object) => object.spec.signerName }],
 });

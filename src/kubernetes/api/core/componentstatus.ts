@@ -25,8 +25,8 @@ export const componentStatus = defineKind<ComponentStatus & KubeObject>({
   deprecation: 'v1 ComponentStatus is deprecated in v1.19+',
   columns: [
     nameColumn(),
-    textColumn('Status', 'Whether the component answers.', statusOf),
-    textColumn('Message', 'What it said.', (object) => condition(object)?.message ?? ''),
-    textColumn('Error', 'What went wrong in asking.', (object) => condition(object)?.error ?? ''),
+    textColumn('Status', 'Whether the component is healthy.', statusOf),
+    textColumn('Message', 'The response to the health check.', (object) => condition(object)?.message ?? ''),
+    textColumn('Error', 'The error from the health check.', (object) => condition(object)?.error ?? ''),
   ],
 });

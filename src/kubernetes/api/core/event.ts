@@ -33,14 +33,14 @@ function objectOf(event: Event): string {
 }
 
 const columns: readonly Column<Event>[] = [
-  textColumn('Last Seen', 'When it happened last.', lastSeen),
+  textColumn('Last Seen', 'Time since the event was last seen.', lastSeen),
   textColumn('Type', 'Normal or Warning.', (object) => object.type ?? ''),
   textColumn('Reason', 'One word for what happened.', (object) => object.reason ?? ''),
-  textColumn('Object', 'What it is about.', objectOf),
-  textColumn('Subobject', 'Which part of the object.', (object) => object.involvedObject.fieldPath ?? '', 1),
-  textColumn('Source', 'Who tells it.', sourceOf, 1),
+  textColumn('Object', 'The object that the event is about.', objectOf),
+  textColumn('Subobject', 'The part of the object, such as a container.', (object) => object.involvedObject.fieldPath ?? '', 1),
+  textColumn('Source', 'The component that reported the event.', sourceOf, 1),
   textColumn('Message', 'What happened.', (object) => (object.message ?? '').trim()),
-  textColumn('First Seen', 'When it happened first.', firstSeen, 1),
+  textColumn('First Seen', 'Time since the event was first seen.', firstSeen, 1),
   textColumn('Count', 'How often it happened.', (object) => object.series?.count ?? (object.count || 1), 1),
   { ...nameColumn<Event>(), priority: 1 },
 ];

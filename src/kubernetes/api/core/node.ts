@@ -151,7 +151,7 @@ export const node = defineKind<Node>({
   },
   columns: [
     nameColumn(),
-    textColumn('Status', 'Whether the node is ready and open for pods.', statusOfNode),
+    textColumn('Status', 'Whether the node is ready and schedulable.', statusOfNode),
     textColumn('Roles', 'Roles from the node-role labels.', (object) => nodeRoles(object).join(',') || '<none>'),
     ageColumn(),
     textColumn('Version', 'Version of the kubelet.', (object) => object.status?.nodeInfo?.kubeletVersion ?? ''),

@@ -164,10 +164,10 @@ export const persistentVolumeClaim = defineKind<PersistentVolumeClaim>({
     textColumn('Access Modes', 'Ways the volume can be mounted.', (object) => formatAccessModes(bound(object)?.accessModes)),
     textColumn(
       'StorageClass',
-      'The class it asks for.',
+      'The requested StorageClass.',
       (object) => object.metadata.annotations?.[betaClass] ?? object.spec?.storageClassName ?? '',
     ),
-    textColumn('VolumeAttributesClass', 'Its class of attributes.', (object) => object.spec?.volumeAttributesClassName ?? '<unset>'),
+    textColumn('VolumeAttributesClass', 'Its VolumeAttributesClass.', (object) => object.spec?.volumeAttributesClassName ?? '<unset>'),
     ageColumn(),
     textColumn('VolumeMode', 'Filesystem or Block.', (object) => object.spec?.volumeMode ?? '<unset>', 1),
   ],

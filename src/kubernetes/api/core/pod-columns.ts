@@ -86,14 +86,19 @@ function readinessGatesCell(pod: Pod): string {
 
 export const podColumns: readonly Column<Pod>[] = [
   nameColumn(),
-  textColumn('Ready', 'Containers that are ready, of all.', readyCell),
+  textColumn('Ready', 'Ready containers out of the total.', readyCell),
   textColumn('Status', 'State of the pod and its containers in one word.', statusCell),
-  textColumn('Restarts', 'How often containers were restarted, and when last.', restartsCell),
+  textColumn('Restarts', 'The number of container restarts, and the time since the last one.', restartsCell),
   ageColumn(),
   textColumn('IP', 'Address of the pod.', (pod) => pod.status?.podIPs?.[0]?.ip || pod.status?.podIP || '<none>', 1),
   textColumn('Node', 'Node it is bound to.', (pod) => pod.spec?.nodeName || '<none>', 1),
-  textColumn('Nominated Node', 'Node where room is being made for it.', (pod) => pod.status?.nominatedNodeName || '<none>', 1),
-  textColumn('Readiness Gates', 'Readiness gates that are met, of all.', readinessGatesCell, 1),
+  textColumn(
+    'Nominated Node',
+    'The node where pods are being preempted for this pod.',
+    (pod) => pod.status?.nominatedNodeName || '<none>',
+    1,
+  ),
+  textColumn('Readiness Gates', 'Passed readiness gates out of the total.', readinessGatesCell, 1),
 ];
 
 /** Marks the rows of finished pods as Completed, so that clients can filter them. */

@@ -41,7 +41,7 @@ export const podTemplate = defineKind<PodTemplate>({
     ),
     textColumn(
       'Pod Labels',
-      'Labels the pods would have.',
+      'Labels in the pod template.',
       (object) => selectorFromMap(object.template?.metadata?.labels ?? {}).toString() || '<none>',
     ),
   ],

@@ -33,8 +33,8 @@ export const resourceQuota = defineKind<ResourceQuota>({
   },
   columns: [
     nameColumn(),
-    textColumn('Request', 'Requests and counts, used of allowed.', (object) => usage(object, (name) => !isLimit(name))),
-    textColumn('Limit', 'Limits, used of allowed.', (object) => usage(object, isLimit)),
+    textColumn('Request', 'The usage and quota for requests and object counts.', (object) => usage(object, (name) => !isLimit(name))),
+    textColumn('Limit', 'The usage and quota for limits.', (object) => usage(object, isLimit)),
     ageColumn(),
   ],
 });

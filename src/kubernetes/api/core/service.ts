@@ -119,7 +119,7 @@ export const service = defineKind<Service>({
     nameColumn(),
     textColumn('Type', 'How the service is reached.', (object) => object.spec?.type ?? ''),
     textColumn('Cluster-IP', 'Address inside the cluster.', (object) => object.spec?.clusterIP || '<none>'),
-    textColumn('External-IP', 'Addresses from outside.', externalIpOf),
+    textColumn('External-IP', 'IP addresses for access from outside the cluster.', externalIpOf),
     textColumn('Port(s)', 'Ports, with node ports.', portsOf),
     ageColumn(),
     textColumn(

@@ -21,7 +21,7 @@ export const serviceAccount = defineKind<ServiceAccount>({
   columns: [
     nameColumn(),
     {
-      ...textColumn<ServiceAccount>('Secrets', 'Number of secrets it names.', (object) => object.secrets?.length ?? 0),
+      ...textColumn<ServiceAccount>('Secrets', 'The number of Secrets that it references.', (object) => object.secrets?.length ?? 0),
       until: 'serviceAccountSecretsColumnRemoved',
     },
     ageColumn(),

@@ -61,15 +61,23 @@ export const flowSchema = defineKind<FlowSchema>({
   },
   columns: [
     nameColumn(),
-    textColumn('PriorityLevel', 'The level of its requests.', ({ spec: wanted }) => wanted?.priorityLevelConfiguration.name ?? ''),
-    textColumn('MatchingPrecedence', 'Lower is asked first.', ({ spec: wanted }) => wanted?.matchingPrecedence ?? DEFAULT_PRECEDENCE),
+    textColumn(
+      'PriorityLevel',
+      'The priority level of matching requests.',
+      ({ spec: wanted }) => wanted?.priorityLevelConfiguration.name ?? '',
+    ),
+    textColumn(
+      'MatchingPrecedence',
+      'The matching order. Lower values are checked first.',
+      ({ spec: wanted }) => wanted?.matchingPrecedence ?? DEFAULT_PRECEDENCE,
+    ),
     textColumn(
       'DistinguisherMethod',
-      'What tells one flow from another.',
+      'How requests are grouped into flows.',
       ({ spec: wanted }) => wanted?.distinguisherMethod?.type ?? '<none>',
     ),
     ageColumn(),
-    textColumn('MissingPL', 'Whether its level does not exist.', ({ status }) => {
+    textColumn('MissingPL', 'Whether its priority level is missing.', ({ status }) => {
       const dangling = status?.conditions?.find(({ type }) => type === 'Dangling');
       if (!dangling) return '?';
       return isConditionTrue(status?.conditions as Parameters<typeof isConditionTrue>[0], 'Dangling') ? 'True' : 'False';

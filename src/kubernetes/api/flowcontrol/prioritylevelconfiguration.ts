@@ -114,11 +114,11 @@ export const priorityLevelConfiguration = defineKind<PriorityLevelConfiguration>
     textColumn('Type', 'Exempt or Limited.', ({ spec: wanted }) => wanted?.type ?? ''),
     textColumn(
       'NominalConcurrencyShares',
-      'Its share of the requests served at a time.',
+      'Its share of the concurrency limit.',
       ({ spec: wanted }) => wanted?.limited?.nominalConcurrencyShares ?? '<none>',
     ),
     textColumn('Queues', 'How many queues it has.', (object) => queuing(object)?.queues ?? '<none>'),
-    textColumn('HandSize', 'Queues a flow is dealt.', (object) => queuing(object)?.handSize ?? '<none>'),
+    textColumn('HandSize', 'The number of queues that each flow can use.', (object) => queuing(object)?.handSize ?? '<none>'),
     textColumn('QueueLengthLimit', 'Requests that may wait in a queue.', (object) => queuing(object)?.queueLengthLimit ?? '<none>'),
     ageColumn(),
   ],

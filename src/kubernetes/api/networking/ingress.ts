@@ -51,7 +51,7 @@ export const ingress = defineKind<Ingress>({
       'The class of its controller.',
       (object) => object.spec?.ingressClassName ?? object.metadata.annotations?.[classAnnotation] ?? '<none>',
     ),
-    textColumn('Hosts', 'Hosts it answers for.', hostsCell),
+    textColumn('Hosts', 'The host names that its rules match.', hostsCell),
     textColumn('Address', 'Where it can be reached.', addressCell),
     textColumn('Ports', '80, and 443 with TLS.', (object) => (object.spec?.tls?.length ? '80, 443' : '80')),
     ageColumn(),

@@ -52,7 +52,7 @@ export const ipAddress = defineKind<IPAddress>({
       return errors;
     },
   },
-  columns: [nameColumn(), textColumn('ParentRef', 'What uses the address.', parentCell)],
+  columns: [nameColumn(), textColumn('ParentRef', 'The object that uses the IP address.', parentCell)],
   // As in Kubernetes, each row has an extra cell with the age, which has no column.
   extraCells: (object, nowMs) => [ageOf(object.metadata.creationTimestamp, nowMs)],
 });

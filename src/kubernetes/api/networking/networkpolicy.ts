@@ -45,7 +45,7 @@ export const networkPolicy = defineKind<NetworkPolicy>({
   strategy: { tracksGeneration: true, setDefaults, ...networkPolicyValidation, warnings },
   columns: [
     nameColumn(),
-    textColumn('Pod-Selector', 'The pods it is for.', (object) =>
+    textColumn('Pod-Selector', 'The pods that the policy applies to.', (object) =>
       formatLabelSelector(object.spec?.podSelector as LabelSelector | undefined),
     ),
     ageColumn(),

@@ -55,5 +55,9 @@ export const serviceCidr = defineKind<ServiceCIDR>({
     validate,
     validateUpdate,
   },
-  columns: [nameColumn(), textColumn('CIDRs', 'The ranges.', (object) => (object.spec?.cidrs ?? []).join(',')), ageColumn()],
+  columns: [
+    nameColumn(),
+    textColumn('CIDRs', 'The IP ranges for Services.', (object) => (object.spec?.cidrs ?? []).join(',')),
+    ageColumn(),
+  ],
 });

@@ -39,5 +39,9 @@ export const runtimeClass = defineKind<RuntimeClass>({
     validate,
     validateUpdate: (object, old) => [...validate(object), ...validateImmutable(path('handler'), object.handler, old.handler)],
   },
-  columns: [nameColumn(), textColumn('Handler', 'The runtime of containerd it stands for.', ({ handler }) => handler), ageColumn()],
+  columns: [
+    nameColumn(),
+    textColumn('Handler', 'The container runtime handler that runs the pods.', ({ handler }) => handler),
+    ageColumn(),
+  ],
 });

@@ -97,9 +97,9 @@ export const podDisruptionBudget = defineKind<PodDisruptionBudget>({
   },
   columns: [
     nameColumn(),
-    textColumn('Min Available', 'Pods that must stay.', (object) => String(object.spec?.minAvailable ?? 'N/A')),
-    textColumn('Max Unavailable', 'Pods that may go.', (object) => String(object.spec?.maxUnavailable ?? 'N/A')),
-    integerColumn('Allowed Disruptions', 'Pods that may go now.', (object) => object.status?.disruptionsAllowed ?? 0),
+    textColumn('Min Available', 'The minimum number of available pods.', (object) => String(object.spec?.minAvailable ?? 'N/A')),
+    textColumn('Max Unavailable', 'The maximum number of unavailable pods.', (object) => String(object.spec?.maxUnavailable ?? 'N/A')),
+    integerColumn('Allowed Disruptions', 'The number of pods that can be evicted now.', (object) => object.status?.disruptionsAllowed ?? 0),
     ageColumn(),
   ],
 });

@@ -65,7 +65,7 @@ export const priorityClass = defineKind<PriorityClass>({
   },
   columns: [
     nameColumn(),
-    integerColumn('Value', 'The priority pods of this class get.', (object) => object.value),
+    integerColumn('Value', 'The priority of pods in this class.', (object) => object.value),
     {
       name: 'Global-Default',
       type: 'boolean',
@@ -75,6 +75,6 @@ export const priorityClass = defineKind<PriorityClass>({
       value: (object) => object.globalDefault ?? false,
     },
     ageColumn(),
-    textColumn('PreemptionPolicy', 'Whether such pods preempt others.', (object) => object.preemptionPolicy ?? ''),
+    textColumn('PreemptionPolicy', 'Whether these pods can preempt pods with a lower priority.', (object) => object.preemptionPolicy ?? ''),
   ],
 });

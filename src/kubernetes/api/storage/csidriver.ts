@@ -95,7 +95,11 @@ export const csiDriver = defineKind<CSIDriver>({
       ({ spec }) => (spec.tokenRequests ?? []).map(({ audience }) => audience).join(',') || '<unset>',
     ),
     flag('RequiresRepublish', 'Whether it is called again and again.', ({ spec }) => spec.requiresRepublish),
-    textColumn('Modes', 'Kinds of volumes it makes.', ({ spec }) => (spec.volumeLifecycleModes ?? []).join(',') || '<none>'),
+    textColumn(
+      'Modes',
+      'The volume lifecycle modes that the driver supports.',
+      ({ spec }) => (spec.volumeLifecycleModes ?? []).join(',') || '<none>',
+    ),
     ageColumn(),
   ],
 });

@@ -119,10 +119,10 @@ export const storageClass = defineKind<StorageClass>({
       priority: 0,
       value: (object) => `${object.metadata.name}${isDefaultClass(object) ? ' (default)' : ''}`,
     },
-    textColumn('Provisioner', 'Who makes the volumes.', (object) => object.provisioner),
-    textColumn('ReclaimPolicy', 'What becomes of a volume after its claim.', (object) => object.reclaimPolicy ?? 'Delete'),
+    textColumn('Provisioner', 'The provisioner that creates the volumes.', (object) => object.provisioner),
+    textColumn('ReclaimPolicy', 'What happens to a volume when its claim is deleted.', (object) => object.reclaimPolicy ?? 'Delete'),
     textColumn('VolumeBindingMode', 'When a claim is bound.', (object) => object.volumeBindingMode ?? 'Immediate'),
-    textColumn('AllowVolumeExpansion', 'Whether claims may grow.', (object) => object.allowVolumeExpansion ?? false),
+    textColumn('AllowVolumeExpansion', 'Whether claims can be expanded.', (object) => object.allowVolumeExpansion ?? false),
     ageColumn(),
   ],
 });

@@ -12,7 +12,8 @@ const SHELLS = ['bash', 'zsh', 'fish', 'powershell'];
 export const options: Command = {
   name: 'options',
   short: 'Show the global flags',
-  group: 'Told by every help',
+  // The main help doesn't list this group, because its last line already mentions the command.
+  group: 'Unlisted',
   completes: 'none',
   run: ({ session }) =>
     session.out(

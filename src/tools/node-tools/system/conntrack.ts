@@ -8,7 +8,7 @@ const ESTABLISHED_SECONDS = 431_999;
 export const conntrack: Program = async ({ argv, network, stdout, stderr }: Process) => {
   if (argv[0] === '-V' || argv[0] === '--version') return stdout.write(`${VERSION}\n`).then(() => 0);
   if (argv[0] !== '-L' && argv[0] !== '--dump') {
-    await stderr.write(`${VERSION}: only -L is there: connections end with their processes here, and no entry outlives them\n`);
+    await stderr.write(`${VERSION}: the lab supports only -L, because an entry disappears when its connection closes\n`);
     return 2;
   }
   const lines = network.sockets().flatMap(({ local, remote }) => {

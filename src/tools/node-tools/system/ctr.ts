@@ -124,7 +124,9 @@ export const ctr: Program = withFlags(FLAGS, { dialect: 'go', keepsUnknown: true
   const runtime = createRpcClient(process.network, process.clock, '127.0.0.1', CRI_PORT);
   try {
     if (!command)
-      throw new FlagError(`"${args.join(' ')}" is not there; the lab's ctr lists objects, pulls and removes images, and has "run"`);
+      throw new FlagError(
+        `the lab's ctr doesn't support "${args.join(' ')}"; it can list objects, pull and remove images, and run containers`,
+      );
     const flags = parseFlags(args.slice(length), [FLAGS, command.flags ?? {}].flatMap(declareFlags), { dialect: 'go' });
     const namespace = flags.get('namespace') ?? global.get('namespace') ?? process.env['CONTAINERD_NAMESPACE'] ?? 'default';
     const result = await command.run({ process, runtime, namespace, flags });

@@ -53,7 +53,7 @@ describe('what is missing of a ready cluster', () => {
     ];
     expect(whatIsMissing(observed({ pods }), expected)).toEqual([
       'daemonset kube-proxy: 1 of 2 ready',
-      '1 pods are still told of as they were before this boot',
+      '1 pod still has its status from before this boot',
     ]);
   });
 
