@@ -61,6 +61,7 @@ function findCommand(release: Release, argv: readonly string[]): CommandMatch {
   if (first === undefined) throw new CommandError(`${unknown}\nRun 'etcdctl --help' for usage.\nError: ${unknown}`);
   const single = available.find(({ name }) => name === first);
   if (single) return { command: single, argv: without(1) };
+  if (first === 'check' && args[1] === 'datascale') throw new CommandError(`the lab doesn't support "check datascale"`);
   const own = available.filter(({ name }) => name.startsWith(`${first} `)).map(({ name }) => name.slice(first.length + 1));
   const second = args[1] === undefined ? undefined : match(own, args[1]);
   if (second === undefined) return { group: first, argv: without(1) };

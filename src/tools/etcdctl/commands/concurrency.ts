@@ -80,7 +80,11 @@ const lock: Command = {
     if (await waitForTurn(context, `${name}/`, await createSessionKey(context, key, session.lease, ''))) {
       const held = await client().range({ key }, { timeoutMs });
       if (held.kvs.length === 0) throw new CommandError('lock lost on init');
-      if (positionals.length > 0) code = await run(positionals, { ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(held.header.revision) });
+      if (positionals.length > 0)
+        code = await run(positionals, { ETCD_LOCK_KEY: key, ETCD_LOCK_REV: String(held.header.revision) }).catch(async (error: unknown) => {
+          await session.end();
+          throw error;
+        });
       else {
         await process.stdout.write(printer.get(held));
         await untilInterrupted(context, session.keeper);

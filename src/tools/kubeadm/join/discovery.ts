@@ -66,8 +66,15 @@ export const bootstrapClient = (
     namespace: 'default',
   });
 
-async function readConfigMap(client: RestClient, namespace: string, name: string): Promise<ConfigMap> {
-  return client.get(resources.configmaps, name, namespace);
+/** Reads ConfigMaps in order, and closes the client. */
+async function readConfigMaps(client: RestClient, namespace: string, ...names: string[]): Promise<ConfigMap['data'][]> {
+  try {
+    const found = [];
+    for (const name of names) found.push((await client.get(resources.configmaps, name, namespace)).data);
+    return found;
+  } finally {
+    client.close();
+  }
 }
 
 async function verifiedClusterInfo(process: Process, { endpoint, token, caHashes }: JoinTarget): Promise<Omit<Discovered, 'cluster'>> {
@@ -75,9 +82,9 @@ async function verifiedClusterInfo(process: Process, { endpoint, token, caHashes
   const [tokenId = '', secret = ''] = token.split('.');
   const server = `https://${endpoint}`;
   const anonymous = clientWith(process, { server, insecureSkipVerify: true, namespace: 'default' } as RestConfig);
-  const info = await readConfigMap(anonymous, 'kube-public', 'cluster-info');
-  const text = info.data?.['kubeconfig'] ?? '';
-  const signature = info.data?.[`jws-kubeconfig-${tokenId}`];
+  const [info] = await readConfigMaps(anonymous, 'kube-public', 'cluster-info');
+  const text = info?.['kubeconfig'] ?? '';
+  const signature = info?.[`jws-kubeconfig-${tokenId}`];
   // Throw a plain Error instead of a CommandError so that the caller retries, because a new token's signature takes a moment to appear.
   if (signature === undefined)
     throw new Error(
@@ -107,8 +114,7 @@ async function verifiedClusterInfo(process: Process, { endpoint, token, caHashes
 export async function discover(process: Process, target: JoinTarget): Promise<Discovered> {
   const info = target.caPem ? { caPem: target.caPem, server: `https://${target.endpoint}` } : await verifiedClusterInfo(process, target);
   const trusted = bootstrapClient(process, info, target);
-  const { data } = await readConfigMap(trusted, 'kube-system', 'kubeadm-config');
-  const shared = await readConfigMap(trusted, 'kube-system', 'kubelet-config');
-  const kubelet = readYaml(shared.data?.['kubelet'] ?? '') ?? {};
+  const [data, shared] = await readConfigMaps(trusted, 'kube-system', 'kubeadm-config', 'kubelet-config');
+  const kubelet = readYaml(shared?.['kubelet'] ?? '') ?? {};
   return { cluster: { ...parseClusterConfiguration(data?.['ClusterConfiguration'] ?? ''), kubelet }, ...info };
 }

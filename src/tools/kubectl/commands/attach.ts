@@ -65,11 +65,10 @@ export async function attachOrPrintLog({ session, flags }: Invocation, pod: Pod,
 
 async function run(invocation: Invocation): Promise<void> {
   const { session, flags, args, path } = invocation;
-  const [word, extra] = args;
-  if (word === undefined) throw new UsageError('at least 1 argument is required for attach', path);
-  if (extra !== undefined)
+  if (args.length === 0) throw new UsageError('at least 1 argument is required for attach', path);
+  if (args.length > 2)
     throw new UsageError(`expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`, path);
-  const pod = await podOf(session, word, podTimeoutMs(flags));
+  const pod = await podOf(session, args.join('/'), podTimeoutMs(flags));
   const phase = pod.status?.phase;
   if (phase === 'Succeeded' || phase === 'Failed')
     throw new CommandError(`cannot attach a container in a completed pod; current phase is ${phase}`);

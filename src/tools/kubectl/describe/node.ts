@@ -19,20 +19,28 @@ function addTo(totals: Totals, amounts: Amounts | undefined): void {
   }
 }
 
-/** Returns a pod's effective requests or limits: the larger of its containers' sum and its largest init container, plus the overhead. */
+/** Raises each total that's lower than the same resource in `other`. */
+function raiseTo(totals: Totals, other: Totals): void {
+  for (const [name, quantity] of other) if ((totals.get(name)?.nanos ?? -1n) < quantity.nanos) totals.set(name, quantity);
+}
+
+/**
+ * Returns a pod's effective requests or limits, including the overhead. That's the sum of its containers and sidecars, unless an init
+ * container needs more together with the sidecars that start before it.
+ */
 function podTotals(pod: Pod, side: 'requests' | 'limits', release: Release): Totals {
   const totals: Totals = new Map();
   for (const { resources } of pod.spec?.containers ?? []) addTo(totals, resources?.[side] as Amounts | undefined);
+  const sidecars: Totals = new Map();
+  const initPeak: Totals = new Map();
   for (const { resources, restartPolicy } of pod.spec?.initContainers ?? []) {
-    if (restartPolicy === 'Always') addTo(totals, resources?.[side] as Amounts | undefined);
-    else {
-      for (const [name, amount] of Object.entries((resources?.[side] ?? {}) as Amounts)) {
-        const quantity = parseQuantity(amount);
-        const known = totals.get(name);
-        if (!known || known.nanos < quantity.nanos) totals.set(name, quantity);
-      }
-    }
+    const amounts = resources?.[side] as Amounts | undefined;
+    if (restartPolicy === 'Always') addTo(totals, amounts);
+    const running = restartPolicy === 'Always' ? sidecars : new Map(sidecars);
+    addTo(running, amounts);
+    raiseTo(initPeak, running);
   }
+  raiseTo(totals, initPeak);
   if (release.has('describeCountsPodResources'))
     for (const [name, amount] of Object.entries((pod.spec?.resources?.[side] ?? {}) as Amounts)) totals.set(name, parseQuantity(amount));
   if (side === 'requests' || totals.size > 0) addTo(totals, pod.spec?.overhead as Amounts | undefined);

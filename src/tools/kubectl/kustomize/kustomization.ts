@@ -236,6 +236,7 @@ export async function parseKustomization(process: Process, root: string, text: s
       await process.stderr.write(
         `# Warning: '${field}' is deprecated. Please use '${instead}' instead. Run 'kustomize edit fix' to update your Kustomization automatically.\n`,
       );
+  if ('buildMetadata' in value) await process.stderr.write("# Warning: 'buildMetadata' has no effect in this lab.\n");
   if (Object.keys(value).every((field) => field === 'apiVersion' || field === 'kind'))
     throw new CommandError('kustomization.yaml is empty');
   const kustomization = value as Kustomization;
@@ -247,6 +248,6 @@ export async function parseKustomization(process: Process, root: string, text: s
     problems.push(`apiVersion for ${kind} should be ${apiVersion}`);
   if (problems.length > 0) throw new CommandError(`Failed to read kustomization file under ${root}:\n${problems.join('\n')}`);
   const unsupported = UNSUPPORTED.find((field) => field in value);
-  if (unsupported !== undefined) throw new CommandError(`the lab's kustomize does not know the field '${unsupported}'`);
+  if (unsupported !== undefined) throw new CommandError(`the lab's kustomize doesn't support the field '${unsupported}'`);
   return kustomization;
 }

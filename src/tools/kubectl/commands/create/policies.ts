@@ -1,5 +1,6 @@
 /** kubectl create quota, poddisruptionbudget, priorityclass, ingress. */
-import type { KubeObject } from '#apimachinery';
+import { parseSelector, type KubeObject, type LabelSelector, type Requirement } from '#apimachinery';
+import { errorMessage } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Invocation } from '../../command.ts';
 import { CommandError } from '../../errors.ts';
@@ -34,6 +35,27 @@ function quotaOf(invocation: Invocation): KubeObject {
 
 const countOrPercent = (text: string): number | string => (/^\d+$/.test(text) ? Number(text) : text);
 
+const EXPRESSION_OPERATORS: Readonly<Record<string, string>> = { in: 'In', notin: 'NotIn', exists: 'Exists', '!': 'DoesNotExist' };
+
+/** Converts a selector such as `app=web,tier` to a LabelSelector, which can't express `!=`, `<` or `>`. */
+function labelSelectorOf(text: string): LabelSelector {
+  let requirements: readonly Requirement[];
+  try {
+    ({ requirements } = parseSelector(text));
+  } catch (error) {
+    throw new CommandError(`couldn't parse the selector string "${text}": ${errorMessage(error)}`);
+  }
+  const selector: LabelSelector = {};
+  for (const { key, operator, values } of requirements) {
+    const name = EXPRESSION_OPERATORS[operator];
+    if (name) (selector.matchExpressions ??= []).push({ key, operator: name, ...(values.length > 0 && { values: [...values] }) });
+    else if (operator === '!=') throw new CommandError('"!=" is not a valid label selector operator');
+    else if (operator === 'gt' || operator === 'lt') throw new CommandError(`"${operator}" isn't supported in label selectors`);
+    else (selector.matchLabels ??= {})[key] = values[0]!;
+  }
+  return selector;
+}
+
 function budgetOf(invocation: Invocation): KubeObject {
   const { flags } = invocation;
   const name = nameArgument(invocation);
@@ -41,14 +63,13 @@ function budgetOf(invocation: Invocation): KubeObject {
   if (selector === '') throw new CommandError(BUDGET_SELECTOR);
   if (least === '' && most === '') throw new CommandError('one of min-available or max-unavailable must be specified');
   if (least !== '' && most !== '') throw new CommandError('min-available and max-unavailable cannot be both specified');
-  const matchLabels = Object.fromEntries(selector.split(',').map((pair) => pair.split(/==?/)));
   return {
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
     metadata: generatedMetadata(name),
     spec: {
       ...(least === '' ? { maxUnavailable: countOrPercent(most) } : { minAvailable: countOrPercent(least) }),
-      selector: { matchLabels },
+      selector: labelSelectorOf(selector),
     },
     status: { currentHealthy: 0, desiredHealthy: 0, disruptionsAllowed: 0, expectedPods: 0 },
   } as unknown as KubeObject;

@@ -1,5 +1,6 @@
 /** kubectl create role, clusterrole, rolebinding, clusterrolebinding. */
 import type { KubeObject } from '#apimachinery';
+import { FlagError } from '#stdlib';
 import { defineFlag } from '../../common-flags.ts';
 import type { Invocation } from '../../command.ts';
 import { groupResource } from '../../discovery.ts';
@@ -111,6 +112,14 @@ function bindingOf(invocation: Invocation, kind: string): KubeObject {
   } as KubeObject;
 }
 
+/** Parses --aggregation-rule, which takes `key=value` pairs and not a selector. */
+function aggregationLabelsOf(text: string): Record<string, string> {
+  const pairs = text.split(',').filter(Boolean);
+  if (pairs.some((pair) => !pair.includes('=')))
+    throw new FlagError(`invalid argument "${text}" for "--aggregation-rule" flag: malformed pair, expect string=string`);
+  return Object.fromEntries(pairs.map((pair) => [pair.slice(0, pair.indexOf('=')).trim(), pair.slice(pair.indexOf('=') + 1).trim()]));
+}
+
 const roleOf =
   (kind: string) =>
   async (invocation: Invocation): Promise<KubeObject> => {
@@ -119,9 +128,8 @@ const roleOf =
     if (aggregation) {
       if (['verb', 'resource', 'resource-name', 'non-resource-url'].some((flag) => invocation.flags.list(flag).length > 0))
         throw new CommandError('aggregation rule must be specified without nonResourceURLs, verbs, resources or resourceNames');
-      const matchLabels = Object.fromEntries(aggregation.split(',').map((pair) => pair.split('=')));
       return {
-        aggregationRule: { clusterRoleSelectors: [{ matchLabels }] },
+        aggregationRule: { clusterRoleSelectors: [{ matchLabels: aggregationLabelsOf(aggregation) }] },
         apiVersion: API,
         kind,
         metadata: generatedMetadata(name),

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { createCrypto, seededRandom } from '#host';
+import { createCrypto, listenHttp, seededRandom } from '#host';
 import { defaultClusterConfiguration, type ClusterConfiguration } from '#kubeadm';
 import { clusterConfigurationText } from '../../../../../src/tools/kubeadm/bootstrap-objects.ts';
 import { parseClusterConfiguration } from '../../../../../src/tools/kubeadm/configuration-file.ts';
-import { caCertHash, isSignedByToken } from '../../../../../src/tools/kubeadm/join/discovery.ts';
+import { caCertHash, discover, isSignedByToken } from '../../../../../src/tools/kubeadm/join/discovery.ts';
 import { derivedClusterPki } from '../../../../../src/tools/kubeadm/pki.ts';
+import { createWorkbench } from '../../../os/shell/workbench.ts';
 
 const crypto = createCrypto(seededRandom('join'));
 const NOW = Date.UTC(2026, 0, 5);
@@ -21,6 +22,25 @@ describe('discovery by token', () => {
     expect(isSignedByToken(crypto, jws, 'the kubeconfig', '0123456789abcdef')).toBe(true);
     expect(isSignedByToken(crypto, jws, 'another kubeconfig', '0123456789abcdef')).toBe(false);
     expect(isSignedByToken(crypto, jws, 'the kubeconfig', 'fedcba9876543210')).toBe(false);
+  });
+
+  it('closes its connection after a failed attempt', async () => {
+    const { process, drive } = await createWorkbench();
+    const identity = { chain: [pki.ca.certificate], key: pki.ca.key };
+    await drive(
+      listenHttp(
+        process.network,
+        6443,
+        { identity },
+        async () => ({ status: 200, headers: [['content-type', 'application/json']], body: '{}' }),
+        () => expect.unreachable(),
+      ),
+    );
+    const token = 'abcdef.0123456789abcdef';
+    const attempt = discover(process, { endpoint: '127.0.0.1:6443', token, credentials: { token }, caHashes: [] });
+    await expect(drive(attempt)).rejects.toThrow('could not find a JWS signature');
+    await drive(process.clock.sleep(100));
+    expect(process.network.sockets().filter(({ remote }) => remote)).toEqual([]);
   });
 
   it('pins the authority by the hash of its public key', () => {

@@ -293,3 +293,10 @@ describe('documents', () => {
     expect((await bench.run('cd /home/student && kubectl kustomize k')).stderr).toContain('cycle detected');
   });
 });
+
+it('warns that buildMetadata has no effect', async () => {
+  expect(await overlay('buildMetadata: [originAnnotations]\n')).toMatchObject({
+    err: "# Warning: 'buildMetadata' has no effect in this lab.\n",
+    code: 0,
+  });
+});
