@@ -19,7 +19,7 @@ function flagLine(line: string): { head: string; text: string } {
   return { head, text: `${about}${preset ? ` (default ${preset})` : ''}` };
 }
 
-const GLOBAL = ['Global flags:', 'help|||help for COMPONENT', 'version|version[=true]||print the version and end'];
+const GLOBAL = ['Global flags:', 'help|||help for COMPONENT', 'version|version[=true]||print the version and exit'];
 
 async function helpText(process: Process, { name, about, flags }: ComponentManual): Promise<string> {
   const list = typeof flags === 'string' ? flags : await process.load(flags);

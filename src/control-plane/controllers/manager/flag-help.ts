@@ -2,60 +2,60 @@
 import { leaderFlagHelp } from '#client';
 
 export const controllerManagerFlags = `Generic flags:
-controllers|strings|[*]|controllers to run; * is all that are on by default, foo runs foo, -foo does not
-kube-api-burst|int32|30|burst of requests to the API server
+controllers|strings|[*]|controllers to run; * enables the default ones, foo enables foo, and -foo disables it
+kube-api-burst|int32|30|maximum burst of requests to the API server
 kube-api-content-type|string|"application/vnd.kubernetes.protobuf"|content type of requests
-kube-api-qps|float|20|requests a second to the API server
-min-resync-period|duration|12h0m0s|least time between two resyncs
-controller-start-interval|duration||time between starts of controllers
+kube-api-qps|float|20|maximum requests per second to the API server
+min-resync-period|duration|12h0m0s|minimum time between informer resyncs
+controller-start-interval|duration||delay between starting one controller and the next
 Service controller flags:
-concurrent-service-syncs|int32|1|Services synced at once
+concurrent-service-syncs|int32|1|number of Services to sync concurrently
 Node lifecycle controller flags:
-node-eviction-rate|float|0.1|nodes a second whose pods are evicted while the zone is healthy
-node-monitor-grace-period|duration|50s|time without a heartbeat after which a node is unhealthy
-node-startup-grace-period|duration|1m0s|the same for a node that starts
-secondary-node-eviction-rate|float|0.01|nodes a second while the zone is unhealthy
-large-cluster-size-threshold|int32|50|nodes from which a cluster counts as large
-unhealthy-zone-threshold|float|0.55|part of unready nodes from which a zone is unhealthy
+node-eviction-rate|float|0.1|nodes per second to evict pods from while the zone is healthy
+node-monitor-grace-period|duration|50s|how long a node may send no heartbeat before it's marked unhealthy
+node-startup-grace-period|duration|1m0s|how long a starting node may send no heartbeat before it's marked unhealthy
+secondary-node-eviction-rate|float|0.01|nodes per second to evict pods from while the zone is unhealthy
+large-cluster-size-threshold|int32|50|number of nodes above which a cluster counts as large
+unhealthy-zone-threshold|float|0.55|fraction of NotReady nodes at which a zone counts as unhealthy
 Node ipam controller flags:
-allocate-node-cidrs|||give each node a CIDR for its pods
-cluster-cidr|string||CIDR of the pods
-node-cidr-mask-size|int32||mask of a node's CIDR; default 24 for IPv4
-service-cluster-ip-range|string||CIDR of the Services
+allocate-node-cidrs|||allocate a pod CIDR range to each node
+cluster-cidr|string||CIDR range for pods
+node-cidr-mask-size|int32||mask size of each node's CIDR range; default 24 for IPv4
+service-cluster-ip-range|string||CIDR range for Services
 Certificate signing flags:
-cluster-signing-cert-file|string||authority that signs requests
-cluster-signing-duration|duration|8760h0m0s|longest life of signed certificates
-cluster-signing-key-file|string||key of that authority
+cluster-signing-cert-file|string||CA certificate for signing certificate requests
+cluster-signing-duration|duration|8760h0m0s|maximum lifetime of signed certificates
+cluster-signing-key-file|string||private key for --cluster-signing-cert-file
 Workload controller flags:
-concurrent-cron-job-syncs|int32|5|CronJobs synced at once
-concurrent-deployment-syncs|int32|5|Deployments synced at once
-concurrent-job-syncs|int32|5|Jobs synced at once
-concurrent-replicaset-syncs|int32|5|ReplicaSets synced at once
-concurrent-statefulset-syncs|int32|5|StatefulSets synced at once
-concurrent-endpoint-syncs|int32|5|Endpoints synced at once
-concurrent-namespace-syncs|int32|10|Namespaces synced at once
-concurrent-resource-quota-syncs|int32|5|ResourceQuotas synced at once
-concurrent-gc-syncs|int32|20|objects collected at once
-terminated-pod-gc-threshold|int32|12500|terminated pods from which the oldest are deleted
+concurrent-cron-job-syncs|int32|5|number of CronJobs to sync concurrently
+concurrent-deployment-syncs|int32|5|number of Deployments to sync concurrently
+concurrent-job-syncs|int32|5|number of Jobs to sync concurrently
+concurrent-replicaset-syncs|int32|5|number of ReplicaSets to sync concurrently
+concurrent-statefulset-syncs|int32|5|number of StatefulSets to sync concurrently
+concurrent-endpoint-syncs|int32|5|number of Endpoints to sync concurrently
+concurrent-namespace-syncs|int32|10|number of Namespaces to sync concurrently
+concurrent-resource-quota-syncs|int32|5|number of ResourceQuotas to sync concurrently
+concurrent-gc-syncs|int32|20|number of garbage collector workers
+terminated-pod-gc-threshold|int32|12500|number of terminated pods to keep before the oldest are deleted
 Horizontalpodautoscaling controller flags:
-horizontal-pod-autoscaler-cpu-initialization-period|duration|5m0s|time after a pod's start in which its CPU is not trusted
-horizontal-pod-autoscaler-downscale-stabilization|duration|5m0s|time looked back before scaling down
-horizontal-pod-autoscaler-initial-readiness-delay|duration|30s|time after a pod's start in which readiness counts as first
-horizontal-pod-autoscaler-sync-period|duration|15s|time between two looks
-horizontal-pod-autoscaler-tolerance|float|0.1|difference from the target that is let be
+horizontal-pod-autoscaler-cpu-initialization-period|duration|5m0s|time after a pod starts during which its CPU samples may be skipped
+horizontal-pod-autoscaler-downscale-stabilization|duration|5m0s|how far back to consider earlier recommendations before scaling down
+horizontal-pod-autoscaler-initial-readiness-delay|duration|30s|time after a pod starts during which readiness changes count as initial readiness
+horizontal-pod-autoscaler-sync-period|duration|15s|how often to recalculate the number of replicas
+horizontal-pod-autoscaler-tolerance|float|0.1|how far a metric may deviate from its target, as a fraction, without causing scaling
 Persistentvolume-binder controller flags:
-enable-dynamic-provisioning||true|provision volumes
-pvclaimbinder-sync-period|duration|15s|time between two syncs of volumes and claims
+enable-dynamic-provisioning||true|enable dynamic volume provisioning
+pvclaimbinder-sync-period|duration|15s|how often to sync PersistentVolumes and their claims
 Serviceaccount controller flags:
-concurrent-serviceaccount-token-syncs|int32|5|tokens synced at once
-root-ca-file|string||authority that goes into service account Secrets
-service-account-private-key-file|string||key that signs service account tokens
-use-service-account-credentials|||a service account of its own for each controller
+concurrent-serviceaccount-token-syncs|int32|5|number of service account tokens to sync concurrently
+root-ca-file|string||CA bundle to include in service account token Secrets
+service-account-private-key-file|string||private key for signing service account tokens
+use-service-account-credentials|||use a separate service account for each controller
 Misc flags:
-cluster-name|string|"kubernetes"|prefix of the cluster's instances
-configure-cloud-routes||true|configure routes of a cloud
+cluster-name|string|"kubernetes"|instance prefix for the cluster
+configure-cloud-routes||true|configure routes for pod CIDR ranges in the cloud provider
 kubeconfig|string||kubeconfig with credentials and the API server's address
-master|string||address of the API server; replaces the kubeconfig's
-profiling||true|profiling at host:port/debug/pprof/
-feature-gates|mapStringBool||key=value pairs that switch features on or off
+master|string||address of the API server; overrides the one in the kubeconfig
+profiling||true|enable profiling at host:port/debug/pprof/
+feature-gates|mapStringBool||key=value pairs that enable or disable features
 ${leaderFlagHelp('kube-controller-manager', 10257)}`;

@@ -76,7 +76,7 @@ describe('the command line of a Go program', () => {
     ['kube-apiserver --this-is-very-wrong', 1, 'Error: unknown flag: --this-is-very-wrong\n'],
     ['kube-apiserver -v=2 --etcd-servers', 1, 'Error: flag needs an argument: --etcd-servers\n'],
     ['kube-apiserver -v=2 --etcd-servers x', 1, 'service-account-issuer is a required flag'],
-    ['kube-proxy --wrong', 1, 'print the version and end\n\nError: unknown flag: --wrong\n'],
+    ['kube-proxy --wrong', 1, 'print the version and exit\n\nError: unknown flag: --wrong\n'],
     ['kube-proxy -h', 0, 'About.\n\nUsage:\n  component [flags]'],
     ['etcd --force-new-cluster=ture', 2, 'invalid boolean value "ture" for -force-new-cluster: parse error\nUsage:'],
     ['etcd --experimental-typo', 2, 'flag provided but not defined: -experimental-typo\n'],
