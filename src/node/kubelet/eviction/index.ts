@@ -13,6 +13,7 @@ import {
   availableOf,
   CONDITION_OF,
   evictionMessage,
+  isCritical,
   metThresholds,
   rankForEviction,
   type Availability,
@@ -80,9 +81,9 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
     conditions = next;
     onChange();
   };
-  /** Evicts the first pod that exceeds its own storage limits, regardless of node pressure. Returns whether there was one. */
+  /** Evicts the first non-critical pod that exceeds its own storage limits, regardless of node pressure. Returns whether there was one. */
   const evictBeyondLimits = (): boolean => {
-    for (const pod of activePods().filter(hasStorageLimits)) {
+    for (const pod of activePods().filter((each) => hasStorageLimits(each) && !isCritical(each))) {
       const message = exceededLimit(pod, localUsageOf(process.files, pod));
       if (message === undefined) continue;
       recorder.event(pod, 'Warning', 'Evicted', message);

@@ -3,6 +3,7 @@ import type { Pod } from '#api';
 import { podQosClass } from '#api';
 import { quantityValue } from '#apimachinery';
 import type { PodFailure } from '#lifecycle';
+import { isStaticPod } from '../static-pods.ts';
 
 /** The node's available resources. */
 export interface Availability {
@@ -49,8 +50,7 @@ export const metThresholds = (thresholds: readonly Threshold[], available: Avail
     .sort((a, b) => Number(b.shortage === 'memory') - Number(a.shortage === 'memory'));
 
 /** Whether a pod is critical and so never evicted: it's a static pod, or has a system-critical priority. */
-const isCritical = (pod: Pod): boolean =>
-  pod.metadata.annotations?.['kubernetes.io/config.source'] === 'file' || (pod.spec?.priority ?? 0) >= CRITICAL_PRIORITY;
+export const isCritical = (pod: Pod): boolean => isStaticPod(pod) || (pod.spec?.priority ?? 0) >= CRITICAL_PRIORITY;
 
 const usedBy = (usage: ContainerUsage, shortage: Shortage): number => (shortage === 'memory' ? usage.memoryBytes : usage.diskBytes);
 
