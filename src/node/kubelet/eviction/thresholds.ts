@@ -2,6 +2,7 @@
 import type { Pod } from '#api';
 import { podQosClass } from '#api';
 import { quantityValue } from '#apimachinery';
+import { toleratesTaint } from '#client';
 import type { PodFailure } from '#lifecycle';
 import { isStaticPod } from '../static-pods.ts';
 
@@ -33,6 +34,7 @@ export interface Threshold {
 }
 
 const CRITICAL_PRIORITY = 2_000_000_000;
+const MEMORY_PRESSURE_TAINT = Object.freeze({ key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' });
 
 /** The node condition that reports pressure on each resource. */
 export const CONDITION_OF: Readonly<Record<Shortage, string>> = Object.freeze({
@@ -115,9 +117,7 @@ export function evictionMessage(
 export function admissionRefusal(pod: Pod, conditions: readonly string[]): Rejection | undefined {
   if (!conditions.length || isCritical(pod)) return undefined;
   const isOnlyMemory = conditions.length === 1 && conditions[0] === 'MemoryPressure';
-  const tolerates = pod.spec?.tolerations?.some(
-    ({ key, operator }) => key === 'node.kubernetes.io/memory-pressure' || (!key && operator === 'Exists'),
-  );
+  const tolerates = pod.spec?.tolerations?.some((toleration) => toleratesTaint(toleration, MEMORY_PRESSURE_TAINT));
   if (isOnlyMemory && (podQosClass(pod.spec) !== 'BestEffort' || tolerates)) return undefined;
   return { reason: 'Evicted', message: `The node had condition: [${conditions.join(' ')}]. ` };
 }

@@ -93,3 +93,13 @@ describe('admission under pressure', () => {
     expect(admissionRefusal(pod, conditions)).toEqual(isAdmitted ? undefined : refusal);
   });
 });
+
+it.each([
+  [{ key: 'node.kubernetes.io/memory-pressure', operator: 'Exists', effect: 'NoSchedule' }, true],
+  [{ operator: 'Exists' }, true],
+  [{ operator: 'Exists', effect: 'NoExecute' }, false],
+  [{ key: 'node.kubernetes.io/memory-pressure', value: 'other' }, false],
+  [{ key: 'node.kubernetes.io/disk-pressure', operator: 'Exists' }, false],
+])('a BestEffort pod with the toleration %j is admitted under memory pressure: %s', (toleration, isAdmitted) => {
+  expect(admissionRefusal(podNamed('web', { tolerations: [toleration] }), ['MemoryPressure']) === undefined).toBe(isAdmitted);
+});
