@@ -2,8 +2,8 @@
  * Checks pods against their emptyDir sizeLimit and `ephemeral-storage` limits (the eviction manager's localStorageEviction). It measures
  * emptyDirs and logs, but not a container's writable layer.
  */
-import type { Pod } from '#api';
-import { quantityValue } from '#apimachinery';
+import { containerTotals, type Pod } from '#api';
+import { formatQuantity, quantityValue } from '#apimachinery';
 import type { Files } from '#host';
 import { podLogDirectory } from '../container-logs.ts';
 import { podDirectory } from '../context.ts';
@@ -54,15 +54,13 @@ export function exceededLimit(pod: Pod, { emptyDirs, logs }: LocalUsage): string
     if (limit !== undefined && quantityValue(limit) > 0 && (emptyDirs.get(name) ?? 0) > quantityValue(limit))
       return `Usage of EmptyDir volume "${name}" exceeds the limit "${limit}". `;
   }
-  const limits = (spec?.containers ?? []).map(({ name, resources }) => ({ name, limit: resources?.limits?.['ephemeral-storage'] }));
-  const stored = storedBytes(pod, { emptyDirs, logs });
-  if (limits.length > 0 && limits.every(({ limit }) => limit !== undefined)) {
-    const total = sum(limits.map(({ limit }) => quantityValue(limit!)));
-    const shown = limits.length === 1 ? limits[0]!.limit : total;
-    if (stored > total) return `Pod ephemeral local storage usage exceeds the total limit of containers ${shown}. `;
-  }
-  for (const { name, limit } of limits)
+  const total = spec && containerTotals(spec, 'limits')['ephemeral-storage'];
+  if (total !== undefined && storedBytes(pod, { emptyDirs, logs }) > quantityValue(total))
+    return `Pod ephemeral local storage usage exceeds the total limit of containers ${formatQuantity(total)}. `;
+  for (const { name, resources } of spec?.containers ?? []) {
+    const limit = resources?.limits?.['ephemeral-storage'];
     if (limit !== undefined && (logs.get(name) ?? 0) > quantityValue(limit))
       return `Container ${name} exceeded its local ephemeral storage limit "${limit}". `;
+  }
   return undefined;
 }
