@@ -36,7 +36,7 @@ function pick(
   data: Readonly<Record<string, string | Uint8Array>>,
   source: Items,
   mode: number,
-  what: string,
+  missingKeyText: string,
 ): void {
   if (!source.items) {
     for (const [key, content] of Object.entries(data)) files.set(key, { content, mode });
@@ -45,8 +45,7 @@ function pick(
   for (const item of source.items) {
     const content = data[item.key];
     if (content !== undefined) files.set(item.path, { content, mode: item.mode ?? mode });
-    else if (!source.optional)
-      throw new Error(`${what} references non-existent ${what.startsWith('secret') ? 'secret' : 'config'} key: ${item.key}`);
+    else if (!source.optional) throw new Error(`${missingKeyText}: ${item.key}`);
   }
 }
 
@@ -69,7 +68,7 @@ export async function volumeContent(
   const configMap = async (name: string, source: Items, mode: number): Promise<void> => {
     const object = await optional(reader().configMap(namespace, name), source.optional);
     const binary = Object.fromEntries(Object.entries(object?.binaryData ?? {}).map(([key, value]) => [key, decodeBase64(value)]));
-    pick(files, { ...object?.data, ...binary }, source, mode, 'configmap');
+    pick(files, { ...object?.data, ...binary }, source, mode, 'configmap references non-existent config key');
   };
   const secret = async (name: string, source: Items, mode: number): Promise<void> => {
     const object = await optional(reader().secret(namespace, name), source.optional);
@@ -78,7 +77,7 @@ export async function volumeContent(
       Object.fromEntries(Object.entries(object?.data ?? {}).map(([key, value]) => [key, decodeBase64(value)])),
       source,
       mode,
-      'secret',
+      'references non-existent secret key',
     );
   };
   const downward = (items: NonNullable<Volume['downwardAPI']>['items'], mode: number): void => {
