@@ -194,7 +194,7 @@ const PERIOD_MIN_MS = 100;
 
 /** Reads a duration field. As in the real kubelet, zero means the default. */
 function durationMs(value: unknown, fallbackMs: number): number {
-  const ms = typeof value === 'string' ? parseDuration(value) : typeof value === 'number' ? value / 1e6 : 0;
+  const ms = typeof value === 'string' ? parseDuration(value) : 0;
   return ms > 0 ? Math.max(ms, PERIOD_MIN_MS) : fallbackMs;
 }
 

@@ -31,12 +31,9 @@ export function networkProblemOf(runtime: cri.StatusResponse | undefined): strin
 /** Builds the node's Ready and three pressure conditions. A condition whose status hasn't changed keeps its lastTransitionTime. */
 function nodeConditionsOf(observation: NodeObservation, previous: readonly NodeCondition[] | undefined): NodeCondition[] {
   const nowText = formatTime(observation.nowMs);
-  const problems: string[] = [];
-  if (!observation.runtime) problems.push('container runtime is down');
-  const network = networkProblemOf(observation.runtime);
-  if (network) problems.push(network);
-  const ready = problems.length
-    ? { status: 'False', reason: 'KubeletNotReady', message: problems.length > 1 ? `[${problems.join(', ')}]` : problems[0]! }
+  const problem = observation.runtime ? networkProblemOf(observation.runtime) : 'container runtime is down';
+  const ready = problem
+    ? { status: 'False', reason: 'KubeletNotReady', message: problem }
     : { status: 'True', reason: 'KubeletReady', message: 'kubelet is posting ready status' };
   const drafts = [
     observation.pressures.includes('MemoryPressure')

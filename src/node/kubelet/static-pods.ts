@@ -61,7 +61,6 @@ export function podOfManifest(
   const pod = structuredClone(manifest);
   const digest = crypto.sha256(`host:${nodeName}file:${path}${formatJson(manifest)}`);
   const hash = Array.from(digest.subarray(0, 16), (byte) => byte.toString(16).padStart(2, '0')).join('');
-  pod.apiVersion = 'v1';
   pod.metadata = {
     ...pod.metadata,
     name: `${pod.metadata.name}-${nodeName}`,
