@@ -1,12 +1,20 @@
 /** What keeps a kubelet from starting, in its own words, and what it only warns of. */
 import { describe, expect, it } from 'vitest';
 import { createCrypto, seededRandom, type Files } from '#host';
+import { CURRENT, releaseNamed } from '#releases';
 import { createFileTree } from '../../../../src/os/host/storage/file-tree.ts';
 import { readSettings } from '../../../../src/node/kubelet/configuration.ts';
 import { startProblem } from '../../../../src/node/kubelet/start-problems.ts';
 
 const PATH = '/var/lib/kubelet/config.yaml';
-const machine = { hostname: 'worker-1', address: '10.0.0.2', cpus: 2, memoryBytes: 4 * 1024 ** 3, storageBytes: 100 * 1024 ** 3 };
+const machine = {
+  hostname: 'worker-1',
+  address: '10.0.0.2',
+  cpus: 2,
+  memoryBytes: 4 * 1024 ** 3,
+  storageBytes: 100 * 1024 ** 3,
+  release: releaseNamed(CURRENT),
+};
 const crypto = createCrypto(seededRandom('configuration'));
 
 function filesWith(text: string): Files {
@@ -173,4 +181,93 @@ describe('a mistake in the settings', () => {
 it("takes the last --node-ip, so KUBELET_EXTRA_ARGS overrides kubeadm's", () => {
   const flags = ['--node-ip=10.0.0.2', '--node-ip=10.0.0.77'];
   expect(readSettings(flags, filesWith(''), { ...machine, extraAddresses: ['10.0.0.77'] }).nodeIp).toBe('10.0.0.77');
+});
+
+function read(text: string, ...flags: string[]) {
+  const warnings: string[] = [];
+  return { ...readSettings([`--config=${PATH}`, ...flags], filesWith(text), machine, (message) => void warnings.push(message)), warnings };
+}
+
+describe('the settings', () => {
+  it('have secure defaults with a configuration file', () => {
+    expect(read('maxPods: 0\nsyncFrequency: 0s\naddress: ""')).toMatchObject({
+      ...{ nodeName: 'worker-1', nodeIp: '10.0.0.2', address: '0.0.0.0', port: 10250, healthzPort: 10248, readOnlyPort: 0 },
+      ...{ allowsAnonymous: false, acceptsTokens: true, authorizationMode: 'Webhook', hasServer: true, hasGivenCertificate: false },
+      ...{ registersNode: true, rotatesCertificates: false, requestsServingCertificate: false, hasCloudProvider: false },
+      ...{ maxPods: 110, syncFrequencyMs: 60_000, maxRestartDelayMs: 300_000, failsWithSwap: true, warnings: [] },
+    });
+  });
+
+  it('have the legacy defaults without one', () => {
+    const settings = readSettings([], filesWith(''), machine);
+    expect(settings).toMatchObject({ allowsAnonymous: true, acceptsTokens: false, authorizationMode: 'AlwaysAllow', readOnlyPort: 10255 });
+  });
+
+  it.each<[string, object]>([
+    ['healthzPort: 0', { healthzPort: 0 }],
+    ['healthzPort: 65535\nreadOnlyPort: 0', { healthzPort: 65_535 }],
+    ['podsPerCore: 10', { maxPods: 20 }],
+    ['syncFrequency: 1ms', { syncFrequencyMs: 100 }],
+    ['address: "::"', { address: '0.0.0.0' }],
+    ['clusterDNS: [10.96.0.10, "fd00::a"]', { clusterDns: ['10.96.0.10', 'fd00::a'] }],
+    ['registerNode: false\nenableServer: false', { registersNode: false, hasServer: false }],
+    ['rotateCertificates: true\nserverTLSBootstrap: true', { rotatesCertificates: true, requestsServingCertificate: true }],
+    ['tlsPrivateKeyFile: /key', { hasGivenCertificate: true, keyPath: '/key' }],
+    ['staticPodPath: pods\nresolvConf: ""', { staticPodPath: '/var/lib/kubelet/pods', resolvConfPath: '' }],
+    ['authentication: {x509: {clientCAFile: ca.crt}}', { clientCaPath: '/var/lib/kubelet/ca.crt' }],
+    ['crashLoopBackOff: {maxContainerRestartPeriod: 1s}', { maxRestartDelayMs: 1000 }],
+  ])('follow %j', (text, expected) => {
+    expect(read(text)).toMatchObject({ ...expected, warnings: [] });
+  });
+
+  it.each<[string, object]>([
+    ['--hostname-override=Edge-1', { nodeName: 'edge-1' }],
+    ['--cloud-provider=external', { hasCloudProvider: true }],
+    ['--node-labels=disk=ssd,node.kubernetes.io/pool=', { nodeLabels: { disk: 'ssd', 'node.kubernetes.io/pool': '' } }],
+    ['--node-ip=0.0.0.0', { nodeIp: '10.0.0.2' }],
+    ['--max_pods=3', { maxPods: 3 }],
+  ])('follow %s', (flag, expected) => {
+    expect(read('', flag)).toMatchObject({ ...expected, warnings: [] });
+  });
+
+  it('ignore crashLoopBackOff if its feature gate is off', () => {
+    expect(read('crashLoopBackOff: {maxContainerRestartPeriod: 1s}\nfeatureGates: {KubeletCrashLoopBackOffMax: false}')).toMatchObject({
+      maxRestartDelayMs: 300_000,
+      warnings: [`"crashLoopBackOff" in ${PATH} has no effect in this lab`],
+    });
+  });
+
+  it.each([
+    ['--event-qps=5', 'Flag --event-qps has no effect in this lab'],
+    ['--cgroup-driver=none', 'The cgroup driver "none" has no effect in this lab'],
+    ['--node-ip=abc', '"Could not parse some node IP(s), ignoring them" IPs=["abc"]'],
+  ])('come with a warning for %s', (flag, warning) => {
+    expect(read('', flag).warnings).toEqual([warning]);
+  });
+
+  it.each([
+    ['--config=/none', 'error: open /none: no such file or directory'],
+    ['--config=/etc', 'error: read /etc: is a directory'],
+    ['--config=/etc/kubernetes/not-a-ca', 'failed to decode: json: cannot unmarshal string into Go value'],
+    ['start', 'unknown command start'],
+    [
+      '--feature-gates=AtomicFIFO=true',
+      'failed to set feature gates from initial flags-based config: unrecognized feature gate: AtomicFIFO',
+    ],
+    ['--port=-1', 'error: invalid configuration: port (--port) -1 must be between 1 and 65535, inclusive, path'],
+    ['--read-only-port=65536', 'readOnlyPort (--read-only-port) 65536 must be between 1 and 65535'],
+    ['--max-pods=-1', 'maxPods (--max-pods) -1 must not be a negative number'],
+  ])('are refused for %s', (flag, message) => {
+    expect(() => read('', flag)).toThrow(message);
+  });
+
+  it.each([
+    ['a: [', 'failed to decode: yaml: '],
+    ['nodeLeaseDurationSeconds: -1', 'nodeLeaseDurationSeconds must be greater than 0'],
+    ['crashLoopBackOff: {maxContainerRestartPeriod: 500ms}', '(got: 0.5 seconds) must be set between 1s and 300s'],
+    ['crashLoopBackOff: {maxContainerRestartPeriod: 301s}', '(got: 301 seconds) must be set between 1s and 300s'],
+    ['kubeAPIQPS: -1\nmaxPods: -2', '[invalid configuration: kubeAPIQPS (--kube-api-qps) -1 must not be a negative number, invalid'],
+  ])('are refused for %j', (text, message) => {
+    expect(() => read(text)).toThrow(message);
+  });
 });

@@ -147,3 +147,14 @@ describe('the fields of a pod', () => {
     );
   });
 });
+
+it.each([
+  [{ securityContext: { sysctls: [{ name: 'net.ipv4.ip_unprivileged_port_start', value: '0' }] } }, []],
+  [{ securityContext: { sysctls: [{ name: 'net.ipv4.ip_unprivileged_port_start', value: '80' }] } }, ['securityContext.sysctls']],
+  [{ securityContext: { sysctls: [{ name: 'kernel.shm_rmid_forced', value: '0' }] } }, ['securityContext.sysctls']],
+  [{ securityContext: { seLinuxOptions: { level: 's0' } } }, ['securityContext.seLinuxOptions']],
+  [{ containers: [{ command: ['/opt/bin/flanneld'], securityContext: { capabilities: { add: ['NET_ADMIN'] } } }] }, []],
+  [{ containers: [{ securityContext: { capabilities: { add: ['NET_ADMIN'] } } }] }, ['securityContext.capabilities.add']],
+])('%j gets notices for %j', (spec, fields) => {
+  expect(noticesOf(spec).map((notice) => notice.split(' ')[2])).toEqual(fields);
+});

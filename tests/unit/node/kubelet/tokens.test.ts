@@ -24,3 +24,46 @@ it.each([
   kubeletMs = serverMs = startMs + minutes * MINUTE_MS;
   expect(await tokens.get(pod, {})).toBe(expected);
 });
+
+function setUp() {
+  const state = { nowMs: 0, isDown: false };
+  const requests: unknown[] = [];
+  const json = async (request: unknown) => {
+    if (state.isDown) throw new Error('connection refused');
+    const expirationTimestamp = new Date(state.nowMs + 60 * MINUTE_MS).toISOString();
+    return { status: { token: `token-${requests.push(request)}`, expirationTimestamp } };
+  };
+  return { state, requests, tokens: createTokens({ json } as unknown as RestClient, { wallMs: () => state.nowMs } as Clock) };
+}
+
+it("requests a token for the pod's ServiceAccount that is bound to the pod", async () => {
+  const { tokens, requests } = setUp();
+  const own = { metadata: { name: 'web', namespace: 'shop', uid: '1' }, spec: { serviceAccountName: 'app' } } as Pod;
+  await tokens.get(own, { audience: 'vault', expirationSeconds: 600 });
+  await tokens.get({ metadata: own.metadata } as Pod, {});
+  const boundObjectRef = { apiVersion: 'v1', kind: 'Pod', name: 'web', uid: '1' };
+  expect(requests).toMatchObject([
+    {
+      path: '/api/v1/namespaces/shop/serviceaccounts/app/token',
+      body: { spec: { audiences: ['vault'], expirationSeconds: 600, boundObjectRef } },
+    },
+    { path: '/api/v1/namespaces/shop/serviceaccounts/default/token', body: { spec: { audiences: [], expirationSeconds: 3600 } } },
+  ]);
+});
+
+it('keeps a token that cannot be refreshed until it expires', async () => {
+  const { tokens, state } = setUp();
+  await tokens.get(pod, {});
+  Object.assign(state, { isDown: true, nowMs: 60 * MINUTE_MS - 1 });
+  expect(await tokens.get(pod, {})).toBe('token-1');
+  state.nowMs++;
+  await expect(tokens.get(pod, {})).rejects.toThrow('connection refused');
+});
+
+it("drops only a removed pod's tokens", async () => {
+  const { tokens } = setUp();
+  const getBoth = async () => [await tokens.get(pod, {}), await tokens.get({ metadata: { name: 'db', uid: '12' } } as Pod, {})];
+  await getBoth();
+  tokens.forget('1');
+  expect(await getBoth()).toEqual(['token-3', 'token-2']);
+});

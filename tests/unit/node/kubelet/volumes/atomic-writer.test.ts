@@ -33,4 +33,43 @@ describe('the files of a projection', () => {
     expect(files.list('/v')).toEqual(['..2026_01_05_09_02_00.000000000', '..data', 'a.txt']);
     expect(files.readText('/v/a.txt')).toBe('changed');
   });
+
+  it.each([
+    ['content', file('new'), undefined, { mode: 0o644, uid: 0, gid: 0 }],
+    ['mode', { ...file('one'), mode: 0o400 }, undefined, { mode: 0o400 }],
+    ['owner', { ...file('one'), uid: 7 }, undefined, { uid: 7 }],
+    ['group', file('one'), 9, { mode: 0o644, gid: 9 }],
+    ['mode and group', { ...file('one'), mode: 0o600 }, 9, { mode: 0o640, gid: 9 }],
+  ])('are rewritten if the %s of one changes, even in the same millisecond', (_, changed, gid, stat) => {
+    writeProjection(files, '/v', new Map([...first, ['a.txt', changed]]), Date.UTC(2026, 0, 5, 9, 0, 13, 123), gid);
+    expect(files.list('/v')).toEqual(['..2026_01_05_09_00_13.1230000001', '..data', 'a.txt', 'deep']);
+    expect([files.readText('/v/a.txt'), files.stat('/v/a.txt')]).toMatchObject([changed.content, stat]);
+  });
+
+  it('lose a file from a subdirectory', () => {
+    writeProjection(files, '/v', new Map([...first, ['deep/c.txt', file('three')]]), 1);
+    writeProjection(files, '/v', first, 2);
+    expect(files.list('/v/deep')).toEqual(['b.txt']);
+  });
+
+  it('are compared byte by byte if they are binary', () => {
+    const write = (byte: number, nowMs: number): string => {
+      writeProjection(files, '/v', new Map([['key', { content: Uint8Array.of(byte), mode: 0o644 }]]), nowMs);
+      return files.readLink('/v/..data').slice(-9, -6);
+    };
+    expect([write(255, 1), write(255, 2), write(254, 3)]).toEqual(['001', '001', '003']);
+  });
+
+  it('are in setgid directories with an fsGroup', () => {
+    writeProjection(files, '/new/v', first, 0, 9);
+    expect(['/new/v', '/new/v/..data', '/new/v/deep'].map((path) => files.stat(path))).toMatchObject(
+      Array(3).fill({ mode: 0o2755, gid: 9 }),
+    );
+  });
+
+  it('are updated after an interrupted update', () => {
+    files.symlink('gone', '/v/..data_tmp');
+    writeProjection(files, '/v', new Map([['a.txt', file('changed')]]), 0);
+    expect(files.readText('/v/a.txt')).toBe('changed');
+  });
 });
