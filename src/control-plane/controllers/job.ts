@@ -27,7 +27,7 @@ export const jobController: ManagerController = defineController({
     return {
       watches: [watchObjects(jobs), watchOwnedPods(pods, 'Job', expectations, adopters)],
       async reconcile(key) {
-        const { isFailed, isFinished, TRACKING, ...loaded } = await context.load(loadSync);
+        const { isFinished, TRACKING, ...loaded } = await context.load(loadSync);
         sync ??= loaded.jobSync(context, { client, events, expectations });
         const job = jobs.lister.get(key);
         const owned = pods.lister
@@ -36,10 +36,7 @@ export const jobController: ManagerController = defineController({
         if (!job || job.metadata.deletionTimestamp || isFinished(job)) {
           expectations.forget(key);
           // A deleted or finished Job no longer counts pods, so remove their tracking finalizers.
-          const held = owned.filter(
-            (pod) => pod.metadata.finalizers?.includes(TRACKING) && (!job || isFailed(pod) || pod.status?.phase === 'Succeeded'),
-          );
-          for (const pod of held) {
+          for (const pod of owned.filter(({ metadata }) => metadata.finalizers?.includes(TRACKING))) {
             await client
               .patch(resources.pods, pod.metadata.name, pod.metadata.namespace, 'merge', {
                 metadata: { finalizers: (pod.metadata.finalizers ?? []).filter((name) => name !== TRACKING) },

@@ -36,9 +36,9 @@ const hasFinalizer = (pod: Pod): boolean => (pod.metadata.finalizers ?? []).incl
 export const replacesOnlyFailed = (job: Job): boolean => job.spec?.podReplacementPolicy === 'Failed';
 
 /** Whether a pod counts as failed. That includes a pod that is deleted before it succeeds, unless podReplacementPolicy is Failed. */
-export const isFailed = (pod: Pod, job?: Job): boolean =>
+export const isFailed = (pod: Pod, job: Job): boolean =>
   pod.status?.phase === 'Failed' ||
-  Boolean(pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && !(job && replacesOnlyFailed(job)));
+  Boolean(pod.metadata.deletionTimestamp && pod.status?.phase !== 'Succeeded' && !replacesOnlyFailed(job));
 
 /** The number of earlier failures for the pod's index. */
 export const earlierFailures = (pod: Pod): number => Number(pod.metadata.annotations?.[INDEX_FAILURES] ?? 0) || 0;

@@ -138,4 +138,4 @@ export function jobSync(context: ManagerContext, control: PodControl) {
   };
 }
 
-export { isFailed, TRACKING } from './accounting.ts';
+export { TRACKING } from './accounting.ts';

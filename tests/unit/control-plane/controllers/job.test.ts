@@ -7,11 +7,11 @@ import { Bench, CONFLICT, DENIED, GONE, objectOf, podOf, terminating } from './w
 const ended = (type: string, status = 'True') => jobOf({}, { conditions: [{ type, status }] });
 
 it.each([
-  ['is gone', [], ['running', 'succeeded', 'failed', 'deleted']],
-  ['is terminating', [jobOf({}, {}, terminating)], ['succeeded', 'failed', 'deleted']],
-  ['is complete', [ended('Complete')], ['succeeded', 'failed', 'deleted']],
-  ['has failed', [ended('Failed')], ['succeeded', 'failed', 'deleted']],
-])('only removes tracking finalizers when the Job %s', async (_title, jobs, released) => {
+  ['is gone', []],
+  ['is terminating', [jobOf({}, {}, terminating)]],
+  ['is complete', [ended('Complete')]],
+  ['has failed', [ended('Failed')]],
+])('only removes tracking finalizers when the Job %s', async (_title, jobs) => {
   const bench = new Bench(jobController, [
     ...jobs,
     jobPod('running', 'Ready'),
@@ -22,6 +22,7 @@ it.each([
     jobPod('of-other-job', 'Failed', { owner: objectOf('jobs', 'other') }),
     jobPod('of-other-kind', 'Failed', { owner: objectOf('replicasets', 'web') }),
   ]);
+  const released = ['running', 'succeeded', 'failed', 'deleted'];
   expect(await bench.sync()).toEqual({ writes: released.map((name) => `patch Pod ${name}`), events: [] });
   expect(bench.get<Pod>('Pod', 'succeeded').metadata.finalizers).toEqual(['example.com/hold']);
 });
