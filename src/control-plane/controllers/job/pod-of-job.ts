@@ -31,7 +31,7 @@ export function podOf(job: Job, index: number | undefined, replaced: Pod | undef
     const counts = replaced !== undefined && failureDecision(job, replaced)?.action !== 'Ignore';
     pod.metadata.annotations[INDEX_FAILURES] = String(replaced ? earlierFailures(replaced) + (counts ? 1 : 0) : 0);
   }
-  pod.spec!.hostname ??= `${job.metadata.name}-${index}`;
+  pod.spec!.hostname = `${job.metadata.name}-${index}`;
   for (const container of [...(pod.spec!.initContainers ?? []), ...(pod.spec!.containers ?? [])]) addVariable(container);
   return pod;
 }

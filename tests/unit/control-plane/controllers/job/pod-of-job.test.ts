@@ -12,6 +12,7 @@ it('gives a pod its index as name, label, annotation and hostname, and as a vari
   const own = { name: 'JOB_COMPLETION_INDEX', value: '7' };
   const added = { name: 'JOB_COMPLETION_INDEX', valueFrom: { fieldRef: { fieldPath: `metadata.labels['${INDEX}']` } } };
   const template = templateOf('busybox', {
+    hostname: 'replaced',
     initContainers: [
       { name: 'a', env: [own] },
       { name: 'b', env: [{ name: 'OTHER' }] },
