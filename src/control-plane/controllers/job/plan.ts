@@ -1,6 +1,7 @@
 /** Pure functions that decide whether a Job has succeeded or failed, how many pods should run, and with which completion indexes. */
 import { isPodTerminal, type Job, type Pod } from '#api';
-import { asDouble, parseTime } from '#apimachinery';
+import { asDouble, maybeParseTime, parseTime } from '#apimachinery';
+import { inDeletionOrder } from '../workloads/deletion-order.ts';
 import { BURST_REPLICAS, isPodActive } from '../workloads/pod-control.ts';
 import { earlierFailures, isFailed, replacesOnlyFailed, totalOf, type Accounting } from './accounting.ts';
 import { indexOf, isIndexed, nextIndexes, surplusPods } from './indexes.ts';
@@ -45,8 +46,8 @@ export function jobVerdict(job: Job, accounting: Accounting, pods: readonly Pod[
   if (ending) return failedFor('PodFailurePolicy', ending.message);
   if (failed > backoffLimit || isPastRestarts(job, pods))
     return failedFor('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
-  const started = job.status?.startTime as string | undefined;
-  if (activeDeadlineSeconds && started && !job.spec?.suspend && nowMs - parseTime(started) >= asDouble(activeDeadlineSeconds) * 1000)
+  const activeMs = nowMs - (maybeParseTime(job.status?.startTime) ?? nowMs);
+  if (!job.spec?.suspend && activeMs >= asDouble(activeDeadlineSeconds ?? Infinity) * 1000)
     return failedFor('DeadlineExceeded', 'Job was active longer than specified deadline');
   const ofIndexes = isIndexed(job) ? indexedJobVerdict(job, accounting) : undefined;
   if (ofIndexes) return ofIndexes;
@@ -84,12 +85,12 @@ function endOf(pod: Pod, nowMs: number): number {
 
 const backOffMs = (failures: number): number => Math.min(BASE_BACK_OFF_MS * 2 ** (failures - 1), MAX_BACK_OFF_MS);
 
-/** How long to wait before the next pod after failures: 10 s, 20 s, 40 s … from the end of the last failed pod. */
-function retryDelayMs(pods: readonly Pod[], failed: number, nowMs: number): number {
-  if (failed === 0) return 0;
-  const ends = pods.filter(({ status }) => status?.phase === 'Failed').map((pod) => endOf(pod, nowMs));
-  if (!ends.length) return 0;
-  return Math.max(0, Math.max(...ends) + backOffMs(failed) - nowMs);
+/** How long to wait before the next pod: 10 s, 20 s, 40 s … from the end of the last failed pod. A success resets the backoff. */
+function retryDelayMs(pods: readonly Pod[], nowMs: number): number {
+  const endsOf = (phase: string): number[] => pods.filter(({ status }) => status?.phase === phase).map((pod) => endOf(pod, nowMs));
+  const lastSuccessMs = Math.max(...endsOf('Succeeded'));
+  const ends = endsOf('Failed').filter((endMs) => endMs > lastSuccessMs);
+  return ends.length ? Math.max(0, Math.max(...ends) + backOffMs(ends.length) - nowMs) : 0;
 }
 
 /** Returns the indexes to run now, and the shortest remaining per-index backoff. `holders` are the pods that still occupy their index. */
@@ -120,10 +121,11 @@ export function planPods(job: Job, accounting: Accounting, pods: readonly Pod[],
   const surplus = isIndexed(job) ? surplusPods(active, job.spec?.completions ?? 0, finishedIndexes) : [];
   const kept = active.filter((pod) => !surplus.includes(pod));
   const difference = wantedPods(job, accounting, kept.length) - kept.length;
-  if (difference <= 0) return { create: [], remove: difference < 0 ? [...surplus, ...kept.slice(difference)] : surplus, waitMs: 0 };
+  if (difference === 0) return { create: [], remove: surplus, waitMs: 0 };
+  if (difference < 0) return { create: [], remove: [...surplus, ...inDeletionOrder(kept).slice(0, -difference)], waitMs: 0 };
   const count = Math.min(BURST_REPLICAS, Math.max(0, difference - terminating.length));
   const isPerIndex = job.spec?.backoffLimitPerIndex !== undefined;
-  const waitMs = isPerIndex ? 0 : retryDelayMs(pods, totalOf(accounting).failed, nowMs);
+  const waitMs = isPerIndex ? 0 : retryDelayMs(pods, nowMs);
   if (waitMs > 0) return { create: [], remove: surplus, waitMs };
   if (!isIndexed(job)) return { create: Array.from({ length: count }, () => undefined), remove: surplus, waitMs: 0 };
   return { ...planIndexes(job, accounting, [...kept, ...terminating], count, nowMs), remove: surplus };

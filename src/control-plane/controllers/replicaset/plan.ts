@@ -1,8 +1,8 @@
 /** Pure functions for ReplicaSets and ReplicationControllers: they plan which pods to create and delete, and compute the status. */
 import type { Pod, ReplicaSet, ReplicationController } from '#api';
 import { formatTime, setCondition, type Condition } from '#apimachinery';
+import { inDeletionOrder } from '../workloads/deletion-order.ts';
 import { BURST_REPLICAS, untilAvailableMs } from '../workloads/pod-control.ts';
-import { inDeletionOrder } from './deletion-order.ts';
 
 /** A ReplicaSet or a ReplicationController. They differ only in the format of their selectors. */
 export type Replicated = ReplicaSet | ReplicationController;

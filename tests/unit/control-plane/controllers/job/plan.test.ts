@@ -24,6 +24,7 @@ describe('the verdict', () => {
     [{ activeDeadlineSeconds: 60 }, { startTime: ago(60) }, [], 'Failed DeadlineExceeded: Job was active longer than specified deadline'],
     [{ activeDeadlineSeconds: 60, suspend: true }, { startTime: ago(60) }, [], undefined],
     [{ activeDeadlineSeconds: 60 }, {}, [], undefined],
+    [{ activeDeadlineSeconds: 0 }, {}, [], 'Failed DeadlineExceeded: Job was active longer than specified deadline'],
     [onExit42('Count'), {}, [jobPod('a', 'Failed', exited(42))], undefined],
     [onExit42('FailJob'), {}, [jobPod('a', 'Running', exited(42))], undefined],
     [
@@ -81,12 +82,22 @@ describe('the plan', () => {
   const endedAt = (...seconds: number[]) => ({
     status: { containerStatuses: seconds.map((each) => ({ state: { terminated: { finishedAt: ago(each) } } })) },
   });
+  const failures = (count: number, seconds: number): Pod[] =>
+    Array.from({ length: count }, (_, at) => jobPod(`f${seconds}-${at}`, 'Failed', endedAt(seconds)));
+  const cheap = { annotations: { 'controller.kubernetes.io/pod-deletion-cost': '-1' } };
 
   it.each<[string, object, object, Pod[], object]>([
     ['starts as many pods as parallelism allows', {}, {}, [], { create: TWO }],
     ['leaves enough pods alone', {}, {}, running(2), {}],
     ['starts no more pods than completions remain', {}, { succeeded: 2 }, [], { create: ONE }],
-    ['deletes pods beyond the remaining completions', {}, { succeeded: 2 }, running(2), { remove: ['r1'] }],
+    ['deletes pods beyond the remaining completions', {}, { succeeded: 2 }, running(2), { remove: ['r0'] }],
+    [
+      'deletes pending and unready pods first, whatever their pod-deletion-cost',
+      { parallelism: 1 },
+      {},
+      [jobPod('a', 'Running'), jobPod('b', 'Pending'), jobPod('c', 'Ready'), jobPod('d', 'Ready', cheap)],
+      { remove: ['b', 'a', 'c'] },
+    ],
     ['deletes all pods of a suspended Job', { suspend: true }, {}, running(2), { remove: ['r0', 'r1'] }],
     ['fills a work queue up to parallelism', { completions: undefined }, {}, [], { create: TWO }],
     ["lets a work queue's pods finish after the first success", { completions: null }, { succeeded: 1 }, running(1), {}],
@@ -115,11 +126,18 @@ describe('the plan', () => {
     ],
     ['waits 10 seconds after the last container failed', {}, {}, [jobPod('a', 'Failed', endedAt(3, 8))], { waitMs: 7_000 }],
     ['starts pods when the backoff ends', {}, {}, [jobPod('a', 'Failed', endedAt(10))], { create: TWO }],
-    ['doubles the backoff with each failure', {}, { failed: 2 }, [jobPod('a', 'Failed', endedAt(0))], { waitMs: 40_000 }],
-    ['waits at most 10 minutes', {}, { failed: 20 }, [jobPod('a', 'Failed', endedAt(0))], { waitMs: 600_000 }],
-    ['counts from the Ready condition if no container ran', {}, { failed: 1 }, [jobPod('a', 'Failed')], { waitMs: 10_000 }],
-    ["doesn't wait once the failed pods are gone", {}, { failed: 5 }, running(1), { create: ONE }],
-    ["doesn't wait after an ignored failure", {}, {}, [jobPod('a', 'Failed', { ...endedAt(0), finalizers: [] })], { create: TWO }],
+    ['doubles the backoff with each failure', {}, {}, [...failures(2, 30), ...failures(1, 0)], { waitMs: 40_000 }],
+    ['waits at most 10 minutes', {}, {}, failures(7, 0), { waitMs: 600_000 }],
+    ['counts from the Ready condition if no container ran', {}, {}, [...failures(1, 30), jobPod('a', 'Failed')], { waitMs: 10_000 }],
+    ['ends the backoff with a success', {}, {}, [...failures(2, 5), jobPod('a', 'Succeeded', endedAt(5))], { create: TWO }],
+    [
+      'counts only the failures since the last success',
+      {},
+      {},
+      [...failures(2, 9), jobPod('a', 'Succeeded', endedAt(5)), ...failures(1, 0)],
+      { waitMs: 10_000 },
+    ],
+    ['waits after an ignored failure too', {}, {}, [jobPod('a', 'Failed', { ...endedAt(0), finalizers: [] })], { waitMs: 10_000 }],
     [
       'runs the lowest indexes that are neither finished nor running',
       { ...PER_INDEX, completions: 9, parallelism: 3 },

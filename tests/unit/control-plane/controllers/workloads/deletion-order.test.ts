@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { Pod } from '#api';
-import { inDeletionOrder } from '../../../../../src/control-plane/controllers/replicaset/deletion-order.ts';
+import { inDeletionOrder } from '../../../../../src/control-plane/controllers/workloads/deletion-order.ts';
 
 const [EARLY, LATE] = ['2026-01-05T09:00:00Z', '2026-01-05T10:00:00Z'];
 
