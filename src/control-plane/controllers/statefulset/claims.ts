@@ -8,7 +8,7 @@ import { claimsOf } from './pods.ts';
 type OwnerReferences = NonNullable<KubeObject['metadata']['ownerReferences']>;
 
 /** Returns a claim's desired owners. A condemned pod is outside the set's ordinal range. */
-export function claimOwners(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim, isCondemned: boolean): OwnerReferences {
+function claimOwners(set: StatefulSet, pod: Pod, claim: PersistentVolumeClaim, isCondemned: boolean): OwnerReferences {
   const { whenDeleted, whenScaled } = set.spec?.persistentVolumeClaimRetentionPolicy ?? {};
   const isOwnedByPod = whenScaled === 'Delete' && isCondemned;
   const isOwnedBySet = whenDeleted === 'Delete' && !isOwnedByPod;

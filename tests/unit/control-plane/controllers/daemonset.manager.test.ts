@@ -2,11 +2,12 @@
 import { describe, expect, it } from 'vitest';
 import type { ControllerRevision, DaemonSet, Pod } from '#api';
 import { nodeOf } from '../../kubernetes/client/fake-api.ts';
-import { cluster, template, update } from './workload-bench.ts';
+import { updateSpec, workloadCluster } from './manager-bench.ts';
+import { templateOf } from './workloads/bench.ts';
 
 describe('the daemonset controller', () => {
   it('runs one pod on every node that should have one, also on nodes that come later, and replaces old ones', async () => {
-    const { api, settle } = await cluster('daemon');
+    const { api, settle } = await workloadCluster('daemon');
     api.put(nodeOf('a'));
     api.put(nodeOf('b', { taints: [{ key: 'special', effect: 'NoSchedule' }] }));
     api.put({
@@ -15,7 +16,7 @@ describe('the daemonset controller', () => {
       metadata: { name: 'web', namespace: 'default' },
       spec: {
         selector: { matchLabels: { app: 'web' } },
-        template: template('agent:1'),
+        template: templateOf('agent:1'),
         updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: 1 } },
       },
     });
@@ -40,7 +41,7 @@ describe('the daemonset controller', () => {
       updatedNumberScheduled: 2,
       numberMisscheduled: 0,
     });
-    update(api, 'daemonsets', (spec) => ({ ...spec, template: template('agent:2') }));
+    updateSpec(api, 'daemonsets', (spec) => ({ ...spec, template: templateOf('agent:2') }));
     await settle(6);
     expect(api.list<Pod>('pods').map(({ spec }) => spec!.containers[0]!.image)).toEqual(['agent:2', 'agent:2']);
     expect(targets()).toEqual(['a', 'c']);

@@ -1,7 +1,8 @@
 /** The Deployment and ReplicaSet controllers together inside kube-controller-manager, with real watches and work queues. */
 import { describe, expect, it } from 'vitest';
 import type { Deployment, Event, Pod, ReplicaSet } from '#api';
-import { cluster, kubelet, template, update } from './workload-bench.ts';
+import { startPods, updateSpec, workloadCluster } from './manager-bench.ts';
+import { templateOf } from './workloads/bench.ts';
 
 const deploymentOf = (image: string, replicas: number, extra: Record<string, unknown> = {}) => ({
   apiVersion: 'apps/v1',
@@ -10,7 +11,7 @@ const deploymentOf = (image: string, replicas: number, extra: Record<string, unk
   spec: {
     replicas,
     selector: { matchLabels: { app: 'web' } },
-    template: template(image),
+    template: templateOf(image),
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: '25%', maxUnavailable: '25%' } },
     progressDeadlineSeconds: 600,
     revisionHistoryLimit: 10,
@@ -19,8 +20,8 @@ const deploymentOf = (image: string, replicas: number, extra: Record<string, unk
 });
 
 describe('the deployment controller', () => {
-  it('makes a ReplicaSet of the template and tells of it in the real words', async () => {
-    const { api, settle } = await cluster('deploy');
+  it('creates a ReplicaSet from the template, and reports it in conditions and Events', async () => {
+    const { api, settle } = await workloadCluster('deploy');
     api.put(deploymentOf('nginx:1', 3));
     await settle(5);
     const [replicaset] = api.list<ReplicaSet>('replicasets');
@@ -43,22 +44,22 @@ describe('the deployment controller', () => {
   });
 
   it('rolls a new image out without ever having too few or too many pods, and back to the old ReplicaSet', async () => {
-    const { api, simulation, settle } = await cluster('roll');
+    const { api, simulation, settle } = await workloadCluster('roll');
     api.put(deploymentOf('nginx:1', 4));
     await settle(5);
-    update(api, 'deployments', (spec) => ({ ...spec, template: template('nginx:2') }));
+    updateSpec(api, 'deployments', (spec) => ({ ...spec, template: templateOf('nginx:2') }));
     const ready = () => api.list<Pod>('pods').filter(({ status }) => status?.phase === 'Running').length;
     const images = () => [...new Set(api.list<Pod>('pods').map(({ spec }) => spec!.containers[0]!.image))];
     for (let at = 0; at < 40 && !(images().length === 1 && images()[0] === 'nginx:2' && ready() === 4); at++) {
       await simulation.run(200);
       expect(ready()).toBeGreaterThanOrEqual(3);
       expect(api.list('pods').length).toBeLessThanOrEqual(5);
-      kubelet(api, simulation.nowMs);
+      startPods(api, simulation.nowMs);
     }
     await settle(3);
     expect(images()).toEqual(['nginx:2']);
     expect(api.get<Deployment>('deployments', 'default/web')?.metadata.annotations?.['deployment.kubernetes.io/revision']).toBe('2');
-    update(api, 'deployments', (spec) => ({ ...spec, template: template('nginx:1') }));
+    updateSpec(api, 'deployments', (spec) => ({ ...spec, template: templateOf('nginx:1') }));
     await settle(12);
     expect(images()).toEqual(['nginx:1']);
     expect(api.list('replicasets').length).toBe(2);
@@ -70,13 +71,13 @@ describe('the deployment controller', () => {
   });
 
   it('stops a rollout whose new pods never become ready, keeping what is available', async () => {
-    const { api, simulation } = await cluster('stuck');
+    const { api, simulation } = await workloadCluster('stuck');
     api.put(deploymentOf('nginx:1', 4));
     for (let at = 0; at < 5; at++) {
       await simulation.run(1_000);
-      kubelet(api, simulation.nowMs);
+      startPods(api, simulation.nowMs);
     }
-    update(api, 'deployments', (spec) => ({ ...spec, template: template('nginx:broken'), progressDeadlineSeconds: 60 }));
+    updateSpec(api, 'deployments', (spec) => ({ ...spec, template: templateOf('nginx:broken'), progressDeadlineSeconds: 60 }));
     await simulation.run(90_000);
     expect(api.list<Pod>('pods').filter(({ status }) => status?.phase === 'Running').length).toBe(3);
     expect(api.get<Deployment>('deployments', 'default/web')?.status?.conditions?.find(({ type }) => type === 'Progressing')).toMatchObject(
@@ -85,10 +86,10 @@ describe('the deployment controller', () => {
   });
 
   it('scales down by deleting, and replaces a deleted pod', async () => {
-    const { api, settle } = await cluster('scale');
+    const { api, settle } = await workloadCluster('scale');
     api.put(deploymentOf('nginx:1', 5));
     await settle(5);
-    update(api, 'deployments', (spec) => ({ ...spec, replicas: 2 }));
+    updateSpec(api, 'deployments', (spec) => ({ ...spec, replicas: 2 }));
     await settle(3);
     expect(api.list('pods').length).toBe(2);
     const victim = api.list<Pod>('pods')[0]!;

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Event, Job, Pod } from '#api';
 import type { FakeApi } from '../../kubernetes/client/fake-api.ts';
-import { cluster } from './workload-bench.ts';
+import { workloadCluster } from './manager-bench.ts';
 
 describe('the job controller', () => {
   const jobOf = (extra: Record<string, unknown>) => ({
@@ -26,7 +26,7 @@ describe('the job controller', () => {
   };
 
   it('counts each success once and completes', async () => {
-    const { api, settle } = await cluster('job');
+    const { api, settle } = await workloadCluster('job');
     api.put(jobOf({}));
     await settle(2);
     expect(api.get<Job>('jobs', 'default/web')?.status).toMatchObject({ active: 1, ready: 1 });
@@ -44,8 +44,8 @@ describe('the job controller', () => {
     expect(api.list<Event>('events').map(({ reason, message }) => `${reason}: ${message}`)).toContain('Completed: Job completed');
   });
 
-  it('tries again with back-off and fails beyond the limit', async () => {
-    const { api, settle } = await cluster('job-fails');
+  it('retries after a backoff, and fails beyond backoffLimit', async () => {
+    const { api, settle } = await workloadCluster('job-fails');
     api.put(jobOf({}));
     await settle(2);
     end(api, 'Failed');

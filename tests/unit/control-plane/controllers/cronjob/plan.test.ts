@@ -18,7 +18,7 @@ const due = (cronJob: CronJob, now: string): { due?: string; tooMany: boolean; n
 };
 
 describe('when a CronJob is due', () => {
-  it('is at the first time after it was made', () => {
+  it('is at the first time after its creation', () => {
     expect(due(cronJobOf(), '2026-01-01T00:04:59Z')).toEqual({ due: undefined, next: '2026-01-01T00:05', tooMany: false });
     expect(due(cronJobOf(), '2026-01-01T00:05:00Z')).toEqual({ due: '2026-01-01T00:05', next: '2026-01-01T00:10', tooMany: false });
   });
@@ -49,7 +49,7 @@ describe('when a CronJob is due', () => {
   });
 });
 
-it('a Job is named after the minute it was due, so that it is made once', () => {
+it('a Job is named after the minute it was due, so that a retry creates no duplicate', () => {
   const job = jobOf(cronJobOf(), Date.parse('2026-01-01T00:05:00Z'));
   expect(job.metadata).toMatchObject({
     name: `tick-${Date.parse('2026-01-01T00:05:00Z') / 60_000}`,
@@ -68,14 +68,14 @@ describe('of the Jobs a CronJob owns', () => {
   const reviewed = (names: string[], ...own: Job[]) =>
     reviewJobs(cronJobOf({}, { active: names.map((name) => ({ name, uid: name })) }), own);
 
-  it('only those it has made itself count as running', () => {
+  it('only those it has created count as active', () => {
     const { active, events } = reviewed(['made'], jobNamed('made'), jobNamed('by-hand'));
     expect(active.map(({ name }) => name)).toEqual(['made']);
     expect(events).toEqual([
       { type: 'Warning', reason: 'UnexpectedJob', message: 'Saw a job that the controller did not create or forgot: by-hand' },
     ]);
   });
-  it('those that ended or went are told of and forgotten', () => {
+  it('finished and missing ones are reported and are no longer active', () => {
     const { active, events, lastSuccessfulTime } = reviewed(['done', 'gone'], jobNamed('done', 'Complete'));
     expect([active, lastSuccessfulTime]).toEqual([[], '2026-01-01T00:06:00Z']);
     expect(events.map(({ reason, message }) => `${reason} ${message}`)).toEqual([
@@ -98,7 +98,7 @@ describe('of the Jobs a CronJob owns', () => {
   });
 });
 
-it('a schedule is kept by the clocks of its zone, in summer too', () => {
+it('a schedule follows its time zone, including daylight saving time', () => {
   const { schedule } = parseSchedule('30 2 * * *');
   const next = (zone: string, after: string): string =>
     new Date(dueTime(cronJobOf({}, { lastScheduleTime: after }), schedule!, Date.parse(after), timeZoneNamed(zone)).nextMs!)
@@ -106,7 +106,7 @@ it('a schedule is kept by the clocks of its zone, in summer too', () => {
       .slice(0, 16);
   expect(next('Europe/Berlin', '2026-01-10T00:00:00Z')).toBe('2026-01-10T01:30');
   expect(next('Europe/Berlin', '2026-07-10T00:00:00Z')).toBe('2026-07-10T00:30');
-  // Half past two does not come on the day clocks are put forward.
+  // There is no 2:30 on the day that daylight saving time starts.
   expect(next('Europe/Berlin', '2026-03-28T12:00:00Z')).toBe('2026-03-30T00:30');
   expect(next('America/New_York', '2026-01-10T00:00:00Z')).toBe('2026-01-10T07:30');
   expect(next('Asia/Kolkata', '2026-01-10T00:00:00Z')).toBe('2026-01-10T21:00');

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { failedPods } from '../../../../../src/control-plane/controllers/daemonset/failed-pods.ts';
 
 describe('daemon pods', () => {
-  it('replaces a pod that fails again and again later and later', () => {
+  it('are replaced after a backoff that doubles with each failure', () => {
     let now = 0;
     const failures = failedPods({ monotonicMs: () => now });
     const at = (ms: number): number => ((now = ms), failures.waitMs('a'));

@@ -90,10 +90,10 @@ describe('Progressing', () => {
   ])('stays as it is %s', (_title, spec, status, rollout) => expect(progressOf(spec, status, rollout)).toEqual(status.conditions[0]));
 
   it.each([
-    [2, 601, ['Available', 'Progressing']],
-    [3, 601, ['Progressing', 'Available']],
-  ])('moves to the end only on progress (%i ready before)', (readyReplicas, seconds, types) => {
-    const { conditions } = statusFor(deploymentOf({}, { ...COUNTS, ...progressing(UPDATED, seconds), readyReplicas }));
+    [2, ['Available', 'Progressing']],
+    [3, ['Progressing', 'Available']],
+  ])('moves to the end only on progress (%i ready before)', (readyReplicas, types) => {
+    const { conditions } = statusFor(deploymentOf({}, { ...COUNTS, ...LATE, readyReplicas }));
     expect(conditions?.map(({ type }) => type)).toEqual(types);
   });
 

@@ -28,7 +28,7 @@ describe('a disruption budget', () => {
     [{}, { expected: 0, desired: 0 }],
   ])('%j of 3 pods whose owners want 5', (spec, expected) => expect(expectedPods(budgetOf(spec), 3, 5)).toEqual(expected));
 
-  it('counts pods that are ready and neither going nor granted to go', () => {
+  it('counts pods that are ready and neither terminating nor evicted', () => {
     const budget = budgetOf({ minAvailable: 1 }, { disruptedPods: { granted: '2026-01-01T00:09:00Z', late: '2026-01-01T00:07:00Z' } });
     const pods = [
       podNamed('a'),
@@ -66,12 +66,12 @@ describe('a disruption budget', () => {
     expect(refusal(budgetOf({}))).toBe('The disruption budget b is still being processed by the server.');
   });
 
-  it('is named as Go prints its selector', () =>
+  it('has its selector printed as in Go', () =>
     expect(selectorText({ matchLabels: { b: '2', a: '1' }, matchExpressions: [{ key: 'k', operator: 'In', values: ['x', 'y'] }] })).toBe(
       '&LabelSelector{MatchLabels:map[string]string{a: 1,b: 2,},MatchExpressions:[]LabelSelectorRequirement{LabelSelectorRequirement{Key:k,Operator:In,Values:[x y],},},}',
     ));
 
-  it('forgets after two minutes that a pod was to go that stayed', () => {
+  it('treats DisruptionTarget as stale after two minutes', () => {
     const marked = podNamed('a');
     marked.status!.conditions!.push({ type: 'DisruptionTarget', status: 'True', lastTransitionTime: '2026-01-01T00:09:30Z' } as never);
     expect(untilStaleMs(marked, NOW)).toBe(90_000);

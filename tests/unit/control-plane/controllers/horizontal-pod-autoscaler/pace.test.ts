@@ -15,14 +15,14 @@ describe('the pace of an autoscaler', () => {
 
   it.each([
     ['doubles at most', 3, 15, undefined, 6, 'ScaleUpLimit'],
-    ['goes to four at once', 2, 15, undefined, 4, 'ScaleUpLimit'],
-    ['keeps to the most', 12, 30, undefined, 20, 'TooManyReplicas'],
-    ['keeps to the least', 3, 1, undefined, 2, 'TooFewReplicas'],
-    ['may reach the most', 12, 20, undefined, 20, 'DesiredWithinRange'],
-    ['may reach the least', 3, 2, undefined, 2, 'DesiredWithinRange'],
+    ['may always grow to four', 2, 15, undefined, 4, 'ScaleUpLimit'],
+    ['stops at maxReplicas', 12, 30, undefined, 20, 'TooManyReplicas'],
+    ['stops at minReplicas', 3, 1, undefined, 2, 'TooFewReplicas'],
+    ['may reach maxReplicas', 12, 20, undefined, 20, 'DesiredWithinRange'],
+    ['may reach minReplicas', 3, 2, undefined, 2, 'DesiredWithinRange'],
     ['blames maxReplicas if both limits are equal', 10, 30, undefined, 20, 'TooManyReplicas'],
     ['blames minReplicas if both limits are equal', 3, 1, { scaleUp: rules(1), scaleDown: rules(1) }, 2, 'TooFewReplicas'],
-    ['is free between', 5, 6, undefined, 6, 'DesiredWithinRange'],
+    ['follows the recommendation within the limits', 5, 6, undefined, 6, 'DesiredWithinRange'],
     ['grows as its behavior says', 5, 15, { scaleUp: rules(2) }, 7, 'ScaleUpLimit'],
     [
       'shrinks as its behavior says',
@@ -45,7 +45,7 @@ describe('the pace of an autoscaler', () => {
     expect([paced.replicas, paced.limited[0], paced.isLimited]).toEqual([expected, reason, reason !== 'DesiredWithinRange']);
   });
 
-  it('shrinks only to the highest of the last five minutes', () => {
+  it('shrinks only to the highest recommendation of the last five minutes', () => {
     const memory = fresh();
     pace(spec(), 8, 8, memory, NOW);
     expect(pace(spec(), 8, 2, memory, NOW + 60_000)).toMatchObject({ replicas: 8, able: ['ScaleDownStabilized', expect.any(String)] });

@@ -41,19 +41,19 @@ describe('replicas for a resource metric', () => {
   it.each([
     ['more where pods use more', { a: '300m', b: '300m' }, {}, 6, { averageUtilization: 150, averageValue: '300m' }],
     ['fewer where they use less', { a: '20m', b: '20m' }, {}, 1, { averageUtilization: 10, averageValue: '20m' }],
-    ['no change within a tenth', { a: '105m', b: '105m' }, {}, 2, { averageUtilization: 52, averageValue: '105m' }],
-    ['no change at a tenth', { a: '110m', b: '110m' }, {}, 2, { averageUtilization: 55, averageValue: '110m' }],
-    ['an amount for each pod', { a: '300m', b: '100m' }, { averageValue: '100m' }, 4, { averageValue: '200m' }],
+    ['unchanged within the tolerance', { a: '105m', b: '105m' }, {}, 2, { averageUtilization: 52, averageValue: '105m' }],
+    ['unchanged at the tolerance', { a: '110m', b: '110m' }, {}, 2, { averageUtilization: 55, averageValue: '110m' }],
+    ['computed from an averageValue', { a: '300m', b: '100m' }, { averageValue: '100m' }, 4, { averageValue: '200m' }],
   ])('are %s', (_name, usage, target, replicas, current) => {
     expect(propose([a, b], usage, 'averageValue' in target ? target : undefined)).toEqual({ replicas, current });
   });
 
-  it('count a pod that says nothing against the change', () => {
+  it('change less if a pod has no metrics', () => {
     expect(propose([a, b], { a: '300m' }).replicas).toBe(3);
     expect(propose([a, b], { a: '20m' }).replicas).toBe(2);
   });
 
-  it('leave out the processor time of pods that start', () => {
+  it('ignore the CPU usage of starting pods', () => {
     const starting = pod('b', { startTime: '2026-01-05T09:59:45Z', conditions: [{ type: 'Ready', status: 'False' }] });
     expect(propose([a, starting], { a: '100m', b: '2' })).toMatchObject({ replicas: 2, current: { averageUtilization: 50 } });
   });
@@ -117,7 +117,7 @@ describe('replicas for a resource metric', () => {
 
   // A number is a pod's usage in millicores. Unless a case sets another target, it's 100m.
   it.each<[string, (number | 'missing' | 'pending' | 'starting')[], number, object | undefined, number]>([
-    ['stay at a tenth below the target', [90], 10, undefined, 10],
+    ['stay at 10% below the target', [90], 10, undefined, 10],
     ['count a pending pod as idle when scaling up', [150, 150, 'pending', 'pending'], 4, undefined, 4],
     ['count a starting pod as idle when scaling up', [150, 150, 'starting', 'starting'], 4, undefined, 4],
     ['still rise if that leaves the usage too high', [400, 'pending'], 2, undefined, 4],

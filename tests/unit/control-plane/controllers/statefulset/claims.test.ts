@@ -61,6 +61,15 @@ describe('persistentVolumeClaimRetentionPolicy', () => {
     ]);
   });
 
+  it.each([
+    ['Delete', ['update PersistentVolumeClaim data-web-0']],
+    ['Retain', []],
+  ])('with whenDeleted: %s and a claim without ownerReferences, sends %j', async (whenDeleted, writes) => {
+    const claim = objectOf('persistentvolumeclaims', 'data-web-0');
+    const bench = start({ persistentVolumeClaimRetentionPolicy: { whenDeleted } }, replica(0), claim);
+    expect((await bench.sync()).writes).toEqual([...writes, STATUS]);
+  });
+
   it("doesn't update a claim that already has the right owners", async () => {
     const bench = start({ persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }, replica(0), claimOf(setOf()));
     expect((await bench.sync()).writes).toEqual([STATUS]);

@@ -130,7 +130,8 @@ describe('claiming pods', () => {
     [DENIED, ['patch Pod a'], 'denied'],
   ])("doesn't count an orphan whose adoption fails with %s", async (failure, writes, error) => {
     const bench = new Bench(replicasetController, [owner, podOf('a')]);
-    expect(await bench.sync({ failing: { patch: failure } })).toMatchObject({ writes, ...(error && { error }) });
+    const outcome = await bench.sync({ failing: { patch: failure } });
+    expect([outcome.writes, outcome.error]).toEqual([writes, error]);
   });
 });
 
