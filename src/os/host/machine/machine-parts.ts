@@ -183,5 +183,5 @@ export function createParts(
   const facts = factsOf(options, durable.files, saved?.bootId ?? randomUid(random.fork('boot-id')), saved?.hostname ?? options.name);
   const capacity = new Capacity(facts, { timers, queue, recorder }, saved?.usage);
   const parts: Parts = { ...storage, capacity, platform, queue, timers, random, crypto, stack, recorder, table, wallMs, load };
-  return { parts, facts, clock, underWay: pendingOperations, writeBack, card, tracker };
+  return { parts, facts, clock, pendingOperations, writeBack, card, tracker };
 }

@@ -97,15 +97,7 @@ export interface Machine {
 export function createMachine(options: MachineOptions, platform: MachinePlatform): Machine {
   const { resume, bootReason } = options;
   const memory = new Map(options.resume?.entries);
-  const {
-    parts,
-    facts,
-    clock,
-    underWay: pendingOperations,
-    writeBack,
-    card,
-    tracker,
-  } = createParts(options, platform, memory, {
+  const { parts, facts, clock, pendingOperations, writeBack, card, tracker } = createParts(options, platform, memory, {
     values: () => snapshots.values(),
     volatileFiles: () => snapshots.volatileFiles(),
   });

@@ -32,7 +32,7 @@ function graceSeconds({ flags }: Invocation): number {
 }
 
 /** Finds the objects to delete, and collects any errors from listing them. */
-async function findDeleteTargets(invocation: Invocation): Promise<{ doomed: DeleteTarget[]; errors: unknown[] }> {
+async function findDeleteTargets(invocation: Invocation): Promise<{ toDelete: DeleteTarget[]; errors: unknown[] }> {
   const { flags } = invocation;
   const output = flags.text('output');
   if (output !== '' && output !== 'name') throw new CommandError(`unexpected -o output mode: ${output}. We only support '-o name'`);
@@ -52,7 +52,7 @@ async function findDeleteTargets(invocation: Invocation): Promise<{ doomed: Dele
       errors.push(error);
     }
   }
-  return { doomed: toDelete, errors };
+  return { toDelete, errors };
 }
 
 const kindOf = ({ kind, group }: ApiResource): string => (group ? `${kind.toLowerCase()}.${group}` : kind.toLowerCase());
@@ -104,7 +104,7 @@ async function run(invocation: Invocation): Promise<void> {
     await session.err(
       'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n',
     );
-  const { doomed: toDelete, errors } = await findDeleteTargets(invocation);
+  const { toDelete, errors } = await findDeleteTargets(invocation);
   const bySelection = flags.on('all') || hasSelector(flags);
   const ignoreNotFound = flags.on('ignore-not-found') || (bySelection && !flags.given('ignore-not-found'));
   if (toDelete.length === 0 && errors.length === 0) return session.out('No resources found\n');
