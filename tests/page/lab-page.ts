@@ -15,11 +15,14 @@ declare global {
 /** One control plane node and one worker node, as a link without a version opens them. It's for tests of that default and of old data. */
 export const UNVERSIONED_SMALL = '?controlPlanes=1&workers=1';
 
+/** The URL parameter that selects the current release. */
+export const CURRENT_VERSION = `kubernetesVersion=${CURRENT}`;
+
 /** The same shape with the current release. The build prepares both. */
-export const SMALL = `${UNVERSIONED_SMALL}&kubernetesVersion=${CURRENT}`;
+export const SMALL = `${UNVERSIONED_SMALL}&${CURRENT_VERSION}`;
 
 /** A single node with the current release. The build doesn't prepare it, so it boots. */
-export const TINY = `?controlPlanes=1&workers=0&kubernetesVersion=${CURRENT}`;
+export const TINY = `?controlPlanes=1&workers=0&${CURRENT_VERSION}`;
 
 /** How long anything may take that nobody measures; a bound for what hangs, not a figure. */
 export const PATIENCE_MS = 120_000;

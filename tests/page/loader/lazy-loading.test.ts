@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { createProfile } from '../chromium.ts';
 import { serveLab } from '../serve.ts';
+import { SMALL } from '../lab-page.ts';
 
 test('runs a first pod and a first login without server, cache or service worker', async () => {
   const [server, profile] = await Promise.all([serveLab(), createProfile()]);
@@ -9,7 +10,7 @@ test('runs a first pod and a first login without server, cache or service worker
   try {
     await page.addInitScript(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
     await page.addInitScript(() => performance.setResourceTimingBufferSize(1_000));
-    await page.goto(`${server.url}?controlPlanes=1&workers=1`);
+    await page.goto(`${server.url}${SMALL}`);
     await page.waitForFunction(() => 'lab' in window);
     await page.evaluate(() => lab.ready);
     const paths = server.served.map(({ path }) => path);

@@ -1,9 +1,9 @@
 /** Who has the last word on the speed of a lab that has just booted. */
 import { expect, it, onTestFinished } from 'vitest';
-import { openLab } from '../lab-page.ts';
+import { TINY, openLab } from '../lab-page.ts';
 
 it('begins at the speed of its address, and keeps another that a script sets as soon as it is ready', async () => {
-  const tab = await openLab('?controlPlanes=1&workers=0&ephemeral=1&speed=2');
+  const tab = await openLab(`${TINY}&ephemeral=1&speed=2`);
   onTestFinished(() => tab.close());
   await tab.page.waitForFunction(() => typeof window.lab?.run === 'function');
   const rates = await tab.page.evaluate(async () => {

@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { seededRandom } from '#host';
 import { isSampled } from '../../../simulation/sample.ts';
-import { openLab, until } from '../../lab-page.ts';
+import { CURRENT_VERSION, openLab, until } from '../../lab-page.ts';
 
 const RUNS = Number(process.env['RESUME_RUNS'] ?? (isSampled ? 3 : 200));
 const POD = `---
@@ -17,7 +17,7 @@ const PLACES = [
 ];
 
 it(`loses no acknowledged write and restarts no container in ${RUNS} returns`, { timeout: 120_000 + RUNS * 30_000 }, async () => {
-  const tab = await openLab('?controlPlanes=1&workers=2');
+  const tab = await openLab(`?controlPlanes=1&workers=2&${CURRENT_VERSION}`);
   onTestFinished(() => tab.close());
   const acknowledged = PLACES.map((): string[] => []);
   await tab.context.exposeFunction('acknowledge', (id: string, place: number) => acknowledged[place]!.push(id));

@@ -5,13 +5,13 @@ import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../../chromium.ts';
-import { PATIENCE_MS } from '../../lab-page.ts';
+import { TINY, PATIENCE_MS } from '../../lab-page.ts';
 import { publishNewVersion } from '../../new-version.ts';
 import { hasPython, pack, servedByPython, unpack } from '../../packed.ts';
 import { playStoreLesson, STORE_LESSON } from '../../store-lesson.ts';
 import { step, STORY } from '../../story.ts';
 
-const HELP = '?controlPlanes=1&workers=0#help';
+const HELP = `${TINY}#help`;
 
 describe.skipIf(!hasPython)('the site from its zip', () => {
   let folder: string;

@@ -1,7 +1,7 @@
 /** Three control plane nodes under write load lose their page, their renderer or their browser at any moment: no acknowledged write may be lost. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { CRASHES, crashOnce } from './crash-runs.ts';
-import { openLab, type LabPage } from '../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, type LabPage } from '../../../lab-page.ts';
 import { createRegisters, keepAcknowledged, type Acknowledged } from './write-load.ts';
 
 /** CRASH_RUNS=50 makes a long session of it. */
@@ -12,7 +12,7 @@ describe.each(['resume=1', 'resume=0'])('three control plane nodes under write l
   let acknowledged: Acknowledged;
 
   beforeAll(async () => {
-    tab = await openLab(`?controlPlanes=3&workers=0&${resume}`);
+    tab = await openLab(`?controlPlanes=3&workers=0&${CURRENT_VERSION}&${resume}`);
     acknowledged = await keepAcknowledged(tab);
     await tab.ready();
     await createRegisters(tab.page);

@@ -1,7 +1,7 @@
 /** Three control plane nodes in a real browser lose their etcd leader in every way there is, while clients write: how long it takes, and that nothing is lost. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { failOver, WAYS } from './failover.ts';
-import { openLab, type LabPage } from '../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, type LabPage } from '../../../lab-page.ts';
 import { checkLinearizable, register } from '../../../../simulation/control-plane/etcd/linearizability.ts';
 import {
   createRegisters,
@@ -23,7 +23,7 @@ describe('three control plane nodes whose etcd leader fails under write load', (
   let acknowledged: Acknowledged;
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=3&workers=1');
+    tab = await openLab(`?controlPlanes=3&workers=1&${CURRENT_VERSION}`);
     acknowledged = await keepAcknowledged(tab);
     await tab.ready();
     await createRegisters(tab.page);

@@ -3,7 +3,7 @@ import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { showTab } from '../../../../dock.ts';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 describe('the scenes', () => {
@@ -21,7 +21,7 @@ describe('the scenes', () => {
     });
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=3&workers=3', { viewport: { width: 1280, height: 720 } });
+    tab = await openLab(`?controlPlanes=3&workers=3&${CURRENT_VERSION}`, { viewport: { width: 1280, height: 720 } });
     ({ page } = tab);
     await tab.ready();
     await tab.sh('kubectl create deployment web --image=nginx:1.27 --replicas=3 && kubectl rollout status deployment/web');

@@ -1,9 +1,11 @@
 /** The control plane's scenes stay readable with 60 machines and 500 pods. */
 import { expect, onTestFinished, test } from 'vitest';
-import { openLab, PATIENCE_MS } from '../../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, PATIENCE_MS } from '../../../../lab-page.ts';
 
 test('each scene sums up a large cluster in at most two screens', { timeout: 5 * PATIENCE_MS }, async () => {
-  const tab = await openLab('?controlPlanes=1&workers=57&ephemeral#map?scene=workloads', { viewport: { width: 1280, height: 720 } });
+  const tab = await openLab(`?controlPlanes=1&workers=57&${CURRENT_VERSION}&ephemeral#map?scene=workloads`, {
+    viewport: { width: 1280, height: 720 },
+  });
   onTestFinished(() => tab.close());
   await tab.page.evaluate(async () => {
     await lab.ready;

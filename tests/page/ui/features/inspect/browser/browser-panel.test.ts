@@ -1,7 +1,7 @@
 /** The browser panel: the guestbook by each way into the cluster, and a page that tries everything. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, type LabPage } from '../../../../lab-page.ts';
+import { TINY, openLab, type LabPage } from '../../../../lab-page.ts';
 
 /** Its addresses are relative: whatever got through would ask the test's own server. */
 const HOSTILE = `<meta http-equiv="refresh" content="0;url=/leak"><link rel="stylesheet" href="/leak"><style>@import "/leak"; h1 { background: url(/leak) }</style>
@@ -25,7 +25,7 @@ describe('the browser panel', () => {
   }
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=1&workers=0&ephemeral=1&speed=5#dashboard/services/default/guestbook', {
+    tab = await openLab(`${TINY}&ephemeral=1&speed=5#dashboard/services/default/guestbook`, {
       viewport: { width: 1280, height: 720 },
     });
     await tab.ready();

@@ -2,7 +2,7 @@
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { TINY, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 describe('the add-ons', () => {
@@ -23,7 +23,7 @@ describe('the add-ons', () => {
     }, seconds * 1_000);
 
   beforeAll(async () => {
-    tab = await openLab('?controlPlanes=1&workers=0&ephemeral=1#dashboard/addons', { viewport: { width: 1440, height: 900 } });
+    tab = await openLab(`${TINY}&ephemeral=1#dashboard/addons`, { viewport: { width: 1440, height: 900 } });
     await tab.ready();
   });
   afterAll(() => tab.close());

@@ -8,6 +8,7 @@ import { collectErrors, createProfile, type Profile } from '../../../../chromium
 import { editorText } from '../../editor-text.ts';
 import { serveLab } from '../../../../serve.ts';
 import { step, STORY } from '../../../../story.ts';
+import { CURRENT_VERSION } from '../../../../lab-page.ts';
 
 const ACCOUNT = `
 kubectl create serviceaccount viewer
@@ -63,7 +64,7 @@ describe('the dashboard', () => {
     profile = await createProfile();
     ({ context, page } = await profile.launch({ viewport: { width: 1440, height: 900 } }));
     errors = collectErrors(page);
-    await page.goto(`${served.url}?controlPlanes=1&workers=2&ephemeral=1`);
+    await page.goto(`${served.url}?controlPlanes=1&workers=2&${CURRENT_VERSION}&ephemeral=1`);
     await page.waitForFunction(() => typeof window.lab?.run === 'function');
     await page.evaluate(() => lab.ready);
     await kubectl('create deployment web --image=nginx:1.25 --replicas=2');

@@ -1,7 +1,7 @@
 /** The view of etcd over a real cluster, and the terminal below it. */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
+import { CURRENT_VERSION, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';
 import { terminalMenu } from '../../../../dock.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -22,7 +22,7 @@ describe('the view of etcd', () => {
 
   test('follows external etcd through writes, a compaction and a lost quorum', STORY, async () => {
     await open.page.setViewportSize({ width: 1280, height: 720 });
-    await open.open('?topology=external&controlPlanes=1&etcdMembers=3&workers=1#etcd');
+    await open.open(`?topology=external&controlPlanes=1&etcdMembers=3&workers=1&${CURRENT_VERSION}#etcd`);
     await open.ready();
 
     await step('shows one leader, and who is really connected and watches', async () => {
@@ -100,7 +100,7 @@ describe('the view of etcd', () => {
 
   test('stacked, read-only, in German and on a phone it fits and offers no command', async () => {
     await open.page.setViewportSize({ width: 360, height: 740 });
-    await open.open('?cluster=small&controlPlanes=1&workers=1&readonly=1&lang=de#etcd');
+    await open.open(`?cluster=small&controlPlanes=1&workers=1&${CURRENT_VERSION}&readonly=1&lang=de#etcd`);
     await open.ready();
     await says('Clients').toMatch(/(control-plane\S*) verbunden mit etcd auf \1 /);
     await says('Gespeicherte Schlüssel').toContain('registry/');

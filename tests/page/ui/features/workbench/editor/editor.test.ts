@@ -6,12 +6,12 @@ import { seriousViolations } from '../../../../axe.ts';
 import { createProfile, type Profile } from '../../../../chromium.ts';
 import { editorText } from '../../editor-text.ts';
 import { firefoxPath, launchFirefox } from '../../../../firefox.ts';
-import { PATIENCE_MS, until } from '../../../../lab-page.ts';
+import { TINY, PATIENCE_MS, until } from '../../../../lab-page.ts';
 import { serveLab } from '../../../../serve.ts';
 import { ENTER, launchWebKit, webKitPaths } from '../../../../webkit.ts';
 
 const POLICY = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
-const START = '?controlPlanes=1&workers=0#dashboard/configmaps/default';
+const START = `${TINY}#dashboard/configmaps/default`;
 const EDITOR = `document.querySelector('[data-editor]')?.shadowRoot`;
 /** CodeMirror ignores Enter for 75 ms after the list of suggestions opens. */
 const LIST_DELAY_MS = 100;

@@ -5,7 +5,7 @@ import type { Page } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { labFile } from '#lab/file';
 import { seriousViolations } from '../../../../axe.ts';
-import { openLab, PATIENCE_MS, until, type LabPage } from '../../../../lab-page.ts';
+import { TINY, openLab, PATIENCE_MS, until, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
 const QUOTA_BYTES = 24 * 1024 ** 2;
@@ -35,7 +35,7 @@ beforeAll(async () => {
   // Before anything is stored: Chromium remembers for a while how much room it has found.
   const session = await tab.context.newCDPSession(tab.page);
   await session.send('Storage.overrideQuotaForOrigin', { origin: new URL(tab.url).origin, quotaSize: QUOTA_BYTES });
-  await tab.open('?controlPlanes=1&workers=0#map/cluster');
+  await tab.open(`${TINY}#map/cluster`);
   await tab.ready();
   await tab.page.getByText('Save and share').click();
 });
