@@ -17,6 +17,7 @@ const USAGE = `Usage: npm test -- [OPTIONS] [FILE or FOLDER …]
 
 A file or folder in src stands for its tests.
 
+  --list        Prints the selected test files instead of running them.
   -t PATTERN    Runs only the tests whose names match.
   --only A,B    Runs only these steps.
   --quick       Runs the steps of npm run test:quick.
@@ -34,9 +35,9 @@ const isCI = !['', '0', 'false'].includes(process.env['CI'] ?? '');
 /** @returns {{ steps: Step[], namePattern?: string, results: Record<string, Result>, earlierSeconds: number }} */
 function readOptions() {
   const [flag, text] = /** @type {const} */ ([{ type: 'boolean' }, { type: 'string' }]);
-  const options = { only: text, shard: text, t: text, quick: flag, full: flag, long: flag, all: flag, continue: flag, help: flag };
+  const options = { only: text, shard: text, t: text, quick: flag, full: flag, long: flag, all: flag, continue: flag, list: flag };
   try {
-    const { values, positionals } = parseArgs({ options, allowPositionals: true });
+    const { values, positionals } = parseArgs({ options: { ...options, help: flag }, allowPositionals: true });
     if (values.help) {
       console.log(USAGE);
       process.exit(0);
@@ -44,6 +45,10 @@ function readOptions() {
     if (values.continue && !existsSync(LAST_RUN)) throw new Error('There is no finished run to continue. Run npm test first.');
     const { results = {}, seconds = 0 } = values.continue ? JSON.parse(readFileSync(LAST_RUN, 'utf8')) : {};
     const steps = chooseSteps(values, positionals).filter(({ name }) => !results[name]);
+    if (values.list) {
+      console.log(steps.flatMap(({ files = [] }) => files).join('\n'));
+      process.exit(0);
+    }
     return { steps, namePattern: values.t, results, earlierSeconds: seconds };
   } catch (error) {
     console.error(`${/** @type {Error} */ (error).message}\n\n${USAGE}`);

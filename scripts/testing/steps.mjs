@@ -37,7 +37,7 @@ const SVELTE = ['node_modules/svelte-check/bin/svelte-check', '--tsconfig', 'con
 /** Above this number, the command line could get too long for Windows, so the whole tree is checked. */
 const MAX_CHANGED_FILES = 200;
 const LONG_SEEDS = { etcd: 20_000, stacked: 120, external: 120 };
-const QUICK = ['types', 'svelte', 'tidy', 'vectors', 'node'];
+const QUICK = ['types', 'svelte', 'changed', 'tidy', 'vectors', 'node'];
 
 /** @type {(...tools: string[][]) => string[][]} */
 function checkChangedFiles(...tools) {
@@ -59,19 +59,18 @@ const STEPS = [
   { name: 'build', suite: 'test', commands: () => [['scripts/build.mjs']], showsOutput: true },
   // svelte-check would still report a deleted component from its folder.
   { name: 'svelte', suite: 'test', commands: () => [[...SVELTE, '--output', 'human']], deletes: '.svelte-check' },
-  { name: 'lint', suite: 'test', commands: () => [[...LINT, '.']] },
   { name: 'promises', suite: 'test', commands: () => [[...TYPED_LINT, '--ignore-pattern', 'src/ui', 'src']] },
-  // A file's format depends on no other file, and checking them all takes two minutes.
-  { name: 'format-changed', suite: 'test', commands: () => checkChangedFiles(FORMAT) },
-  { name: 'changed', suite: 'quick', commands: () => checkChangedFiles(FORMAT, LINT) },
+  // A file's format and lint findings depend on no other file, and checking them all takes minutes.
+  { name: 'changed', suite: 'test', commands: () => checkChangedFiles(FORMAT, LINT) },
   { name: 'end-to-end', suite: 'quick', project: 'simulation', files: END_TO_END },
   { name: 'journey', suite: 'test', project: 'page', files: JOURNEY, partOf: 'page', needs: [CHROMIUM] },
   { name: 'tidy', suite: 'test', project: 'node', files: ['tests/tidy.test.ts', ...filesIn('gates')], partOf: 'node' },
   { name: 'vectors', suite: 'test', ...restOf('vectors') },
   { name: 'node', suite: 'test', project: 'node', files: filesIn('unit') },
   { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
-  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE), isSampled: true },
+  { name: 'lint', suite: 'full', commands: () => [[...LINT, '.']] },
   { name: 'format', suite: 'full', commands: () => [[...FORMAT, '.']] },
+  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE), isSampled: true },
   {
     name: 'page',
     suite: 'full',

@@ -5,7 +5,15 @@ import { join, posix } from 'node:path';
 import { root } from '../paths.mjs';
 import { filesIn } from './selection.mjs';
 
-const MIRRORS = ['unit', 'browser', 'simulation', 'page'];
+/**
+ * - `file`: `A/b.test.ts` and `A/b.ASPECT.test.ts` need the source file `A/b`. For `A/index.test.ts`, the folder `A` is enough.
+ * - `folder`: `A/NAME.test.ts` needs the folder `A`, and may have any name.
+ *
+ * @typedef {'file' | 'folder'} Mirror
+ */
+
+/** @type {Readonly<Record<string, Mirror>>} */
+export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/simulation': 'folder', 'tests/page': 'folder' };
 
 /**
  * Suites that are sorted by their input instead of by source path, by the source folder that they test.
@@ -36,7 +44,10 @@ const stemOf = (path) => path.replace(/\.[^/]*$/, '');
  */
 export function testsOf(source) {
   const subject = source.replace(/^src\//, '');
-  const mirrored = MIRRORS.flatMap((mirror) => filesIn(mirror).map((file) => ({ file, path: posix.relative(`tests/${mirror}`, file) })));
+  const files = filesIn('.');
+  const mirrored = Object.keys(MIRRORS).flatMap((top) =>
+    files.filter((file) => isWithin(file, top)).map((file) => ({ file, path: posix.relative(top, file) })),
+  );
   /** @type {(matches: (path: string) => boolean) => string[]} */
   const where = (matches) => mirrored.filter(({ path }) => matches(path)).map(({ file }) => file);
   const isFolder = statSync(join(root, source)).isDirectory();
@@ -47,5 +58,5 @@ export function testsOf(source) {
   const suites = Object.entries(OTHER_SUITES).flatMap(([folder, names]) =>
     isWithin(subject, folder) || isWithin(folder, subject) ? names : [],
   );
-  return [...found, ...filesIn('.').filter((file) => suites.some((suite) => isWithin(stemOf(file), `tests/${suite}`)))];
+  return [...found, ...files.filter((file) => suites.some((suite) => isWithin(stemOf(file), `tests/${suite}`)))];
 }

@@ -1,19 +1,6 @@
 /** A test's path names its subject, so that a source file's tests can be found without a search. */
 import { posix } from 'node:path';
-
-/**
- * - `file`: `A/b.test.ts` and `A/b.ASPECT.test.ts` need the source file `A/b`. For `A/index.test.ts`, the folder `A` is enough.
- * - `folder`: `A/NAME.test.ts` needs the folder `A`, and may have any name.
- */
-export type Mirror = 'file' | 'folder';
-
-/** The folders of tests that mirror the source. */
-const MIRRORS: Readonly<Record<string, Mirror>> = {
-  'tests/unit': 'file',
-  'tests/browser': 'file',
-  'tests/simulation': 'folder',
-  'tests/page': 'folder',
-};
+import { MIRRORS, type Mirror } from '../../scripts/testing/tests-of.mjs';
 
 /** Tests without one subject in the source: the whole product, outside tutorials, and a test helper. */
 const WITHOUT_SUBJECT = ['tests/page/journey.test.ts', 'tests/simulation/tutorials/', 'tests/simulation/shared-clusters.test.ts'];
