@@ -1,6 +1,6 @@
 /** Storage as the scheduler sees it: claims, volumes and classes, and a way to wait until claims are bound. */
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass } from '#api';
-import { objectKey, type KubeObject } from '#apimachinery';
+import type { KubeObject } from '#apimachinery';
 import { resources, type Informer, type InformerFactory, type InformerHandler, type Lister } from '#client';
 import type { Clock } from '#host';
 import type { ClusterEvent } from './cluster-event.ts';
@@ -24,9 +24,7 @@ export function storageOf(informers: InformerFactory, clock: Clock, onEvent: (ev
   const follow = <T extends KubeObject>(informer: Informer<T>, resource: StorageResource): void => {
     const handler: InformerHandler<T> = {
       added: () => onEvent({ resource, action: 'Add' }),
-      updated: (object, old) => {
-        if (objectKey(object) === objectKey(old)) onEvent({ resource, action: 'Update' });
-      },
+      updated: () => onEvent({ resource, action: 'Update' }),
     };
     informer.addHandler(handler);
   };

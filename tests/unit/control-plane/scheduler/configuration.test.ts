@@ -6,7 +6,7 @@ import { kubeScheduler } from '#scheduler';
 import { readYamlStrict } from '#stdlib/yaml';
 import { readConfiguration } from '../../../../src/control-plane/scheduler/configuration.ts';
 import { fakeCluster, nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
-import { requests } from './world.ts';
+import { profileOf, requests } from './world.ts';
 
 const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
 const PROFILES = `${HEAD}
@@ -21,7 +21,7 @@ profiles:
 `;
 
 describe('a KubeSchedulerConfiguration', () => {
-  it('has each pod placed by the profile that it names, and by no other', async () => {
+  it('schedules each pod only with the profile that it names', async () => {
     const { simulation, api, start } = await fakeCluster('profiles');
     for (const name of ['full', 'empty']) api.put(nodeOf(name));
     api.put(podOf('large', { ...requests('1', '2Gi'), nodeName: 'full' }));
@@ -45,7 +45,7 @@ describe('a KubeSchedulerConfiguration', () => {
     expect(api.list('leases')).toEqual([]);
   });
 
-  it('that is not there ends the scheduler with 1', async () => {
+  it('that is missing makes the scheduler exit with 1', async () => {
     const { simulation, start } = await fakeCluster('no file');
     const child = start(kubeScheduler, 'kube-scheduler', ['--config=/config']);
     expect((await simulation.settle(child.exit, 5_000, 'it ends')).code).toBe(1);
@@ -67,5 +67,56 @@ describe('a KubeSchedulerConfiguration', () => {
     [`${HEAD}profiles: [{ plugins: { score: { enabled: [{ name: Luck }] } } }]`, 'plugin "Luck" does not exist'],
   ])('is refused with the field that is wrong (%#)', (text, message) => {
     expect(() => readConfiguration(readYamlStrict(text))).toThrow(message);
+  });
+});
+
+describe('readConfiguration', () => {
+  const read = (text: string) => readConfiguration(readYamlStrict(HEAD + text));
+  const withSwitches = (switches: string) => read(`profiles: [{ plugins: ${switches} }]`).profiles[0]!.plugins;
+
+  it('converts leader election and the rate limit to flags', () => {
+    expect(read('leaderElection: { leaderElect: false, leaseDuration: 9s }\nclientConnection: { kubeconfig: /k, qps: 7 }')).toMatchObject({
+      kubeconfig: '/k',
+      electionFlags: ['--leader-elect=false', '--leader-elect-lease-duration=9s'],
+      rateFlags: ['--kube-api-qps=7', '--kube-api-burst=0'],
+      ignored: [],
+    });
+  });
+
+  it('lists the plugin arguments that have no effect', () => {
+    const { ignored } = read(
+      'profiles: [{ pluginConfig: [{ name: NodeAffinity }, { name: NodeResourcesFit, args: { ignoredResources: [] } }] }]',
+    );
+    expect(ignored).toEqual(['profiles[0].pluginConfig[0]', 'profiles[0].pluginConfig[1].args.ignoredResources']);
+  });
+
+  it.each([
+    ['{ filter: { disabled: [{ name: "*" }], enabled: [{ name: NodePorts }] } }', ['NodePorts']],
+    [
+      '{ multiPoint: { disabled: [{ name: "*" }], enabled: [{ name: PrioritySort }, { name: DefaultBinder }] }, filter: { enabled: [{ name: NodeName }] } }',
+      ['NodeName'],
+    ],
+  ])('%s leaves the filters %j', (switches, filters) => expect(profileOf([], {}, withSwitches(switches)).filters).toEqual(filters));
+
+  it('disables the queue sort plugin', () => {
+    expect(() => profileOf([], {}, withSwitches('{ queueSort: { disabled: [{ name: PrioritySort }] } }'))).toThrow('but got 0');
+  });
+
+  it.each([
+    ['profiles: [[]]', 'profiles[0]: must be an object'],
+    ['leaderElection: 1', 'leaderElection: must be an object'],
+    ['clientConnection: { kubeconfig: 1 }', 'clientConnection.kubeconfig: must be a string'],
+    ['clientConnection: { qps: many }', 'clientConnection.qps: must be a number'],
+    ['profiles: [{ plugins: { score: { enabled: [{ name: NodeName, weight: 1.5 }] } } }]', 'a weight must be a whole number'],
+    [
+      'profiles: [{ pluginConfig: [{ name: NodeResourcesFit, args: { scoringStrategy: { type: Random } } }] }]',
+      'Unsupported value: "Random"',
+    ],
+  ])('refuses %s', (text, message) => expect(() => read(text)).toThrow(message));
+
+  it('refuses an older version of the right kind', () => {
+    expect(() => readConfiguration({ kind: 'KubeSchedulerConfiguration', apiVersion: 'kubescheduler.config.k8s.io/v1beta3' })).toThrow(
+      'no kind',
+    );
   });
 });

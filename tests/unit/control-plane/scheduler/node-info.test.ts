@@ -1,9 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { podRequests } from '../../../../src/control-plane/scheduler/node-info.ts';
-import { pod } from './world.ts';
+import { nodeOf } from '../../kubernetes/client/fake-api.ts';
+import { info, pod, requests } from './world.ts';
 
-describe('sums', () => {
-  it('of a pod take the larger of its containers with sidecars and of any init container', () => {
+describe("a pod's requests", () => {
+  it('are the larger of its containers plus sidecars and any init container', () => {
     const container = (cpu: string, extra: object = {}) => ({ name: 'c', image: 'x', resources: { requests: { cpu } }, ...extra });
     const given = pod({
       containers: [container('100m'), container('200m')],
@@ -13,4 +14,15 @@ describe('sums', () => {
     expect(podRequests(given)).toEqual({ cpu: 455 });
     expect(podRequests(pod(), true)).toEqual({ cpu: 100, memory: 200 * 1024 * 1024 });
   });
+});
+
+it('adds sidecars to the containers, and lets a pod-level request replace the sum', () => {
+  const initContainers = [{ ...requests('1').containers[0], restartPolicy: 'Always' }];
+  expect(podRequests(pod({ ...requests('2', '1Ki'), initContainers }))).toEqual({ cpu: 3000, memory: 1024 });
+  expect(podRequests(pod({ ...requests('2', '1Ki'), resources: { requests: { cpu: '5' } } }))).toEqual({ cpu: 5000, memory: 1024 });
+});
+
+it("counts default requests only in a node's totals for scoring", () => {
+  const { requested, nonZeroRequested } = info(nodeOf('a'), pod(), pod(requests('1')));
+  expect([requested['cpu'], nonZeroRequested['cpu']]).toEqual([1000, 1100]);
 });

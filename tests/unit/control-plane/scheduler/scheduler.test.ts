@@ -1,124 +1,124 @@
-/** kube-scheduler as a program against an API in memory. */
 import { describe, expect, it } from 'vitest';
-import type { EventsV1Event, Lease, Pod } from '#api';
-import { kubeScheduler } from '#scheduler';
-import { fakeCluster, nodeOf, podOf } from '../../kubernetes/client/fake-api.ts';
+import type { Pod } from '#api';
+import type { ClusterEvent } from '../../../../src/control-plane/scheduler/cluster-event.ts';
+import { unresolvable } from '../../../../src/control-plane/scheduler/framework.ts';
+import { nodeOf, podOf, type FakeApi } from '../../kubernetes/client/fake-api.ts';
+import { runScheduler } from './bench.ts';
+import { requests } from './world.ts';
 
-const bound = (pod: Pod | undefined): string | undefined => pod?.spec?.nodeName;
+const big = (more: object = {}, metadata: object = {}) => podOf('big', { ...requests('2'), nodeName: 'a', ...more }, metadata as never);
+const TERMINATING = { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['slow'] };
+const RELABELED = { labels: { app: 'a' } };
 
-describe('kube-scheduler', () => {
-  it('takes its Lease, binds a pod to the node that fits and says so in an event', async () => {
-    const { simulation, api, start } = await fakeCluster('bind');
-    api.put(nodeOf('control-plane-1', { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] }));
-    api.put(nodeOf('worker-1'));
-    api.put(podOf('web'));
-    start(kubeScheduler, 'kube-scheduler', ['--bind-address=127.0.0.1', '--leader-elect=true']);
-    await simulation.until(() => bound(api.get('pods', 'default/web')) !== undefined, 5_000, 'the pod is bound');
-    expect(bound(api.get('pods', 'default/web'))).toBe('worker-1');
-    expect(api.get<Lease>('leases', 'kube-system/kube-scheduler')?.spec?.holderIdentity).toMatch(/^m_[0-9a-f-]{36}$/);
-    await simulation.until(
-      () => api.list<EventsV1Event>('events').some(({ reason }) => reason === 'Scheduled'),
-      5_000,
-      'the event is written',
-    );
-    const event = api.list<EventsV1Event>('events').find(({ reason }) => reason === 'Scheduled')!;
-    expect(event).toMatchObject({
-      type: 'Normal',
-      note: 'Successfully assigned default/web to worker-1',
-      reportingController: 'default-scheduler',
-      reportingInstance: 'default-scheduler-m',
-      action: 'Binding',
+describe('a pod', () => {
+  it("is left alone if it's another scheduler's, finished or terminating", async () => {
+    const pods = [
+      podOf('foreign', { schedulerName: 'other' }),
+      { ...podOf('failed'), status: { phase: 'Failed' } },
+      podOf('leaving', {}, TERMINATING),
+    ];
+    const { attempts, put, nodeOfPod } = await runScheduler([nodeOf('a'), ...pods]);
+    await put(...pods, podOf('unnamed', { schedulerName: '' }));
+    expect([attempts.length, nodeOfPod('unnamed')]).toEqual([1, 'a']);
+  });
+
+  it('is scheduled once its last gate is removed', async () => {
+    const { put, nodeOfPod } = await runScheduler([nodeOf('a'), podOf('web', { schedulingGates: [{ name: 'g' }] })]);
+    expect(nodeOfPod('web')).toBeUndefined();
+    await put(podOf('web'));
+    expect(nodeOfPod('web')).toBe('a');
+  });
+
+  it("leaves the queue when it's deleted, terminating or bound by another", async () => {
+    const { api, put, metrics } = await runScheduler(['deleted', 'leaving', 'bound', 'waiting'].map((name) => podOf(name)));
+    api.remove('pods', 'default/deleted');
+    await put(podOf('leaving', {}, TERMINATING), podOf('bound', { nodeName: 'a' }));
+    expect(metrics('scheduler_pending_pods{queue="unschedulable"}')).toEqual([expect.stringMatching(/ 1$/)]);
+  });
+
+  it('frees its node when a new pod takes its name', async () => {
+    const { put, nodeOfPod } = await runScheduler([nodeOf('a'), big()]);
+    await put(big({ nodeName: undefined }, { uid: 'successor' }));
+    expect(nodeOfPod('big')).toBe('a');
+  });
+
+  it.each(['at the start', 'later'])('holds the node that its status nominates %s, until it is deleted', async (when) => {
+    const held = podOf('held', { ...requests('2'), schedulerName: 'other' });
+    const nominated = { ...held, status: { nominatedNodeName: 'a' } };
+    const { api, put, nodeOfPod } = await runScheduler([nodeOf('a'), when === 'later' ? held : nominated]);
+    await put(nominated, podOf('first', requests('2')));
+    expect(nodeOfPod('first')).toBeUndefined();
+    api.remove('pods', 'default/held');
+    await put(podOf('second', requests('2')));
+    expect(nodeOfPod('second')).toBe('a');
+  });
+});
+
+describe('an unschedulable pod', () => {
+  const seen = async (change: (api: FakeApi) => void) => {
+    const events: string[] = [];
+    const hint = (_pod: Pod, { resource, action }: ClusterEvent) => (events.push(`${action} ${resource}`), false);
+    const interests = (['Node', 'AssignedPod', 'PersistentVolume'] as const).map((resource) => ({
+      resource,
+      actions: ['Add', 'Update', 'Delete'] as const,
+      hint,
+    }));
+    const { api, run } = await runScheduler([nodeOf('a'), big(), podOf('foreign', { schedulerName: 'other' }), podOf('web')], {
+      interests,
+      filter: () => unresolvable('no'),
     });
+    change(api);
+    await run(100);
+    return events;
+  };
+  const withStatus = (object: { status: object }, status: object) => ({ ...object, status: { ...object.status, ...status } });
+
+  it.each([
+    ['a new node', nodeOf('b'), ['Add Node']],
+    ["a node's spec", nodeOf('a', { unschedulable: true }), ['Update Node']],
+    ["a node's labels", nodeOf('a', {}, { zone: '1' }), ['Update Node']],
+    ["a node's annotations", { ...nodeOf('a'), metadata: { ...nodeOf('a').metadata, annotations: { a: 'b' } } }, ['Update Node']],
+    ["a node's capacity", withStatus(nodeOf('a'), { allocatable: {} }), ['Update Node']],
+    ["a node's heartbeat", withStatus(nodeOf('a'), { conditions: [] }), []],
+    ['a new pod on a node', podOf('new', { nodeName: 'a' }), ['Add AssignedPod']],
+    ['a binding', podOf('foreign', { schedulerName: 'other', nodeName: 'a' }), ['Add AssignedPod']],
+    ["a pod's labels", big({}, RELABELED), ['Update AssignedPod']],
+    ['a resize', big(requests('1')), ['Update AssignedPod']],
+    ["a pod's start", withStatus(big(), { phase: 'Running' }), []],
+    ["a pod's end", withStatus(big(), { phase: 'Succeeded' }), ['Delete AssignedPod']],
+    ['a new volume', { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name: 'v' } }, ['Add PersistentVolume']],
+  ])('is told about %s only if that could help it', async (_title, object, expected) => {
+    expect(await seen((api) => api.put(object))).toEqual(expected);
   });
 
-  it('tells why a pod fits no node, in the words of the real scheduler, and places it once room is made', async () => {
-    const { simulation, api, start } = await fakeCluster('pending');
-    api.put(nodeOf('control-plane-1', { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] }));
-    api.put(nodeOf('worker-1'));
-    api.put(nodeOf('worker-2'));
-    for (const worker of ['worker-1', 'worker-2'])
-      api.put({
-        ...podOf(`big-${worker}`, { nodeName: worker, containers: [{ name: 'c', image: 'x', resources: { requests: { cpu: '1500m' } } }] }),
-      });
-    api.put(podOf('web', { containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '1' } } }] }));
-    start(kubeScheduler, 'kube-scheduler');
-    const condition = () => api.get<Pod>('pods', 'default/web')?.status?.conditions?.[0];
-    await simulation.until(() => condition() !== undefined, 5_000, 'the condition is written');
-    expect(condition()).toMatchObject({
-      type: 'PodScheduled',
-      status: 'False',
-      reason: 'Unschedulable',
-      message:
-        '0/3 nodes are available: 1 node(s) had untolerated taint(s), 2 Insufficient cpu. no new claims to deallocate, preemption: 0/3 nodes are available: 1 Preemption is not helpful for scheduling, 2 No preemption victims found for incoming pod.',
-    });
-    await simulation.run(30_000);
-    expect(bound(api.get('pods', 'default/web'))).toBeUndefined();
-    api.remove('pods', 'default/big-worker-2');
-    await simulation.until(() => bound(api.get('pods', 'default/web')) === 'worker-2', 2_000, 'the pod is placed');
+  it('is told about deletions', async () => {
+    expect(await seen((api) => api.remove('nodes', 'a'))).toEqual(['Delete Node']);
+    expect(await seen((api) => api.remove('pods', 'default/big'))).toEqual(['Delete AssignedPod']);
   });
 
-  it('places 60 pods over equal nodes evenly, counting its own decisions at once', async () => {
-    const { simulation, api, start } = await fakeCluster('many');
-    for (const name of ['a', 'b', 'c']) api.put(nodeOf(name, {}, {}));
-    for (let at = 0; at < 60; at++)
-      api.put(podOf(`p${at}`, { containers: [{ name: 'c', image: 'x', resources: { requests: { cpu: '100m', memory: '50Mi' } } }] }));
-    start(kubeScheduler, 'kube-scheduler');
-    await simulation.until(() => api.list<Pod>('pods').every((pod) => bound(pod)), 20_000, 'all pods are bound');
-    for (const name of ['a', 'b', 'c']) expect(api.list<Pod>('pods').filter((pod) => bound(pod) === name).length).toBe(20);
+  it.each([
+    ['another pod has finished', [nodeOf('a'), big()], withStatus(big(), { phase: 'Succeeded' })],
+    ['the node is uncordoned', [nodeOf('a', { unschedulable: true })], nodeOf('a')],
+  ])('is bound after %s', async (_title, objects, change) => {
+    const { put, nodeOfPod } = await runScheduler([...objects, podOf('web', requests('1'))]);
+    await put(change);
+    expect(nodeOfPod('web')).toBe('a');
   });
+});
 
-  it('preempts pods of lower priority for one of higher priority', async () => {
-    const { simulation, api, start } = await fakeCluster('preempt');
-    api.put(nodeOf('a'));
-    const request = { containers: [{ name: 'c', image: 'x', resources: { requests: { cpu: '1500m' } } }] };
-    api.put(podOf('low', { ...request, nodeName: 'a', priority: 0 }));
-    api.put(podOf('high', { ...request, priority: 1000 }));
-    start(kubeScheduler, 'kube-scheduler');
-    await simulation.until(() => bound(api.get('pods', 'default/high')) === 'a', 20_000, 'the pod has the place');
-    expect(api.get('pods', 'default/low')).toBeUndefined();
-    expect(api.list<EventsV1Event>('events').map(({ reason }) => reason)).toContain('Preempted');
-  });
+it("doesn't use a deleted node", async () => {
+  const { api, put, nodeOfPod } = await runScheduler([nodeOf('a')]);
+  api.remove('nodes', 'a');
+  await put();
+  await put(podOf('web'));
+  expect(nodeOfPod('web')).toBeUndefined();
+});
 
-  it('ends with 1 when it could not renew its Lease for the renew deadline, so that a standby may act', async () => {
-    const { simulation, api, start } = await fakeCluster('lost');
-    const child = start(kubeScheduler, 'kube-scheduler');
-    await simulation.until(() => api.get('leases', 'kube-system/kube-scheduler') !== undefined, 5_000, 'the lease is held');
-    simulation.partition(['m'], ['api']);
-    const before = simulation.nowMs;
-    await simulation.until(() => child.state === 'dead', 60_000, 'the scheduler ended');
-    expect((await child.exit).code).toBe(1);
-    expect(simulation.nowMs - before).toBeLessThanOrEqual(12_500);
-    expect(simulation.nowMs - before).toBeGreaterThanOrEqual(7_500);
+it('schedules nothing after it has stopped', async () => {
+  const { stop, put, attempts } = await runScheduler([podOf('web'), nodeOf('a')], {
+    preBind: async () => ({ code: 'Error', reasons: ['no'] }),
   });
-
-  it('asks for nothing but its Lease while another holds it', async () => {
-    const { simulation, api, start } = await fakeCluster('standby');
-    api.put(nodeOf('a'));
-    api.put(podOf('web'));
-    const renewed = (at: number): Lease =>
-      ({
-        apiVersion: 'coordination.k8s.io/v1',
-        kind: 'Lease',
-        metadata: { name: 'kube-scheduler', namespace: 'kube-system' },
-        spec: { holderIdentity: 'other_1', leaseDurationSeconds: 15, renewTime: new Date(at).toISOString(), leaseTransitions: 0 },
-      }) as unknown as Lease;
-    api.put(renewed(0));
-    start(kubeScheduler, 'kube-scheduler');
-    for (let round = 1; round <= 15; round++) {
-      await simulation.run(2_000);
-      api.put(renewed(round * 2_000));
-    }
-    expect(bound(api.get('pods', 'default/web'))).toBeUndefined();
-    expect(api.requests.length).toBeGreaterThan(5);
-    expect([...new Set(api.requests)]).toEqual(['GET /apis/coordination.k8s.io/v1/namespaces/kube-system/leases/kube-scheduler']);
-  });
-
-  it('ends with 0 on SIGTERM', async () => {
-    const { simulation, api, start } = await fakeCluster('term');
-    const child = start(kubeScheduler, 'kube-scheduler');
-    await simulation.until(() => api.get('leases', 'kube-system/kube-scheduler') !== undefined, 5_000, 'the lease is held');
-    child.kill('TERM');
-    await simulation.until(() => child.state === 'dead', 10_000, 'the scheduler ended');
-    expect((await child.exit).code).toBe(0);
-  });
+  stop();
+  await put();
+  expect(attempts).toHaveLength(1);
 });

@@ -1,40 +1,49 @@
 /** Pods and nodes as the scheduler sees them, and a profile of all plugins over them. */
-import type { Namespace, Node, Pod } from '#api';
+import type { Node, Pod } from '#api';
+import type { KubeObject } from '#apimachinery';
 import { createStore } from '#client';
 import { CURRENT, releaseNamed } from '#releases';
-import { plugins } from '../../../../src/control-plane/scheduler/plugins/index.ts';
-import type { Handle } from '../../../../src/control-plane/scheduler/framework.ts';
+import type { Handle, Plugin, PluginRegistration } from '../../../../src/control-plane/scheduler/framework.ts';
 import { nodeInfoOf, type NodeInfo } from '../../../../src/control-plane/scheduler/node-info.ts';
+import { plugins } from '../../../../src/control-plane/scheduler/plugins/index.ts';
 import { createProfile, type Profile } from '../../../../src/control-plane/scheduler/profile.ts';
 import { podOf } from '../../kubernetes/client/fake-api.ts';
 
 /** A pod named `p`. */
-export const pod = (spec: object = {}, metadata: object = {}): Pod => podOf('p', spec as never, metadata as never) as unknown as Pod;
+export const pod = (spec: object = {}, metadata: object = {}, status: object = {}): Pod =>
+  ({ ...podOf('p', spec as never, metadata as never), status }) as unknown as Pod;
 /** A node with the pods on it. */
 export const info = (node: object, ...pods: Pod[]): NodeInfo => nodeInfoOf(node as Node, pods);
-const namespaces = createStore<Namespace>();
-namespaces.put({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'default', labels: { team: 'blue' } } });
-/** The default profile over these nodes, of which some may be kept for pods that wait for them. */
-export const profileOf = (
-  nodes: readonly NodeInfo[],
-  claims: object = createStore(),
-  nominated: Readonly<Record<string, readonly Pod[]>> = {},
-  release = releaseNamed(CURRENT),
-): Profile => {
+
+export function storeOf(...objects: object[]) {
+  const store = createStore<KubeObject>();
+  for (const object of objects) store.put(object as KubeObject);
+  return store;
+}
+
+/** A profile over these nodes. `more` replaces parts of the plugins' handle. */
+export function profileOf(nodes: readonly NodeInfo[], more: object = {}, registry = plugins): Profile {
   const handle = {
-    release,
+    release: releaseNamed(CURRENT),
     nodes: () => nodes,
-    services: createStore(),
-    replicasets: createStore(),
-    namespaces,
-    budgets: createStore(),
-    nominated: (name: string) => nominated[name] ?? [],
-    storage: { claims, volumes: createStore(), classes: createStore(), untilClaims: () => Promise.resolve(true) },
-    preempted: () => undefined,
-  } as unknown as Handle;
-  return createProfile('default-scheduler', plugins, handle);
-};
-/** A spec that requests so much. */
+    services: storeOf(),
+    replicasets: storeOf(),
+    namespaces: storeOf({ metadata: { name: 'default', labels: { team: 'blue' } } }),
+    budgets: storeOf(),
+    nominated: () => [],
+    storage: { claims: storeOf(), volumes: storeOf(), classes: storeOf() },
+    ...more,
+  };
+  return createProfile('default-scheduler', registry, handle as unknown as Handle);
+}
+
+/** The default plugins, after some more. */
+export const withPlugins = (...more: Plugin[]): PluginRegistration[] => [
+  ...more.map((plugin) => ({ name: plugin.name, build: () => plugin })),
+  ...plugins,
+];
+
+/** A spec with these requests. */
 export const requests = (cpu: string, memory = '0') => ({
   containers: [{ name: 'c', image: 'x', resources: { requests: { cpu, memory } } }],
 });

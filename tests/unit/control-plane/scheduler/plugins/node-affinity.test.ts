@@ -1,45 +1,43 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
+import { feasible, rejection, requeues, scoresOf } from './fixtures.ts';
 import { info, pod, requests } from '../world.ts';
-import { rejection, scoresOf } from './fixtures.ts';
 
-describe('filters', () => {
-  it.each([
-    [
-      'NodeAffinity',
-      pod({ nodeSelector: { disk: 'ssd' } }),
-      [info(nodeOf('a')), info(nodeOf('b'))],
-      "0/2 nodes are available: 2 node(s) didn't match Pod's node affinity/selector.",
-    ],
-  ])('%s', (_name, given, nodes, expected) => expect(rejection(given, ...nodes)).toBe(expected));
+const requiring = (...nodeSelectorTerms: object[]) => ({
+  affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms } } },
+});
+const named = (name: string, operator = 'In') => ({ key: 'metadata.name', operator, values: [name] });
+const ssd = nodeOf('a', {}, { disk: 'ssd' });
+const nodes = [info(ssd), info(nodeOf('b')), info(nodeOf('c'))];
+const hasDisk = { matchExpressions: [{ key: 'disk', operator: 'Exists' }] };
 
-  it('look only at the node a DaemonSet pod is meant for', () => {
-    const matchFields = [{ key: 'metadata.name', operator: 'In', values: ['b'] }];
-    const given = pod({
-      ...requests('9'),
-      affinity: { nodeAffinity: { requiredDuringSchedulingIgnoredDuringExecution: { nodeSelectorTerms: [{ matchFields }] } } },
-    });
-    expect(rejection(given, info(nodeOf('a')), info(nodeOf('b')))).toBe(
-      "0/2 nodes are available: 1 Insufficient cpu, 1 node(s) didn't satisfy plugin(s) [NodeAffinity].",
-    );
-  });
+it.each([
+  [{ nodeSelector: { disk: 'ssd' } }, 'a'],
+  [requiring({ matchFields: [named('b')] }, { matchFields: [named('c')] }), 'b c'],
+  [requiring({ matchFields: [named('b')] }, hasDisk), 'a b'],
+  [requiring({ matchFields: [named('b', 'NotIn')] }), 'a c'],
+])('%j fits the nodes %s', (spec, expected) => expect(feasible(pod(spec), ...nodes)).toBe(expected));
+
+it.each([
+  ["3 node(s) didn't match Pod's node affinity/selector", { nodeSelector: { disk: 'hdd' } }],
+  [
+    "1 Insufficient cpu, 2 node(s) didn't satisfy plugin(s) [NodeAffinity]",
+    { ...requests('9'), ...requiring({ matchFields: [named('b')] }) },
+  ],
+  ['pod affinity terms conflict', requiring({ matchFields: [named('a'), named('b')] })],
+])('reports "%s"', (reason, spec) => expect(rejection(pod(spec), ...nodes)).toBe(`0/3 nodes are available: ${reason}.`));
+
+it('scores a node by the weights of the preferences that it matches', () => {
+  const preferences = [
+    { weight: 20, preference: hasDisk },
+    { weight: 5, preference: { matchFields: [named('b')] } },
+  ];
+  const given = pod({ affinity: { nodeAffinity: { preferredDuringSchedulingIgnoredDuringExecution: preferences } } });
+  expect(scoresOf(given, 'NodeAffinity', ...nodes)).toEqual([200, 50, 0]);
 });
 
-describe('scores', () => {
-  it.each([
-    [
-      'NodeAffinity',
-      pod({
-        affinity: {
-          nodeAffinity: {
-            preferredDuringSchedulingIgnoredDuringExecution: [
-              { weight: 5, preference: { matchExpressions: [{ key: 'disk', operator: 'Exists' }] } },
-            ],
-          },
-        },
-      }),
-      [info(nodeOf('a', {}, { disk: 'x' })), info(nodeOf('b'))],
-      [200, 0],
-    ],
-  ])('of %s', (plugin, given, nodes, expected) => expect(scoresOf(given, plugin, ...nodes)).toEqual(expected));
+it("requeues a pod only when a node's labels come to match", () => {
+  const after = (node: object, old?: object) =>
+    requeues('NodeAffinity', pod(requiring(hasDisk)), old ? 'Node/Update' : 'Node/Add', node, old);
+  expect([after(ssd), after(ssd, nodeOf('a')), after(ssd, ssd), after(nodeOf('b'))]).toEqual([true, true, false, false]);
 });

@@ -1,30 +1,39 @@
-import { describe, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
+import type { Pod } from '#api';
+import type { NodeInfo } from '../../../../../src/control-plane/scheduler/node-info.ts';
 import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
-import { info, pod, requests } from '../world.ts';
-import { rejection, scoresOf } from './fixtures.ts';
+import { scoresOf } from './fixtures.ts';
+import { info, pod, profileOf, requests } from '../world.ts';
 
-describe('filters', () => {
-  it.each([
-    ['fit', pod(), [info(nodeOf('a'))], undefined],
-    [
-      'NodeResourcesFit',
-      pod(requests('3', '8Gi')),
-      [info(nodeOf('a'))],
-      '0/1 nodes are available: 1 Insufficient cpu, 1 Insufficient memory.',
-    ],
-    [
-      'an unknown resource',
-      pod({ containers: [{ name: 'c', image: 'x', resources: { requests: { 'nvidia.com/gpu': '1' } } }] }),
-      [info(nodeOf('a'))],
-      '0/1 nodes are available: 1 Insufficient nvidia.com/gpu.',
-    ],
-  ])('%s', (_name, given, nodes, expected) => expect(rejection(given, ...nodes)).toBe(expected));
+const requesting = (amounts: object) => pod({ containers: [{ name: 'c', resources: { requests: amounts } }] });
+const offering = (allocatable: object) => ({ ...nodeOf('a'), status: { allocatable } });
+const statusOn = (given: Pod, node: NodeInfo) => profileOf([node]).filter(new Map(), given, [node]).rejected.get('a');
+
+it('lists the missing resources with the standard ones first', () => {
+  const given = requesting({ 'z.io/b': '1', memory: '8Gi', 'a.io/a': '1', 'ephemeral-storage': '1Gi', cpu: '3', 'z.io/c': '1' });
+  expect(statusOn(given, info(nodeOf('a')))?.reasons).toEqual(
+    ['cpu', 'memory', 'ephemeral-storage', 'a.io/a', 'z.io/b', 'z.io/c'].map((name) => `Insufficient ${name}`),
+  );
 });
 
-describe('scores', () => {
-  const half = pod(requests('1', '2Gi'), { name: 'half' });
-  it.each([['NodeResourcesFit', pod(requests('500m', '1Gi')), [info(nodeOf('a')), info(nodeOf('b'), half)], [75, 25]]])(
-    'of %s',
-    (plugin, given, nodes, expected) => expect(scoresOf(given, plugin, ...nodes)).toEqual(expected),
-  );
+it.each([
+  ['1', '1', undefined],
+  ['0', '3', undefined],
+  ['1001m', '1', 'Unschedulable'],
+  ['2', '1', 'Unschedulable'],
+  ['2001m', '0', 'UnschedulableAndUnresolvable'],
+])('a request for %s of 2 CPUs, of which %s are taken, gives %s', (wanted, taken, code) => {
+  expect(statusOn(pod(requests(wanted)), info(nodeOf('a'), pod(requests(taken))))?.code).toBe(code);
+});
+
+it('fills a node up to its limit of pods', () => {
+  expect(statusOn(pod(), info(offering({ pods: '2' }), pod()))).toBeUndefined();
+  expect(statusOn(pod(), info(offering({ pods: '2' }), pod(), pod()))?.reasons).toEqual(['Too many pods']);
+});
+
+it('scores the free share of the resources that a node has', () => {
+  const nodes = [info(nodeOf('empty')), info(nodeOf('half'), pod(requests('1', '2Gi'))), info(nodeOf('over'), pod(requests('3', '5Gi')))];
+  const given = pod(requests('500m', '1Gi'));
+  expect(scoresOf(given, 'NodeResourcesFit', ...nodes)).toEqual([75, 25, 0]);
+  expect([{ cpu: '1' }, {}].flatMap((amounts) => scoresOf(given, 'NodeResourcesFit', info(offering(amounts))))).toEqual([50, 0]);
 });

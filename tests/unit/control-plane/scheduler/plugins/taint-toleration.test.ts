@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { releaseNamed } from '#releases';
 import { fitMessage } from '../../../../../src/control-plane/scheduler/fit-message.ts';
 import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
+import { rejection, requeues, scoresOf } from './fixtures.ts';
 import { info, pod, profileOf } from '../world.ts';
-import { rejection, scoresOf } from './fixtures.ts';
 
 describe('filters', () => {
   it.each([
@@ -19,7 +19,7 @@ describe('filters', () => {
 
 it('names the taint before 1.34', () => {
   const nodes = [info(nodeOf('a', { taints: [{ key: 'k', value: 'v', effect: 'NoExecute' }] }))];
-  const { rejected } = profileOf(nodes, undefined, {}, releaseNamed('1.33')).filter(new Map(), pod(), nodes);
+  const { rejected } = profileOf(nodes, { release: releaseNamed('1.33') }).filter(new Map(), pod(), nodes);
   expect(fitMessage(1, rejected, undefined)).toBe('0/1 nodes are available: 1 node(s) had untolerated taint {k: v}.');
 });
 
@@ -27,4 +27,27 @@ describe('scores', () => {
   it.each([
     ['TaintToleration', pod(), [info(nodeOf('a')), info(nodeOf('b', { taints: [{ key: 'k', effect: 'PreferNoSchedule' }] }))], [300, 0]],
   ])('of %s', (plugin, given, nodes, expected) => expect(scoresOf(given, plugin, ...nodes)).toEqual(expected));
+});
+
+it.each([
+  [undefined, 300],
+  ['PreferNoSchedule', 300],
+  ['NoSchedule', 0],
+])('a toleration with the effect %s scores %i on a node with a soft taint', (effect, score) => {
+  const node = info(
+    nodeOf('a', {
+      taints: [
+        { key: 'k', effect: 'PreferNoSchedule' },
+        { key: 'other', effect: 'NoExecute' },
+      ],
+    }),
+  );
+  expect(scoresOf(pod({ tolerations: [{ key: 'k', operator: 'Exists', effect }] }), 'TaintToleration', node)).toEqual([score]);
+});
+
+it('requeues a pod when a taint goes or a toleration comes', () => {
+  const tolerant = pod({ tolerations: [{ operator: 'Exists' }] });
+  const nodes = [nodeOf('a'), nodeOf('a', { taints: [{ key: 'k', effect: 'NoSchedule' }] })];
+  expect(nodes.map((node) => requeues('TaintToleration', pod(), 'Node/Update', node))).toEqual([true, false]);
+  expect([pod(), tolerant].map((old) => requeues('TaintToleration', tolerant, 'Pod/Update', tolerant, old))).toEqual([true, false]);
 });

@@ -1,72 +1,120 @@
 import { describe, expect, it } from 'vitest';
-import type { Pod } from '#api';
-import { createStore } from '../../../../../src/kubernetes/client/store.ts';
-import type { Handle } from '../../../../../src/control-plane/scheduler/framework.ts';
-import { nodeInfoOf } from '../../../../../src/control-plane/scheduler/node-info.ts';
+import type { Handle, Plugin } from '../../../../../src/control-plane/scheduler/framework.ts';
 import { volumeBinding } from '../../../../../src/control-plane/scheduler/plugins/volume-binding.ts';
-import { nodeOf, podOf } from '../../../kubernetes/client/fake-api.ts';
+import { nodeOf } from '../../../kubernetes/client/fake-api.ts';
+import { info, pod, storeOf } from '../world.ts';
 
-/** An object whose fields a test sets freely. */
-type Loose = ReturnType<typeof JSON.parse>;
-const pod = podOf('p', { containers: [], volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'c' } }] } as never) as unknown as Pod;
-const bound = {
-  metadata: { name: 'c', namespace: pod.metadata.namespace, annotations: { 'pv.kubernetes.io/bind-completed': 'yes' } },
-  spec: { volumeName: 'pv' },
-  status: { phase: 'Bound' },
-};
-const open = {
-  metadata: { name: 'c', namespace: pod.metadata.namespace },
-  spec: { storageClassName: 'late' },
-  status: { phase: 'Pending' },
-};
+const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
+const using = (...names: string[]) =>
+  pod({ volumes: names.map((claimName) => ({ name: claimName, persistentVolumeClaim: { claimName } })) });
+const claim = (storageClassName: string, metadata: object = {}, phase = 'Pending') => ({
+  metadata: { name: 'c', namespace: 'default', ...metadata },
+  spec: { storageClassName },
+  status: { phase },
+});
+const bound = { ...claim('', { annotations: { 'pv.kubernetes.io/bind-completed': 'yes' } }, 'Bound'), spec: { volumeName: 'pv' } };
+const onA = { matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values: ['a'] }] };
+const volume = (nodeTerm?: object) => ({
+  metadata: { name: 'pv' },
+  spec: { storageClassName: 'local', nodeAffinity: nodeTerm && { required: { nodeSelectorTerms: [nodeTerm] } } },
+  status: { phase: 'Available' },
+});
+const classes = [
+  { metadata: { name: 'local' }, provisioner: 'kubernetes.io/no-provisioner', volumeBindingMode: 'WaitForFirstConsumer' },
+  { metadata: { name: 'dynamic' }, provisioner: 'csi', volumeBindingMode: 'WaitForFirstConsumer' },
+  { metadata: { name: 'immediate' }, provisioner: 'csi', volumeBindingMode: 'Immediate' },
+];
 
-function pluginWith(objects: { claim?: object; volume?: object; classes?: object[] }) {
-  const patches: unknown[] = [];
-  const storeOf = (...items: (object | undefined)[]) => {
-    const store = createStore<Loose>();
-    for (const item of items) if (item) store.put(item);
-    return store;
-  };
-  const claims = storeOf(objects.claim);
+function setUp(claims: object[], volumes: object[] = [], write: (body: object) => void = () => undefined) {
   const storage = {
-    claims,
-    volumes: storeOf(objects.volume),
-    classes: storeOf(...(objects.classes ?? [])),
-    untilClaims: () => Promise.resolve(true),
+    claims: storeOf(...claims),
+    volumes: storeOf(...volumes),
+    classes: storeOf(...classes),
+    waitForClaims: async (isDone: () => boolean) => isDone(),
   };
-  const client = { patch: (...words: unknown[]) => Promise.resolve(void patches.push(words.at(-1))) };
-  return { plugin: volumeBinding({ storage, client } as unknown as Handle), patches };
+  const client = {
+    patch: async (...args: object[]) => write(args.at(-1)!),
+    update: async (_resource: unknown, body: object) => write(body),
+  };
+  return { plugin: volumeBinding({ storage, client } as unknown as Handle), claims: storage.claims };
 }
-const onNode = (name: string) => nodeInfoOf(nodeOf(name, { labels: { 'kubernetes.io/hostname': name } } as never) as never, []);
 
-describe('a pod with a claim', () => {
-  it('fits nowhere while the claim is missing, or is to be bound without it', () => {
-    expect(pluginWith({}).plugin.preFilter!(new Map(), pod, [])?.status?.reasons).toEqual(['persistentvolumeclaim "c" not found']);
-    expect(pluginWith({ claim: open }).plugin.preFilter!(new Map(), pod, [])?.status?.reasons).toEqual([
-      'pod has unbound immediate PersistentVolumeClaims',
-    ]);
+describe('preFilter', () => {
+  const UNBOUND = 'pod has unbound immediate PersistentVolumeClaims';
+
+  it.each([
+    ['persistentvolumeclaim "c" not found', []],
+    ['persistentvolumeclaim "c" is being deleted', [claim('local', { deletionTimestamp: '2026-01-01T00:00:00Z' })]],
+    ['persistentvolumeclaim "c" bound to non-existent persistentvolume "pv"', [{ ...bound, status: { phase: 'Lost' } }]],
+    [UNBOUND, [claim('immediate')]],
+    [UNBOUND, [{ ...bound, metadata: claim('').metadata }]],
+    [undefined, [claim('local')]],
+    [undefined, [bound]],
+  ])('reports %s for a named claim (%#)', (reason, claims) => {
+    expect(setUp(claims).plugin.preFilter!(new Map(), using('c'), [])?.status?.reasons[0]).toBe(reason);
   });
-  it('goes where its volume is', () => {
-    const values = ['here'];
-    const terms = [{ matchExpressions: [{ key: 'kubernetes.io/hostname', operator: 'In', values }] }];
-    const volume = { metadata: { name: 'pv' }, spec: { nodeAffinity: { required: { nodeSelectorTerms: terms } } } };
-    const { plugin } = pluginWith({ claim: bound, volume });
-    expect(plugin.filter!(new Map(), pod, onNode('here'))).toBeUndefined();
-    expect(plugin.filter!(new Map(), pod, onNode('there'))?.reasons).toEqual(["node(s) didn't match PersistentVolume's node affinity"]);
+
+  it.each([
+    ['waiting for ephemeral volume controller to create the persistentvolumeclaim "p-v"', []],
+    ['PVC default/p-v was not created for pod default/p (pod is not owner)', [claim('local', { name: 'p-v' })]],
+    [undefined, [claim('local', { name: 'p-v', ownerReferences: [{ uid: 'u', controller: true }] })]],
+  ])('reports %s for an ephemeral volume', (reason, claims) => {
+    const given = pod({ volumes: [{ name: 'v', ephemeral: {} }] }, { uid: 'u' });
+    expect(setUp(claims).plugin.preFilter!(new Map(), given, [])?.status?.reasons[0]).toBe(reason);
   });
-  it("isn't restricted by its volume's matchFields, but fits nowhere with an empty term", () => {
-    const fitsWith = (term: object) => {
-      const volume = { metadata: { name: 'pv' }, spec: { nodeAffinity: { required: { nodeSelectorTerms: [term] } } } };
-      return pluginWith({ claim: bound, volume }).plugin.filter!(new Map(), pod, onNode('there')) === undefined;
-    };
-    expect(fitsWith({ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['here'] }] })).toBe(true);
-    expect(fitsWith({})).toBe(false);
+});
+
+describe('the filter', () => {
+  const CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
+  const NONE = "node(s) didn't find available persistent volumes to bind";
+
+  it.each([
+    ["follows a bound volume's node affinity", [bound], [volume(onA)], [undefined, CONFLICT]],
+    ['allows any node for a volume without one', [bound], [volume()], [undefined, undefined]],
+    [
+      'ignores matchFields',
+      [bound],
+      [volume({ matchFields: [{ key: 'metadata.name', operator: 'In', values: ['a'] }] })],
+      [undefined, undefined],
+    ],
+    ['allows no node for an empty term', [bound], [volume({})], [CONFLICT, CONFLICT]],
+    ['needs a free volume on the node if the class has no provisioner', [claim('local')], [volume(onA)], [undefined, NONE]],
+    ['needs a volume for each claim', [claim('local'), claim('local', { name: 'd' })], [volume(onA)], [NONE, NONE]],
+    ['allows any node if the class has a provisioner', [claim('dynamic')], [], [undefined, undefined]],
+  ])('%s', (_title, claims, volumes, expected) => {
+    const { plugin } = setUp(claims, volumes);
+    const given = using(...claims.map(({ metadata }) => metadata.name));
+    expect(['a', 'b'].map((name) => plugin.filter!(new Map(), given, info(nodeOf(name)))?.reasons[0])).toEqual(expected);
   });
-  it('tells its node to a claim that waits for its first consumer', async () => {
-    const late = { metadata: { name: 'late' }, volumeBindingMode: 'WaitForFirstConsumer' };
-    const { plugin, patches } = pluginWith({ claim: open, classes: [late] });
-    expect(plugin.preFilter!(new Map(), pod, [])).toBeUndefined();
-    expect(await plugin.preBind!(new Map(), pod, 'worker-1')).toBeUndefined();
-    expect(patches).toEqual([{ metadata: { annotations: { 'volume.kubernetes.io/selected-node': 'worker-1' } } }]);
+});
+
+describe('preBind', () => {
+  const bind = (plugin: Plugin) => {
+    const state = new Map();
+    plugin.filter!(state, using('c'), info(nodeOf('a')));
+    return plugin.preBind!(state, using('c'), 'a');
+  };
+
+  it.each([
+    ['reserves the matching volume', 'local', { spec: { claimRef: { namespace: 'default', name: 'c' } } }],
+    ['tells the provisioner the node', 'dynamic', { metadata: { annotations: { [SELECTED_NODE]: 'a' } } }],
+  ])('%s, and succeeds once the claim is bound', async (_title, className, expected) => {
+    const writes: object[] = [];
+    const { plugin, claims } = setUp([claim(className)], [volume(onA)], (body) => {
+      writes.push(body);
+      claims.put(bound as never);
+    });
+    expect(await bind(plugin)).toBeUndefined();
+    expect(writes).toMatchObject([expected]);
+  });
+
+  it.each([
+    ['conflict', {}],
+    ['binding volumes: context deadline exceeded', { [SELECTED_NODE]: 'a' }],
+  ])('fails with "%s" for a claim with the annotations %j if writes are refused', async (reason, annotations) => {
+    const { plugin } = setUp([claim('dynamic', { annotations })], [], () => {
+      throw new Error('conflict');
+    });
+    expect(await bind(plugin)).toEqual({ code: 'Error', reasons: [reason] });
   });
 });
