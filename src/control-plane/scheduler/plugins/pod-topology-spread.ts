@@ -83,6 +83,12 @@ function defaultConstraints(pod: Pod, handle: Handle): Constraint[] {
   }));
 }
 
+/** A pod's own constraints only count the nodes that have all of their topology labels. */
+const hasKeysOf =
+  (constraints: readonly Constraint[]) =>
+  ({ node }: NodeInfo): boolean =>
+    constraints.every(({ key }) => key in (node.metadata.labels ?? {}));
+
 const eligible = (constraint: Constraint, pod: Pod, node: Node): boolean =>
   constraint.key in (node.metadata.labels ?? {}) &&
   (!constraint.honorAffinity || matchesNodeAffinity(pod, node)) &&
@@ -147,9 +153,11 @@ export function podTopologySpread(handle: Handle): Plugin {
       { resource: 'Node', actions: ['Add', 'Update', 'Delete'] },
     ],
     preFilter(state, pod, nodes) {
+      const constraints = constraintsOf(pod, 'DoNotSchedule');
+      const labeled = nodes.filter(hasKeysOf(constraints));
       state.set(
         `${NAME}/filter`,
-        constraintsOf(pod, 'DoNotSchedule').map((constraint) => countOver(matching, constraint, pod, nodes)),
+        constraints.map((constraint) => countOver(matching, constraint, pod, labeled)),
       );
       return undefined;
     },
@@ -168,7 +176,7 @@ export function podTopologySpread(handle: Handle): Plugin {
       const hasOwn = Boolean(pod.spec?.topologySpreadConstraints?.length);
       const constraints = hasOwn ? constraintsOf(pod, 'ScheduleAnyway') : defaultConstraints(pod, handle);
       if (!constraints.length) return { code: 'Skip', reasons: [] };
-      const hasAll = ({ node }: NodeInfo): boolean => constraints.every(({ key }) => key in (node.metadata.labels ?? {}));
+      const hasAll = hasKeysOf(constraints);
       // With explicit constraints, a node that lacks one of their topology labels scores 0.
       const scored = hasOwn ? feasible.filter(hasAll) : feasible;
       const counted = constraints.map((constraint) => {
