@@ -55,7 +55,10 @@ export function defaultPreemption(handle: Handle): Plugin {
     async postFilter(_state, pod, rejected) {
       if (pod.spec?.preemptionPolicy === 'Never') return { message: 'preemption: not eligible due to preemptionPolicy=Never.' };
       const nodes = handle.nodes();
-      const nominated = nodes.find((node) => node.name === pod.status?.nominatedNodeName);
+      // Waiting for the victims is pointless if the nominated node has become unusable, for example by a cordon.
+      const nominated = nodes.find(
+        ({ name }) => name === pod.status?.nominatedNodeName && rejected.get(name)?.code !== 'UnschedulableAndUnresolvable',
+      );
       if (nominated?.pods.some((other) => other.metadata.deletionTimestamp && priorityOf(other) < priorityOf(pod))) {
         return { message: 'preemption: not eligible due to a terminating pod on the nominated node.' };
       }
