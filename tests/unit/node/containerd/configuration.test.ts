@@ -50,3 +50,26 @@ describe('config.toml', () => {
     expect(() => read(text)).toThrow(message);
   });
 });
+
+it.each<[string, object]>([
+  ['[plugins.cri]\nsandbox_image = "old"\ncni.conf_dir = "/c"', { sandboxImage: 'old', cniConfigurationDirectory: '/c', warnings: [] }],
+  ['version = 3\n[plugins."io.containerd.cri.v1.images".pinned_images]\nsandbox = "new"', { sandboxImage: 'new', warnings: [] }],
+  [
+    `[${CRI}.containerd.runtimes.runc.options]\nBinaryName = "crun"\nSystemdCgroup = false`,
+    { runtimeBinary: 'crun', hasSystemdCgroup: false },
+  ],
+  [`[${CRI}.containerd]\ndefault_runtime_name = "kata"`, { warnings: [expect.stringContaining('no corresponding runtime configured')] }],
+  [
+    'root = ""\nimports = []\ndisabled_plugins = ["zfs"]',
+    { hasCri: true, warnings: [expect.stringMatching(/lab: disabled_plugins \(zfs\)$/)] },
+  ],
+])('reads %j', (text, settings) => expect(read(text)).toMatchObject(settings));
+
+it.each([
+  ['version = "2"', 'int'],
+  ['disabled_plugins = "cri"', '[]string'],
+  ['disabled_plugins = [1]', '[]string'],
+  [`[${CRI}]\nsandbox_image = 1`, 'string'],
+])('refuses the type of %j', (text, type) => {
+  expect(() => read(text)).toThrow(`into a field of type ${type}`);
+});

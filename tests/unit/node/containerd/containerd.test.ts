@@ -1,6 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import type { cri } from '../../../../src/kubernetes/contracts/index.ts';
-import { createHttpClient } from '../../../../src/os/host/index.ts';
+import { containerd } from '#containerd';
+import type { cri } from '#contracts';
+import { createHttpClient, createPipe, createRpcClient, readAll } from '#host';
+import { bridgeNetwork } from '../../../../src/node/cni/bridge.ts';
+import { appBench, catalogWith, rootProcess } from './app.ts';
 import { containerConfig, createBench, sandboxConfig, type Bench } from './machine.ts';
 
 async function runNginx(bench: Bench): Promise<{ podSandboxId: string; containerId: string }> {
@@ -134,4 +137,86 @@ describe('containerd', () => {
     );
     expect(await statusOf(bench, containerId)).toMatchObject({ state: 'CONTAINER_EXITED', exitCode: 128, reason: 'StartError' });
   });
+});
+
+describe('the containerd program', () => {
+  async function start(argv: string[], privileged = true, bench?: Awaited<ReturnType<typeof rootProcess>>) {
+    const own = bench ?? (await rootProcess());
+    const { reader, writer } = createPipe();
+    const child = own.machine.spawn(containerd(catalogWith(), bridgeNetwork), {
+      name: 'containerd',
+      component: 'containerd',
+      argv,
+      privileged,
+      stderr: writer,
+    });
+    await own.simulation.run(10);
+    const end = async () => {
+      child.kill('TERM');
+      const { code } = await own.settle(child.exit);
+      writer.close();
+      return [code, await readAll(reader)];
+    };
+    return { ...own, end };
+  }
+
+  it.each([
+    [[], false, 'must be run as root'],
+    [['status'], true, "No help topic for 'status'"],
+    [['--config', 'own.toml'], true, 'open /own.toml: no such file or directory'],
+  ])("can't start with %j (privileged: %s)", async (argv, privileged, message) =>
+    expect(await (await start(argv, privileged)).end()).toEqual([1, `containerd: ${message}\n`]),
+  );
+
+  it('creates its socket, refuses a second instance and exits with 0 on SIGTERM', async () => {
+    const first = await start(['--log-level', 'debug']);
+    expect(first.files.stat('/run/containerd/containerd.sock')?.mode).toBe(0o660);
+    expect(first.machine.recorder.journal('containerd').map(({ message }) => message)).toEqual([
+      'The flag --log-level has no effect in this lab',
+      'serving...',
+    ]);
+    expect(await (await start([], true, first)).end()).toEqual([1, expect.stringContaining('address already in use')]);
+    expect(await first.end()).toEqual([0, '']);
+  });
+
+  it('serves only its native API if the CRI plugin is disabled', async () => {
+    const { call, restart, journal } = await appBench();
+    await restart('disabled_plugins = ["cri"]\noom_score = 1');
+    await expect(call('Runtime/Version', {})).rejects.toThrow('unknown service runtime.v1.RuntimeService');
+    await expect(call('Image/ListImages', {})).rejects.toThrow('unknown service runtime.v1.ImageService');
+    expect(await call('Native/Image/ListImages', { namespace: 'default' })).toEqual({ images: [] });
+    expect(journal()).toContainEqual(expect.stringContaining('no effect in this lab: oom_score'));
+  });
+
+  it('reports whether the network is ready, and logs a problem once', async () => {
+    const { call, machine, journal } = await appBench();
+    const conditions = async () =>
+      (await call<cri.StatusResponse>('Runtime/Status', {})).conditions.map(({ type, status }) => `${type}=${status}`);
+    expect(await conditions()).toEqual(['RuntimeReady=true', 'NetworkReady=true']);
+    machine.files.remove('/etc/cni/net.d/10-bridge.conflist');
+    for (let count = 0; count < 2; count++) expect(await conditions()).toEqual(['RuntimeReady=true', 'NetworkReady=false']);
+    expect(journal().filter((line) => line === 'failed to load cni configuration')).toHaveLength(1);
+    expect(machine.recorder.inspectors.get('containerd')!(undefined)).toEqual({
+      networkProblem: 'no network config found in /etc/cni/net.d',
+    });
+  });
+});
+
+it('syncs changed records to disk in batches, and logs a failed sync', async () => {
+  const { machine, process, simulation, settle } = await rootProcess();
+  const sync = () => Promise.reject(new Error('disk failed'));
+  machine.spawn((own) => containerd(catalogWith(), bridgeNetwork)({ ...own, files: { ...own.files, sync } }), {
+    name: 'containerd',
+    component: 'containerd',
+    privileged: true,
+  });
+  await simulation.run(10);
+  const client = createRpcClient(process.network, process.clock, '127.0.0.1', 10010);
+  const failures: number[] = [];
+  for (let round = 0; round < 2; round++) {
+    await settle(Promise.all(['app:1', 'app:2'].map((image) => client.call('Image/PullImage', { image }))));
+    await simulation.run(100);
+    failures.push(machine.recorder.journal('containerd').filter(({ message }) => message === 'metadata not synced: disk failed').length);
+  }
+  expect(failures).toEqual([1, 2]);
 });
