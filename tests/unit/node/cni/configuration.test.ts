@@ -1,29 +1,33 @@
-import { describe, expect, it } from 'vitest';
-import { readConfigurationList } from '../../../../src/node/cni/configuration.ts';
-import { podSubnetOf } from '../../../../src/node/cni/plugins.ts';
+import { expect, it } from 'vitest';
+import { configurationListOf, loadConfigurationList, readConfigurationList } from '../../../../src/node/cni/configuration.ts';
 import { filesWith } from '../containerd/files-with.ts';
 
-describe('a network configuration', () => {
-  const subnetOf = (plugin: object, binaries: string, more = {}): string => {
-    const files = filesWith({
-      '/net.d/10.conf': JSON.stringify({ name: 'net', ...plugin }),
-      ...Object.fromEntries(binaries.split(' ').map((name) => [`/bin/${name}`, ''])),
-      ...more,
-    });
-    return podSubnetOf(files, readConfigurationList(files, '/net.d')!, ['/bin']);
-  };
-  const bridge = { type: 'bridge', ipam: { type: 'host-local', subnet: '10.1.0.0/24' } };
+const load = (name: string, text: string) =>
+  loadConfigurationList(filesWith({ '/net.d/00-notes.txt': '', [`/net.d/${name}`]: text, '/net.d/99.conf': '{}' }), '/net.d');
 
-  it('needs the binaries of its plugins', () => {
-    expect(subnetOf(bridge, 'loopback bridge host-local')).toBe('10.1.0.0/24');
-    expect(() => subnetOf(bridge, 'loopback bridge')).toThrow(
-      'type="bridge" failed (add): failed to find plugin "host-local" in path [/bin]',
-    );
+it('loads the first file by name, as a list or as a single plugin', () => {
+  expect(load('10.conf', '{"name":"net","type":"ptp"}')).toMatchObject({ name: 'net', plugins: [{ type: 'ptp' }] });
+  expect(load('10.conflist', configurationListOf('10.1.0.0/24'))).toMatchObject({
+    plugins: [
+      { type: 'bridge', isGateway: true, ipMasq: false, hairpinMode: true, ipam: { ranges: [[{ subnet: '10.1.0.0/24' }]] } },
+      { type: 'portmap', capabilities: { portMappings: true } },
+    ],
   });
+});
 
-  it('takes the range of the flannel plugin from the file that flanneld writes', () => {
-    const binaries = 'loopback bridge host-local flannel';
-    expect(() => subnetOf({ type: 'flannel' }, binaries)).toThrow('open /run/flannel/subnet.env: no such file or directory');
-    expect(subnetOf({ type: 'flannel' }, binaries, { '/run/flannel/subnet.env': 'FLANNEL_SUBNET=10.2.0.1/24\n' })).toBe('10.2.0.1/24');
-  });
+it.each([
+  ['{', 'error parsing configuration list: '],
+  ['{"plugins":[{"type":"a"}]}', 'error parsing configuration list: no name'],
+  ['{"name":"n"}', 'error parsing configuration list: no plugins in list'],
+  ['{"name":"n","plugins":[]}', 'error parsing configuration list: no plugins in list'],
+  ['{"name":"n","plugins":[{}]}', "error parsing configuration: missing 'type'"],
+])('refuses the list %s', (text, reason) =>
+  expect(load('10.conflist', text)).toContain(`failed to load CNI config list file /net.d/10.conflist: ${reason}`),
+);
+
+it('finds nothing without the directory', () => {
+  expect([loadConfigurationList(filesWith({}), '/net.d'), readConfigurationList(filesWith({}), '/net.d')]).toEqual([
+    'no network config found in /net.d',
+    undefined,
+  ]);
 });

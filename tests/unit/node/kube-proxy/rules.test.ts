@@ -77,3 +77,79 @@ describe('service rules', () => {
     expect(plan(serviceOf({ sessionAffinity: 'ClientIP' }), both)[0]?.affinityMs).toBe(10_800_000);
   });
 });
+
+describe('the backends', () => {
+  const [A, B] = ['10.244.1.2', '10.244.2.2'];
+  const addressesOf = (backends: ServiceRule['backends'] = []) => backends.map(({ address }) => address);
+  const inZone = (address: string, name?: string, conditions?: object) => ({
+    ...endpoint(address, 'n2', conditions),
+    hints: name && { forZones: [{ name }] },
+  });
+  const TERMINATING = { ready: false, serving: true, terminating: true };
+
+  it.each([
+    ['are sorted and distinct', [sliceOf([endpoint(B, 'n1'), endpoint(A, 'n1')]), sliceOf([endpoint(B, 'n1')])], [A, B]],
+    ['count as ready without conditions', [sliceOf([endpoint(A, 'n1', {})])], [A]],
+    ['leave out terminating endpoints while one is ready', [sliceOf([endpoint(A, 'n1', TERMINATING), endpoint(B, 'n1')])], [B]],
+    [
+      'leave out unready endpoints that either are not terminating or have stopped serving',
+      [sliceOf([endpoint(A, 'n1', { ready: false, serving: true }), endpoint(B, 'n1', { ...TERMINATING, serving: false })])],
+      [],
+    ],
+    ['leave out IPv6 slices', [{ ...both[0], addressType: 'IPv6' }], []],
+    ['leave out endpoints without an address', [sliceOf([{ addresses: [] }])], []],
+    [
+      'leave out ports of another name or protocol',
+      [
+        {
+          ...both[0],
+          ports: [
+            { name: 'other', port: 1 },
+            { name: 'http', port: 1, protocol: 'UDP' },
+          ],
+        },
+      ],
+      [],
+    ],
+    ["follow the hints for the node's zone", [sliceOf([inZone(A, 'here'), inZone(B, 'there')])], [A]],
+    ['ignore hints if one is missing', [sliceOf([inZone(A, 'here'), inZone(B)])], [A, B]],
+    ['ignore hints if none is for this zone', [sliceOf([inZone(A, 'there'), inZone(B, 'there')])], [A, B]],
+    ['ignore the hints of terminating endpoints', [sliceOf([inZone(A, 'here', TERMINATING), inZone(B, 'there', TERMINATING)])], [A, B]],
+  ])('%s', (_title, slices, expected) => {
+    expect(addressesOf(planServiceRules([serviceOf({})], () => slices as EndpointSlice[], 'n1', { zone: 'here' })[0]?.backends)).toEqual(
+      expected,
+    );
+  });
+
+  it.each([
+    ['iptables', 'n1', [A, B]],
+    ['ipvs', 'n1', [A]],
+    ['ipvs', 'n3', [A, B]],
+  ] as const)('of a Local external IP in %s mode on %s are %j for clients inside the cluster', (mode, node, expected) => {
+    const [, rule] = planServiceRules([serviceOf({ externalTrafficPolicy: 'Local', externalIPs: ['10.0.0.9'] })], () => both, node, {
+      mode,
+    });
+    expect([rule?.kind, rule?.isLocal, addressesOf(rule?.insideBackends)]).toEqual(['external', true, expected]);
+  });
+});
+
+it("sorts Services by name, and leaves out another proxy's", () => {
+  const foreign = { ...serviceOf({}), metadata: { name: 'c', labels: { 'service.kubernetes.io/service-proxy-name': 'other' } } };
+  const rules = planServiceRules([serviceOf({}, 'b'), foreign, serviceOf({ ports: [{ port: 80 }] }, 'a')], () => [], 'n1');
+  expect(rules.map(({ comment }) => comment)).toEqual(['default/a', 'default/b:http']);
+});
+
+it("adds rules for a load balancer's virtual IPs, with its source ranges", () => {
+  const status = { loadBalancer: { ingress: [{ ip: '10.0.0.8' }, { ip: '10.0.0.9', ipMode: 'Proxy' }, { hostname: 'lb' }] } };
+  const rulesWith = (loadBalancerSourceRanges: string[]) =>
+    plan({ ...serviceOf({ loadBalancerSourceRanges }), status } as Service, both).slice(1);
+  expect(rulesWith([' 10.0.0.0/8'])).toMatchObject([{ address: '10.0.0.8', kind: 'loadbalancer', sourceRanges: ['10.0.0.0/8'] }]);
+  expect(rulesWith([])[0]).not.toHaveProperty('sourceRanges');
+});
+
+it("passes the proxy's settings on to the kernel", () => {
+  const settings = { mode: 'ipvs', scheduler: 'sh', clusterCidr: '10.244.0.0/16', masqueradeAll: true } as const;
+  expect(planServiceRules([serviceOf({ internalTrafficPolicy: 'Local' })], () => [], 'n1', settings)).toMatchObject([
+    { mode: 'ipvs', scheduler: 'sh', podCidr: '10.244.0.0/16', masquerades: true, isLocal: true, withoutBackends: 'reject' },
+  ]);
+});
