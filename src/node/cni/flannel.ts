@@ -98,18 +98,19 @@ function useLease(process: Process, flags: Flags, { Network, Backend }: NetConfi
 export const flanneld: Program = async (process) => {
   const { files, network, clock } = process;
   const telemetry = klogTelemetry(process);
+  const declared = declareFlags(FLAGS);
   let flags: Flags;
   let configuration: NetConfiguration;
   try {
-    flags = parseFlags(process.argv, declareFlags(FLAGS), { keepsUnknown: true });
+    flags = parseFlags(process.argv, declared, { keepsUnknown: true });
     configuration = readNetConfiguration(files, flags.get('net-config-path') ?? '/etc/kube-flannel/net-conf.json');
     checkNode(process, flags, configuration);
   } catch (error) {
     telemetry.log('error', errorMessage(error));
     return 1;
   }
-  for (const [, name] of process.argv.map((argument) => /^--?([^=]+)/.exec(argument) ?? []))
-    if (name && !flags.names.includes(name)) telemetry.log('warning', `Flag --${name} has no effect in this lab`);
+  for (const name of flags.names)
+    if (!declared.some((flag) => flag.name === name)) telemetry.log('warning', `Flag --${name} has no effect in this lab`);
   let isReady = false;
   const port = Number(flags.get('healthz-port'));
   if (port > 0)
