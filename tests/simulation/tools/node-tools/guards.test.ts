@@ -68,7 +68,7 @@ describe('the tools of a node', () => {
     ['journalctl --vacuum-time=1s', 'freed 0B of archived journals'],
     ['journalctl --rotate', "the lab doesn't support --rotate"],
     ['iptables -t nat -D OUTPUT 1', 'can only be listed'],
-    ['ctr -n k8s.io containers rm ""', 'is not there'],
+    ['ctr -n k8s.io containers rm ""', "the lab's ctr doesn't support"],
     ['shutdown +5; shutdown -c; reboot --help', 'Shutdown scheduled for'],
   ])('%s', async (line, text) => {
     expect(await outputOf(onNode(line))).toContain(text);
