@@ -32,19 +32,19 @@ function acceptNames(wanted: Names, before: Partial<Names>, taken: Taken): { nam
   let problem: { reason: string; message: string } | undefined;
   for (const field of ['plural', 'singular'] as const) {
     const name = wanted[field] ?? '';
-    if (name !== before[field] && taken.resources.has(name)) problem ??= { reason: reasons[field], message: inUse(name) };
+    if (name !== before[field] && taken.resources.has(name)) problem = { reason: reasons[field], message: inUse(name) };
     else names[field] = name;
   }
   const wantedShort = wanted.shortNames ?? [];
   const refused = wantedShort.filter((name) => !before.shortNames?.includes(name) && taken.resources.has(name));
   if (refused.length > 0) {
     const texts = refused.map(inUse);
-    problem ??= { reason: 'ShortNamesConflict', message: texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]` };
+    problem = { reason: 'ShortNamesConflict', message: texts.length === 1 ? texts[0]! : `[${texts.join(', ')}]` };
   } else if (wantedShort.length > 0) names.shortNames = [...wantedShort];
   else delete names.shortNames;
   for (const field of ['kind', 'listKind'] as const) {
     const name = wanted[field] ?? '';
-    if (name !== before[field] && taken.kinds.has(name)) problem ??= { reason: reasons[field], message: inUse(name) };
+    if (name !== before[field] && taken.kinds.has(name)) problem = { reason: reasons[field], message: inUse(name) };
     else names[field] = name;
   }
   if (wanted.categories?.length) names.categories = [...wanted.categories];
