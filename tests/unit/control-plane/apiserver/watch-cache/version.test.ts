@@ -1,6 +1,7 @@
 /** Versions in the watch cache are etcd's text: what is made from it is what decoding and encoding would give. */
 import { expect, it } from 'vitest';
 import { kindOf } from '#api';
+import type { KubeObject } from '#apimachinery';
 import { CURRENT, releaseNamed } from '#releases';
 import { decodeStored, encodeStored, servedText } from '../../../../../src/control-plane/apiserver/store/codec.ts';
 import { StoredVersion } from '../../../../../src/control-plane/apiserver/watch-cache/version.ts';
@@ -33,4 +34,22 @@ it('decodes late, and never passes on what is no JSON', () => {
   expect(torn.namespace).toBe('n');
   expect(() => torn.json()).toThrow(SyntaxError);
   expect(() => version('rubbish', true)).toThrow(SyntaxError);
+});
+
+it('decodes an object only once', () => {
+  const stored = version(text);
+  const { object } = stored;
+  expect([stored.json(), stored.object === object]).toEqual([whole, true]);
+});
+
+it('hides the fields of a later release', () => {
+  const value = encodeStored(kindOf('v1', 'Pod')!, {
+    kind: 'Pod',
+    apiVersion: 'v1',
+    metadata,
+    spec: { workloadRef: { name: 'w' } },
+  } as KubeObject);
+  const jsonIn = (release: string): string =>
+    new StoredVersion(kindOf('v1', 'Pod')!, { key: 'k', value, modRevision: 7 }, false, releaseNamed(release)).json();
+  expect([jsonIn('1.33'), jsonIn('1.35')].map((json) => json.includes('workloadRef'))).toEqual([false, true]);
 });

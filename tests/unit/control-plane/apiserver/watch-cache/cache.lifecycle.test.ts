@@ -1,0 +1,131 @@
+/** One cache on its own: starting, waiting for revisions, resuming from a checkpoint and stopping. */
+import { expect, it } from 'vitest';
+import { kindOf } from '#api';
+import type { etcd } from '#contracts';
+import { NO_CHECKPOINT, type Checkpoint } from '#host';
+import { CURRENT, releaseNamed } from '#releases';
+import type { EtcdWatchListener } from '../../../../../src/control-plane/apiserver/store/etcd.ts';
+import { createWatchCache } from '../../../../../src/control-plane/apiserver/watch-cache/cache.ts';
+import { createTestCheckpoint } from '../lab/checkpoint.ts';
+import { createManualClock, settle } from '../lab/manual-clock.ts';
+import { createMemoryEtcd } from '../lab/memory-etcd.ts';
+import { countCosts, podKind, storedPod } from './fixtures.ts';
+
+function setUp(checkpoint: Checkpoint = NO_CHECKPOINT, kind = podKind) {
+  const clock = createManualClock();
+  const etcd = createMemoryEtcd(clock);
+  const cache = createWatchCache(kind, etcd, clock, releaseNamed(CURRENT), countCosts(), checkpoint);
+  const seen: string[] = [];
+  cache.addWatcher({
+    scope: {},
+    onChange: ({ revision }) => seen.push(`change ${revision}`),
+    onProgress: (revision) => seen.push(`progress ${revision}`),
+    onEnd: () => seen.push('end'),
+  });
+  const write = (path: string, key = `${kind.storagePrefix}/${path}`) =>
+    etcd.txn({ compare: [], success: [{ put: { key, value: storedPod(path).value } }], failure: [] });
+  const names = (): string[] => cache.list().map(({ object }) => object.metadata.name);
+  return { clock, etcd, cache, seen, write, names };
+}
+
+it('retries its first list every second, and refuses to wait for it for longer than three', async () => {
+  const { clock, etcd, cache, seen, write, names } = setUp();
+  await write('x/a');
+  etcd.isDown = true;
+  const started = cache.start();
+  await Promise.all([expect(cache.waitFor(0)).rejects.toThrow('storage is (re)initializing'), clock.advance(3_000)]);
+  etcd.isDown = false;
+  await Promise.all([cache.waitFor(0), started, clock.advance(1_000)]);
+  expect([cache.isSynced, cache.revision, cache.floor, cache.generation, names(), seen]).toEqual([true, 2, 2, 1, ['a'], []]);
+});
+
+it('asks etcd for progress to reach a revision of another kind', async () => {
+  const { cache, seen, write } = setUp();
+  await cache.start();
+  await write('x/a', 'other');
+  const reached: number[] = [];
+  for (const revision of [2, 3]) void cache.waitFor(revision).then(() => reached.push(revision));
+  await settle();
+  expect([reached, seen[0]]).toEqual([[2], 'progress 2']);
+  await write('x/a');
+  await settle();
+  expect([reached, seen.at(-1), cache.generation]).toEqual([[2, 3], 'change 3', 2]);
+});
+
+it("takes its revision from complete responses' events, and ignores the deletion of an unknown key", async () => {
+  const { etcd, cache, seen } = setUp();
+  let listener!: EtcdWatchListener;
+  etcd.watch = (request, given) => {
+    expect(request).toMatchObject({ startRevision: 2, progressNotify: true, prevKv: false });
+    listener = given;
+    return { cancel: () => undefined, requestProgress: () => undefined };
+  };
+  await cache.start();
+  const revisionAfter = (response: object, type?: string, path = 'x/a'): number => {
+    const events = type ? [{ type, kv: storedPod(path, '', 5) }] : [];
+    listener.onResponse({ header: { revision: 9 }, events, ...response } as unknown as etcd.WatchResponse);
+    return cache.revision;
+  };
+  expect([
+    revisionAfter({ created: true }),
+    revisionAfter({ canceled: true }),
+    revisionAfter({ fragment: true }, 'PUT'),
+    revisionAfter({}, 'DELETE', 'x/b'),
+  ]).toEqual([1, 1, 1, 5]);
+  expect(seen).toEqual(['change 5']);
+});
+
+it('drops what was deleted during a compaction', async () => {
+  const { clock, etcd, cache, seen, write, names } = setUp();
+  await write('x/a');
+  await cache.start();
+  await settle();
+  etcd.breakWatches();
+  await etcd.txn({ compare: [], success: [{ deleteRange: { key: '/registry/pods/x/a' } }], failure: [] });
+  await etcd.compact(etcd.revision);
+  await clock.advance(2_000);
+  expect([names(), seen]).toEqual([[], ['end']]);
+});
+
+it.each(['listing', 'failing', 'watching', 'reconnecting'])('ends its watchers and stays unchanged if it stops while %s', async (state) => {
+  const { clock, etcd, cache, seen, write } = setUp();
+  etcd.isDown = state === 'failing';
+  void cache.start();
+  if (state === 'watching' || state === 'reconnecting') await settle();
+  if (state === 'reconnecting') etcd.breakWatches();
+  cache.stop();
+  etcd.isDown = false;
+  await write('x/a');
+  await clock.advance(2_000);
+  expect([cache.size, seen, etcd.calls.length]).toEqual([0, ['end'], 2]);
+});
+
+it.each([
+  ['Pod', ['a'], 2],
+  ['Event', [], 0],
+])('a resumed %s cache serves %j while etcd is down, also after a second resume', async (name, expected, revision) => {
+  const [first, kind] = [createTestCheckpoint(), kindOf('v1', name)!];
+  const before = setUp(first, kind);
+  await before.write('x/a');
+  await before.cache.start();
+  const second = first.resume();
+  setUp(second, kind);
+  const { clock, etcd, cache, names } = setUp(second.resume(), kind);
+  etcd.isDown = true;
+  const started = cache.start();
+  await clock.advance(499);
+  expect(cache.isSynced).toBe(false);
+  await Promise.all([started, clock.advance(1)]);
+  expect([names(), cache.revision]).toEqual([expected, revision]);
+});
+
+it('prefers etcd to its checkpoint', async () => {
+  const first = createTestCheckpoint();
+  const before = setUp(first);
+  await before.write('x/a');
+  await before.cache.start();
+  const { clock, cache, names } = setUp(first.resume());
+  await cache.start();
+  await clock.advance(500);
+  expect(names()).toEqual([]);
+});
