@@ -245,3 +245,47 @@ describe('kube-apiserver as a program', () => {
     expect(control.said()).toContain(`] "command failed" err="${why}"\n`);
   });
 });
+
+it('prints a flag error without a log prefix', async () => {
+  const control = await start(['--none']);
+  expect((await control.simulation.settle(control.apiserver.exit, 1_000, 'the end')).code).toBe(1);
+  expect(control.said()).toBe('Error: unknown flag: --none\n');
+});
+
+it('logs its version, its warnings and its admission plugins before it connects to etcd', async () => {
+  const control = await start([
+    '--etcd-servers=https://127.0.0.1:2378',
+    '--goaway-chance=0.01',
+    '--enable-admission-plugins=EventRateLimit',
+  ]);
+  await control.simulation.run(100);
+  expect(
+    control
+      .said()
+      .replace(/\d{4} \d\d:\d\d:\d\d\.\d{6} +1 \S+\]/g, '')
+      .split('\n')
+      .slice(0, 6),
+  ).toEqual([
+    'I external host was not specified, using 10.0.0.11',
+    expect.stringMatching(/^I Version: v1\./),
+    'W These flags have no effect in this lab: --goaway-chance',
+    expect.stringMatching(/^I Loaded \d+ mutating admission controller\(s\) .*: NamespaceLifecycle,/),
+    expect.stringMatching(/^I Loaded \d+ validating admission controller\(s\) .*,ResourceQuota\.$/),
+    'W admission plugin EventRateLimit has no effect in this lab',
+  ]);
+});
+
+it('ends with 1 if its port is in use', async () => {
+  const control = await start(['--secure-port=2379']);
+  expect((await control.simulation.settle(control.apiserver.exit, 10_000, 'the end')).code).toBe(1);
+  expect(control.said()).toContain('failed to create listener: failed to listen on 0.0.0.0:2379');
+});
+
+it('keeps serving for a second after SIGTERM', async () => {
+  const control = await start();
+  await untilReady(control);
+  control.apiserver.kill('TERM');
+  await control.simulation.run(500);
+  expect([await statusOf(control, '/readyz'), await statusOf(control, '/livez')]).toEqual([500, 200]);
+  expect(control.said()).toMatch(/Serving securely on [^]*Received shutdown signal/);
+});

@@ -19,3 +19,15 @@ describe('what a request is about', () => {
     expect(requestInfoOf('GET', '/apis/apps/v1')).toMatchObject({ isResource: false, verb: 'get', path: '/apis/apps/v1' });
   });
 });
+
+it.each([
+  ['GET', '/api/v1/watch/namespaces/x/pods/a', { verb: 'watch', namespace: 'x', resource: 'pods', name: 'a' }],
+  ['GET', '/api/v1/watch', { verb: 'list', resource: 'watch' }],
+  ['GET', '/api/v1/pods/?watch=False', { verb: 'list', queryText: 'watch=False', path: '/api/v1/pods/' }],
+  ['HEAD', '/api/v1/pods?watch=0', { verb: 'list' }],
+  ['POST', '/apis/apps/v1/deployments', { verb: 'create', group: 'apps', version: 'v1', queryText: '' }],
+  ['GET', '/api/v1/nodes/a%20b/%zz', { name: 'a b', subresource: '%zz', group: '', version: 'v1' }],
+  ['GET', '/api/v1/namespaces//pods', { namespace: '', resource: 'pods' }],
+  ['GET', '/api/v1/', { isResource: false }],
+  ['GET', '/other/apps/v1/pods', { isResource: false }],
+])('reads %s %s', (method, path, expected) => expect(requestInfoOf(method, path)).toMatchObject(expected));

@@ -1,6 +1,6 @@
 /** How two levels with 50 seats each, of which they may lend 40, divide them. */
 import { expect, it } from 'vitest';
-import { currentLimits } from '../../../../../src/control-plane/apiserver/flowcontrol/borrowing.ts';
+import { currentLimits, DemandMeter, seatBounds } from '../../../../../src/control-plane/apiserver/flowcontrol/borrowing.ts';
 
 it.each([
   ['both are idle', [0, 0, 0], [0, 50, 50]],
@@ -16,4 +16,23 @@ it.each([
     demand: { peak: seats, average: seats, deviation: 0, smoothed: seats },
   }));
   expect(currentLimits(claims)).toEqual(limits);
+});
+
+it('divides seats by shares, and bounds lending and borrowing by percentages', () => {
+  const levels = [{ nominalConcurrencyShares: 1, lendablePercent: 50, borrowingLimitPercent: 10 }, { nominalConcurrencyShares: 2 }];
+  expect(seatBounds(100, levels)).toEqual([
+    { nominal: 34, lower: 17, upper: 37 },
+    { nominal: 67, lower: 67, upper: 167 },
+  ]);
+});
+
+it("measures each period's demand, and forgets a high one slowly", () => {
+  const meter = new DemandMeter(1_000);
+  meter.add(4, 1_000);
+  meter.add(-4, 2_000);
+  const first = meter.endPeriod({ peak: 0, average: 0, deviation: 0, smoothed: 0 }, 3_000);
+  expect(first).toEqual({ peak: 4, average: 2, deviation: 2, smoothed: 4 });
+  expect(meter.endPeriod(first, 3_000)).toBe(first);
+  meter.add(1, 3_000);
+  expect(meter.endPeriod(first, 4_000)).toEqual({ peak: 1, average: 1, deviation: 0, smoothed: expect.closeTo(3.931) });
 });

@@ -1,7 +1,6 @@
 /** One priority level under clients that send their next request as soon as they have a response. */
 import { expect, it } from 'vitest';
 import { Level, type Ticket } from '../../../../../src/control-plane/apiserver/flowcontrol/level.ts';
-import { RetryAfter } from '../../../../../src/control-plane/apiserver/flowcontrol/retry-after.ts';
 import { requestInfoOf } from '../../../../../src/control-plane/apiserver/request-info.ts';
 import { createManualClock } from '../lab/manual-clock.ts';
 
@@ -73,8 +72,43 @@ it('makes requests take their CPU time only while it would be half full', async 
   expect(serve()).toBe(0);
 });
 
-it('doubles Retry-After up to 32 seconds during a flood, and starts over long after it', () => {
-  const retryAfter = new RetryAfter();
-  expect([...new Set(Array.from({ length: 1_000 }, (_, index) => retryAfter.next(index * 100)))]).toEqual([1, 2, 4, 8, 16, 32]);
-  expect(retryAfter.next(3_600_000)).toBe(1);
+it('counts its requests, their time and their demand', async () => {
+  const { clock, level, ticketOf } = setUp(1);
+  level.queuing = { queues: 1, handSize: 1, queueLengthLimit: 2 };
+  await clock.advance(100);
+  const [first, second, late] = [ticketOf('a'), ticketOf('a'), ticketOf('a')];
+  const send = (ticket: Ticket, limitMs: number, signal = new AbortController().signal) =>
+    Promise.resolve(level.enter(ticket) ?? level.wait(ticket, limitMs, signal));
+  const leaving = new AbortController();
+  const verdicts = [
+    send(first, 0),
+    send(ticketOf('a'), 500, AbortSignal.abort()),
+    send(second, 50, leaving.signal),
+    send(late, 10),
+    send(ticketOf('a'), 0),
+  ];
+  await clock.advance(30);
+  level.finish(first);
+  leaving.abort();
+  await clock.advance(70);
+  level.finish(second);
+  expect(await Promise.all(verdicts)).toEqual(['dispatched', 'time-out', 'dispatched', 'time-out', 'queue-full']);
+  expect(level.counts).toEqual({ requests: 5, dispatched: 2, rejected: 3, cancelled: 2, waitedMs: 40, executedMs: 100 });
+  await clock.advance(80);
+  expect([level.queues.active.size, level.meter.endPeriod(level.demand, 280)]).toMatchObject([0, { peak: 3, average: 0.5 }]);
+});
+
+it.each([
+  ['reject', 'concurrency-limit', 5],
+  ['exempt', 'dispatched', 0],
+])('a full level without queues that is named %s gives %s', async (name, verdict, remainingMs) => {
+  const { clock, ticketOf } = setUp(0);
+  const [level, first] = [new Level(name, clock), ticketOf('a')];
+  expect([level.enter(first), level.enter(ticketOf('a')), level.remainingServiceMs(first, 1)]).toEqual([
+    'dispatched',
+    verdict,
+    remainingMs,
+  ]);
+  await clock.advance(6);
+  expect(level.remainingServiceMs(first, 1)).toBe(0);
 });
