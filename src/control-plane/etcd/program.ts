@@ -155,7 +155,7 @@ async function run(process: Process, config: EtcdConfig): Promise<number> {
   telemetry.onLoad(() => member.disk.load());
   const callers = new Callers(member, config.clientTls.clientCertAuth);
   const onFault = (error: unknown): void => telemetry.log('error', 'failed to serve a request', { error: errorMessage(error) });
-  const health: HttpHandler = (request) => serveHealth(member, request);
+  const health: HttpHandler = (request) => serveHealth(member, watch, request);
   startedPeerService.resolve(peerService(member, settings));
   for (const url of config.listenMetricsUrls) {
     const { port, isTls } = urlTarget(url);

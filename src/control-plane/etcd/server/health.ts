@@ -3,6 +3,7 @@ import type { HttpAnswer, IncomingRequest } from '#host';
 import { etcdVersionOf } from '#releases';
 import { errorMessage } from '#stdlib';
 import type { EtcdMember } from '../member.ts';
+import type { WatchServer } from './watch.ts';
 
 interface Check {
   readonly name: string;
@@ -73,7 +74,7 @@ async function health(member: EtcdMember, query: URLSearchParams): Promise<HttpA
   return failure === undefined ? answer(true, '') : answer(false, `QGET ERROR:${failure}`);
 }
 
-function metricsText(member: EtcdMember): string {
+function metricsText(member: EtcdMember, watch: WatchServer): string {
   const { store } = member.state;
   const { metrics } = member;
   metrics.dbSize.set(store.size);
@@ -81,6 +82,7 @@ function metricsText(member: EtcdMember): string {
   metrics.revision.set(store.revision);
   metrics.keys.set(store.keyCount);
   metrics.isLearner.set(member.isLearner ? 1 : 0);
+  watch.updateMetrics();
   return member.telemetry.metrics.text();
 }
 
@@ -93,7 +95,7 @@ function versionsOf({ settings: { release }, state }: EtcdMember): Record<string
   };
 }
 
-export async function serveHealth(member: EtcdMember, request: IncomingRequest): Promise<HttpAnswer> {
+export async function serveHealth(member: EtcdMember, watch: WatchServer, request: IncomingRequest): Promise<HttpAnswer> {
   const [path = '/', queryText = ''] = request.path.split('?', 2);
   const query = new URLSearchParams(queryText);
   if (request.method !== 'GET') return plain(405, 'Method Not Allowed\n');
@@ -103,7 +105,7 @@ export async function serveHealth(member: EtcdMember, request: IncomingRequest):
     case '/health':
       return health(member, query);
     case '/metrics':
-      return { status: 200, headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']], body: metricsText(member) };
+      return { status: 200, headers: [['content-type', 'text/plain; version=0.0.4; charset=utf-8']], body: metricsText(member, watch) };
     case '/version':
       return {
         status: 200,

@@ -265,16 +265,15 @@ export class WatchServer {
   async serve(stream: ServerStream, checkPermitted: CheckPermitted): Promise<void> {
     const served = new WatchStream(this.#member, this.#hub, stream, checkPermitted);
     this.#streams.add(served);
-    this.#countWatchers();
     try {
       await served.serve();
     } finally {
       this.#streams.delete(served);
-      this.#countWatchers();
     }
   }
 
-  #countWatchers(): void {
+  /** Sets the gauges of streams and watchers. Call it before the metrics are read. */
+  updateMetrics(): void {
     const { metrics } = this.#member;
     metrics.watchStreams.set(this.#streams.size);
     metrics.watchers.set(this.#hub.size);
