@@ -71,7 +71,7 @@ async function health(member: EtcdMember, query: URLSearchParams): Promise<HttpA
   if (query.get('serializable') === 'true') return answer(true, '');
   if (member.leaderId === '0') return answer(false, 'RAFT NO LEADER');
   const failure = await checksOf(member).linearizableRead.run();
-  return failure === undefined ? answer(true, '') : answer(false, `QGET ERROR:${failure}`);
+  return failure === undefined ? answer(true, '') : answer(false, `RANGE ERROR:${failure}`);
 }
 
 function metricsText(member: EtcdMember, watch: WatchServer): string {
