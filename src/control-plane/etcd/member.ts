@@ -234,7 +234,7 @@ export class EtcdMember implements MemberCore {
       const lease = outcome.error ? undefined : this.state.lessor.get(request.leaseGrant.id);
       if (lease) this.leadership.expiry.granted(lease, this.clock.monotonicMs());
     }
-    if ('leaseRevoke' in request) this.leadership.expiry.revoked(request.leaseRevoke.id);
+    if ('leaseRevoke' in request && !outcome.error) this.leadership.expiry.revoked(request.leaseRevoke.id);
     if ('memberAttributes' in request) {
       this.#checkVersion();
       this.#publishMembers();
