@@ -1,7 +1,7 @@
 /** The requests that wait for Raft: writes and membership changes until they are applied, and reads until they are linearizable. */
 import type { etcd } from '#contracts';
 import { etcdError } from '#etcd/errors';
-import type { RpcCall } from '#host';
+import { RpcError, type RpcCall } from '#host';
 import type { ConfirmedRead } from '#raft';
 import { timeoutCause } from './connectivity.ts';
 import { LinearizableReads } from './linearizable-reads.ts';
@@ -15,6 +15,9 @@ import { readIndexWarning } from './slow-work.ts';
  * The most committed entries that may wait to be applied. Beyond that, new requests are refused (etcd's maxGapBetweenApplyAndCommitIndex).
  */
 const APPLY_GAP_MAX = 5_000;
+
+/** Whether a proposal timed out, was canceled or was dropped. Any other error is the result of an entry that was committed and applied. */
+const isNotApplied = (error: unknown): boolean => error instanceof RpcError && ['Unavailable', 'Canceled', 'Unknown'].includes(error.code);
 
 export class PendingRequests {
   readonly #member: MemberCore;
@@ -57,7 +60,7 @@ export class PendingRequests {
       elections.responding(id, startedMs, peer);
       return result;
     } catch (error) {
-      metrics.proposalsFailed.add();
+      if (isNotApplied(error)) metrics.proposalsFailed.add();
       throw error;
     } finally {
       span?.end();
