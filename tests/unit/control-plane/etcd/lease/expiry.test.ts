@@ -8,3 +8,18 @@ it('gives leases their TTL and an election timeout when it begins to lead', () =
   expect(expiry.expired(5_999)).toEqual([]);
   expect(expiry.expired(6_000)).toEqual(['a']);
 });
+
+it('renews only a lease that has not expired, and forgets the deadlines when it stops leading', () => {
+  const [expiry, lease] = [new LeaseExpiry(), { id: 'a', ttlSeconds: 5, keys: new Set<string>() }];
+  expiry.promote([lease], 0, 0);
+  expect([expiry.renew(lease, 5_000), expiry.renew({ ...lease, id: 'b' }, 0), expiry.renew(lease, 4_999)]).toEqual([false, false, true]);
+  expiry.demote();
+  expect([expiry.isPrimary, expiry.expired(Infinity)]).toEqual([false, []]);
+});
+
+it('reports at most 500 expired leases at once', () => {
+  const expiry = new LeaseExpiry();
+  const leases = Array.from({ length: 501 }, (_, at) => ({ id: String(at), ttlSeconds: 5, keys: new Set<string>() }));
+  expiry.promote(leases, 0, 0);
+  expect(expiry.expired(5_000)).toHaveLength(500);
+});

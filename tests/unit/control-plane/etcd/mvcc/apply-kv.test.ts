@@ -24,7 +24,37 @@ describe('a transaction', () => {
     put(space.store, 'a', 'y');
     return space;
   };
+  const runOps = (space: KeySpace, ...success: etcd.RequestOp[]) => run(space, { compare: [], success, failure: [] }).responses;
+
+  it("keeps a key's value or lease on request, and detaches a deleted key from its lease", () => {
+    const space = fresh();
+    const { keys } = space.lessor.grant('a1', 60);
+    runOps(space, { put: { key: 'a', value: '', ignoreValue: true, lease: 'a1' } });
+    expect([space.store.current('a'), [...keys]]).toMatchObject([{ value: 'y', lease: 'a1' }, ['a']]);
+    runOps(space, { put: { key: 'a', value: 'z', ignoreLease: true } });
+    expect(space.store.current('a')).toMatchObject({ value: 'z', lease: 'a1' });
+    runOps(space, { deleteRange: { key: 'a' } });
+    expect([...keys]).toEqual([]);
+  });
+
+  it.each([true, false])('with prevKv=%s, returns previous values accordingly', (prevKv) => {
+    const [putResponse] = runOps(fresh(), { put: { key: 'a', value: 'z', prevKv } });
+    const [deleteResponse] = runOps(fresh(), { deleteRange: { key: 'a', prevKv } });
+    expect([putResponse, deleteResponse].map((response) => JSON.stringify(response).includes('"value":"y"'))).toEqual([prevKv, prevKv]);
+  });
+
+  it.each<[string, etcd.RequestOp]>([
+    ['key not found', { put: { key: 'c', value: '', ignoreValue: true } }],
+    ['key not found', { put: { key: 'c', value: '', ignoreLease: true } }],
+    ['future revision', { range: { key: 'a', revision: 9 } }],
+  ])('is refused with "%s" before its first write', (message, op) => {
+    const space = fresh();
+    expect(() => runOps(space, { put: { key: 'b', value: '' } }, op)).toThrow(message);
+    expect(space.store.current('b')).toBeUndefined();
+  });
+
   const compares: [etcd.Compare, boolean][] = [
+    [{ key: 'a', target: 'VERSION', result: 'LESS', version: 2 }, false],
     [{ key: 'a', target: 'VALUE', result: 'EQUAL', value: 'y' }, true],
     [{ key: 'a', target: 'VALUE', result: 'NOT_EQUAL', value: 'y' }, false],
     [{ key: 'a', target: 'VERSION', result: 'EQUAL', version: 2 }, true],

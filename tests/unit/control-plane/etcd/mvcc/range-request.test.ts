@@ -25,6 +25,12 @@ describe('a range request', () => {
     ['keys only', { key: 'a', rangeEnd: 'z', keysOnly: true }, 'a= b= c=', 3, false],
     ['the count only', { key: 'a', rangeEnd: 'z', countOnly: true }, '', 3, false],
     ['changed since', { key: 'a', rangeEnd: 'z', minModRevision: 4 }, 'b=9 c=2', 3, false],
+    ['changed until', { key: 'a', rangeEnd: 'z', maxModRevision: 4 }, 'a=3 c=2', 3, false],
+    ['created since', { key: 'a', rangeEnd: 'z', minCreateRevision: 3 }, 'b=9 c=2', 3, false],
+    ['the first match of a filter', { key: 'a', rangeEnd: 'z', minCreateRevision: 4, limit: 1 }, 'c=2', 3, false],
+    ['the last key', { key: 'a', rangeEnd: 'z', sortOrder: 'DESCEND', limit: 1 }, 'c=2', 3, true],
+    ['the lowest value', { key: 'a', rangeEnd: 'z', sortTarget: 'VALUE', limit: 1 }, 'c=2', 3, true],
+    ['by version, with ties in key order', { key: 'a', rangeEnd: 'z', sortTarget: 'VERSION' }, 'a=3 c=2 b=9', 3, false],
     ['created until', { key: 'a', rangeEnd: 'z', maxCreateRevision: 3 }, 'a=3 b=9', 3, false],
   ];
   it.each(cases)('gives %s', (_, request, kvs, count, more) => {

@@ -1,0 +1,167 @@
+import { describe, expect, it } from 'vitest';
+import type { raftPeer } from '#contracts';
+import { etcdError } from '#etcd/errors';
+import type { RpcStream } from '#host';
+import type { Message } from '#raft';
+import { PeerTransport } from '../../../../src/control-plane/etcd/peer-transport.ts';
+import { startHost } from './host-bench.ts';
+
+type Stream = RpcStream<raftPeer.PeerEnvelope, never>;
+const LOST = 'lost TCP streaming connection with remote peer 2';
+const urlsOf = (port: number) => [`http://127.0.0.1:${port}`];
+const messageTo = (to: number, ctx = ''): Message => ({ type: 'readIndex', from: 1, to, term: 0, ctx });
+
+async function setUp() {
+  const host = await startHost();
+  const events: string[] = [];
+  const eventTimesMs: number[] = [];
+  const random = { ...host.process.random, next: () => 0.5 };
+  const transport = new PeerTransport(
+    { ...host.process, random, dialOptions: {}, clusterId: 'c1', memberId: '1', peerUrls: ['http://own:2380'] },
+    {
+      removed: () => events.push('removed'),
+      warning(message, id, error) {
+        events.push(`${message} ${id}: ${error}`);
+        eventTimesMs.push(host.simulation.nowMs);
+      },
+    },
+  );
+  /** Starts a peer, which reads everything unless `handle` replaces that. */
+  async function listen(port: number, handle?: (stream: Stream) => Promise<void>) {
+    const received: raftPeer.PeerEnvelope[] = [];
+    const read = async (stream: Stream): Promise<void> => {
+      for (let envelope = await stream.receive(); envelope; envelope = await stream.receive()) received.push(envelope);
+    };
+    return { received, ...(await host.serve(port, { unary: {}, streaming: { 'Raft/Message': handle ?? read } })) };
+  }
+  async function tickAfter(ms: number): Promise<void> {
+    await host.simulation.run(ms);
+    transport.tick();
+    await host.simulation.run(0);
+  }
+  return { transport, events, eventTimesMs, listen, tickAfter, run: host.simulation.run };
+}
+
+describe('the peer transport', () => {
+  it('introduces itself, and then sends one batch per peer, in order', async () => {
+    const { transport, listen, run } = await setUp();
+    const [two, three] = [await listen(2), await listen(3)];
+    for (const id of [2, 3, 2]) transport.setPeer(String(id), id, urlsOf(id));
+    transport.setPeer('4', 4, []);
+    transport.send([messageTo(2, 'before the stream is open')]);
+    await run(10);
+    transport.send([messageTo(2, 'a'), messageTo(3), messageTo(2, 'b'), messageTo(4)]);
+    transport.send([messageTo(2, 'c')]);
+    await run(10);
+    const envelope = { clusterId: 'c1', from: '1', to: '2' };
+    expect(two.received).toEqual([
+      { ...envelope, messages: [], peerUrls: ['http://own:2380'] },
+      { ...envelope, messages: [messageTo(2, 'a'), messageTo(2, 'b')] },
+      { ...envelope, messages: [messageTo(2, 'c')] },
+    ]);
+    expect(three.received.map(({ messages }) => messages.length)).toEqual([0, 1]);
+  });
+
+  it('sends a keepalive on a stream that has been idle for a third of five seconds', async () => {
+    const { transport, events, listen, tickAfter, run } = await setUp();
+    const { received } = await listen(2);
+    await run(5_000);
+    transport.setPeer('2', 2, urlsOf(2));
+    const counts: number[] = [];
+    for (const ms of [1_600, 100, 1_600, 6_000]) {
+      await tickAfter(ms);
+      await run(10);
+      counts.push(received.length);
+    }
+    expect([counts, events]).toEqual([[1, 2, 2, 3], []]);
+  });
+
+  it('counts a peer as active from its first message until it has been silent for five seconds', async () => {
+    const { transport, listen, tickAfter, run } = await setUp();
+    await listen(2);
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(1_000);
+    transport.markActive(2);
+    const sinceMs = transport.activeSinceMs(2)!;
+    await run(1_000);
+    transport.markActive(2);
+    await tickAfter(5_000);
+    expect([transport.activeCount, transport.activeSinceMs(2)]).toEqual([1, sinceMs]);
+    await tickAfter(1);
+    expect([transport.activeCount, transport.activeSinceMs(2)]).toEqual([0, undefined]);
+  });
+
+  it('redials with a backoff of up to a second, which a connection resets', async () => {
+    const { transport, eventTimesMs, listen, run } = await setUp();
+    const pausesMs = () => eventTimesMs.slice(1).map((ms, at) => Math.round((ms - eventTimesMs[at]!) / 10) * 10);
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(3_600);
+    expect(pausesMs()).toEqual([100, 200, 400, 800, 1_000, 1_000]);
+    eventTimesMs.length = 0;
+    const { connections } = await listen(2, async () => undefined);
+    await run(1_150);
+    expect([pausesMs(), connections.size]).toEqual([[100, 100], 0]);
+  });
+
+  it('reports a stream that the peer ends, and sends on the next one', async () => {
+    const { transport, events, listen, run } = await setUp();
+    const { received, connections } = await listen(2);
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(10);
+    for (const connection of connections) connection.reset();
+    await run(10);
+    transport.send([messageTo(2, 'dropped')]);
+    await run(200);
+    transport.send([messageTo(2)]);
+    await run(10);
+    expect([events, received.map(({ messages }) => messages)]).toEqual([[expect.stringContaining(LOST)], [[], [], [messageTo(2)]]]);
+  });
+
+  it('replaces a stream that has been blocked for five seconds, and drops its queue', async () => {
+    const { transport, events, listen, tickAfter, run } = await setUp();
+    const streams: Stream[] = [];
+    await listen(2, (stream) => new Promise(() => streams.push(stream)));
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(1_000);
+    for (let count = 0; count < 300; count++) transport.send([messageTo(2, 'x'.repeat(20_000))]);
+    await tickAfter(4_900);
+    expect(events).toEqual([]);
+    await tickAfter(200);
+    await tickAfter(0);
+    await run(200);
+    expect([events, await streams[1]!.receive()]).toMatchObject([[`${LOST}: i/o timeout`], { messages: [] }]);
+  });
+
+  it('reports its own removal, and stops dialing', async () => {
+    const { transport, events, listen, run } = await setUp();
+    await listen(2, () => Promise.reject(etcdError('memberRemoved')));
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(1_000);
+    expect(events).toEqual(['removed']);
+  });
+
+  it.each<[string, (transport: PeerTransport) => void]>([
+    ['the peer is removed', (transport) => transport.removePeer(2)],
+    ['the peer moves', (transport) => transport.setPeer('2', 2, urlsOf(3))],
+    ['it stops', (transport) => transport.stop()],
+  ])('closes the connection without a warning when %s', async (_name, act) => {
+    const { transport, events, listen, run } = await setUp();
+    const [{ connections }] = [await listen(2), await listen(3)];
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(10);
+    transport.markActive(2);
+    act(transport);
+    await run(1_000);
+    expect([connections.size, events, transport.activeCount]).toEqual([0, [], 0]);
+  });
+
+  it("doesn't redial after it has stopped", async () => {
+    const { transport, listen, run } = await setUp();
+    transport.setPeer('2', 2, urlsOf(2));
+    await run(10);
+    transport.stop();
+    const { connections } = await listen(2);
+    await run(1_000);
+    expect(connections.size).toBe(0);
+  });
+});
