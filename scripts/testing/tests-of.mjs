@@ -28,6 +28,25 @@ const OTHER_SUITES = {
   'tools/etcdctl': ['scenarios'],
   'tools/kubectl': ['scenarios'],
   'ui/i18n': ['gates/voice'],
+  // A page test follows a user through several folders. It isn't split, because each part would have to boot a cluster.
+  course: ['page/authoring'],
+  'ui/app/help': ['page/ui/features/course/handbook'],
+  'ui/app/shell': ['page/ui/app/page-with-fake-lab', 'page/ui/state/course', 'page/start/links-and-hosting', 'page/workers/offline'],
+  'ui/components': ['page/ui/app/page-with-fake-lab'],
+  'ui/features/cluster/faults': ['page/ui/app/page-with-fake-lab'],
+  'ui/features/cluster/panel': ['page/ui/app/page-with-fake-lab'],
+  'ui/features/cluster/scenes/service': ['page/ui/features/cluster/scenes/control-plane-scenes', 'page/ui/features/cluster/replay'],
+  'ui/features/cluster/state-chart': ['page/cluster/one-pod'],
+  'ui/features/cluster/why': ['page/ui/features/course/task'],
+  'ui/features/course/lesson': ['page/ui/features/course/steps/lesson-view'],
+  'ui/features/course/quiz': ['page/ui/features/course/handbook'],
+  'ui/features/course/task': ['page/ui/features/course/practice'],
+  'ui/features/course/teach/class': ['page/ui/features/course/teach/assignments-and-results'],
+  'ui/features/inspect/dashboard/logs': ['page/ui/features/inspect/dashboard/addons'],
+  'ui/features/inspect/dashboard/monitoring': ['page/ui/features/inspect/dashboard/addons'],
+  'ui/features/inspect/glossary': ['page/ui/features/course/handbook'],
+  'ui/state': ['page/ui/app/page-with-fake-lab', 'page/ui/features/cluster/page-with-real-cluster', 'page/ui/state/course'],
+  workers: ['page/cluster/one-pod', 'page/loader'],
 };
 
 /** @type {(path: string, folder: string) => boolean} */

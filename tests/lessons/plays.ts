@@ -40,7 +40,7 @@ function testSolutionsAndTricks(lesson: Lesson): void {
 export async function testLesson(id: string): Promise<void> {
   const lesson = (await lessonOf(id))!;
   describe('solutions and tricks', () => testSolutionsAndTricks(lesson));
-  // In the full suite, `tests/page/ui/features/course/lesson/marks-in-view.test.ts` follows a sample of these, because it needs their output.
+  // In the full suite, `tests/page/ui/features/course/steps/marks-in-view.test.ts` follows a sample of these, because it needs their output.
   const isFollowedThere = isSampled && markedCommands(lesson).length > 0;
   // A lesson with variants leaves the commands to the learner, so its text alone doesn't pass it.
   if (!lesson.variant && !isFollowedThere) it('shows each proof line to a learner who follows its text', () => followLesson(lesson));

@@ -1,9 +1,9 @@
 /** The built page over a real cluster of workers: it boots, types what the address asks for, shows what runs, and survives a reload. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
-import { collectErrors, createProfile, type Profile } from '../../chromium.ts';
-import { serveLab } from '../../serve.ts';
-import { openTab } from '../../dock.ts';
+import { collectErrors, createProfile, type Profile } from '../../../chromium.ts';
+import { serveLab } from '../../../serve.ts';
+import { openTab } from '../../../dock.ts';
 
 const lines = (...each: string[]): string => Buffer.from(each.join('\n'), 'utf8').toString('base64url');
 
