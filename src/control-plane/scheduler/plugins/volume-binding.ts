@@ -1,6 +1,6 @@
 /** VolumeBinding: only allows nodes that can reach a pod's volumes, and binds WaitForFirstConsumer claims once a node is chosen. */
 import { claimNamesOf, type PersistentVolume, type PersistentVolumeClaim, type Pod } from '#api';
-import { isControlledBy } from '#apimachinery';
+import { isControlledBy, objectKey } from '#apimachinery';
 import { classOf, matchesNodeSelectorTerm, reservedVolume, resources, SELECTED_NODE, volumeFor, wasBound } from '#client';
 import { errorMessage } from '#stdlib';
 import { unresolvable, type EventInterest, type Handle, type Plugin } from '../framework.ts';
@@ -55,6 +55,12 @@ function claimProblem(pod: Pod, name: string, claim: PersistentVolumeClaim | und
   return `PVC ${namespace}/${name} was not created for pod ${namespace}/${pod.metadata.name} (pod is not owner)`;
 }
 
+/** The error for a claim that's deleted while its pod waits for it to be bound. */
+function deletionProblem(claim: PersistentVolumeClaim, matches: Matches | undefined): string {
+  const subject = matches?.has(claim.metadata.name) ? 'binding' : 'provisioning pvc';
+  return `failed to check ${subject}: could not find v1.PersistentVolumeClaim "${objectKey(claim)}"`;
+}
+
 export function volumeBinding({ client, storage: { claims, volumes, classes, waitForClaims: untilClaims } }: Handle): Plugin {
   const claimsOf = (pod: Pod): PersistentVolumeClaim[] =>
     claimNamesOf(pod).flatMap((name) => claims.get(`${pod.metadata.namespace ?? ''}/${name}`) ?? []);
@@ -88,10 +94,11 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, wai
     async preBind(state, pod, nodeName) {
       const open = claimsOf(pod).filter((claim) => !isBound(claim));
       if (open.length === 0) return undefined;
+      const matches = state.get(`VolumeBinding/${nodeName}`) as Matches | undefined;
       try {
         for (const claim of open) {
           const { metadata } = claim;
-          const volume = (state.get(`VolumeBinding/${nodeName}`) as Matches | undefined)?.get(metadata.name);
+          const volume = matches?.get(metadata.name);
           // If another claim took the volume first, this conflicts and the pod is scheduled again.
           if (volume) await client.update(resources.persistentvolumes, reservedVolume(volume, claim));
           if (volume || metadata.annotations?.[SELECTED_NODE] === nodeName) continue;
@@ -101,8 +108,11 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, wai
       } catch (error) {
         return { code: 'Error', reasons: [errorMessage(error)] };
       }
-      const isDone = await untilClaims(() => claimsOf(pod).every(isBound), BIND_TIMEOUT_MS);
-      return isDone ? undefined : { code: 'Error', reasons: ['binding volumes: context deadline exceeded'] };
+      const findDeleted = (): PersistentVolumeClaim | undefined => open.find((claim) => !claims.get(objectKey(claim)));
+      const isDone = await untilClaims(() => findDeleted() !== undefined || claimsOf(pod).every(isBound), BIND_TIMEOUT_MS);
+      const deleted = findDeleted();
+      if (isDone && !deleted) return undefined;
+      return { code: 'Error', reasons: [`binding volumes: ${deleted ? deletionProblem(deleted, matches) : 'context deadline exceeded'}`] };
     },
   };
 }

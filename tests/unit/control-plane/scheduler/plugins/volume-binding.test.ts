@@ -109,6 +109,15 @@ describe('preBind', () => {
   });
 
   it.each([
+    ['local', 'binding'],
+    ['dynamic', 'provisioning pvc'],
+  ])('fails if a claim of the class %s is deleted before it is bound', async (className, subject) => {
+    const { plugin, claims } = setUp([claim(className)], [volume(onA)], () => void claims.remove('default/c'));
+    const reason = `binding volumes: failed to check ${subject}: could not find v1.PersistentVolumeClaim "default/c"`;
+    expect(await bind(plugin)).toEqual({ code: 'Error', reasons: [reason] });
+  });
+
+  it.each([
     ['conflict', {}],
     ['binding volumes: context deadline exceeded', { [SELECTED_NODE]: 'a' }],
   ])('fails with "%s" for a claim with the annotations %j if writes are refused', async (reason, annotations) => {
