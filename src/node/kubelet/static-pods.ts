@@ -75,8 +75,9 @@ export function podOfManifest(
   };
   pod.spec = { ...pod.spec!, nodeName };
   applyDefaults(pod);
-  // Static pods tolerate all NoExecute taints, so node problems don't evict them.
+  // A pod from a file tolerates all NoExecute taints, so node problems don't evict it.
   if (
+    source === 'file' &&
     !pod.spec.tolerations?.some((toleration) => toleration.operator === 'Exists' && toleration.effect === 'NoExecute' && !toleration.key)
   ) {
     pod.spec.tolerations = [...(pod.spec.tolerations ?? []), { effect: 'NoExecute', operator: 'Exists' }];

@@ -51,6 +51,11 @@ describe('the pod of a manifest', () => {
     expect(podOf(manifest('web', { tolerations: [toleration] })).spec?.tolerations).toEqual([toleration, ...added]);
   });
 
+  it('gets no toleration if it comes from a URL', () => {
+    const pod = podOfManifest(manifest('web'), 'http://localhost/', 'worker-1', crypto, 0, applyPodDefaults, 'http');
+    expect(pod.spec?.tolerations).toBeUndefined();
+  });
+
   it.each([
     [manifest(''), 'metadata.name: Required value'],
     [manifest('web', { containers: [] }), 'spec.containers: Required value'],
