@@ -279,7 +279,6 @@ export function readSettings(
   const cgroupDriver = textOf(file['cgroupDriver'], 'systemd');
   if (!['systemd', 'cgroupfs'].includes(cgroupDriver)) warn(`The cgroup driver "${cgroupDriver}" has no effect in this lab`);
   const thresholds = thresholdsOf(file, machine, warn);
-  const updateMs = durationMs(file['nodeStatusUpdateFrequency'], 10_000);
   return {
     nodeName: (flags.get('hostname-override') || machine.hostname).toLowerCase(),
     nodeIp: nodeIpOf(flags, [machine.address, ...(machine.extraAddresses ?? [])], warn),
@@ -305,8 +304,9 @@ export function readSettings(
     allowedUnsafeSysctls: (file['allowedUnsafeSysctls'] as string[] | undefined) ?? [],
     rateLimit: rateLimitOf(file['kubeAPIQPS'], file['kubeAPIBurst'], { qps: 50, burst: 100 }),
     maxPods: Math.min(numberOf(file['maxPods'], 110), numberOf(file['podsPerCore'], Infinity) * machine.cpus),
-    nodeStatusUpdateFrequencyMs: updateMs,
-    nodeStatusReportFrequencyMs: durationMs(file['nodeStatusReportFrequency'], 300_000),
+    nodeStatusUpdateFrequencyMs: durationMs(file['nodeStatusUpdateFrequency'], 10_000),
+    // The default is the file's update frequency. The flag doesn't count, because flags are applied after the defaults.
+    nodeStatusReportFrequencyMs: durationMs(file['nodeStatusReportFrequency'], durationMs(written['nodeStatusUpdateFrequency'], 300_000)),
     leaseDurationSeconds: numberOf(file['nodeLeaseDurationSeconds'], 40),
     syncFrequencyMs: durationMs(file['syncFrequency'], 60_000),
     fileCheckFrequencyMs: durationMs(file['fileCheckFrequency'], 20_000),

@@ -103,6 +103,7 @@ export function configz(settings: KubeletSettings): { kubeletconfig: unknown } {
   const given = {
     ...Object.fromEntries(Object.entries(file).filter(([name]) => !hidden.includes(name))),
     ...(!settings.requestsServingCertificate && { tlsCertFile: settings.certificatePath, tlsPrivateKeyFile: settings.keyPath }),
+    nodeStatusReportFrequency: formatDuration(settings.nodeStatusReportFrequencyMs),
     cgroupDriver: settings.cgroupDriver,
     containerRuntimeEndpoint: settings.runtimeEndpoint,
     evictionHard: {

@@ -206,6 +206,8 @@ describe('the settings', () => {
   it.each<[string, object]>([
     ['healthzPort: 0', { healthzPort: 0 }],
     ['healthzPort: 65535\nreadOnlyPort: 0', { healthzPort: 65_535 }],
+    ['nodeStatusUpdateFrequency: 4s', { nodeStatusUpdateFrequencyMs: 4_000, nodeStatusReportFrequencyMs: 4_000 }],
+    ['nodeStatusUpdateFrequency: 4s\nnodeStatusReportFrequency: 1m', { nodeStatusReportFrequencyMs: 60_000 }],
     ['podsPerCore: 10', { maxPods: 20 }],
     ['syncFrequency: 1ms', { syncFrequencyMs: 100 }],
     ['address: "::"', { address: '0.0.0.0' }],
@@ -225,6 +227,7 @@ describe('the settings', () => {
     ['--cloud-provider=external', { hasCloudProvider: true }],
     ['--node-labels=disk=ssd,node.kubernetes.io/pool=', { nodeLabels: { disk: 'ssd', 'node.kubernetes.io/pool': '' } }],
     ['--node-ip=0.0.0.0', { nodeIp: '10.0.0.2' }],
+    ['--node-status-update-frequency=4s', { nodeStatusUpdateFrequencyMs: 4_000, nodeStatusReportFrequencyMs: 300_000 }],
     ['--max_pods=3', { maxPods: 3 }],
   ])('follow %s', (flag, expected) => {
     expect(read('', flag)).toMatchObject({ ...expected, warnings: [] });

@@ -24,6 +24,7 @@ it.each<[object, object]>([
     { authentication: { anonymous: { enabled: true } } },
     { authentication: { anonymous: { enabled: true }, webhook: { cacheTTL: '2m0s' } } },
   ],
+  [{ nodeStatusUpdateFrequency: '4s' }, { nodeStatusUpdateFrequency: '4s', nodeStatusReportFrequency: '4s' }],
 ])('shows %j as %j', async (config, expected) => {
   expect(await shown(config)).toMatchObject(expected);
 });
