@@ -8,8 +8,10 @@ import { text } from './text-answer.ts';
 
 /** The users with full access to the kubelet's API, which kubeadm grants through the ClusterRole system:kubelet-api-admin. */
 const ADMINISTRATORS: readonly string[] = ['kube-apiserver-kubelet-client'];
-/** How long the result of a TokenReview or SubjectAccessReview is cached. */
-const REMEMBERED_MS = 120_000;
+/** How long the result of a review is cached (the defaults of cacheTTL, cacheAuthorizedTTL and cacheUnauthorizedTTL). */
+const TOKEN_TTL_MS = 120_000;
+const AUTHORIZED_TTL_MS = 300_000;
+const UNAUTHORIZED_TTL_MS = 30_000;
 const VERBS: Readonly<Record<string, string>> = {
   GET: 'get',
   HEAD: 'get',
@@ -30,9 +32,9 @@ const ANONYMOUS: Caller = Object.freeze({ username: 'system:anonymous', groups: 
 
 /** Returns a check that resolves to a 401 or 403 response, or to undefined if the request is allowed. */
 export function createAccess({ client, process, settings }: KubeletContext): (request: IncomingRequest) => Promise<HttpAnswer | undefined> {
-  const remembered = new Map<string, { readonly untilMs: number; readonly answer: Promise<unknown> }>();
+  const remembered = new Map<string, { untilMs: number; readonly answer: Promise<unknown> }>();
   /** Sends a review to the API server and caches the result. */
-  const sendReview = <T>(group: string, kind: string, spec: object): Promise<T | undefined> => {
+  const sendReview = <T>(group: string, kind: string, spec: object, ttlMsOf: (status: T | undefined) => number): Promise<T | undefined> => {
     if (!client) return Promise.resolve(undefined);
     const now = process.clock.monotonicMs();
     for (const [key, { untilMs }] of remembered) if (untilMs <= now) remembered.delete(key);
@@ -43,8 +45,13 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     const answer = client
       .json<{ status?: T }>({ method: 'POST', path: `/apis/${group}/v1/${kind.toLowerCase()}s`, body })
       .then(({ status }) => status);
-    remembered.set(key, { untilMs: now + REMEMBERED_MS, answer });
-    answer.catch(() => remembered.delete(key));
+    // Until the API server responds, other requests share the review.
+    const entry = { untilMs: now + UNAUTHORIZED_TTL_MS, answer };
+    remembered.set(key, entry);
+    answer.then(
+      (status) => (entry.untilMs = now + ttlMsOf(status)),
+      () => remembered.delete(key),
+    );
     return answer;
   };
   const callerOf = async (request: IncomingRequest): Promise<Caller | undefined> => {
@@ -52,7 +59,12 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     if (subject) return { username: subject.commonName, groups: subject.organizations };
     const token = /^Bearer (.+)$/i.exec(header(request.headers, 'authorization') ?? '')?.[1];
     if (!token || !settings.acceptsTokens) return settings.allowsAnonymous ? ANONYMOUS : undefined;
-    const review = await sendReview<{ authenticated?: boolean; user?: Caller }>('authentication.k8s.io', 'TokenReview', { token });
+    const review = await sendReview<{ authenticated?: boolean; user?: Caller }>(
+      'authentication.k8s.io',
+      'TokenReview',
+      { token },
+      () => TOKEN_TTL_MS,
+    );
     return review?.authenticated ? review.user : undefined;
   };
   return async (request) => {
@@ -65,7 +77,9 @@ export function createAccess({ client, process, settings }: KubeletContext): (re
     const { username: user, uid, groups } = caller;
     const resourceAttributes = { verb, version: 'v1', resource: 'nodes', subresource, name: settings.nodeName };
     const spec = { user, ...(uid && { uid }), groups, resourceAttributes };
-    const review = await sendReview<{ allowed?: boolean }>('authorization.k8s.io', 'SubjectAccessReview', spec);
+    const review = await sendReview<{ allowed?: boolean }>('authorization.k8s.io', 'SubjectAccessReview', spec, (status) =>
+      status?.allowed ? AUTHORIZED_TTL_MS : UNAUTHORIZED_TTL_MS,
+    );
     if (review?.allowed) return undefined;
     return text(403, `Forbidden (user=${user}, verb=${verb}, resource=nodes, subresource(s)=[${subresource}])`);
   };

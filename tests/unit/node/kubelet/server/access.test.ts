@@ -73,3 +73,17 @@ it("caches a token's review for two minutes, but not a failure", async () => {
   }
   expect(counts).toEqual([1, 1, 2]);
 });
+
+it.each([
+  ['an approval', 300_000, 'jane'],
+  ['a denial', 30_000, 'bob'],
+])('caches %s for %i ms', async (_, ttlMs, commonName) => {
+  const { ask, reviews, state } = setUp();
+  const counts: number[] = [];
+  for (const nowMs of [0, ttlMs - 1, ttlMs]) {
+    state.nowMs = nowMs;
+    await ask({ subject: { commonName, organizations: [] } });
+    counts.push(reviews.length);
+  }
+  expect(counts).toEqual([1, 1, 2]);
+});
