@@ -4,6 +4,7 @@
  */
 import { maybeParseTime } from '#apimachinery';
 import type { Clock, Files } from '#host';
+import { byteLength, bytesOf, textOf } from '#stdlib';
 
 /** The supported PodLogOptions. */
 export interface LogOptions {
@@ -74,8 +75,8 @@ export async function* readLog(
   let leftBytes = options.limitBytes ?? Infinity;
   const cut = function* (pieces: Iterable<string>): Generator<string> {
     for (const piece of pieces) {
-      const part = piece.slice(0, Math.min(piece.length, leftBytes));
-      leftBytes -= part.length;
+      const part = byteLength(piece) > leftBytes ? textOf(bytesOf(piece).subarray(0, Math.max(leftBytes, 0))) : piece;
+      leftBytes -= byteLength(part);
       if (part) yield part;
       if (leftBytes <= 0) return;
     }

@@ -40,6 +40,11 @@ it('splits a long log into chunks, and applies the limit across them', async () 
   expect(state.chunks.map(({ length }) => length)).toEqual([16_384, 3_616]);
 });
 
+it('counts the limit in bytes, not in characters', async () => {
+  const { state } = await setUp(line(1, 'äöü'), { limitBytes: 4 });
+  expect(state.chunks).toEqual(['äö']);
+});
+
 it('returns the last lines of a log, or nothing if it is missing', async () => {
   const { files } = await setUp(LOG, {});
   expect([logTail(files, '/0.log', 1), logTail(files, '/0.log', 9), logTail(files, '/1.log', 1)]).toEqual([
