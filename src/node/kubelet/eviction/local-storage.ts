@@ -27,7 +27,9 @@ export interface LocalUsage {
 /** Whether a pod has a storage limit. Other pods aren't measured for the limit check. */
 export const hasStorageLimits = ({ spec }: Pod): boolean =>
   (spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) ||
-  (spec?.containers ?? []).some(({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined);
+  [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].some(
+    ({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined,
+  );
 
 export function localUsageOf(files: Files, pod: Pod): LocalUsage {
   const volumes = (pod.spec?.volumes ?? []).filter(({ emptyDir }) => emptyDir !== undefined);

@@ -1,6 +1,5 @@
 /** The eviction manager's decisions for memory and disk: which thresholds are met, which pod goes first, and the eviction message. Pure. */
-import type { Pod } from '#api';
-import { podQosClass } from '#api';
+import { podQosClass, podTotals, type Pod } from '#api';
 import { quantityValue } from '#apimachinery';
 import { toleratesTaint } from '#client';
 import type { PodFailure } from '#lifecycle';
@@ -56,12 +55,15 @@ export const isCritical = (pod: Pod): boolean => isStaticPod(pod) || (pod.spec?.
 
 const usedBy = (usage: ContainerUsage, shortage: Shortage): number => (shortage === 'memory' ? usage.memoryBytes : usage.diskBytes);
 
-function requestOf(pod: Pod, container: string | undefined, shortage: Shortage): number {
-  const ofPod = pod.spec?.resources?.requests?.[shortage];
-  if (container === undefined && ofPod !== undefined) return quantityValue(ofPod);
-  return (pod.spec?.containers ?? [])
-    .filter(({ name }) => container === undefined || name === container)
-    .reduce((sum, { resources }) => sum + quantityValue(resources?.requests?.[shortage] ?? resources?.limits?.[shortage] ?? '0'), 0);
+/** Returns a pod's total request. As in the real kubelet, the overhead only counts if the pod requests the resource. */
+function podRequestOf({ spec }: Pod, shortage: Shortage): number {
+  const bytes = quantityValue(podTotals(spec, 'requests')[shortage] ?? 0);
+  return bytes === 0 ? 0 : bytes + quantityValue(spec?.overhead?.[shortage] ?? 0);
+}
+
+function containerRequestOf({ spec }: Pod, name: string, shortage: Shortage): number {
+  const container = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].find((each) => each.name === name);
+  return quantityValue(container?.resources?.requests?.[shortage] ?? 0);
 }
 
 /** Sorts pods for eviction: those that exceed their requests first, then by priority, then by the size of the excess. */
@@ -70,7 +72,7 @@ export function rankForEviction<T extends { readonly pod: Pod; readonly usage: r
   shortage: Shortage,
 ): T[] {
   const beyond = ({ pod, usage, volumeBytes = 0 }: T): number =>
-    usage.reduce((sum, container) => sum + usedBy(container, shortage), volumeBytes) - requestOf(pod, undefined, shortage);
+    usage.reduce((sum, container) => sum + usedBy(container, shortage), volumeBytes) - podRequestOf(pod, shortage);
   return pods
     .filter(({ pod }) => !isCritical(pod))
     .sort(
@@ -104,10 +106,10 @@ export function evictionMessage(
 ): string {
   const roundedBytes = Math.floor(availableBytes / 1024) * 1024;
   const containers = usage
-    .filter((container) => usedBy(container, shortage) > requestOf(pod, container.name, shortage))
+    .filter((container) => usedBy(container, shortage) > containerRequestOf(pod, container.name, shortage))
     .map((container) => {
       const used = binaryQuantity(Math.floor(usedBy(container, shortage) / 1024) * 1024);
-      const request = binaryQuantity(requestOf(pod, container.name, shortage));
+      const request = binaryQuantity(containerRequestOf(pod, container.name, shortage));
       return `Container ${container.name} was using ${used}, request is ${request}, has larger consumption of ${shortage}. `;
     });
   return `The node was low on resource: ${shortage}. Threshold quantity: ${binaryQuantity(thresholdBytes)}, available: ${binaryQuantity(roundedBytes)}. ${containers.join('')}`;

@@ -45,7 +45,8 @@ describe('local storage of a pod', () => {
   });
 
   it('is checked only if the pod has a limit', () => {
-    expect([podOf({}), podOf({ sizeLimit: '1' }), podOf({}, '1')].map(hasStorageLimits)).toEqual([false, true, true]);
+    const withInitLimit = podNamed('a', { initContainers: [{ resources: { limits: { 'ephemeral-storage': '1' } } }] });
+    expect([podOf({}), podOf({ sizeLimit: '1' }), podOf({}, '1'), withInitLimit].map(hasStorageLimits)).toEqual([false, true, true, true]);
   });
 
   it('counts the files in emptyDirs and logs, but not what a link points to', async () => {

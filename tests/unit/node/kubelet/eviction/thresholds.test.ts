@@ -56,15 +56,21 @@ describe('the eviction order', () => {
   it.each([
     ['a pod-level request', { resources: { requests: { memory: '100Mi' } } }],
     ['the requests of all containers', { containers: [requesting('50Mi'), requesting('50Mi', 'side')] }],
-    ['a limit without a request', { containers: [{ name: 'main', resources: { limits: { memory: '100Mi' } } }] }],
+    ["an init container's request", { initContainers: [requesting('100Mi', 'init')] }],
+    ['the overhead', { containers: [requesting('50Mi')], overhead: { memory: '50Mi' } }],
   ])('counts %s', (_, spec) => {
     expect(ranked(using(podNamed('a', spec), 100), using(podNamed('b'), 1))).toEqual(['b', 'a']);
+  });
+
+  it('ignores the overhead of a pod without a request', () => {
+    expect(ranked(using(podNamed('a', { overhead: { memory: '100Mi' } }), 100), using(podNamed('b'), 1))).toEqual(['a', 'b']);
   });
 });
 
 it('the eviction message names the containers that exceed their own requests', () => {
-  const containers = [requesting('1Mi'), requesting('2Mi', 'side'), { name: 'free' }];
-  const pod = podNamed('web', { containers, resources: { requests: { memory: '1Gi' } } });
+  const containers = [requesting('1Mi'), { name: 'free' }];
+  const initContainers = [{ ...requesting('2Mi', 'side'), restartPolicy: 'Always' }];
+  const pod = podNamed('web', { containers, initContainers, resources: { requests: { memory: '1Gi' } } });
   const usage = Object.entries({ main: 2 * MI + 5, side: 2 * MI, free: 3072 }).map(([name, memoryBytes]) => ({
     name,
     memoryBytes,
