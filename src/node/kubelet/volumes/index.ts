@@ -86,7 +86,7 @@ async function mountOverNetwork(
       readOnly,
       volumeContext: { ...csi.volumeAttributes },
     });
-    if (fsGroupPolicy === 'File' && !readOnly) applyFsGroup(process.files, process.files.readLink(target), pod, false);
+    if (fsGroupPolicy === 'File' && !readOnly) applyFsGroup(process.files, process.files.readLink(target), pod);
     return target;
   } catch (error) {
     throw new MountError(`MountVolume.SetUp failed for volume "${name}" : ${(error as Error).message}`);
@@ -148,8 +148,8 @@ async function mountClaim(context: KubeletContext, pod: Pod, volume: Volume): Pr
   // Create a world-writable directory, as the real provisioner's helper pod does.
   if (bound.metadata.annotations?.[PROVISIONED_BY] && !files.stat(path)) files.makeDirectory(path, { recursive: true, mode: 0o777 });
   checkHostPath(files, { name: volume.name, hostPath: { path, type: hostPath?.type ?? 'Directory' } });
-  // fsGroup applies to local volumes, but not to hostPath volumes.
-  if (local) applyFsGroup(files, path, pod, volume.persistentVolumeClaim?.readOnly === true);
+  // fsGroup applies to writable local volumes, but not to hostPath volumes.
+  if (local && !volume.persistentVolumeClaim?.readOnly) applyFsGroup(files, path, pod);
   return { path, bound };
 }
 

@@ -21,12 +21,12 @@ export function setGroupOwnership(files: Files, path: string, gid: number, isRea
 }
 
 /**
- * Gives the pod's fsGroup ownership of a persistent volume. With `OnRootMismatch`, a volume whose root directory already matches is left
- * alone.
+ * Gives the pod's fsGroup ownership of a writable persistent volume. With `OnRootMismatch`, a volume whose root directory already matches
+ * is left alone.
  */
-export function applyFsGroup(files: Files, path: string, { spec }: Pod, isReadOnly: boolean): void {
+export function applyFsGroup(files: Files, path: string, { spec }: Pod): void {
   const { fsGroup, fsGroupChangePolicy } = spec?.securityContext ?? {};
   if (fsGroup === undefined) return;
   const root = fsGroupChangePolicy === 'OnRootMismatch' ? files.stat(path) : undefined;
-  if (root?.gid !== fsGroup || root.mode !== groupMode(root.mode, true, isReadOnly)) setGroupOwnership(files, path, fsGroup, isReadOnly);
+  if (root?.gid !== fsGroup || root.mode !== groupMode(root.mode, true, false)) setGroupOwnership(files, path, fsGroup, false);
 }

@@ -111,7 +111,7 @@ describe('a claim', () => {
   it.each([
     [{ hostPath: { path: '/host' } }, false, { mode: 0o644, gid: 0 }],
     [{ local: { path: '/host' } }, false, { mode: 0o664, gid: 9 }],
-    [{ local: { path: '/host' } }, true, { mode: 0o644, gid: 9 }],
+    [{ local: { path: '/host' } }, true, { mode: 0o644, gid: 0 }],
   ])('bound to %j with readOnly=%s has the files %j under an fsGroup', async (spec, readOnly, stat) => {
     const { mount, bind, files, logs } = await setUp();
     bind(spec);
