@@ -32,7 +32,7 @@ describe('kube-scheduler', () => {
     });
   });
 
-  it('tells why a pod fits no node, in the words of the real scheduler, and places it once room is made', async () => {
+  it('reports why a pod fits no node, and binds it once a node has room', async () => {
     const { simulation, api, start } = await fakeCluster('pending');
     api.put(nodeOf('control-plane-1', { taints: [{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }] }));
     api.put(nodeOf('worker-1'));
@@ -92,7 +92,7 @@ describe('kube-scheduler', () => {
     expect(simulation.nowMs - before).toBeGreaterThanOrEqual(7_500);
   });
 
-  it('asks for nothing but its Lease while another holds it', async () => {
+  it('requests only its Lease while another scheduler holds it', async () => {
     const { simulation, api, start } = await fakeCluster('standby');
     api.put(nodeOf('a'));
     api.put(podOf('web'));

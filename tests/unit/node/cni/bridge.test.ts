@@ -25,7 +25,7 @@ async function nodeWith(plugin?: object) {
   };
 }
 
-it('attaches pods to a bridge that goes with the last of them', async () => {
+it('attaches pods to a bridge that is removed with the last of them', async () => {
   const { kernel, add, remove, reserved, problem } = await nodeWith(bridge());
   expect([problem(), add('a'), add('b')]).toEqual([undefined, '10.1.0.2', '10.1.0.3']);
   remove('a');

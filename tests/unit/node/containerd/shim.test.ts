@@ -1,9 +1,9 @@
-/** Greets each client on port 80, and echoes what it sends. */
 import { expect, it } from 'vitest';
 import { createRpcClient, NO_CHECKPOINT, type Checkpoint, type Program } from '#host';
 import { shim } from '../../../../src/node/containerd/shim.ts';
 import { appBench, catalogWith, rootProcess, taskRequest } from './app.ts';
 
+/** Greets each client on port 80, and echoes what it sends. */
 const echo: Program = async ({ network }) => {
   await network.listen(80, { address: '127.0.0.1' }, async (connection) => {
     await connection.send('hello ');

@@ -12,22 +12,11 @@ import {
   untilRenewal,
 } from '../../../../src/node/kubelet/client-certificate.ts';
 import type { Loose } from './api-server.ts';
-import { answerRequest, certificatePem, createNodeBench, signRequest, type NodeBench } from './node-bench.ts';
+import { answerRequest, certificatePem, createNodeBench, CURRENT_PEM, kubeconfigFor, signRequest, type NodeBench } from './node-bench.ts';
 
 const CSRS = 'certificatesigningrequests';
-const CURRENT = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const DENIED = { conditions: [{ type: 'Denied', reason: 'No', message: 'not you' }] };
 const nameOf = ({ chain }: Identity): string => chain[0]!.subject.commonName;
-
-const kubeconfig = (user: object): string =>
-  JSON.stringify({
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'b', users: [{ name: 'u', user }] },
-    clusters: [
-      { name: 'a', cluster: { server: 'http://127.0.0.1:1' } },
-      { name: 'b', cluster: { server: 'http://127.0.0.1:8080' } },
-    ],
-    contexts: ['a', 'b'].map((name) => ({ name, context: { cluster: name, user: 'u' } })),
-  });
 
 function install(bench: NodeBench, name: string, lifeMs: number, kind?: string): void {
   const key = bench.process.crypto.generateKey();
@@ -76,7 +65,7 @@ describe('a request', () => {
 it('bootstrapping retries after a denial, and then writes a private kubeconfig', async () => {
   const bench = await createNodeBench({ settings: { kubeconfigPath: '/kubelet.conf', bootstrapKubeconfigPath: '/bootstrap.conf' } });
   const { process, context, files, api, run, logs } = bench;
-  files.write('/bootstrap.conf', kubeconfig({ token: 'abc' }));
+  files.write('/bootstrap.conf', kubeconfigFor({ token: 'abc' }));
   const done = bootstrapCertificate(process, context.settings, 'test');
   await run(100);
   answerRequest(bench, DENIED);
@@ -85,11 +74,11 @@ it('bootstrapping retries after a denial, and then writes a private kubeconfig',
   await run(2_000);
   const pem = signRequest(bench, 'first', 60_000);
   await bench.settle(done);
-  expect(files.readText(CURRENT)).toContain(pem);
-  expect([files.stat(CURRENT)?.mode, files.stat('/kubelet.conf')?.mode]).toEqual([0o600, 0o600]);
+  expect(files.readText(CURRENT_PEM)).toContain(pem);
+  expect([files.stat(CURRENT_PEM)?.mode, files.stat('/kubelet.conf')?.mode]).toEqual([0o600, 0o600]);
   expect(parseKubeconfig(files.readText('/kubelet.conf'), '')).toMatchObject({
     clusters: [{ cluster: { server: 'http://127.0.0.1:8080' } }],
-    users: [{ user: { 'client-certificate': CURRENT, 'client-key': CURRENT } }],
+    users: [{ user: { 'client-certificate': CURRENT_PEM, 'client-key': CURRENT_PEM } }],
   });
   expect(logs).toEqual([
     'info: Kubeconfig does not exist, using bootstrap kubeconfig',
@@ -107,7 +96,7 @@ it.each([
   async (ms, kubeconfigPath, bootstrapKubeconfigPath, expiry) => {
     const bench = await createNodeBench({ settings: { kubeconfigPath, bootstrapKubeconfigPath } });
     install(bench, 'old', 5_000);
-    bench.write('/kubelet.conf', kubeconfig({ 'client-certificate': CURRENT, 'client-key': CURRENT }));
+    bench.write('/kubelet.conf', kubeconfigFor({ 'client-certificate': CURRENT_PEM, 'client-key': CURRENT_PEM }));
     await bench.run(ms);
     expect(expiryOf(bench.process, bench.context.settings)).toBe(expiry);
   },
@@ -122,12 +111,12 @@ it('reloads the certificate when the file behind the current link changes', asyn
   followCertificate(bench.process, (identity) => void names.push(nameOf(identity)));
   install(bench, 'server', 1_000, 'server');
   await run(1_000);
-  const path = files.readLink(CURRENT);
+  const path = files.readLink(CURRENT_PEM);
   for (const change of [
-    () => files.write(path, files.readText(CURRENT.replace('client', 'server'))),
+    () => files.write(path, files.readText(CURRENT_PEM.replace('client', 'server'))),
     () => files.write(path, 'x'),
     () => files.remove(path),
-    () => files.remove(CURRENT),
+    () => files.remove(CURRENT_PEM),
   ]) {
     change();
     await run(100);
@@ -170,7 +159,7 @@ describe('rotation', () => {
     await run(2_000);
     const pem = signRequest(bench, 'second', 100_000);
     await run(60_000);
-    expect([names, files.readText(CURRENT), api.list(CSRS).length]).toEqual([['second'], expect.stringContaining(pem), 2]);
+    expect([names, files.readText(CURRENT_PEM), api.list(CSRS).length]).toEqual([['second'], expect.stringContaining(pem), 2]);
     expect(logs.map((line) => line.split(' ', 3).join(' '))).toEqual([
       'info: Rotating certificates',
       'error: Failed while',

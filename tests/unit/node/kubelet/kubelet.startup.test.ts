@@ -4,15 +4,7 @@ import { RpcError, serveRpc } from '#host';
 import { saveCertificate } from '../../../../src/node/kubelet/client-certificate.ts';
 import { kubelet } from '../../../../src/node/kubelet/kubelet.ts';
 import type { Loose } from './api-server.ts';
-import { certificatePem, createNodeBench, NODE_IP, type NodeBench } from './node-bench.ts';
-
-const CURRENT_PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';
-const kubeconfig = (user: object): string =>
-  JSON.stringify({
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'a', users: [{ name: 'a', user }] },
-    clusters: [{ name: 'a', cluster: { server: 'http://127.0.0.1:8080' } }],
-    contexts: [{ name: 'a', context: { cluster: 'a', user: 'a' } }],
-  });
+import { certificatePem, createNodeBench, CURRENT_PEM, kubeconfigFor, NODE_IP, type NodeBench } from './node-bench.ts';
 
 function startRuntime({ process }: NodeBench, error?: RpcError): void {
   const answer = (value: object) => async () => (error ? Promise.reject(error) : value);
@@ -50,7 +42,7 @@ it.each([
 ])('exits with 1 for %s', async (flag, message) => {
   const bench = await createNodeBench();
   startRuntime(bench);
-  bench.write('/damaged.conf', kubeconfig({ 'client-certificate-data': '%%' }));
+  bench.write('/damaged.conf', kubeconfigFor({ 'client-certificate-data': '%%' }));
   const { code, output } = await start(bench, flag);
   expect([code, output]).toEqual([1, expect.stringMatching(/^E0105 .* run.go:72\] "command failed" err=/)]);
   expect(output).toContain(message);
@@ -110,8 +102,8 @@ it.each([
   const key = bench.process.crypto.generateKey();
   startRuntime(bench);
   saveCertificate(bench.process, certificatePem(bench, 'system:node:worker-1', key, lifeMs), key);
-  bench.write('/kubelet.conf', kubeconfig({ 'client-certificate': CURRENT_PEM, 'client-key': CURRENT_PEM }));
-  bench.write('/bootstrap.conf', kubeconfig({ token: 'abc' }));
+  bench.write('/kubelet.conf', kubeconfigFor({ 'client-certificate': CURRENT_PEM, 'client-key': CURRENT_PEM }));
+  bench.write('/bootstrap.conf', kubeconfigFor({ token: 'abc' }));
   await bench.run(9_000);
   expect((await start(bench, '--kubeconfig=/kubelet.conf', '--bootstrap-kubeconfig=/bootstrap.conf', ...flags)).output).toMatch(output);
   expect(bench.api.list('certificatesigningrequests')).toHaveLength(requestCount);

@@ -3,22 +3,14 @@ import { expect, it } from 'vitest';
 import { kubelet } from '../../../../src/node/kubelet/kubelet.ts';
 import { address, createBench } from '../containerd/machine.ts';
 import { fakeApi, type Loose } from './api-server.ts';
-import { podNamed } from './node-bench.ts';
-
-const KUBECONFIG = `apiVersion: v1
-kind: Config
-clusters: [{name: c, cluster: {server: "http://127.0.0.1:8080"}}]
-users: [{name: u, user: {}}]
-contexts: [{name: x, context: {cluster: c, user: u}}]
-current-context: x
-`;
+import { kubeconfigFor, podNamed } from './node-bench.ts';
 
 async function setUp(...flags: string[]) {
   const bench = await createBench();
   const { machine, simulation } = bench;
   const api = fakeApi();
   let inspect: Loose;
-  machine.files.write('/kubelet.conf', KUBECONFIG);
+  machine.files.write('/kubelet.conf', kubeconfigFor({}));
   machine.spawn(api.program, { name: 'api' });
   machine.spawn((process) => kubelet({ ...process, telemetry: { ...process.telemetry, onInspect: (answer) => (inspect = answer) } }), {
     name: 'kubelet',

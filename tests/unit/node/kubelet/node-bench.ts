@@ -22,6 +22,7 @@ export interface NodeBenchOptions {
 export type NodeBench = Awaited<ReturnType<typeof createNodeBench>>;
 
 export const NODE_IP = '10.0.0.20';
+export const CURRENT_PEM = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const REASONS: Readonly<Record<number, string>> = { 403: 'Forbidden', 404: 'NotFound', 409: 'Conflict', 500: 'InternalError' };
 
 export const podNamed = (name: string, spec: object = {}, metadata: object = {}): Pod =>
@@ -31,6 +32,17 @@ export const podNamed = (name: string, spec: object = {}, metadata: object = {})
     metadata: { name, namespace: 'default', uid: `uid-${name}`, ...metadata },
     spec: { containers: [{ name: 'main', image: 'nginx' }], ...spec },
   }) as Pod;
+
+/** A kubeconfig with two clusters, of which the current one is the fake API server. */
+export const kubeconfigFor = (user: object): string =>
+  JSON.stringify({
+    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'b', users: [{ name: 'u', user }] },
+    clusters: [
+      { name: 'a', cluster: { server: 'http://127.0.0.1:1' } },
+      { name: 'b', cluster: { server: 'http://127.0.0.1:8080' } },
+    ],
+    contexts: ['a', 'b'].map((name) => ({ name, context: { cluster: name, user: 'u' } })),
+  });
 
 /** The runtime's stats for one of a pod's containers. */
 export const statsOf = (pod: string, container: string, fields: object = {}): Loose => ({

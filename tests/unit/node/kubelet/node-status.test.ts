@@ -102,7 +102,7 @@ it.each<[string, (status: Loose) => unknown, boolean]>([
   ['allocatable CPU', (status) => (status.allocatable.cpu = '1'), true],
   ['an address', (status) => (status.addresses[0].address = '10.0.0.3'), true],
   ['an image', (status) => status.images.push({ names: ['nginx'] }), true],
-])('a change of %s needs a report or not', (_, change, differs) => {
+])('decides whether a change of %s needs a report', (_, change, differs) => {
   const stored = statusOf();
   change(stored);
   expect(differsBeyondHeartbeat(stored, statusOf())).toBe(differs);

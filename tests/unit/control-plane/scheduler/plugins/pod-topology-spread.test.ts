@@ -20,7 +20,7 @@ describe('a hard constraint', () => {
   it.each([
     ['rejects the fuller zone', member(hard()), member(), 'b'],
     ['allows a skew up to maxSkew', member(hard({ maxSkew: 2 })), member(), 'a b'],
-    ["doesn't count a pod that it doesn't select", pod(hard()), member(), 'a b'],
+    ["doesn't count the new pod if it doesn't select it", pod(hard()), member(), 'a b'],
     ["doesn't count terminating pods", member(hard()), member({}, { deletionTimestamp: '2026-01-01T00:00:00Z' }), 'a b'],
     ["doesn't count other namespaces", member(hard()), member({}, { namespace: 'other' }), 'a b'],
     [

@@ -45,7 +45,7 @@ it.each([
   expect(scoresOf(pod({ tolerations: [{ key: 'k', operator: 'Exists', effect }] }), 'TaintToleration', node)).toEqual([score]);
 });
 
-it('requeues a pod when a taint goes or a toleration comes', () => {
+it('requeues a pod when a taint is removed or a toleration is added', () => {
   const tolerant = pod({ tolerations: [{ operator: 'Exists' }] });
   const nodes = [nodeOf('a'), nodeOf('a', { taints: [{ key: 'k', effect: 'NoSchedule' }] })];
   expect(nodes.map((node) => requeues('TaintToleration', pod(), 'Node/Update', node))).toEqual([true, false]);

@@ -37,7 +37,7 @@ it.each([
   expect(await (await setUp(config)).get(address, port, path)).toBe(expected);
 });
 
-it('only logs it if the health port is taken', async () => {
+it('logs an error and keeps running if the health port is in use', async () => {
   const { process, context, settle, logs } = await setUp({ enableServer: false });
   await settle(serveHealth(process, context.settings));
   expect(logs).toEqual([expect.stringMatching(/^error: Failed to start healthz server: listen tcp 127.0.0.1:10248: .*in use/)]);
