@@ -3,7 +3,7 @@
  * Writing a binding requires all of the role's permissions or the `bind` verb.
  */
 import { kindByGroupKind, storageKey, type Kind, type PolicyRule, type RoleRef } from '#api';
-import { deepEqual, failure, forbidden, type KubeObject } from '#apimachinery';
+import { deepEqual, failure, forbidden, notFound, type KubeObject } from '#apimachinery';
 import type { User } from '../authentication/user.ts';
 import type { Core } from '../core.ts';
 import type { Attributes } from './attributes.ts';
@@ -38,42 +38,45 @@ function may(core: Core, user: User, verb: string, resource: string, namespace: 
   return core.authorizer.authorize(attributes).allowed;
 }
 
-type Role = KubeObject & { rules?: PolicyRule[]; aggregationRule?: unknown };
+type Role = KubeObject & { rules?: PolicyRule[]; aggregationRule?: { clusterRoleSelectors?: unknown[] } };
 type Binding = KubeObject & { roleRef: RoleRef; subjects?: unknown };
 
-function rulesOfReference(core: Core, reference: RoleRef, namespace: string): readonly PolicyRule[] {
-  const kind = kindByGroupKind(rbacGroup, reference.kind);
-  const found = kind && core.caches.of(kind).get(storageKey(kind, reference.name, kind.scope === 'Namespaced' ? namespace : ''));
-  return (found?.object as Role | undefined)?.rules ?? [];
+const ALL_PERMISSIONS: readonly PolicyRule[] = [
+  { verbs: ['*'], apiGroups: ['*'], resources: ['*'] },
+  { verbs: ['*'], nonResourceURLs: ['*'] },
+];
+
+const aggregates = (role: Role | undefined): boolean => Boolean(role?.aggregationRule?.clusterRoleSelectors?.length);
+
+function checkRole(core: Core, user: User, kind: Kind, role: Role, old: Role | undefined): void {
+  const { name, namespace = '' } = role.metadata;
+  if (old && deepEqual(role.rules ?? [], old.rules ?? []) && deepEqual(role.aggregationRule, old.aggregationRule)) return;
+  if (may(core, user, 'escalate', kind.plural, namespace, name)) return;
+  requireRules(core, user, kind, role, role.rules ?? []);
+  // An aggregationRule can collect the rules of any ClusterRole.
+  if ((aggregates(role) || aggregates(old)) && missingRules(core, user, '', ALL_PERMISSIONS).length > 0)
+    throw forbidden({ group: rbacGroup, resource: kind.plural }, name, 'must have cluster-admin privileges to use the aggregationRule');
 }
 
-/**
- * Returns the rules that the writer must hold. There are none if the write changes no permissions, or the writer may `escalate` or `bind`.
- */
-function grantedRules(core: Core, user: User, kind: Kind, object: KubeObject, old: KubeObject | undefined): readonly PolicyRule[] {
-  const namespace = object.metadata.namespace ?? '';
-  const { name } = object.metadata;
-  if (kind.kind === 'Role' || kind.kind === 'ClusterRole') {
-    const role = object as Role;
-    if (old && deepEqual(role.rules ?? [], (old as Role).rules ?? []) && deepEqual(role.aggregationRule, (old as Role).aggregationRule))
-      return [];
-    return may(core, user, 'escalate', kind.plural, namespace, name) ? [] : (role.rules ?? []);
-  }
-  const binding = object as Binding;
-  if (old && deepEqual(binding.subjects ?? [], (old as Binding).subjects ?? []) && deepEqual(binding.roleRef, (old as Binding).roleRef))
-    return [];
+function checkBinding(core: Core, user: User, kind: Kind, binding: Binding, old: Binding | undefined): void {
+  const { namespace = '' } = binding.metadata;
+  const { roleRef } = binding;
+  if (old && deepEqual(binding.subjects ?? [], old.subjects ?? []) && deepEqual(roleRef, old.roleRef)) return;
   // Respond with 500 rather than 422, as Kubernetes does: it looks up the role before it validates the binding.
-  if (binding.roleRef.kind !== 'ClusterRole' && binding.roleRef.kind !== 'Role')
-    throw failure(500, '', `unsupported role reference kind: ${JSON.stringify(binding.roleRef.kind ?? '')}`);
-  const resource = binding.roleRef.kind === 'ClusterRole' ? 'clusterroles' : 'roles';
-  return may(core, user, 'bind', resource, namespace, binding.roleRef.name) ? [] : rulesOfReference(core, binding.roleRef, namespace);
+  if (roleRef.kind !== 'ClusterRole' && roleRef.kind !== 'Role')
+    throw failure(500, '', `unsupported role reference kind: ${JSON.stringify(roleRef.kind ?? '')}`);
+  const roleKind = kindByGroupKind(rbacGroup, roleRef.kind)!;
+  if (may(core, user, 'bind', roleKind.plural, namespace, roleRef.name)) return;
+  const role = core.caches.of(roleKind).get(storageKey(roleKind, roleRef.name, roleRef.kind === 'Role' ? namespace : ''));
+  // A missing role could get any rules later. As in Kubernetes, the error names the binding's resource instead of the role's.
+  if (!role) throw notFound({ group: rbacGroup, resource: kind.plural }, roleRef.name);
+  requireRules(core, user, kind, binding, (role.object as Role).rules ?? []);
 }
 
-/** Refuses a write that would grant more than the writer has. Throws 403. */
-export function forbidEscalation(core: Core, user: User, kind: Kind, object: KubeObject, old: KubeObject | undefined): void {
-  if (kind.group !== rbacGroup || user.groups.includes('system:masters')) return;
+/** Throws 403 unless the writer of `object` holds all of the rules. */
+function requireRules(core: Core, user: User, kind: Kind, object: KubeObject, rules: readonly PolicyRule[]): void {
   const namespace = object.metadata.namespace ?? '';
-  const missing = missingRules(core, user, namespace, grantedRules(core, user, kind, object, old));
+  const missing = missingRules(core, user, namespace, rules);
   if (missing.length === 0) return;
   const groups = user.groups.map((group) => `"${group}"`).join(' ');
   const detail = `user "${user.name}" (groups=[${groups}]) is attempting to grant RBAC permissions not currently held:\n${describePermissions(missing)}`;
@@ -85,4 +88,11 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
     object.metadata.name,
     detail + (unresolved && `; resolution errors: [${unresolved}]`),
   );
+}
+
+/** Refuses a write that would grant more than the writer has. Throws 403, or 404 for a binding to a missing role. */
+export function forbidEscalation(core: Core, user: User, kind: Kind, object: KubeObject, old: KubeObject | undefined): void {
+  if (kind.group !== rbacGroup || user.groups.includes('system:masters')) return;
+  if (kind.kind === 'Role' || kind.kind === 'ClusterRole') checkRole(core, user, kind, object, old);
+  else checkBinding(core, user, kind, object as Binding, old as Binding | undefined);
 }

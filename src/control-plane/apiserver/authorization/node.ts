@@ -85,7 +85,7 @@ const authorizeNode = (node: string, { verb, subresource, name }: Attributes): D
 
 const authorizeLease = (node: string, { namespace, name, verb, subresource }: Attributes): Decision => {
   if (subresource) return deny('');
-  if (namespace !== 'kube-node-lease') return deny('can only access node leases in the "kube-node-lease" system namespace');
+  if (namespace !== 'kube-node-lease') return deny('can only access leases in the "kube-node-lease" system namespace');
   return verb === 'create' || name === node ? allow : deny('can only access node lease with the same name as the requesting node');
 };
 

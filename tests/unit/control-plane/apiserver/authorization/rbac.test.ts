@@ -1,41 +1,67 @@
-import { beforeEach, describe, expect, it } from 'vitest';
-import { startLabWithAccount, type Lab } from '../lab/server.ts';
-import { must, pods, rbac, student } from './fixtures.ts';
+import { expect, it } from 'vitest';
+import { accessTo, bindingOf, student } from './fixtures.ts';
+import { make, labWithObjects } from '../lab/objects.ts';
 
-describe('access', () => {
-  let lab: Lab;
-  beforeEach(async () => {
-    lab = await startLabWithAccount({ config: { staticTokens: [{ token: 'abc', user: 'static', uid: '7', groups: ['readers'] }] } });
-  });
+const rules = [
+  { verbs: ['get'], apiGroups: [''], resources: ['pods'] },
+  { verbs: ['get'], nonResourceURLs: ['/metrics'] },
+];
+const [role, clusterRole] = [make('Role', 'local', { rules }), make('ClusterRole', 'shared', { rules })];
+const robot = { name: 'system:serviceaccount:default:robot', groups: [] };
 
-  it('is refused in the words of Kubernetes, and granted at once by a binding', async () => {
-    const before = await lab.ask({ path: pods, as: student });
-    expect(before.json.message).toBe(
-      'pods is forbidden: User "student" cannot list resource "pods" in API group "" in the namespace "default"',
-    );
-    await must(lab, `${rbac}/namespaces/default/rolebindings`, {
-      apiVersion: 'rbac.authorization.k8s.io/v1',
-      kind: 'RoleBinding',
-      metadata: { name: 'students' },
-      roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'view' },
-      subjects: [{ apiGroup: 'rbac.authorization.k8s.io', kind: 'Group', name: 'students' }],
-    });
-    expect((await lab.ask({ path: pods, as: student })).status).toBe(200);
-    expect((await lab.ask({ path: '/api/v1/namespaces/kube-system/pods', as: student })).status).toBe(403);
-    expect((await lab.ask({ path: '/api/v1/namespaces/default/secrets', as: student })).status).toBe(403);
-  });
+it.each([
+  [bindingOf(clusterRole), student, 'ClusterRoleBinding "shared" of ClusterRole "shared" to User "student"'],
+  [
+    bindingOf(clusterRole, 'default', { kind: 'Group', name: 'students' }),
+    student,
+    'RoleBinding "shared/default" of ClusterRole "shared" to Group "students"',
+  ],
+  [
+    bindingOf(role, 'default', { kind: 'ServiceAccount', name: 'robot', namespace: 'default' }),
+    robot,
+    'RoleBinding "local/default" of Role "local" to ServiceAccount "robot/default"',
+  ],
+])('allows a request as soon as binding %# exists, and names it', async (binding, user, origin) => {
+  const lab = await labWithObjects([role, clusterRole]);
+  const authorize = () => lab.core.rules.authorize(accessTo('get', 'pods', { user }));
+  expect(authorize()).toEqual({ allowed: false, reason: '' });
+  await lab.put(binding);
+  expect(authorize()).toEqual({ allowed: true, reason: `RBAC: allowed by ${origin}` });
+});
 
-  it('gives the scheduler what it needs and no more', async () => {
-    const scheduler = { name: 'system:kube-scheduler', groups: [] };
-    await must(lab, pods, {
-      apiVersion: 'v1',
-      kind: 'Pod',
-      metadata: { name: 'one' },
-      spec: { containers: [{ name: 'c', image: 'nginx' }] },
-    });
-    const binding = { apiVersion: 'v1', kind: 'Binding', metadata: { name: 'one' }, target: { kind: 'Node', name: 'worker-1' } };
-    expect((await lab.ask({ method: 'POST', path: `${pods}/one/binding`, as: scheduler, body: binding })).status).toBe(201);
-    expect((await lab.ask({ path: '/api/v1/secrets', as: scheduler })).status).toBe(403);
-    expect((await lab.ask({ method: 'DELETE', path: '/api/v1/nodes/x', as: scheduler })).status).toBe(403);
-  });
+it.each([
+  ['another verb', accessTo('delete', 'pods')],
+  ['another namespace', accessTo('get', 'pods', { namespace: 'other' })],
+  ['all namespaces', accessTo('get', 'pods', { namespace: '' })],
+  ['a path', accessTo('get', '/metrics', { namespace: 'default' })],
+  ['a group with the name of the user', accessTo('get', 'pods', { user: { name: 'bob', groups: ['student'] } })],
+])("doesn't let a RoleBinding allow %s", async (_, access) => {
+  const { core } = await labWithObjects([clusterRole, bindingOf(clusterRole, 'default')]);
+  expect(core.rules.authorize(access)).toEqual({ allowed: false, reason: '' });
+});
+
+it('reports the first binding that allows a request, cluster-wide ones first', async () => {
+  const later = make('ClusterRole', 'zzz', { rules });
+  const { core } = await labWithObjects([role, clusterRole, later, bindingOf(role, 'default'), bindingOf(clusterRole), bindingOf(later)]);
+  expect(core.rules.authorize(accessTo('get', 'pods')).reason).toContain('ClusterRoleBinding "shared"');
+});
+
+it.each([
+  [[bindingOf(role, 'default')], 'RBAC: role.rbac.authorization.k8s.io "local" not found'],
+  [
+    [bindingOf(role, 'default'), bindingOf(clusterRole), bindingOf(clusterRole, 'default')],
+    'RBAC: [clusterrole.rbac.authorization.k8s.io "shared" not found, role.rbac.authorization.k8s.io "local" not found]',
+  ],
+])('names each missing role once (%#)', async (bindings, reason) => {
+  expect((await labWithObjects(bindings)).core.rules.authorize(accessTo('get', 'pods'))).toEqual({ allowed: false, reason });
+});
+
+it("lists a user's rules from every namespace", async () => {
+  const { core } = await labWithObjects([
+    clusterRole,
+    bindingOf(clusterRole),
+    bindingOf(clusterRole, 'a'),
+    bindingOf(clusterRole, 'b', { kind: 'User', name: 'bob' }),
+  ]);
+  expect(core.rules.allOf(student).map(({ binding }) => binding.metadata.namespace)).toEqual([undefined, undefined, 'a', 'a']);
 });
