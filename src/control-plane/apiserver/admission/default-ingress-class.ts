@@ -1,6 +1,6 @@
-/** DefaultIngressClass: an Ingress that names no class gets the default one. */
+/** DefaultIngressClass: an Ingress that names no class gets the default one, or the newest of several defaults. */
 import { kindByGroupKind, type Ingress, type IngressClass } from '#api';
-import { targetsResource, refuse, type AdmissionPlugin } from './plugin.ts';
+import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 const DEFAULT = 'ingressclass.kubernetes.io/is-default-class';
 const OLD_CLASS = 'kubernetes.io/ingress.class';
@@ -24,9 +24,11 @@ export const defaultIngressClass: AdmissionPlugin = {
       .list()
       .map(({ object }) => object as IngressClass)
       .filter(({ metadata }) => metadata.annotations?.[DEFAULT] === 'true');
-    if (defaults.length > 1) throw refuse(attributes, `${defaults.length} default IngressClasses were found, only 1 allowed`);
-    if (defaults[0]) ingress.spec = { ...ingress.spec, ingressClassName: defaults[0].metadata.name };
-    const warning = defaults[0]?.metadata.annotations?.[WARNING];
+    const created = ({ metadata }: IngressClass): string => metadata.creationTimestamp ?? '';
+    const newest = defaults.find((each) => defaults.every((other) => created(other) <= created(each)));
+    if (!newest) return;
+    ingress.spec = { ...ingress.spec, ingressClassName: newest.metadata.name };
+    const warning = newest.metadata.annotations?.[WARNING];
     if (warning) attributes.warnings.add(warning);
   },
 };
