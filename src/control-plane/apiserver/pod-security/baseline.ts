@@ -30,14 +30,12 @@ function appArmor(spec: PodSpec, annotations: Readonly<Record<string, string>>):
     ([key, value]) => key.startsWith(appArmorAnnotation) && value !== 'runtime/default' && !value.startsWith('localhost/') && value !== '',
   );
   const setters = settersOf(pod, containers);
-  if (setters.length + notes.length === 0) return undefined;
-  const texts = [
-    ...(setters.length > 0 ? [`${setters.join(' and ')} must not set AppArmor profile type to "Unconfined"`] : []),
-    ...(notes.length > 0 ? [notes.map(([key, value]) => `${key}="${value}"`).join(', ')] : []),
-  ];
+  const values = [...(setters.length > 0 ? ['Unconfined'] : []), ...sorted(notes.map(([key, value]) => `${key}="${value}"`))];
+  if (values.length === 0) return undefined;
+  if (notes.length > 0) setters.push(plural('annotation', 'annotations', notes.length));
   return {
-    reason: plural('forbidden AppArmor profile', 'forbidden AppArmor profiles', setters.length + notes.length),
-    detail: texts.join('; '),
+    reason: plural('forbidden AppArmor profile', 'forbidden AppArmor profiles', values.length),
+    detail: `${setters.join(' and ')} must not set AppArmor profile type to ${quoted(values)}`,
   };
 }
 

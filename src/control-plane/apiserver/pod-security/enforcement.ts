@@ -42,6 +42,7 @@ function checkPod(core: Core, attributes: AdmissionAttributes, labels: Record<st
     const isKept = release.keepsRemoved && violations(releaseNamed(), policy.enforce, pod.spec, annotations).length === 0;
     if (!isKept) throw refuse(attributes, `violates ${standard}: ${detailText(found)}`);
     attributes.warnings.add(removalWarning(`Support for a probe or lifecycle host under ${standard}`, 'podSecurityChecksProbeHosts'));
+    if (policy.warn.level === policy.enforce.level) return;
   }
   warn(core, attributes, policy.warn, pod.spec, annotations);
 }

@@ -28,7 +28,7 @@ const isLevel = (text: string): text is Level => (levels as readonly string[]).i
 
 /**
  * Reads the policy from a namespace's labels. An unknown level is reported in `errors`, and counts as restricted for `enforce` and as
- * privileged otherwise.
+ * privileged otherwise. Without a `warn` label, the enforced level also causes warnings.
  */
 export function policyOf(labels: Readonly<Record<string, string>> = {}): { policy: NamespacePolicy; errors: FieldError[] } {
   const errors: FieldError[] = [];
@@ -40,7 +40,8 @@ export function policyOf(labels: Readonly<Record<string, string>> = {}): { polic
     return { level: isLevel(level) ? level : mode === 'enforce' ? 'restricted' : 'privileged', version };
   };
   const [enforce, , warn] = [read('enforce'), read('audit'), read('warn')];
-  return { policy: { enforce, warn }, errors };
+  if (labels[`${prefix}warn`] !== undefined) return { policy: { enforce, warn }, errors };
+  return { policy: { enforce, warn: { level: enforce.level, version: labels[`${prefix}warn-version`] ?? enforce.version } }, errors };
 }
 
 function checksOf(release: Release, { level, version }: LevelVersion, spec: PodSpec): readonly PodCheck[] {
