@@ -60,9 +60,8 @@ const isEmptyOrIncludes = (list: readonly string[] | null | undefined, value: st
 
 function isResource(wanted: string, { resource, subresource }: RequestInfo): boolean {
   const whole = subresource ? `${resource}/${subresource}` : resource;
-  if (wanted === '*' || wanted === whole) return true;
-  if (!subresource) return false;
-  return wanted === `*/${subresource}` || wanted === `${resource}/*`;
+  // As in Kubernetes, `pods/*` also matches pods themselves.
+  return ['*', whole, `*/${subresource}`, `${resource}/*`].includes(wanted);
 }
 
 function ruleMatches(rule: Rule, info: RequestInfo, user: User | undefined): boolean {

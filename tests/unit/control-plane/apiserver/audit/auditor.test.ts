@@ -1,8 +1,11 @@
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { LazyBody } from '#host';
-import { createAuditor } from '../../../../../src/control-plane/apiserver/audit/auditor.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { LazyBody, type HttpAnswer } from '#host';
+import { createAuditor, type AuditFacts } from '../../../../../src/control-plane/apiserver/audit/auditor.ts';
 import { parseAuditPolicy } from '../../../../../src/control-plane/apiserver/audit/policy.ts';
-import { settle, startLab, type Lab } from '../lab/server.ts';
+import { requestInfoOf } from '../../../../../src/control-plane/apiserver/request-info.ts';
+import { labWithObjects } from '../lab/objects.ts';
+import { settle, type Lab, requestOf } from '../lab/server.ts';
+import { scriptedStream } from '../lab/http.ts';
 
 const policy = (rules: string): string => `apiVersion: audit.k8s.io/v1\nkind: Policy\n${rules}`;
 const configMaps = '/api/v1/namespaces/default/configmaps';
@@ -20,13 +23,12 @@ rules:
 - {level: Metadata, resources: [{group: "", resources: ["pods/*"]}]}
 - {level: Metadata, nonResourceURLs: ["/healthz*"]}`;
 
-  beforeAll(async () => {
-    lab = await startLab({
+  beforeEach(async () => {
+    noted = [];
+    lab = await labWithObjects([], {
       audit: (nowMs) => createAuditor(parseAuditPolicy(policy(rules)), nowMs, (line) => noted.push(JSON.parse(line))),
     });
   });
-  afterAll(() => lab.server.stop());
-  beforeEach(() => (noted = []));
 
   it('notes what was sent and answered where that is wanted', async () => {
     const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { a: 'b' } };
@@ -80,7 +82,7 @@ rules:
   });
 
   it('notes nothing that no rule is about, or that a rule leaves out', async () => {
-    await lab.ask({ path: '/api/v1/namespaces/default/pods' });
+    await lab.ask({ path: '/api/v1/namespaces/default/secrets' });
     await lab.ask({ path: configMaps, as: { name: 'quiet', groups: ['system:masters'] } });
     await lab.ask({ path: '/version' });
     expect(noted).toEqual([]);
@@ -90,5 +92,99 @@ rules:
       ['Metadata', undefined],
       ['Metadata', 'log'],
     ]);
+  });
+});
+
+describe('the events of one request', () => {
+  const metadata = { name: 'a', uid: '1', resourceVersion: '2' };
+  const object = { metadata: { ...metadata, managedFields: [] } };
+
+  async function audit(
+    rule: string,
+    answer: Partial<HttpAnswer>,
+    { method = 'POST', path = configMaps, body = object as unknown } = {},
+    facts: Partial<AuditFacts> = {},
+  ) {
+    const events: Record<string, unknown>[] = [];
+    const auditor = createAuditor(
+      parseAuditPolicy(policy(`rules: [{${rule}}]`)),
+      () => 2_000,
+      (line) => events.push(JSON.parse(line)),
+    );
+    const audited = auditor(requestOf({ method, path, body }, new AbortController().signal));
+    await audited.request.text();
+    const unknown = { user: undefined, impersonated: undefined, decision: undefined };
+    return {
+      events,
+      answer: audited.finish(
+        { status: 200, headers: [], ...answer },
+        { info: requestInfoOf(method, path), auditId: 'id', receivedMs: 1_000, ...unknown, ...facts },
+      ),
+    };
+  }
+
+  it('have the bodies and the decision only once the request has been handled', async () => {
+    const facts = {
+      user: { name: 'jane', uid: '7', groups: ['a'], extra: { k: ['v'] } },
+      impersonated: { name: 'bob', groups: [], extra: {} },
+      decision: { allowed: true, reason: 'why' },
+    };
+    const { events } = await audit(
+      'level: RequestResponse',
+      { body: JSON.stringify({ ...object, kind: 'ConfigMap', status: 'x' }) },
+      {},
+      facts,
+    );
+    const objectRef = { resource: 'configmaps', namespace: 'default', apiVersion: 'v1' };
+    const common = {
+      kind: 'Event',
+      apiVersion: 'audit.k8s.io/v1',
+      level: 'RequestResponse',
+      auditID: 'id',
+      requestURI: configMaps,
+      verb: 'create',
+      user: { username: 'jane', uid: '7', groups: ['a'], extra: { k: ['v'] } },
+      sourceIPs: ['10.0.0.1'],
+      userAgent: 'oracle/1.0',
+      requestReceivedTimestamp: '1970-01-01T00:00:01.000000Z',
+    };
+    expect(events).toEqual([
+      { ...common, stage: 'RequestReceived', objectRef, stageTimestamp: '1970-01-01T00:00:01.000000Z' },
+      {
+        ...common,
+        stage: 'ResponseComplete',
+        objectRef: { ...objectRef, ...metadata },
+        stageTimestamp: '1970-01-01T00:00:02.000000Z',
+        impersonatedUser: { username: 'bob' },
+        responseStatus: { metadata: {}, code: 200 },
+        requestObject: object,
+        responseObject: { ...object, kind: 'ConfigMap', status: 'x' },
+        annotations: { 'authorization.k8s.io/decision': 'allow', 'authorization.k8s.io/reason': 'why' },
+      },
+    ]);
+  });
+
+  it.each([
+    ['Metadata', {}, undefined, undefined],
+    ['Request', {}, object, undefined],
+    ['RequestResponse', { path: '/version' }, undefined, undefined],
+    ['RequestResponse', { body: '{"broken' }, undefined, { items: [object] }],
+    ['RequestResponse, omitManagedFields: true', {}, { metadata }, { items: [{ metadata }] }],
+  ])('at the level %s have the matching bodies for %j', async (level, request, requestObject, responseObject) => {
+    const { events } = await audit(`level: ${level}`, { body: JSON.stringify({ items: [object] }) }, request);
+    expect([events[1]?.['requestObject'], events[1]?.['responseObject']]).toEqual([requestObject, responseObject]);
+  });
+
+  it("don't take the object's identity from a patch", async () => {
+    const { events } = await audit('level: Metadata', {}, { method: 'PATCH', path: `${configMaps}/b` });
+    expect(events[1]?.['objectRef']).toEqual({ resource: 'configmaps', namespace: 'default', name: 'b', apiVersion: 'v1' });
+  });
+
+  it('are complete when an upgraded connection ends', async () => {
+    const { events, answer } = await audit('level: Metadata', { status: 101, upgrade: async (stream) => stream.end() });
+    expect(events.map(({ stage }) => stage)).toEqual(['RequestReceived', 'ResponseStarted']);
+    const stream = scriptedStream();
+    await answer.upgrade!(stream);
+    expect([stream.log, events[2]?.['stage']]).toEqual([['end'], 'ResponseComplete']);
   });
 });
