@@ -1,86 +1,55 @@
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startLab, type Lab } from '../lab/server.ts';
-import { post } from './requests.ts';
+import { expect, it } from 'vitest';
+import { releaseNamed, CURRENT } from '#releases';
+import {
+  admissionFlagErrors,
+  admissionFor,
+  unimplementedAdmissionPlugins,
+} from '../../../../../src/control-plane/apiserver/admission/index.ts';
+import { defaultConfig } from '../../../../../src/control-plane/apiserver/config.ts';
 
-const pod = (spec: object = {}): object => ({
-  apiVersion: 'v1',
-  kind: 'Pod',
-  metadata: { generateName: 'p-' },
-  spec: { containers: [{ name: 'c', image: 'nginx:1.25' }], automountServiceAccountToken: false, ...spec },
+const configWith = (enabledAdmission: string[], disabledAdmission: string[] = [], version: string = CURRENT) => ({
+  ...defaultConfig,
+  release: releaseNamed(version),
+  enabledAdmission,
+  disabledAdmission,
 });
+const names = (text: string): string[] => text.split(/\s+/);
 
-async function withAccount(lab: Lab, namespace: string): Promise<void> {
-  await post(lab, `/api/v1/namespaces/${namespace}/serviceaccounts`, {
-    apiVersion: 'v1',
-    kind: 'ServiceAccount',
-    metadata: { name: 'default' },
-  });
-}
-
-describe('plugins that are off by default', () => {
-  let lab: Lab;
-  beforeAll(async () => {
-    lab = await startLab({
-      config: {
-        enabledAdmission: [
-          'NamespaceAutoProvision',
-          'AlwaysPullImages',
-          'PodNodeSelector',
-          'DenyServiceExternalIPs',
-          'ExtendedResourceToleration',
-          'LimitPodHardAntiAffinityTopology',
-        ],
-      },
-    });
-    const annotations = { 'scheduler.alpha.kubernetes.io/node-selector': 'env=test' };
-    await post(lab, '/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'test', annotations } });
-    await withAccount(lab, 'test');
-  });
-  afterAll(() => lab.server.stop());
-
-  it('make a namespace that something is created in', async () => {
-    expect((await lab.ask({ path: '/api/v1/namespaces/blue' })).status).toBe(404);
-    await withAccount(lab, 'blue');
-    expect((await lab.ask({ path: '/api/v1/namespaces/blue' })).json.status.phase).toBe('Active');
-  });
-
-  it('complete pods', async () => {
-    const limits = { 'example.com/gpu': '1' };
-    const containers = [{ name: 'c', image: 'nginx:1.25', resources: { limits } }];
-    const { spec } = (await post(lab, '/api/v1/namespaces/test/pods', pod({ containers }))).json;
-    expect([spec.containers[0].imagePullPolicy, spec.nodeSelector]).toEqual(['Always', { env: 'test' }]);
-    expect(spec.tolerations).toContainEqual({ key: 'example.com/gpu', operator: 'Exists', effect: 'NoSchedule' });
-  });
-
-  it.each([
-    ['pods', pod({ nodeSelector: { env: 'prod' } }), 'pod node label selector conflicts with its namespace node label selector'],
-    [
-      'pods',
-      pod({
-        affinity: {
-          podAntiAffinity: {
-            requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone', labelSelector: { matchLabels: { a: 'b' } } }],
-          },
-        },
-      }),
-      'affinity.PodAntiAffinity.RequiredDuringScheduling has TopologyKey zone but only key kubernetes.io/hostname is allowed',
-    ],
-    [
-      'services',
-      { apiVersion: 'v1', kind: 'Service', metadata: { name: 's' }, spec: { ports: [{ port: 80 }], externalIPs: ['203.0.113.9'] } },
-      'Use of external IPs is denied by admission control',
-    ],
-  ])('refuse %s: %j', async (resource, body, why) => {
-    const refused = await post(lab, `/api/v1/namespaces/test/${resource}`, body);
-    expect([refused.status, refused.json.message.split(' is forbidden: ')[1]]).toEqual([403, why]);
+it("runs the default plugins in kube-apiserver's order", () => {
+  expect(admissionFor(configWith([]))).toMatchObject({
+    mutating:
+      names(`NamespaceLifecycle LimitRanger ServiceAccount TaintNodesByCondition Priority DefaultTolerationSeconds DefaultStorageClass
+      StorageObjectInUseProtection RuntimeClass DefaultIngressClass PodTopologyLabels MutatingAdmissionWebhook`),
+    validating: names(`LimitRanger ServiceAccount PodSecurity Priority PersistentVolumeClaimResize RuntimeClass CertificateApproval
+      CertificateSigning CertificateSubjectRestriction ValidatingAdmissionPolicy ValidatingAdmissionWebhook ResourceQuota`),
   });
 });
 
-describe('plugins that are on by default', () => {
-  it('are off where the flag says so', async () => {
-    const lab = await startLab({ config: { disabledAdmission: ['ServiceAccount', 'DefaultTolerationSeconds'] } });
-    const { spec } = (await post(lab, '/api/v1/namespaces/default/pods', pod())).json;
-    expect([spec.serviceAccountName, spec.tolerations]).toEqual([undefined, undefined]);
-    await lab.server.stop();
-  });
+it.each([
+  ...names('AlwaysAdmit AlwaysDeny AlwaysPullImages DenyServiceExternalIPs ExtendedResourceToleration LimitPodHardAntiAffinityTopology'),
+  ...names('NamespaceAutoProvision NamespaceExists NodeRestriction PodNodeSelector'),
+])('runs %s when it is enabled', (name) => {
+  const { mutating, validating } = admissionFor(configWith([name]));
+  expect([...mutating, ...validating]).toContain(name);
+});
+
+it('skips a disabled plugin, and one that the release lacks', () => {
+  expect(admissionFor(configWith([], ['Priority'])).mutating).not.toContain('Priority');
+  expect(admissionFor(configWith(['PodTopologyLabels'], [], '1.33')).mutating).not.toContain('PodTopologyLabels');
+});
+
+it.each([
+  [['EventRateLimit', 'AlwaysDeny'], ['Priority'], []],
+  [['A'], ['B'], ['enable-admission-plugins plugin "A" is unknown', 'disable-admission-plugins plugin "B" is unknown']],
+  [
+    ['Priority', 'AlwaysDeny'],
+    ['AlwaysDeny', 'Priority'],
+    ['[AlwaysDeny Priority] in enable-admission-plugins and disable-admission-plugins overlapped'],
+  ],
+])('validates enabling %j and disabling %j', (enabled, disabled, errors) => {
+  expect(admissionFlagErrors(configWith(enabled, disabled))).toEqual(errors);
+});
+
+it('lists the enabled plugins that have no effect', () => {
+  expect(unimplementedAdmissionPlugins(configWith(['EventRateLimit', 'AlwaysDeny']))).toEqual(['EventRateLimit']);
 });

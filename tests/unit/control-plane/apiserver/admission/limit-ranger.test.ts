@@ -1,57 +1,102 @@
 import { describe, expect, it } from 'vitest';
-import { create, labWith, podOf } from './fixtures.ts';
+import { limitRanger } from '../../../../../src/control-plane/apiserver/admission/limit-ranger.ts';
+import { make, pod, kindNamed } from '../lab/objects.ts';
+import { runPlugin } from './bench.ts';
 
-describe('a LimitRange', () => {
-  const range = {
-    apiVersion: 'v1',
-    kind: 'LimitRange',
-    metadata: { name: 'l' },
-    spec: { limits: [{ type: 'Container', default: { cpu: '500m' }, defaultRequest: { cpu: '100m' }, max: { cpu: '1' } }] },
-  };
-  it('gives containers what they do not say, and notes it', async () => {
-    const lab = await labWith('limitranges', range);
-    const { json } = await create(lab, 'pods', podOf('a'));
-    expect(json.spec.containers[0].resources).toEqual({ requests: { cpu: '100m' }, limits: { cpu: '500m' } });
-    expect(json.metadata.annotations['kubernetes.io/limit-ranger']).toBe(
-      'LimitRanger plugin set: cpu request for container c; cpu limit for container c',
+const range = (...limits: object[]) => [make('LimitRange', 'limits', { spec: { limits } })];
+const withCpu = (request?: string, limit?: string) =>
+  pod({ containers: [{ name: 'app', resources: { requests: request ? { cpu: request } : {}, limits: limit ? { cpu: limit } : {} } }] });
+const claim = (storage?: string) =>
+  make('PersistentVolumeClaim', 'data', { spec: { resources: { requests: storage ? { storage } : {} } } });
+
+describe('defaults', () => {
+  const defaults = range(
+    { type: 'Container', default: { memory: '1Gi', cpu: '2' }, defaultRequest: { cpu: '1' } },
+    { type: 'Pod', default: { x: '1' } },
+  );
+
+  it('fill in what containers omit, and are listed in an annotation', async () => {
+    const { object } = await runPlugin(
+      limitRanger,
+      { object: pod({ initContainers: [{ name: 'init', resources: { requests: { cpu: '3' }, limits: { cpu: '4' } } }] }) },
+      defaults,
     );
+    expect(object).toMatchObject({
+      metadata: {
+        annotations: {
+          'kubernetes.io/limit-ranger':
+            'LimitRanger plugin set: cpu request for container app; cpu, memory limit for container app; memory limit for init container init',
+        },
+      },
+      spec: {
+        containers: [{ resources: { requests: { cpu: '1' }, limits: { cpu: '2', memory: '1Gi' } } }],
+        initContainers: [{ resources: { requests: { cpu: '3' }, limits: { cpu: '4', memory: '1Gi' } } }],
+      },
+    });
   });
-  it('refuses more than its most', async () => {
-    const lab = await labWith('limitranges', range);
-    const { status, json } = await create(lab, 'pods', podOf('a', { limits: { cpu: '2' }, requests: { cpu: '1' } }));
-    expect([status, json.message]).toEqual([403, 'pods "a" is forbidden: maximum cpu usage per Container is 1, but limit is 2']);
+
+  it.each([
+    [
+      'a pod that sets everything',
+      { object: pod({ containers: [{ name: 'app', resources: { requests: { cpu: '1' }, limits: { cpu: '1', memory: '1' } } }] }) },
+    ],
+    ['a pod in another namespace', { object: pod({}, { namespace: 'other' }) }],
+    ['an update', { object: pod(), old: pod() }],
+    ['a binding', { object: pod(), subresource: 'binding' }],
+    ['another resource', { object: pod(), kind: kindNamed('ConfigMap') }],
+  ])("don't change %s", async (_, write) => {
+    expect((await runPlugin(limitRanger, write, defaults)).object).toEqual(write.object);
   });
 });
 
-describe('the bounds of a LimitRange', () => {
-  const claim = (storage: string): object => ({
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: { name: 'c' },
-    spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage } } },
-  });
-  const cpu = { type: 'Container', min: { cpu: '200m' }, max: { cpu: '800m' } };
-  const onPods = (requests?: string, limits?: string): object =>
-    podOf('a', { ...(requests ? { requests: { cpu: requests } } : {}), ...(limits ? { limits: { cpu: limits } } : {}) });
-  it.each([
-    ['a limit from which the request came', cpu, onPods(undefined, '1'), 'maximum cpu usage per Container is 800m, but limit is 1'],
-    ['a request below the least', cpu, onPods('100m', '500m'), 'minimum cpu usage per Container is 200m, but request is 100m'],
-    [
-      'too great a distance',
-      { type: 'Container', maxLimitRequestRatio: { cpu: '2' } },
-      onPods('100m', '500m'),
-      'cpu max limit to request ratio per Container is 2, but provided ratio is 5.000000',
-    ],
-    ['a pod', { type: 'Pod', max: { cpu: '1' } }, onPods('1', '2'), 'maximum cpu usage per Pod is 1, but limit is 2'],
-    [
-      'a claim that is too large',
-      { type: 'PersistentVolumeClaim', max: { storage: '1Gi' } },
-      claim('2Gi'),
-      'maximum storage usage per PersistentVolumeClaim is 1Gi, but request is 2Gi',
-    ],
-  ])('refuse %s once', async (_, item, body, message) => {
-    const lab = await labWith('limitranges', { apiVersion: 'v1', kind: 'LimitRange', metadata: { name: 'l' }, spec: { limits: [item] } });
-    const { status, json } = await create(lab, 'kind' in body && body.kind === 'Pod' ? 'pods' : 'persistentvolumeclaims', body);
-    expect([status, json.message.replace(/^.* is forbidden: /, '')]).toEqual([403, message]);
-  });
+it.each([
+  ['min', '2', '2', undefined],
+  ['min', '2', undefined, undefined],
+  ['min', undefined, '2', 'minimum cpu usage per Container is 2.  No request is specified'],
+  ['min', '1', '2', 'minimum cpu usage per Container is 2, but request is 1'],
+  ['min', '2', '1', 'minimum cpu usage per Container is 2, but limit is 1'],
+  ['max', '2', '2', undefined],
+  ['max', undefined, '2', undefined],
+  ['max', '2', undefined, 'maximum cpu usage per Container is 2.  No limit is specified'],
+  ['max', '2', '3', 'maximum cpu usage per Container is 2, but limit is 3'],
+  ['max', '3', '2', 'maximum cpu usage per Container is 2, but request is 3'],
+  ['maxLimitRequestRatio', '1', '2', undefined],
+  ['maxLimitRequestRatio', '100m', '500m', 'cpu max limit to request ratio per Container is 2, but provided ratio is 5.000000'],
+  [
+    'maxLimitRequestRatio',
+    undefined,
+    '1',
+    'cpu max limit to request ratio per Container is 2, but no request is specified or request is 0',
+  ],
+  ['maxLimitRequestRatio', '0', '1', 'cpu max limit to request ratio per Container is 2, but no request is specified or request is 0'],
+  ['maxLimitRequestRatio', '1', undefined, 'cpu max limit to request ratio per Container is 2, but no limit is specified or limit is 0'],
+  ['maxLimitRequestRatio', '1', '0', 'cpu max limit to request ratio per Container is 2, but no limit is specified or limit is 0'],
+])('checks a %s of 2 against the request %s and the limit %s', async (bound, request, limit, refusal) => {
+  expect(
+    (await runPlugin(limitRanger, { object: withCpu(request, limit) }, range({ type: 'Container', [bound]: { cpu: '2' } }))).refusal,
+  ).toBe(refusal);
+});
+
+it.each([{}, { old: pod(), subresource: 'resize' }])(
+  'lists each violation once, and adds up the containers for the pod: %j',
+  async (write) => {
+    const container = { resources: { limits: { cpu: '2' } } };
+    const limits = range({ type: 'Container', max: { cpu: '1' } }, { type: 'Pod', max: { cpu: '3' } });
+    expect((await runPlugin(limitRanger, { ...write, object: pod({ containers: [container, container] }) }, limits)).refusal).toBe(
+      '[maximum cpu usage per Container is 1, but limit is 2, maximum cpu usage per Pod is 3, but limit is 4]',
+    );
+  },
+);
+
+it.each([
+  ['a claim that fits', { object: claim('1Gi') }, undefined],
+  [
+    'a claim that grows too large',
+    { object: claim('2Gi'), old: claim('1Gi') },
+    'maximum storage usage per PersistentVolumeClaim is 1Gi, but request is 2Gi',
+  ],
+  ['a claim without a size', { object: claim() }, 'maximum storage usage per PersistentVolumeClaim is 1Gi.  No request is specified'],
+  ['a deleted claim', { old: claim('2Gi') }, undefined],
+])('checks %s', async (_, write, refusal) => {
+  expect((await runPlugin(limitRanger, write, range({ type: 'PersistentVolumeClaim', max: { storage: '1Gi' } }))).refusal).toBe(refusal);
 });

@@ -1,44 +1,26 @@
-import { describe, expect, it } from 'vitest';
-import { startLab, type ApiResponse } from '../lab/server.ts';
-import { post } from './requests.ts';
+import { expect, it } from 'vitest';
+import { persistentVolumeClaimResize } from '../../../../../src/control-plane/apiserver/admission/persistent-volume-claim-resize.ts';
+import { make } from '../lab/objects.ts';
+import { runPlugin } from './bench.ts';
 
-describe('plugins that are on by default', () => {
-  it('let claims grow only where their class does', async () => {
-    const lab = await startLab();
-    const path = '/api/v1/namespaces/default/persistentvolumeclaims';
-    const claim = (storage: string): object => ({
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: { name: 'c' },
-      spec: { accessModes: ['ReadWriteOnce'], storageClassName: 'slow', resources: { requests: { storage } } },
-    });
-    await post(lab, path, claim('1Gi'));
-    const grow = (): Promise<ApiResponse> =>
-      lab.ask({
-        method: 'PATCH',
-        path: `${path}/c`,
-        headers: { 'content-type': 'application/merge-patch+json' },
-        body: { spec: { resources: { requests: { storage: '2Gi' } } } },
-      });
-    const forbidden = 'persistentvolumeclaims "c" is forbidden: ';
-    await lab.ask({
-      method: 'PATCH',
-      path: `${path}/c/status`,
-      headers: { 'content-type': 'application/merge-patch+json' },
-      body: { status: { phase: 'Bound' } },
-    });
-    expect((await grow()).json.message).toBe(
-      `${forbidden}only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize`,
-    );
-    const body = {
-      apiVersion: 'storage.k8s.io/v1',
-      kind: 'StorageClass',
-      metadata: { name: 'slow' },
-      provisioner: 'x',
-      allowVolumeExpansion: true,
-    };
-    await post(lab, '/apis/storage.k8s.io/v1/storageclasses', body);
-    expect((await grow()).status).toBe(200);
-    await lab.server.stop();
-  });
+const claim = (storage: string | undefined, storageClassName: string | undefined, phase: string) =>
+  make('PersistentVolumeClaim', 'data', { spec: { storageClassName, resources: { requests: { storage } } }, status: { phase } });
+const classes = [make('StorageClass', 'growing', { allowVolumeExpansion: true }), make('StorageClass', 'fixed')];
+const unsupported = 'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize';
+
+it.each([
+  ['2Gi', 'growing', 'Bound', undefined],
+  ['2Gi', 'growing', 'Pending', 'Only bound persistent volume claims can be expanded'],
+  ['2Gi', 'fixed', 'Bound', unsupported],
+  ['2Gi', 'missing', 'Bound', unsupported],
+  ['2Gi', undefined, 'Bound', unsupported],
+  ['1024Mi', 'fixed', 'Pending', undefined],
+  [undefined, 'fixed', 'Pending', undefined],
+])('checks a change from 1Gi to %s in the class %s while %s', async (size, className, phase, refusal) => {
+  const write = { object: claim(size, className, phase), old: claim('1Gi', className, phase) };
+  expect((await runPlugin(persistentVolumeClaimResize, write, classes)).refusal).toBe(refusal);
+});
+
+it('admits a new claim', async () => {
+  expect((await runPlugin(persistentVolumeClaimResize, { object: claim('1Gi', 'fixed', 'Pending') })).refusal).toBeUndefined();
 });

@@ -1,6 +1,7 @@
 /** Pod security: namespaces ask for a standard by labels; pods are refused, workloads warned of, existing pods told. */
 import { beforeEach, describe, expect, it } from 'vitest';
-import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
+import { labWithObjects, make } from '../lab/objects.ts';
+import type { Lab, ApiResponse } from '../lab/server.ts';
 
 const namespaces = '/api/v1/namespaces';
 const label = (mode: string): string => `pod-security.kubernetes.io/${mode}`;
@@ -32,7 +33,7 @@ const warningsOf = ({ headers }: ApiResponse): string[] => headers.filter(([name
 describe('pod security', () => {
   let lab: Lab;
   beforeEach(async () => {
-    lab = await startLab();
+    lab = await labWithObjects([make('Pod', 'other')]);
   });
 
   it('refuses what a restricted namespace does not allow, every reason in its place', async () => {

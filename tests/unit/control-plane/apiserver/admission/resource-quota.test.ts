@@ -1,11 +1,16 @@
 import { describe, expect, it } from 'vitest';
 import { releaseNamed } from '#releases';
+import { resourceQuotaAdmission } from '../../../../../src/control-plane/apiserver/admission/resource-quota.ts';
 import { createQuotaRace } from '../../../../simulation/cluster/quota-race.ts';
-import { startLab, type Lab } from '../lab/server.ts';
+import type { Lab } from '../lab/server.ts';
 import { at, create, labWith, podOf } from './fixtures.ts';
+import { labWithObjects, make, pod } from '../lab/objects.ts';
+import { runPlugin } from './bench.ts';
 
 it.each([false, true])('requires requests of init containers (tolerating mistakes: %s)', async (toleratesMistakes) => {
-  const lab = await startLab({ config: { release: { ...releaseNamed('1.35'), toleratesMistakes } } });
+  const lab = await labWithObjects([make('ResourceQuota', { name: 'other', namespace: 'other' })], {
+    config: { release: { ...releaseNamed('1.35'), toleratesMistakes } },
+  });
   const path = '/api/v1/namespaces/default';
   const metadata = { name: 'default' };
   const quota = { metadata, spec: { hard: { cpu: '2' } }, status: { hard: { cpu: '2' }, used: { cpu: '0' } } };
@@ -90,4 +95,38 @@ describe('a ResourceQuota', () => {
     expect((await lab.ask({ method: 'POST', path, body: podOf('a', { requests: { cpu: '1' } }) })).status).toBe(201);
     expect((await lab.ask({ path: `${at('resourcequotas')}/q` })).json.status.used.pods).toBe('0');
   });
+});
+
+describe('the usage of a write', () => {
+  const quota = (spec = {}) =>
+    make('ResourceQuota', 'q', { spec: { hard: { cpu: '4' }, ...spec }, status: { hard: { cpu: '4' }, used: { cpu: '5' } } });
+  const using = (cpu: string, spec = {}) => pod({ containers: [{ name: 'app', resources: { requests: { cpu } } }], ...spec });
+  const exceeded = (cpu: number): string => `exceeded quota: q, requested: cpu=${cpu}, used: cpu=5, limited: cpu=4`;
+  const terminating = { scopes: ['Terminating'] };
+
+  it.each([
+    ['the growth of a resize', { object: using('3'), old: using('1'), subresource: 'resize' }, {}, exceeded(2)],
+    ['nothing for an update that adds nothing', { object: using('1'), old: using('1') }, {}, undefined],
+    ['nothing for an update of a pod without requests', { object: pod(), old: pod() }, {}, undefined],
+    ['nothing for a status update', { object: using('3'), old: using('1'), subresource: 'status' }, {}, undefined],
+    ['nothing for a deletion', { old: using('3') }, {}, undefined],
+    ['nothing outside the scope', { object: using('3') }, terminating, undefined],
+    [
+      'everything when a pod enters the scope',
+      { object: using('3', { activeDeadlineSeconds: 1 }), old: using('3') },
+      terminating,
+      exceeded(3),
+    ],
+  ])('is %s', async (_, write, spec, refusal) => {
+    expect((await runPlugin(resourceQuotaAdmission, write, [quota(spec)])).refusal).toBe(refusal);
+  });
+});
+
+it('refuses a dry run that exceeds a quota, but never counts Events', async () => {
+  const hard = { secrets: '0', 'count/events': '0' };
+  const stored = [make('ResourceQuota', 'q', { spec: { hard }, status: { hard, used: hard } })];
+  expect((await runPlugin(resourceQuotaAdmission, { object: make('Secret', 'a'), dryRun: true }, stored)).refusal).toContain(
+    'exceeded quota',
+  );
+  expect((await runPlugin(resourceQuotaAdmission, { object: make('Event', 'a') }, stored)).refusal).toBeUndefined();
 });

@@ -1,37 +1,46 @@
-import { beforeEach, describe, expect, it } from 'vitest';
-import { startLabWithAccount, type Lab, type ApiResponse } from '../lab/server.ts';
+import { expect, it } from 'vitest';
+import { runtimeClassAdmission } from '../../../../../src/control-plane/apiserver/admission/runtime-class.ts';
+import { make, pod } from '../lab/objects.ts';
+import { runPlugin } from './bench.ts';
 
-const post = (lab: Lab, path: string, body: object): Promise<ApiResponse> => lab.ask({ method: 'POST', path, body });
-const pods = '/api/v1/namespaces/default/pods';
-const pod = (spec: object) => ({
-  apiVersion: 'v1',
-  kind: 'Pod',
-  metadata: { name: 'web' },
-  spec: { containers: [{ name: 'c', image: 'nginx' }], ...spec },
+const [first, second] = [{ key: 'first' }, { key: 'second' }];
+const classes = [
+  make('RuntimeClass', 'gvisor', {
+    overhead: { podFixed: { cpu: '100m' } },
+    scheduling: { nodeSelector: { sandbox: 'gvisor' }, tolerations: [first, second] },
+  }),
+  make('RuntimeClass', 'plain'),
+];
+const complete = {
+  runtimeClassName: 'gvisor',
+  overhead: { cpu: '100m' },
+  nodeSelector: { sandbox: 'gvisor' },
+  tolerations: [first, second],
+};
+
+it.each([
+  [{ runtimeClassName: 'gvisor' }, complete],
+  [
+    { ...complete, nodeSelector: { sandbox: 'gvisor', disk: 'ssd' }, tolerations: [second] },
+    { ...complete, nodeSelector: { sandbox: 'gvisor', disk: 'ssd' }, tolerations: [second, first] },
+  ],
+  [{ runtimeClassName: 'plain' }, { runtimeClassName: 'plain' }],
+  [{}, {}],
+])('completes a pod with %j from its class', async (spec, expected) => {
+  const { object, refusal } = await runPlugin(runtimeClassAdmission, { object: pod(spec) }, classes);
+  expect([object, refusal]).toEqual([pod(expected), undefined]);
 });
 
-describe('classes', () => {
-  let lab: Lab;
-  beforeEach(async () => {
-    lab = await startLabWithAccount();
-  });
-
-  it('give a pod the overhead and the nodes of its RuntimeClass, which must be there', async () => {
-    const missing = await post(lab, pods, pod({ runtimeClassName: 'gvisor' }));
-    expect(missing.json.message).toBe('pods "web" is forbidden: pod rejected: RuntimeClass "gvisor" not found');
-    await post(lab, '/apis/node.k8s.io/v1/runtimeclasses', {
-      apiVersion: 'node.k8s.io/v1',
-      kind: 'RuntimeClass',
-      metadata: { name: 'gvisor' },
-      handler: 'runsc',
-      overhead: { podFixed: { cpu: '100m' } },
-      scheduling: { nodeSelector: { sandbox: 'gvisor' } },
-    });
-    const conflict = await post(lab, pods, pod({ runtimeClassName: 'gvisor', nodeSelector: { sandbox: 'other' } }));
-    expect(conflict.json.message).toMatch(/pod rejected: conflict: runtimeClass.scheduling.nodeSelector\[sandbox\] = gvisor/);
-    const { json } = await post(lab, pods, pod({ runtimeClassName: 'gvisor' }));
-    expect([json.spec.overhead, json.spec.nodeSelector]).toEqual([{ cpu: '100m' }, { sandbox: 'gvisor' }]);
-    const alone = await post(lab, pods, { ...pod({ overhead: { cpu: '1' } }), metadata: { name: 'alone' } });
-    expect(alone.json.message).toContain('Pod Overhead set without corresponding RuntimeClass defined Overhead');
-  });
+it.each([
+  [{ runtimeClassName: 'gone' }, 'RuntimeClass "gone" not found'],
+  [
+    { ...complete, nodeSelector: { sandbox: 'kata' } },
+    'conflict: runtimeClass.scheduling.nodeSelector[sandbox] = gvisor; pod.spec.nodeSelector[sandbox] = kata',
+  ],
+  [{ ...complete, overhead: { cpu: '1' } }, "Pod's Overhead doesn't match RuntimeClass's defined Overhead"],
+  [{ overhead: { cpu: '1' } }, 'Pod Overhead set without corresponding RuntimeClass defined Overhead'],
+  [{ runtimeClassName: 'plain', overhead: { cpu: '1' } }, 'Pod Overhead set without corresponding RuntimeClass defined Overhead'],
+])('refuses a new pod with %j, but no update', async (spec, why) => {
+  expect((await runPlugin(runtimeClassAdmission, { object: pod(spec) }, classes)).refusal).toBe(`pod rejected: ${why}`);
+  expect((await runPlugin(runtimeClassAdmission, { object: pod(spec), old: pod(spec) }, classes)).refusal).toBeUndefined();
 });

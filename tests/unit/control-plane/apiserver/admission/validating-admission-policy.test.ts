@@ -1,6 +1,7 @@
 /** ValidatingAdmissionPolicies at the API server: bound rules refuse, warn, and let the rest through. */
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { labWithObjects } from '../lab/objects.ts';
+import type { Lab, ApiResponse } from '../lab/server.ts';
 
 const base = '/apis/admissionregistration.k8s.io/v1';
 const apiVersion = 'admissionregistration.k8s.io/v1';
@@ -35,15 +36,14 @@ describe('a ValidatingAdmissionPolicy', () => {
       },
     });
 
-  beforeAll(async () => {
-    lab = await startLab();
+  beforeEach(async () => {
+    lab = await labWithObjects();
     for (const [name, environment] of [
       ['test', 'test'],
       ['prod', 'prod'],
     ])
       await post('/api/v1/namespaces', { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { environment } } });
   });
-  afterAll(() => lab.server.stop());
 
   it('does nothing until it is bound, and then refuses where its binding says', async () => {
     await policy('few', { validations: [{ expression: 'object.spec.replicas <= 5' }] });

@@ -1,7 +1,8 @@
 /** Admission webhooks at the API server: what they are asked, what their answers do, and what is said when they give none. */
-import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { NetworkError, type HttpClient, type HttpResponse } from '#host';
-import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
+import { labWithObjects } from '../lab/objects.ts';
+import type { Lab, ApiResponse } from '../lab/server.ts';
 
 const apiVersion = 'admissionregistration.k8s.io/v1';
 const service = { name: 'guard', namespace: 'hooks', path: '/check' };
@@ -58,8 +59,8 @@ describe('an admission webhook', () => {
     expect((await lab.ask({ method: 'POST', path: base, body })).status).toBe(201);
   }
 
-  beforeAll(async () => {
-    lab = await startLab({ connect });
+  beforeEach(async () => {
+    lab = await labWithObjects([], { connect });
     await lab.ask({
       method: 'POST',
       path: '/api/v1/namespaces',
@@ -73,7 +74,6 @@ describe('an admission webhook', () => {
     };
     expect((await lab.ask({ method: 'POST', path: '/api/v1/namespaces/hooks/services', body })).status).toBe(201);
   });
-  afterAll(() => lab.server.stop());
   beforeEach(() => {
     asked = [];
     targets = [];

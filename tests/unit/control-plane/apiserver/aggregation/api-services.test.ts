@@ -1,40 +1,55 @@
-import { describe, expect, it } from 'vitest';
-import { startLab } from '../lab/server.ts';
+import { expect, it } from 'vitest';
+import type { APIService, Kind } from '#api';
+import { registerApiServices } from '../../../../../src/control-plane/apiserver/aggregation/api-services.ts';
+import { settle } from '../lab/server.ts';
+import { kindNamed, labWithObjects } from '../lab/objects.ts';
 
-const apiServices = '/apis/apiregistration.k8s.io/v1/apiservices';
+const builtIn = ['Pod', 'Deployment', 'ReplicaSet', 'APIService'].map(kindNamed);
+const custom = { ...kindNamed('Pod'), group: 'example.com', ownSchema: {} } as Kind;
 
-describe('the aggregator', () => {
-  it('keeps a local, available APIService of every group and version but its own', async () => {
-    const lab = await startLab();
-    const { json } = await lab.ask({ path: apiServices });
-    const names = json.items.map(({ metadata }: { metadata: { name: string } }) => metadata.name);
-    expect(names).toContain('v1.');
-    expect(names).toContain('v2.autoscaling');
-    expect(names).not.toContain('v1.apiregistration.k8s.io');
-    const { json: apps } = await lab.ask({ path: `${apiServices}/v1.apps` });
-    expect(apps.metadata.labels).toEqual({ 'kube-aggregator.kubernetes.io/automanaged': 'onstart' });
-    expect(apps.spec).toEqual({ group: 'apps', version: 'v1', groupPriorityMinimum: 17800, versionPriority: 15 });
-    expect(apps.status.conditions[0]).toMatchObject({ type: 'Available', status: 'True', reason: 'Local' });
-    expect((await lab.ask({ path: '/readyz/autoregister-completion' })).text).toBe('ok');
+async function register() {
+  const lab = await labWithObjects();
+  const listeners: ((kinds: readonly Kind[]) => void)[] = [];
+  const served = { all: builtIn, onChange: (listener: (typeof listeners)[number]) => listeners.push(listener) };
+  await registerApiServices({ ...lab.core, served: served as unknown as typeof lab.core.served });
+  return {
+    lab,
+    list: async (): Promise<APIService[]> => (await lab.ask({ path: '/apis/apiregistration.k8s.io/v1/apiservices' })).json.items,
+    serve: (kinds: Kind[]): Promise<void> => {
+      for (const listener of listeners) listener(kinds);
+      return settle();
+    },
+  };
+}
+const managed = (name: string, value: string) => ({ name, labels: { 'kube-aggregator.kubernetes.io/automanaged': value } });
+
+it("registers an available APIService for each group version but the aggregator's own", async () => {
+  const status = { conditions: [{ type: 'Available', status: 'True', reason: 'Local' }] };
+  expect(await (await register()).list()).toMatchObject([
+    { metadata: managed('v1.', 'onstart'), spec: { version: 'v1', groupPriorityMinimum: 18000, versionPriority: 1 }, status },
+    {
+      metadata: managed('v1.apps', 'onstart'),
+      spec: { group: 'apps', version: 'v1', groupPriorityMinimum: 17800, versionPriority: 15 },
+      status,
+    },
+  ]);
+});
+
+it("adds and removes the APIService of a custom resource's group", async () => {
+  const { list, serve } = await register();
+  await serve([...builtIn, custom]);
+  expect((await list())[2]).toMatchObject({
+    metadata: managed('v1.example.com', 'true'),
+    spec: { groupPriorityMinimum: 1000, versionPriority: 100 },
   });
+  await serve(builtIn);
+  expect(await list()).toHaveLength(2);
+});
 
-  it('adds one for the group of a definition and takes it away with it', async () => {
-    const lab = await startLab();
-    const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }];
-    const spec = { group: 'example.com', scope: 'Cluster', names: { plural: 'things', kind: 'Thing' }, versions };
-    const path = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-    const body = {
-      apiVersion: 'apiextensions.k8s.io/v1',
-      kind: 'CustomResourceDefinition',
-      metadata: { name: 'things.example.com' },
-      spec,
-    };
-    await lab.ask({ method: 'POST', path, body });
-    await lab.clock.advance(1_000);
-    const { json } = await lab.ask({ path: `${apiServices}/v1.example.com` });
-    expect([json.spec.groupPriorityMinimum, json.spec.versionPriority]).toEqual([1000, 100]);
-    await lab.ask({ method: 'DELETE', path: `${path}/things.example.com` });
-    await lab.clock.advance(10_000);
-    expect((await lab.ask({ path: `${apiServices}/v1.example.com` })).status).toBe(404);
-  });
+it('logs a failed removal, unless the APIService is already gone', async () => {
+  const { lab, serve } = await register();
+  await lab.ask({ method: 'DELETE', path: '/apis/apiregistration.k8s.io/v1/apiservices/v1.apps' });
+  lab.etcd.txn = () => Promise.reject(new Error('disk full'));
+  await serve([]);
+  expect(lab.logs).toEqual([expect.stringMatching(/^warning apiservice: .*disk full/)]);
 });

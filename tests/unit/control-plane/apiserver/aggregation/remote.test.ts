@@ -1,111 +1,120 @@
-/** Groups that another API server answers: found in discovery, led to with who asks, and told of where they cannot be reached. */
-import { beforeEach, describe, expect, it } from 'vitest';
-import { NetworkError, type HttpClient, type HttpRequest } from '#host';
-import { startLab, type Lab } from '../lab/server.ts';
+import { expect, it } from 'vitest';
+import type { KubeObject } from '#apimachinery';
+import type { HttpResponse, Identity } from '#host';
+import type { APIService } from '#api';
+import { discover, remoteVersions } from '../../../../../src/control-plane/apiserver/aggregation/remote.ts';
+import { apiService, resources, service } from './fixtures.ts';
+import { make, labWithObjects } from '../lab/objects.ts';
+import { fakeServer, response } from '../lab/http.ts';
 
-const RESOURCES = { resources: [{ name: 'things', singularName: 'thing', namespaced: true, kind: 'Thing', verbs: ['get', 'list'] }] };
 const root = '/apis/example.com/v1';
+const discovery = response(200, JSON.stringify({ resources }));
 
-describe('an APIService with a Service', () => {
-  let lab: Lab;
-  let sent: HttpRequest[];
-  let isDown: boolean;
-  const connect = (): HttpClient => ({
-    request(request) {
-      sent.push(request);
-      if (isDown) return Promise.reject(new NetworkError('ECONNREFUSED', 'connect: connection refused'));
-      const body = JSON.stringify(request.path === root ? RESOURCES : { kind: 'ThingList', items: [] });
-      return Promise.resolve({
-        status: 200,
-        headers: [['content-type', 'application/json']],
-        text: () => Promise.resolve(body),
-        async *chunks() {
-          yield body;
-        },
-        duplex: undefined as never,
-        cancel: () => undefined,
-      });
+async function labWithServer(result: HttpResponse | Error, registered: KubeObject = apiService()) {
+  const server = fakeServer(() => (result instanceof Error ? Promise.reject(result) : result));
+  return {
+    server,
+    lab: await labWithObjects([service, registered, make('APIService', 'v1.local.com', { spec: {} })], { connect: server.connect }),
+  };
+}
+
+it.each([
+  ['GET', undefined],
+  ['HEAD', undefined],
+  ['POST', 'thing'],
+])("forwards %s with the caller's identity in place of the credentials", async (method, body) => {
+  const { server, lab } = await labWithServer(
+    response(202, 'done', [
+      ['x-own', '1'],
+      ['keep-alive', '5'],
+    ]),
+  );
+  const headers = { 'user-agent': 'test', 'content-type': 'text/plain', authorization: 'Bearer x', 'x-remote-user': 'other' };
+  const answer = await lab.ask({ method, path: `${root}/things?limit=5`, headers, body: 'thing' });
+  expect([answer.status, answer.text, answer.header('x-own'), answer.header('keep-alive'), server.openConnections]).toEqual([
+    202,
+    'done',
+    '1',
+    undefined,
+    0,
+  ]);
+  expect(server.calls).toEqual([
+    {
+      target: { scheme: 'https', address: '10.96.0.7', port: 443, serverName: 'things.default.svc', rootCas: [] },
+      options: { timeoutMs: Infinity, signal: expect.any(AbortSignal) },
+      request: {
+        method,
+        path: `${root}/things?limit=5`,
+        body,
+        headers: [
+          ['user-agent', 'test'],
+          ['content-type', 'text/plain'],
+          ['x-remote-user', 'kubernetes-admin'],
+          ['x-remote-group', 'system:masters'],
+          ['x-remote-group', 'system:authenticated'],
+          ['x-remote-extra-authentication.kubernetes.io%2fcredential-id', expect.stringContaining('X509SHA256=')],
+          ['host', 'things.default.svc'],
+        ],
+      },
     },
-    close: () => undefined,
-  });
-  const create = async (path: string, body: object): Promise<void> => {
-    const { status, text } = await lab.ask({ method: 'POST', path, body });
-    expect(status, text).toBe(201);
-  };
-  const availability = async (): Promise<string> => {
-    await lab.clock.advance(6_000);
-    const { json } = await lab.ask({ path: '/apis/apiregistration.k8s.io/v1/apiservices/v1.example.com' });
-    const { status, reason } = json.status.conditions[0] as { status: string; reason: string };
-    return `${status} ${reason}`;
-  };
+  ]);
+});
 
-  beforeEach(async () => {
-    [sent, isDown] = [[], false];
-    lab = await startLab({ connect });
-    const service = { name: 'other', namespace: 'default' };
-    const spec = {
-      group: 'example.com',
-      version: 'v1',
-      groupPriorityMinimum: 100,
-      versionPriority: 100,
-      insecureSkipTLSVerify: true,
-      service,
-    };
-    await create('/apis/apiregistration.k8s.io/v1/apiservices', {
-      apiVersion: 'apiregistration.k8s.io/v1',
-      kind: 'APIService',
-      metadata: { name: 'v1.example.com' },
-      spec,
-    });
-    expect(await availability()).toBe('False ServiceNotFound');
-    await create('/api/v1/namespaces/default/services', {
-      apiVersion: 'v1',
-      kind: 'Service',
-      metadata: { name: 'other' },
-      spec: { ports: [{ port: 443 }] },
-    });
-    expect(await availability()).toBe('False EndpointsNotFound');
-    const subsets = [{ addresses: [{ ip: '10.244.1.2' }], ports: [{ port: 443 }] }];
-    await create('/api/v1/namespaces/default/endpoints', { apiVersion: 'v1', kind: 'Endpoints', metadata: { name: 'other' }, subsets });
-    expect(await availability()).toBe('True Passed');
-  });
+it.each([
+  [root, 'False', 503, 'service unavailable\n'],
+  [root, 'True', 503, 'error trying to reach service: refused'],
+  ['/apis/local.com/v1', 'True', 404, '404 page not found\n'],
+  ['/other/example.com/v1', 'True', 404, '404 page not found\n'],
+])("responds to %s if Available is %s and the server can't be reached", async (path, available, status, text) => {
+  const { server, lab } = await labWithServer(new Error('refused'), apiService(available));
+  expect([await lab.ask({ path }), server.openConnections]).toMatchObject([{ status, text }, 0]);
+});
 
-  it('is found among the groups, in both forms', async () => {
-    sent = [];
-    const groups = (await lab.ask({ path: '/apis' })).json.groups as { name: string }[];
-    expect(groups.at(-1)).toMatchObject({ name: 'example.com', versions: [{ groupVersion: 'example.com/v1', version: 'v1' }] });
-    expect(sent, 'discovery waits for no other server').toEqual([]);
-    const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
-    const { items } = (await lab.ask({ path: '/apis', headers: { accept } })).json;
-    expect(items.at(-1).versions).toMatchObject([
-      { version: 'v1', freshness: 'Current', resources: [{ resource: 'things', scope: 'Namespaced' }] },
-    ]);
+it("discovers as the aggregator, with the front proxy's certificate", async () => {
+  const { server, lab } = await labWithServer(discovery);
+  const frontProxy = { chain: [] } as unknown as Identity;
+  expect(await discover({ ...lab.core, frontProxy }, apiService('True', { insecureSkipTLSVerify: true }) as APIService)).toEqual(resources);
+  expect(server).toMatchObject({
+    openConnections: 0,
+    calls: [
+      {
+        target: { identity: frontProxy },
+        request: { path: root, headers: expect.arrayContaining([['x-remote-user', 'system:kube-aggregator']]) },
+      },
+    ],
   });
+  expect(server.calls[0]?.target.rootCas).toBeUndefined();
+});
 
-  it('gets the request with who asks, without their credentials', async () => {
-    const headers = { authorization: 'Bearer secret', 'x-remote-user': 'somebody-else' };
-    const path = `${root}/namespaces/default/things?limit=5`;
-    const { status, json } = await lab.ask({ path, headers, as: { name: 'jane', groups: ['system:masters', 'developers'] } });
-    expect([status, json.kind]).toEqual([200, 'ThingList']);
-    const last = sent.at(-1)!;
-    expect(last.path).toBe(path);
-    const told = last.headers.filter(([name]) => /authorization|x-remote/.test(name));
-    expect(told).toEqual([
-      ['x-remote-user', 'jane'],
-      ['x-remote-group', 'system:masters'],
-      ['x-remote-group', 'developers'],
-      ['x-remote-group', 'system:authenticated'],
-      ['x-remote-extra-authentication.kubernetes.io%2fcredential-id', expect.stringContaining('X509SHA256=')],
-    ]);
-  });
+it.each([
+  ['responds', 'True', discovery, resources, []],
+  ['is unavailable', 'False', discovery, undefined, []],
+  ['fails', 'True', new Error('refused'), undefined, ['warning discovery of v1.example.com: refused']],
+])('lists the version of a server that %s', async (_, available, result, expected, logs) => {
+  const { lab } = await labWithServer(result, apiService(available));
+  expect([await remoteVersions(lab.core), lab.logs]).toEqual([[{ group: 'example.com', version: 'v1', resources: expected }], logs]);
+});
 
-  it('answers 503, and is stale, while it cannot be reached', async () => {
-    isDown = true;
-    expect(await availability()).toBe('False FailedDiscoveryCheck');
-    expect((await lab.ask({ path: `${root}/things` })).status).toBe(503);
-    const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
-    expect((await lab.ask({ path: '/apis', headers: { accept } })).json.items.at(-1).versions).toEqual([
-      { version: 'v1', resources: [], freshness: 'Stale' },
-    ]);
+it('lists a group from cached results, without a request', async () => {
+  const { server, lab } = await labWithServer(discovery);
+  lab.core.remoteResources.set('v1.example.com', resources);
+  const { items } = (
+    await lab.ask({ path: '/apis', headers: { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' } })
+  ).json;
+  expect([items.at(-1).versions, server.calls]).toMatchObject([
+    [{ version: 'v1', freshness: 'Current', resources: [{ resource: 'things', scope: 'Namespaced' }] }],
+    [],
+  ]);
+});
+
+it('lists an unavailable version as stale', async () => {
+  const { lab } = await labWithServer(discovery, apiService('False'));
+  expect((await lab.ask({ path: '/apis' })).json.groups.at(-1)).toMatchObject({
+    name: 'example.com',
+    versions: [{ groupVersion: 'example.com/v1' }],
   });
+  const { items } = (
+    await lab.ask({ path: '/apis', headers: { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' } })
+  ).json;
+  expect(items.at(-1).versions).toEqual([{ version: 'v1', resources: [], freshness: 'Stale' }]);
 });

@@ -1,6 +1,10 @@
 /** What strict decoding says, in the words and the order of the real server. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Kind } from '#api';
+import { decodeBody } from '../../../../../src/control-plane/apiserver/chain/3-decoding.ts';
+import type { Exchange } from '../../../../../src/control-plane/apiserver/core.ts';
 import { startLab, type Lab, type ApiResponse } from '../lab/server.ts';
+import { kindNamed, labWithObjects } from '../lab/objects.ts';
 
 const deployments = '/apis/apps/v1/namespaces/default/deployments';
 const container = '"name":"a","image":"a","unknownNested":1,"imagePullPolicy":"Always","imagePullPolicy":"Never"';
@@ -110,5 +114,46 @@ describe('strict decoding', () => {
   ])('says of a %s that is no JSON: %s', async (type, message) => {
     const headers = { 'content-type': `application/${type}+json` };
     expect((await lab.ask({ method: 'PATCH', path: `${deployments}/d`, headers, body: '{"data":' })).json.message).toBe(message);
+  });
+});
+
+describe('a body', () => {
+  const path = '/api/v1/namespaces/default/configmaps';
+
+  it.each([
+    ['', '(<empty>)'],
+    ['x'.repeat(30), `(${'x'.repeat(30)})`],
+    ['x'.repeat(31), `(${'x'.repeat(30)} ...)`],
+    [
+      '{"apiVersion":"v1","kind":"Secret"}',
+      'Secret in version "v1" cannot be handled as a ConfigMap: converting (v1.Secret) to (core.ConfigMap): unknown conversion',
+    ],
+    [
+      '{"apiVersion":"apps/v2","kind":"ConfigMap"}',
+      'ConfigMap in version "v2" cannot be handled as a ConfigMap: no kind "ConfigMap" is registered for version "apps/v2"',
+    ],
+  ])('is refused with the reason: %s', async (body, message) => {
+    const { json } = await (await labWithObjects()).ask({ method: 'POST', path, body });
+    expect(json).toMatchObject({ code: 400, message: expect.stringContaining(message) });
+  });
+
+  it.each([{ apiVersion: '', kind: 'ConfigMap' }, { apiVersion: 'v1', kind: '' }, { apiVersion: 'v1' }, { kind: 'ConfigMap' }])(
+    'is accepted with the incomplete type %j',
+    async (type) => {
+      const { json } = await (await labWithObjects()).ask({ method: 'POST', path, body: { ...type, metadata: { name: 'a' } } });
+      expect(json).toMatchObject({ apiVersion: 'v1', kind: 'ConfigMap' });
+    },
+  );
+
+  it.each([
+    [{ apiVersion: 'v1' }, `Object 'Kind' is missing in '{"apiVersion":"v1"}'`],
+    [{ apiVersion: 'v2', kind: 'ConfigMap' }, 'the API version in the data (v2) does not match the expected API version (v1)'],
+    [
+      { apiVersion: 'v1', kind: 'Other', metadata: { name: 'a' } },
+      'ConfigMap "a" is invalid: kind: Invalid value: "Other": must be ConfigMap',
+    ],
+  ])('of a custom resource is refused with the type %j', async (body, message) => {
+    const exchange = { headers: [], readBody: async () => JSON.stringify(body) } as unknown as Exchange;
+    await expect(decodeBody(exchange, { ...kindNamed('ConfigMap'), ownSchema: {} } as Kind, 'Warn')).rejects.toThrow(message);
   });
 });

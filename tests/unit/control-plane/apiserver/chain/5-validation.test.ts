@@ -1,9 +1,9 @@
-import { expect, it } from 'vitest';
+import { expect, it, describe } from 'vitest';
 import { releaseNamed } from '#releases';
-import { startLab } from '../lab/server.ts';
+import { make, labWithObjects } from '../lab/objects.ts';
 
 it.each([false, true])('honors --allow-privileged=false (tolerating mistakes: %s)', async (toleratesMistakes) => {
-  const lab = await startLab({ config: { allowPrivileged: false, release: { ...releaseNamed('1.35'), toleratesMistakes } } });
+  const lab = await labWithObjects([], { config: { allowPrivileged: false, release: { ...releaseNamed('1.35'), toleratesMistakes } } });
   const path = '/api/v1/namespaces/default';
   const metadata = { name: 'default' };
   const plain = { name: 'c', image: 'nginx' };
@@ -19,4 +19,39 @@ it.each([false, true])('honors --allow-privileged=false (tolerating mistakes: %s
     expect(toleratesMistakes ? answer.header('warning') : answer.text).toContain(
       'spec.containers[0].securityContext.privileged: Forbidden: disallowed by cluster policy',
     );
+});
+
+describe.each([
+  ['POST', 'configmaps', []],
+  ['PUT', 'configmaps/a', [make('ConfigMap', 'a')]],
+])('a %s', (method, path, stored) => {
+  const owner = (uid: string) => ({ apiVersion: 'v1', kind: 'Pod', name: uid, uid });
+
+  it.each([
+    [['x', 'y', 'x'], ['x', 'y'], expect.stringMatching(/contains duplicate entries; .* observed: x"$/)],
+    [['x', 'x'], ['x'], expect.stringMatching(/observed: x"$/)],
+    [['x', 'y'], ['x', 'y'], undefined],
+  ])('with the owners %j keeps each once, and warns about repeated ones', async (sent, kept, warning) => {
+    const lab = await labWithObjects(stored);
+    const answer = await lab.ask({
+      method,
+      path: `/api/v1/namespaces/default/${path}`,
+      body: { metadata: { name: 'a', ownerReferences: sent.map(owner) } },
+    });
+    expect([answer.json.metadata.ownerReferences, answer.header('warning')]).toEqual([kept.map(owner), warning]);
+  });
+});
+
+it("returns the kind's warnings for a creation and an update", async () => {
+  const lab = await labWithObjects();
+  const path = '/api/v1/namespaces/default/podtemplates';
+  const body = (name: string) => ({
+    metadata: { name: 'a' },
+    template: { spec: { nodeSelector: { 'beta.kubernetes.io/os': 'linux' }, containers: [{ name, image: 'nginx' }] } },
+  });
+  const answers = [
+    await lab.ask({ method: 'POST', path, body: body('a') }),
+    await lab.ask({ method: 'PUT', path: `${path}/a`, body: body('b') }),
+  ];
+  for (const answer of answers) expect(answer.header('warning')).toContain('beta.kubernetes.io/os');
 });

@@ -1,7 +1,7 @@
 import { createCipheriv, createDecipheriv } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
-import { cbcCipher, gcmCipher } from '../../../../../src/control-plane/apiserver/encryption/ciphers.ts';
+import { cbcCipher, gcmCipher, secretboxCipher } from '../../../../../src/control-plane/apiserver/encryption/ciphers.ts';
 
 const random = seededRandom('encryption');
 
@@ -40,4 +40,17 @@ describe('ciphers', () => {
     expect(Buffer.from(read(key)).toString()).toBe('{"password":"aHVudGVyMg=="}');
     expect(() => read(new Uint8Array(32))).toThrow(refusal);
   });
+});
+
+it.each([
+  ['aescbc', cbcCipher, 31, 'the stored data is not a multiple of the block size'],
+  ['aescbc', cbcCipher, 16, 'the stored data is not a multiple of the block size'],
+  ['aescbc', cbcCipher, 33, 'the stored data is not a multiple of the block size'],
+  ['aesgcm', gcmCipher, 27, 'the stored data was shorter than the required size'],
+  ['secretbox', secretboxCipher, 39, 'the stored data was shorter than the required size'],
+  ['secretbox', secretboxCipher, 40, 'output array was not large enough for encryption'],
+])('%s decrypts its own data, but not a damaged value (%#)', (_, cipherOf, length, message) => {
+  const cipher = cipherOf(new Uint8Array(32), seededRandom('damaged'));
+  expect(cipher.decrypt(cipher.encrypt(Uint8Array.of(1), '/a'), '/a')).toEqual(Uint8Array.of(1));
+  expect(() => cipher.decrypt(new Uint8Array(length), '/a')).toThrow(message);
 });

@@ -27,3 +27,30 @@ describe('an EncryptionConfiguration', () => {
     expect(() => parseEncryption(configuration(providers), random)).toThrow(why);
   });
 });
+
+it.each([
+  ['secrets, deployments.apps', ['/registry/secrets/', '/registry/deployments/']],
+  ['"*.*"', ['/registry/']],
+  ['"*.batch"', ['/registry/cronjobs/', '/registry/jobs/']],
+  ['things.example.com, "*.example.org"', ['/registry/example.com/things/', '/registry/example.org/']],
+])('finds the etcd prefixes of %s', (resources, prefixes) => {
+  expect(parseEncryption(configuration('[{identity: {}}]', resources), random)[0]?.prefixes.toSorted()).toEqual(prefixes.toSorted());
+});
+
+it('lists the providers in order', () => {
+  const providers = ['secretbox', 'aesgcm', 'aescbc'].map((name) => keyed(name, 'k', btoa('x'.repeat(32))));
+  expect(parseEncryption(configuration(`[${providers.join()}, {identity: {}}]`), random)[0]?.providers.map(({ prefix }) => prefix)).toEqual(
+    ['k8s:enc:secretbox:v1:k:', 'k8s:enc:aesgcm:v1:k:', 'k8s:enc:aescbc:v1:k:', ''],
+  );
+});
+
+it.each([
+  ['kind: EncryptionConfiguration\napiVersion: v2', 'no kind "EncryptionConfiguration" is registered for version "v2"'],
+  ['kind: EncryptionConfiguration\napiVersion: v1', /^resources: Required value/],
+  [configuration('[{identity: {}}]', ''), 'resources[0].resources: Required value'],
+  [configuration('[{kms: {}}]'), /this lab has the providers aescbc, aesgcm, secretbox and identity$/],
+  [configuration('[{aesgcm: {}}]'), 'resources[0].providers[0].aesgcm.keys: Required value'],
+  [configuration('[{aesgcm: {keys: [{}]}}]'), /keys\[0\]\.name: Required value.*keys\[0\]\.secret: Required value/],
+])('refuses invalid configuration %#', (text, message) => {
+  expect(() => parseEncryption(text, random)).toThrow(message);
+});

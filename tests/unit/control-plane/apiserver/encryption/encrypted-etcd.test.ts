@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
 import { parseEncryption } from '../../../../../src/control-plane/apiserver/encryption/configuration.ts';
 import { withEncryption } from '../../../../../src/control-plane/apiserver/encryption/encrypted-etcd.ts';
+import type { Etcd } from '../../../../../src/control-plane/apiserver/store/etcd.ts';
 import { createManualClock } from '../lab/manual-clock.ts';
 import { createMemoryEtcd } from '../lab/memory-etcd.ts';
 import { settle, startLab } from '../lab/server.ts';
@@ -53,5 +54,52 @@ describe('a server whose Secrets are encrypted', () => {
     expect((await without.ask({ path: `${path}/new` })).json.message).toContain(
       'unable to transform key "/registry/secrets/default/new": identity transformer tried to read encrypted data',
     );
+  });
+});
+
+describe('an encrypting client', () => {
+  const key = '/registry/secrets/a';
+  const identity = '{identity: {}}';
+  const [one, two] = [keyed('aescbc', 'one', btoa('1'.repeat(32))), keyed('secretbox', 'two', btoa('2'.repeat(32)))];
+  const client = (inner: Etcd, providers: string): Etcd =>
+    withEncryption(inner, () => parseEncryption(configuration(`[${providers}]`), random));
+  const put = (etcd: Etcd, value: string, at = key) => etcd.txn({ compare: [], success: [{ put: { key: at, value } }], failure: [] });
+
+  it.each([
+    [one, `${one}, ${identity}`, false],
+    [identity, `${identity}, ${one}`, false],
+    [one, `${two}, ${one}`, true],
+    [one, `${identity}, ${one}`, true],
+    [identity, `${one}, ${identity}`, true],
+  ])('reads a value, and knows whether it needs rewriting (%#)', async (writer, providers, isOutdated) => {
+    const inner = createMemoryEtcd(createManualClock());
+    await put(client(inner, writer), 'secret');
+    const reader = client(inner, providers);
+    const [kv] = (await reader.range({ key })).kvs;
+    expect([kv?.value, reader.isOutdated?.(kv!)]).toEqual(['secret', isOutdated]);
+    expect((await reader.txn({ compare: [], success: [{ range: { key } }], failure: [] })).responses).toMatchObject([
+      { range: { kvs: [{ value: 'secret' }] } },
+    ]);
+  });
+
+  it("doesn't encrypt other resources", async () => {
+    const inner = createMemoryEtcd(createManualClock());
+    await put(client(inner, one), 'plain', '/registry/pods/a');
+    expect(inner.value('/registry/pods/a')).toBe('plain');
+  });
+
+  it("decrypts a watch's events, and ends it at a value without a matching key", async () => {
+    const inner = createMemoryEtcd(createManualClock());
+    const seen: unknown[] = [];
+    client(inner, one).watch(
+      { key },
+      { onResponse: ({ events }) => void seen.push(...events.map(({ kv }) => kv.value)), onEnd: (error) => void seen.push(error?.message) },
+    );
+    await settle();
+    await put(client(inner, one), 'first');
+    await inner.txn({ compare: [], success: [{ deleteRange: { key } }], failure: [] });
+    await put(client(inner, two), 'second');
+    await put(client(inner, one), 'third');
+    expect(seen).toEqual(['first', '', `unable to transform key "${key}": no matching prefix found`]);
   });
 });

@@ -1,6 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Lab } from '../lab/server.ts';
 import { merge, pods, startLabWithPods } from './fixtures.ts';
+import { pod, labWithObjects } from '../lab/objects.ts';
+
+import type { Lab } from '../lab/server.ts';
 
 describe('subresources', () => {
   let lab: Lab;
@@ -41,4 +43,11 @@ describe('subresources', () => {
     await lab.ask({ method: 'DELETE', path: '/api/v1/namespaces/short' });
     expect((await lab.ask({ path: '/api/v1/namespaces/short' })).status).toBe(404);
   });
+});
+
+it.each([
+  ['GET', 'binding'],
+  ['OPTIONS', 'log'],
+])('responds with 405 to %s on pods/%s', async (method, subresource) => {
+  expect((await (await labWithObjects([pod()])).ask({ method, path: `${pods}/web/${subresource}` })).status).toBe(405);
 });

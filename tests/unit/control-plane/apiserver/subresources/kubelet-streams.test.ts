@@ -1,152 +1,147 @@
-import { beforeEach, describe, expect, it } from 'vitest';
-import type { BodyChunk, Duplex, HttpRequest } from '#host';
-import type { KubeletConnector } from '../../../../../src/control-plane/apiserver/core.ts';
-import { settle, type Lab } from '../lab/server.ts';
-import { pods, startLabWithPods } from './fixtures.ts';
+import { expect, it } from 'vitest';
+import type { HttpRequest, HttpResponse } from '#host';
+import { releaseNamed } from '#releases';
+import { internalErrorMessage } from '../../../../../src/control-plane/apiserver/subresources/channel-protocols.ts';
+import { kubeletOf, pump } from '../../../../../src/control-plane/apiserver/subresources/kubelet-streams.ts';
+import { grant, student } from '../authorization/fixtures.ts';
+import { pods } from './fixtures.ts';
+import { make, pod, labWithObjects } from '../lab/objects.ts';
+import { response, scriptedStream } from '../lab/http.ts';
 
-const upgrade = { upgrade: 'websocket', connection: 'Upgrade', 'sec-websocket-protocol': 'v5.channel.k8s.io' };
+const addresses = [
+  { type: 'Hostname', address: 'a' },
+  { type: 'InternalIP', address: '10.0.0.21' },
+];
+const objects = [
+  make('Node', 'a', { status: { addresses } }),
+  pod({ nodeName: 'a', ephemeralContainers: [{ name: 'debug' }] }),
+  pod({ nodeName: 'a', containers: [{ name: 'a' }, { name: 'b' }] }, { name: 'two' }),
+  pod({}, { name: 'pending' }),
+  ...grant({ verbs: ['get'], apiGroups: [''], resources: ['pods/exec'] }),
+];
+const upgradeTo = (protocol: string) => ({
+  upgrade: 'websocket',
+  connection: 'Upgrade',
+  ...(protocol && { 'sec-websocket-protocol': protocol }),
+});
+const [v4, v5] = ['v4.channel.k8s.io', 'v5.channel.k8s.io'];
 
-/** Two ends of a duplex in memory. */
-function duplexPair(): [Duplex, Duplex] {
-  const end = (incoming: BodyChunk[], outgoing: BodyChunk[], state: { closed: boolean }): Duplex => ({
-    send: async (message) => void outgoing.push(message),
-    receive: async () => {
-      while (incoming.length === 0 && !state.closed) await settle();
-      return incoming.shift();
-    },
-    end: () => void (state.closed = true),
-    cancel: () => void (state.closed = true),
-  });
-  const a: BodyChunk[] = [];
-  const b: BodyChunk[] = [];
-  const state = { closed: false };
-  return [end(a, b, state), end(b, a, state)];
+async function labWithKubelet(result: HttpResponse | Error, config = {}) {
+  const requests: (HttpRequest & { target: string })[] = [];
+  const request = async (address: string, port: number, sent: HttpRequest): Promise<HttpResponse> => {
+    requests.push({ target: `${address}:${port}`, ...sent });
+    if (result instanceof Error) throw result;
+    return result;
+  };
+  return { ...(await labWithObjects(objects, { kubelets: { request }, config })), requests };
 }
 
-describe('subresources', () => {
-  let lab: Lab;
-  let asked: { address: string; port: number; request: HttpRequest }[];
-  let kubeletEnd: Duplex;
-  let refuse: string;
-  beforeEach(async () => {
-    asked = [];
-    refuse = '';
-    const [ours, theirs] = duplexPair();
-    kubeletEnd = theirs;
-    const kubelets: KubeletConnector = {
-      async request(address, port, request) {
-        asked.push({ address, port, request });
-        if (refuse === 'down') throw new Error(`dial tcp ${address}:${port}: connect: connection refused`);
-        return {
-          status: refuse ? 400 : request.method === 'GET' ? 200 : 101,
-          headers: [['content-type', 'text/plain']],
-          text: async () => refuse,
-          async *chunks() {
-            yield 'one\n';
-            yield 'two\n';
-          },
-          duplex: ours,
-          cancel: () => undefined,
-        };
-      },
-    };
-    lab = await startLabWithPods({ kubelets });
-  });
+it.each([
+  ['web/log', '/containerLogs/default/web/app'],
+  ['web/log?container=debug&follow=1&previous=false&tailLines=2', '/containerLogs/default/web/debug?follow=true&tailLines=2'],
+])("streams %s from the node's kubelet", async (path, forwarded) => {
+  const lab = await labWithKubelet(response(200, 'line\n'));
+  expect(await lab.ask({ path: `${pods}/${path}` })).toMatchObject({ status: 200, text: 'line\n' });
+  expect(lab.requests).toEqual([{ target: '10.0.0.21:10250', method: 'GET', path: forwarded, headers: [] }]);
+});
 
-  it('log streams from the kubelet of the pod, and asks for a container where there are several', async () => {
-    const which = await lab.ask({ path: `${pods}/two/log` });
-    expect(which.json.message).toBe('a container name must be specified for pod two, choose one of: [a b]');
-    const log = await lab.ask({ path: `${pods}/two/log?container=b&follow=true&tailLines=2` });
-    expect(log.text).toBe('one\ntwo\n');
-    expect(log.header('content-type')).toBe('text/plain');
-    expect(asked[0]).toMatchObject({
-      address: '10.0.0.21',
-      port: 10250,
-      request: { method: 'GET', path: '/containerLogs/default/two/b?follow=true&tailLines=2' },
-    });
+it('returns an empty log for an unscheduled pod', async () => {
+  expect(await (await labWithKubelet(response(200, 'line\n'))).ask({ path: `${pods}/pending/log` })).toMatchObject({
+    status: 200,
+    text: '',
   });
+});
 
-  it('log passes on what the kubelet refuses with, and says when there is no kubelet', async () => {
-    refuse = 'container "a" in pod "two" is waiting to start: ContainerCreating';
-    expect((await lab.ask({ path: `${pods}/two/log?container=a` })).json).toMatchObject({
-      code: 400,
-      reason: 'BadRequest',
-      message: refuse,
-    });
-    refuse = 'down';
-    expect((await lab.ask({ path: `${pods}/two/log?container=a` })).json.message).toBe(
-      'Get "https://10.0.0.21:10250/containerLogs/default/two/a": dial tcp 10.0.0.21:10250: connect: connection refused',
-    );
-  });
+it.each([
+  ['gone/log', {}, 404, 'pods "gone" not found'],
+  ['two/log', {}, 400, 'a container name must be specified for pod two, choose one of: [a b]'],
+  ['two/log?container=c', {}, 400, 'container c is not valid for pod two'],
+  ['web/log', upgradeTo('x'), 403, 'unable to upgrade: unable to negotiate protocol: client supports [x]'],
+  ['web/exec', upgradeTo('x, y'), 403, 'unable to upgrade: unable to negotiate protocol: client supports [x y]'],
+  ['web/exec', {}, 400, 'Upgrade request required'],
+  ['pending/exec', upgradeTo(v5), 400, 'pod pending does not have a host assigned'],
+])('refuses %s with the headers %j', async (path, headers, code, message) => {
+  expect((await (await labWithKubelet(response(200))).ask({ path: `${pods}/${path}`, headers })).json).toMatchObject({ code, message });
+});
 
-  it.each([
-    ['binary.k8s.io', Buffer.from('one\n')],
-    ['', Buffer.from('one\n')],
-    ['base64.binary.k8s.io', btoa('one\n')],
-  ])('log comes as messages to who speaks %s over a WebSocket', async (offered, first) => {
-    const headers = { upgrade: 'websocket', ...(offered ? { 'sec-websocket-protocol': offered } : {}) };
-    const answer = await lab.answer({ method: 'GET', path: `${pods}/two/log?container=a`, headers });
-    expect([answer.status, answer.headers.find(([name]) => name === 'sec-websocket-protocol')?.[1] ?? '']).toEqual([101, offered]);
-    const [client, server] = duplexPair();
-    await answer.upgrade!(server);
-    const message = await client.receive();
-    expect(typeof first === 'string' ? message : Buffer.from(message as Uint8Array)).toEqual(first);
-  });
+it.each([
+  ['log', v4, response(400, 'not started\n'), { code: 400, reason: 'BadRequest', message: 'not started' }],
+  ['exec', v4, response(404, 'no container'), { code: 404, message: 'no container' }],
+  ['portforward', v5, response(404, 'no pod'), { code: 404, message: 'no pod' }],
+  ['log', v4, new Error('refused'), { code: 500, message: 'Get "https://10.0.0.21:10250/containerLogs/default/web/app": refused' }],
+  ['exec', v5, new Error('refused'), { code: 500, message: 'Post "https://10.0.0.21:10250/exec/default/web/app": refused' }],
+])("reports the kubelet's failure of %s over %s (%#)", async (subresource, protocol, result, status) => {
+  expect(
+    (await (await labWithKubelet(result)).ask({ path: `${pods}/web/${subresource}`, headers: upgradeTo(protocol) })).json,
+  ).toMatchObject(status);
+});
 
-  it('exec carries channel messages both ways', async () => {
-    const answer = await lab.answer({
+it("sends the kubelet's refusal on the error channel with v5", async () => {
+  const answer = await (await labWithKubelet(response(404, 'no container'))).answer({ path: `${pods}/web/exec`, headers: upgradeTo(v5) });
+  const client = scriptedStream();
+  await answer.upgrade!(client);
+  expect(client.log).toEqual([internalErrorMessage('unable to upgrade connection: no container'), 'end']);
+});
+
+it('streams a log over a WebSocket, and cancels both sides if the client is gone', async () => {
+  const kubelet = scriptedStream();
+  const lab = await labWithKubelet(response(200, 'a', [], kubelet));
+  const answer = await lab.answer({ path: `${pods}/web/log`, headers: upgradeTo('base64.binary.k8s.io') });
+  const [client, gone] = [scriptedStream(), scriptedStream()];
+  await answer.upgrade!(client);
+  await answer.upgrade!({ ...gone, send: () => Promise.reject(new Error('closed')) });
+  expect([answer.status, client.log, gone.log, kubelet.log]).toEqual([101, ['YQ==', 'end'], ['cancel'], ['cancel']]);
+});
+
+it.each([
+  ['web/exec?command=sh&command=-c&stdin=True&tty=False', v5, '/exec/default/web/app?command=sh&command=-c&stdin=true'],
+  ['two/attach?container=b', v4, '/attach/default/two/b'],
+  ['two/portforward?port=80', '', '/portForward/default/two?port=80'],
+])('relays %s in both directions', async (path, protocol, forwarded) => {
+  const [client, kubelet] = [scriptedStream('input'), scriptedStream('output')];
+  const lab = await labWithKubelet(response(101, '', [], kubelet));
+  const answer = await lab.answer({ method: 'POST', path: `${pods}/${path}`, headers: upgradeTo(protocol) });
+  await answer.upgrade!(client);
+  expect(lab.requests).toMatchObject([
+    {
       method: 'POST',
-      path: `${pods}/two/exec?container=a&command=sh&command=-c&stdin=True&tty=False`,
-      headers: upgrade,
-    });
-    expect(answer.status).toBe(101);
-    expect(asked[0]!.request.path).toBe('/exec/default/two/a?command=sh&command=-c&stdin=true');
-    const [client, server] = duplexPair();
-    const pumping = answer.upgrade!(server);
-    await client.send(Uint8Array.of(0, 104, 105));
-    expect(await kubeletEnd.receive()).toEqual(Uint8Array.of(0, 104, 105));
-    await kubeletEnd.send(Uint8Array.of(1, 111, 107));
-    expect(await client.receive()).toEqual(Uint8Array.of(1, 111, 107));
-    client.end();
-    kubeletEnd.end();
-    await pumping;
-  });
+      path: forwarded,
+      headers: [
+        ['upgrade', 'websocket'],
+        ['connection', 'Upgrade'],
+      ],
+    },
+  ]);
+  expect(answer.headers.slice(-Object.keys(upgradeTo(protocol)).length)).toEqual(Object.entries(upgradeTo(protocol)));
+  expect([client.log, kubelet.log]).toEqual([
+    ['output', 'end'],
+    ['input', 'end'],
+  ]);
+});
 
-  it.each([
-    ['v4.channel.k8s.io', Uint8Array.of(0, 104), Uint8Array.of(1, 111), '{"status":"Failure","message":"no"}'],
-    ['x, v4.base64.channel.k8s.io', '0aA==', '1bw==', '{"status":"Failure","message":"no"}'],
-    ['base64.channel.k8s.io', '0aA==', '1bw==', 'no'],
-    ['', Uint8Array.of(0, 104), Uint8Array.of(1, 111), 'no'],
-  ])('exec speaks %s with who asks for it', async (offered, typed, printed, last) => {
-    const headers = { upgrade: 'websocket', ...(offered ? { 'sec-websocket-protocol': offered } : {}) };
-    const answer = await lab.answer({ method: 'POST', path: `${pods}/two/exec?container=a&command=sh`, headers });
-    const chosen = answer.headers.find(([name]) => name === 'sec-websocket-protocol')?.[1];
-    expect(chosen).toBe(offered ? offered.replace('x, ', '') : undefined);
-    const [client, server] = duplexPair();
-    const pumping = answer.upgrade!(server);
-    await client.send(typed);
-    expect(await kubeletEnd.receive()).toEqual(Uint8Array.of(0, 104));
-    await kubeletEnd.send(Uint8Array.of(1, 111));
-    expect(await client.receive()).toEqual(printed);
-    await kubeletEnd.send(Uint8Array.of(3, ...Buffer.from('{"status":"Failure","message":"no"}')));
-    const end = await client.receive();
-    const text = typeof end === 'string' ? Buffer.from(end.slice(1), 'base64').toString() : Buffer.from(end!).subarray(1).toString();
-    expect(text).toBe(last);
-    client.end();
-    kubeletEnd.end();
-    await pumping;
-  });
+it.each([
+  ['1.34', false, 101, 0],
+  ['1.35', false, 403, 0],
+  ['1.35', true, 101, 1],
+])('handles exec with only the verb get in %s (keeping removed features: %s)', async (version, keepsRemoved, status, warningCount) => {
+  const lab = await labWithKubelet(response(101), { release: releaseNamed(version, keepsRemoved) });
+  const answer = await lab.answer({ path: `${pods}/web/exec`, headers: upgradeTo(v5), as: student });
+  expect([answer.status, answer.headers.filter(([name]) => name === 'warning').length]).toEqual([status, warningCount]);
+});
 
-  it('exec wants an upgrade, to a protocol that is known', async () => {
-    const exec = { method: 'POST', path: `${pods}/two/exec?container=a&command=sh` };
-    expect((await lab.ask(exec)).json).toMatchObject({ code: 400, message: 'Upgrade request required' });
-    const foreign = await lab.ask({ ...exec, headers: { upgrade: 'websocket', 'sec-websocket-protocol': 'x' } });
-    expect(foreign.status).toBe(403);
-  });
+it('cancels both streams if one breaks', async () => {
+  const [client, kubelet] = [scriptedStream(new Error('reset')), scriptedStream(new Error('reset'))];
+  await pump(client, kubelet);
+  expect([client.log, kubelet.log]).toEqual([['cancel'], ['cancel']]);
+});
 
-  it('exec of a pod without a node is refused', async () => {
-    expect((await lab.ask({ method: 'POST', path: `${pods}/free/exec?command=ls` })).json.message).toBe(
-      'pod free does not have a host assigned',
-    );
+it("finds a kubelet by the preferred address type and the Node's port", async () => {
+  const nodes = [make('Node', 'a', { status: { addresses, daemonEndpoints: { kubeletEndpoint: { Port: 1 } } } }), make('Node', 'bare')];
+  const { core } = await labWithObjects(nodes, {
+    uncached: ['Node'],
+    config: { kubeletAddressTypes: ['ExternalIP', 'Hostname', 'InternalIP'] },
   });
+  expect(await kubeletOf(core, 'a')).toEqual({ address: 'a', port: 1 });
+  await expect(kubeletOf(core, 'bare')).rejects.toThrow('no preferred addresses found; known addresses: []');
+  await expect(kubeletOf(core, 'gone')).rejects.toThrow('nodes "gone" not found');
 });

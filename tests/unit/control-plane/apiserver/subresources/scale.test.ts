@@ -1,39 +1,66 @@
-import { beforeEach, describe, expect, it } from 'vitest';
-import type { Lab } from '../lab/server.ts';
-import { merge, startLabWithPods } from './fixtures.ts';
+import { expect, it } from 'vitest';
+import { merge } from './fixtures.ts';
+import { labWithObjects } from '../lab/objects.ts';
 
-describe('subresources', () => {
-  let lab: Lab;
-  beforeEach(async () => {
-    lab = await startLabWithPods();
-  });
+const path = '/apis/apps/v1/namespaces/default/deployments';
+const apply = { 'content-type': 'application/apply-patch+yaml' };
+const scale = (spec: object, metadata = {}) => ({
+  apiVersion: 'autoscaling/v1',
+  kind: 'Scale',
+  metadata: { name: 'web', ...metadata },
+  spec,
+});
 
-  it('the scale of a Deployment reads and writes its replicas', async () => {
-    const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };
-    const body = {
-      apiVersion: 'apps/v1',
-      kind: 'Deployment',
-      metadata: { name: 'web' },
-      spec: { replicas: 2, selector: { matchLabels: { app: 'web' } }, template },
-    };
-    const created = await lab.ask({ method: 'POST', path: '/apis/apps/v1/namespaces/default/deployments', body });
-    expect(created.status, created.text).toBe(201);
-    const scale = '/apis/apps/v1/namespaces/default/deployments/web/scale';
-    expect((await lab.ask({ path: scale })).json).toMatchObject({ kind: 'Scale', spec: { replicas: 2 }, status: { selector: 'app=web' } });
-    const patched = await lab.ask({ method: 'PATCH', path: scale, headers: merge, body: { spec: { replicas: 5 } } });
-    expect(patched.json.spec.replicas).toBe(5);
-    expect((await lab.ask({ path: '/apis/apps/v1/namespaces/default/deployments/web' })).json).toMatchObject({
-      metadata: { generation: 2 },
-      spec: { replicas: 5 },
-    });
-    const { metadata } = (await lab.ask({ path: '/apis/apps/v1/namespaces/default/deployments/web' })).json;
-    expect(metadata.managedFields).toContainEqual(
-      expect.objectContaining({ subresource: 'scale', apiVersion: 'apps/v1', fieldsV1: { 'f:spec': { 'f:replicas': {} } } }),
-    );
-    const headers = { 'content-type': 'application/apply-patch+yaml' };
-    const applied = { apiVersion: 'autoscaling/v1', kind: 'Scale', metadata: { name: 'web' }, spec: { replicas: 3 } };
-    const apply = (query: string) => lab.ask({ method: 'PATCH', path: `${scale}?fieldManager=other${query}`, headers, body: applied });
-    expect((await apply('')).status).toBe(409);
-    expect((await apply('&force=true')).json.spec).toEqual({ replicas: 3 });
+async function labWithDeployment() {
+  const lab = await labWithObjects();
+  const template = { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'app', image: 'nginx' }] } };
+  const { json } = await lab.ask({
+    method: 'POST',
+    path,
+    body: { metadata: { name: 'web' }, spec: { replicas: 2, selector: { matchLabels: { app: 'web' } }, template } },
   });
+  return { lab, metadata: json.metadata };
+}
+
+it("shows a Deployment's replicas as a Scale and as a table", async () => {
+  const { lab, metadata } = await labWithDeployment();
+  const { uid, resourceVersion, creationTimestamp } = metadata;
+  expect((await lab.ask({ path: `${path}/web/scale` })).json).toEqual({
+    ...scale({ replicas: 2 }, { namespace: 'default', uid, resourceVersion, creationTimestamp }),
+    status: { replicas: 0, selector: 'app=web' },
+  });
+  const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
+  expect((await lab.ask({ path: `${path}/web/scale`, headers })).json.rows[0].cells).toEqual(['web', 2, 0, '0s']);
+  expect((await lab.ask({ path: `${path}/gone/scale` })).json.message).toBe('deployments.apps "gone" not found');
+});
+
+it.each([
+  ['PUT', '', {}, scale({ replicas: 5 }), 5, 'Update'],
+  ['PUT', '', {}, scale({}), 0, 'Update'],
+  ['PATCH', '', merge, { spec: { replicas: 5 } }, 5, 'Update'],
+  ['PATCH', '&force=true', apply, scale({ replicas: 5 }), 5, 'Apply'],
+])('sets the replicas and their owner by %s%s (%#)', async (method, query, headers, body, replicas, operation) => {
+  const { lab } = await labWithDeployment();
+  const { json } = await lab.ask({ method, path: `${path}/web/scale?fieldManager=scaler${query}`, headers, body });
+  expect(json.spec).toEqual(replicas ? { replicas } : {});
+  const { metadata, spec } = (await lab.ask({ path: `${path}/web` })).json;
+  expect([metadata.generation, spec.replicas]).toEqual([2, replicas]);
+  expect(metadata.managedFields).toContainEqual(
+    expect.objectContaining({ manager: 'scaler', operation, subresource: 'scale', fieldsV1: { 'f:spec': { 'f:replicas': {} } } }),
+  );
+});
+
+it.each([
+  [
+    'PUT',
+    {},
+    scale({ replicas: -1 }),
+    'Scale.autoscaling "web" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0',
+  ],
+  ['PUT', {}, scale({ replicas: 1 }, { resourceVersion: '1' }), 'the object has been modified'],
+  ['PATCH', apply, scale({ replicas: 5 }), 'Apply failed with 1 conflict'],
+  ['PATCH', apply, scale({ replicas: 5, nope: 1 }), 'field not declared in schema'],
+])('refuses %s %#', async (method, headers, body, message) => {
+  const { lab } = await labWithDeployment();
+  expect((await lab.ask({ method, path: `${path}/web/scale?fieldManager=scaler`, headers, body })).json.message).toContain(message);
 });
