@@ -3,7 +3,7 @@ import { LazyBody, type HttpAnswer } from '#host';
 import { createAuditor, type AuditFacts } from '../../../../../src/control-plane/apiserver/audit/auditor.ts';
 import { parseAuditPolicy } from '../../../../../src/control-plane/apiserver/audit/policy.ts';
 import { requestInfoOf } from '../../../../../src/control-plane/apiserver/request-info.ts';
-import { labWithObjects } from '../lab/objects.ts';
+import { labWithObjects, make } from '../lab/objects.ts';
 import { settle, type Lab, requestOf } from '../lab/server.ts';
 import { scriptedStream } from '../lab/http.ts';
 
@@ -25,7 +25,7 @@ rules:
 
   beforeEach(async () => {
     noted = [];
-    lab = await labWithObjects([], {
+    lab = await labWithObjects([make('ConfigMap', 'old'), make('Secret', 'old')], {
       audit: (nowMs) => createAuditor(parseAuditPolicy(policy(rules)), nowMs, (line) => noted.push(JSON.parse(line))),
     });
   });

@@ -1,4 +1,7 @@
-/** An API server that holds only the given objects. It skips the bootstrap and validation, so it starts in about a millisecond. */
+/**
+ * An API server that holds only the given objects. It skips the bootstrap and validation, so it starts quickly. Only the kinds of these
+ * objects are cached, and can be listed or watched.
+ */
 import { apiVersionOf, kinds, storageKey, type Kind } from '#api';
 import { deepCopy, type KubeObject } from '#apimachinery';
 import type { Core } from '../../../../../src/control-plane/apiserver/core.ts';
