@@ -3,7 +3,7 @@ import { listenHttp } from '#host';
 import { createAuthority, issue } from '#kubeadm';
 import { createKubeletConnector, probeComponent } from '../../../../src/control-plane/apiserver/kubelet-connector.ts';
 import { createTestSimulation } from '../../create-test-simulation.ts';
-import { startProcess } from './lab/process.ts';
+import { startProcess } from './lab/simulated-process.ts';
 
 /** Starts a server on port 10250 that responds with the client's name and port. */
 async function startKubelet() {
