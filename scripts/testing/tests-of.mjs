@@ -21,9 +21,11 @@ export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/s
  * @type {Record<string, string[]>}
  */
 const OTHER_SUITES = {
+  'addons/metrics-server': ['scenarios'],
   'control-plane/apiserver': ['conformance/http', 'conformance/behaviours'],
   'control-plane/raft': ['vectors'],
   'kubernetes/api': ['simulation/control-plane/apiserver/real-requests'],
+  'kubernetes/apimachinery': ['conformance/http', 'simulation/control-plane/apiserver/real-requests'],
   lessons: ['lessons', 'practice'],
   'tools/etcdctl': ['scenarios'],
   'tools/kubectl': ['scenarios'],

@@ -33,3 +33,15 @@ test.each([
 ])('an IPv4 part can only end an IPv6 address: %s', (text, canonical) => {
   expect(canonicalIp(text)).toBe(canonical);
 });
+
+test.each([
+  ['010.0.0.001', '10.0.0.1'],
+  ['2001:0DB8:0:0:1:0:0:1', '2001:db8::1:0:0:1'],
+  ['0:0:0:0:0:0:0:0', '::'],
+  ['0::1', '::1'],
+  ['1:0:0:0:0:0:0:0', '1::'],
+  ['::ffff:192.0.2.1', '192.0.2.1'],
+  ['256.0.0.1', undefined],
+])('spells the address %s as %s', (text, canonical) => {
+  expect(canonicalIp(text)).toBe(canonical);
+});

@@ -1,65 +1,8 @@
 /** Runs `tabernetes check` on small courses with planted mistakes. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { dirname, join, sep } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
-import { checkCourse } from '../../../../src/authoring/check/index.ts';
-import { prepared } from '../../student.ts';
+import { expect, it } from 'vitest';
+import { check, fence, sh } from './check-course.ts';
 
-/** Each finding comes with the text of the line that it names. */
-async function check(files: Record<string, string>, ...args: string[]) {
-  const folder = mkdtempSync(join(tmpdir(), 'my course '));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  for (const [path, text] of Object.entries({ 'course.yaml': 'cluster: { workers: 1 }', ...files })) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), `\ufeff${text.replaceAll('\n', '\r\n')}`);
-  }
-  const printed: string[] = [];
-  const print = (text: string): void => void printed.push(text.replace(folder + sep, ''));
-  const exitCode = await checkCourse([folder, ...args], { print, printError: print, prepared });
-  const findings = printed.flatMap((text) => {
-    const [, file, line, finding] = /^(\S+):(\d+): ((?:error|lacks|warning|skipped): .*)/.exec(text) ?? [];
-    return file ? `${files[file]!.split('\n')[Number(line) - 1]!.trim()} ⇒ ${finding}` : [];
-  });
-  return { exitCode, findings, output: printed.join('\n') };
-}
-
-const fence = (info: string, ...lines: string[]): string => `\n\`\`\`${info}\n${lines.join('\n')}\n\`\`\`\n`;
-const sh = (...lines: string[]): string => fence('sh', '# tabernetes: run', ...lines);
-const configMap = (name: string): string => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}`;
 const hasConfigMap = (name: string): string => `configmaps.exists(c, c.metadata.name == "${name}")`;
-
-it('plays pages in a terminal, on one cluster', async () => {
-  const { exitCode, findings, output } = await check(
-    {
-      'start/a.yaml': configMap('a'),
-      '2-first.md': [
-        sh('POD=web', 'kubectl run web --image=nginx', 'kubectl exec -it web -- sh', 'echo "in $(hostname)!x"', 'exit'),
-        sh('kubectl get pods -w', 'kubectl port-forward $POD 8080:80', 'kubectl port-forward pod/web 8080:80', 'curl -s localhost:8080'),
-        sh('kubectl run -it --rm box --image=busybox -- sh', 'echo "in $(hostname)"', 'kubectl get pod web'),
-        'Go to the folder `start`.',
-        fence('yaml', configMap('example')),
-        sh('kubectl apply -f .'),
-        'That applied the folder.\n\n',
-        'Save this as `mine.yaml`.',
-        fence('yaml', configMap('b')),
-        sh('kubectl create -f mine.yaml'),
-      ].join(''),
-      '10-second.md':
-        sh('kubectl get cm a b', 'test "$PWD $POD" = "$HOME web"') + fence('sh', '# tabernetes: fails', 'ls -l', 'kubectl get cm example'),
-    },
-    '--verbose',
-  );
-  expect(findings).toMatchInlineSnapshot(`
-    [
-      "kubectl get pod web ⇒ warning: the open session has no kubectl, so readers have to exit it first",
-      "kubectl apply -f . ⇒ warning: no command changes to the directory that this one needs, so readers have to type: cd ~/start",
-    ]
-  `);
-  for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 18 commands: 0 errors'])
-    expect(output).toContain(text);
-  expect(exitCode).toBe(0);
-});
 
 it('reports failures, what the lab lacks and what it skips, and never hangs', async () => {
   const { exitCode, findings } = await check({

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { ageOf, canonicalMicroTime, canonicalTime, formatMicroTime, formatTime, isPercent, parseTime, scaledValue } from '#apimachinery';
+import { ageOf, canonicalMicroTime, canonicalTime, formatMicroTime, formatTime, parseTime } from '#apimachinery';
 
 describe('times', () => {
   test('are written in UTC with seconds or microseconds, and read back', () => {
@@ -37,16 +37,5 @@ describe('times', () => {
     ['2026-12-18T17:38:12Zulu', ': extra text: "ulu"'],
   ])('%s is refused as Go does', (text, message) => {
     expect(() => canonicalTime(text)).toThrow(`parsing time "${text}"${message}`);
-  });
-});
-
-describe('numbers or percentages', () => {
-  test('are scaled to a total', () => {
-    expect(scaledValue('25%', 10, true)).toBe(3);
-    expect(scaledValue('25%', 10, false)).toBe(2);
-    expect(scaledValue(4, 10, false)).toBe(4);
-    expect(isPercent('25%')).toBe(true);
-    expect(isPercent('25')).toBe(false);
-    expect(() => scaledValue('many', 10, true)).toThrow('invalid type: string is not a percentage');
   });
 });

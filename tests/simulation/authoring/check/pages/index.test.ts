@@ -1,0 +1,34 @@
+import { expect, it } from 'vitest';
+import { check, configMap, fence, sh } from '../check-course.ts';
+
+it('plays pages in a terminal, on one cluster', async () => {
+  const { exitCode, findings, output } = await check(
+    {
+      'start/a.yaml': configMap('a'),
+      '2-first.md': [
+        sh('POD=web', 'kubectl run web --image=nginx', 'kubectl exec -it web -- sh', 'echo "in $(hostname)!x"', 'exit'),
+        sh('kubectl get pods -w', 'kubectl port-forward $POD 8080:80', 'kubectl port-forward pod/web 8080:80', 'curl -s localhost:8080'),
+        sh('kubectl run -it --rm box --image=busybox -- sh', 'echo "in $(hostname)"', 'kubectl get pod web'),
+        'Go to the folder `start`.',
+        fence('yaml', configMap('example')),
+        sh('kubectl apply -f .'),
+        'That applied the folder.\n\n',
+        'Save this as `mine.yaml`.',
+        fence('yaml', configMap('b')),
+        sh('kubectl create -f mine.yaml'),
+      ].join(''),
+      '10-second.md':
+        sh('kubectl get cm a b', 'test "$PWD $POD" = "$HOME web"') + fence('sh', '# tabernetes: fails', 'ls -l', 'kubectl get cm example'),
+    },
+    '--verbose',
+  );
+  expect(findings).toMatchInlineSnapshot(`
+    [
+      "kubectl get pod web ⇒ warning: the open session has no kubectl, so readers have to exit it first",
+      "kubectl apply -f . ⇒ warning: no command changes to the directory that this one needs, so readers have to type: cd ~/start",
+    ]
+  `);
+  for (const text of ['\n    in web!x\n', '\n    in box\n', 'Welcome to nginx!', 'Checked 2 pages with 18 commands: 0 errors'])
+    expect(output).toContain(text);
+  expect(exitCode).toBe(0);
+});
