@@ -9,6 +9,7 @@ export class Leadership {
   /** The lease deadlines, which only the leader tracks. */
   readonly expiry = new LeaseExpiry();
   #lastLeader = 0;
+  #lastLeaderId = '0';
   #lastRole: Role = 'follower';
 
   constructor(
@@ -22,7 +23,8 @@ export class Leadership {
     // Treat a learner as a follower, as etcd's log does.
     const role = this.member.raft.role === 'learner' ? 'follower' : this.member.raft.role;
     if (leader === this.#lastLeader && role === this.#lastRole) return false;
-    const { metrics, telemetry, settings, leaderId } = this.member;
+    const { metrics } = this.member;
+    if (leader !== this.#lastLeader) this.#logLeaderChange(role);
     if (leader !== 0 && leader !== this.#lastLeader) {
       metrics.leaderChanges.add();
       this.onElected();
@@ -33,13 +35,19 @@ export class Leadership {
     metrics.isLeader.set(role === 'leader' ? 1 : 0);
     if (role !== 'leader') this.expiry.demote();
     else if (!this.expiry.isPrimary) this.restartLeases();
-    const message = leader === 0 ? 'raft.node: lost leader' : 'raft.node: elected leader';
-    telemetry.log('info', message, {
+    return true;
+  }
+
+  /** Logs the new leader, or the previous one if there is none now. */
+  #logLeaderChange(role: Role): void {
+    const { raft, telemetry, settings, leaderId } = this.member;
+    const isLost = raft.leader === 0;
+    telemetry.log('info', isLost ? 'raft.node: lost leader' : 'raft.node: elected leader', {
       'local-member-id': settings.memberId,
-      leader: leaderId,
+      leader: isLost ? this.#lastLeaderId : leaderId,
       role: role === 'pre-candidate' ? 'preCandidate' : role,
     });
-    return true;
+    this.#lastLeaderId = leaderId;
   }
 
   /** Gives every lease its full TTL, because a new leader doesn't know when they were last renewed. */

@@ -101,7 +101,8 @@ export class EtcdMember implements MemberCore {
   }
   get leaderId(): string {
     const { leader } = this.raft;
-    return leader === 0 ? '0' : (this.state.membership.idOf(leader) ?? '0');
+    // A joining member hears from its leader before it has applied the entries that list the members.
+    return leader === 0 ? '0' : (this.state.membership.idOf(leader) ?? this.transport.idOf(leader) ?? '0');
   }
   get isLeader(): boolean {
     return this.raft.role === 'leader';

@@ -184,6 +184,11 @@ export class PeerTransport {
     this.#peers.delete(raftId);
   }
 
+  /** Returns a peer's member ID. */
+  idOf(raftId: RaftId): string | undefined {
+    return this.#peers.get(raftId)?.id;
+  }
+
   /** Sends the messages in order, as one batch per peer. */
   send(messages: readonly Message[]): void {
     if (messages.length === 0) return;
@@ -224,5 +229,5 @@ export class PeerTransport {
 /** The interface that a member depends on, so that the transport can be replaced. */
 export type Transport = Pick<
   PeerTransport,
-  'setPeer' | 'removePeer' | 'send' | 'markActive' | 'activeSinceMs' | 'activeCount' | 'tick' | 'stop'
+  'setPeer' | 'removePeer' | 'idOf' | 'send' | 'markActive' | 'activeSinceMs' | 'activeCount' | 'tick' | 'stop'
 >;

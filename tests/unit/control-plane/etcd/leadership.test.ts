@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { oneMember, threeMembers } from './member-bench.ts';
+import { Bench, oneMember, threeMembers } from './member-bench.ts';
 
 const METRICS = ['server_has_leader', 'server_is_leader', 'server_leader_changes_seen_total'];
 
@@ -18,17 +18,25 @@ it('logs and counts each new leader once', async () => {
   expect([one, two].map(({ member }) => member.leadership.expiry.isPrimary)).toEqual([false, true]);
 });
 
-it('logs the loss of the leader', async () => {
+it('logs which leader it has lost', async () => {
   const { bench, clock, two } = await threeMembers();
   bench.isolated.add('2');
   await clock.advance(2_000);
   expect(METRICS.map(two.metric)).toEqual([0, 0, 1]);
-  expect(two.logged('raft.node: lost leader')).toEqual([{ 'local-member-id': '2', leader: '0', role: 'preCandidate' }]);
+  expect(two.logged('raft.node: lost leader')).toEqual([{ 'local-member-id': '2', leader: '1', role: 'preCandidate' }]);
 });
 
-it('logs a learner as a follower', async () => {
+it("doesn't log a lost leader while it campaigns for its first one", async () => {
+  const bench = new Bench();
+  bench.isolated.add('1');
+  const one = (await bench.found(2))[0]!;
+  await bench.clock.advance(2_000);
+  expect([one.member.raft.role, one.logged('raft.node')]).toEqual(['pre-candidate', []]);
+});
+
+it("logs a joining learner's leader, and its role as follower", async () => {
   const { bench } = await oneMember();
-  expect((await bench.addLearner('2')).logged('raft.node')).toMatchObject([{ role: 'follower' }]);
+  expect((await bench.addLearner('2')).logged('raft.node')).toEqual([{ 'local-member-id': '2', leader: '1', role: 'follower' }]);
 });
 
 it('notices a completed transfer within half a heartbeat, and gives up on one after the request timeout', async () => {

@@ -62,6 +62,12 @@ describe('the peer transport', () => {
     expect(three.received.map(({ messages }) => messages.length)).toEqual([0, 1]);
   });
 
+  it("knows a peer's member ID by its Raft ID", async () => {
+    const { transport } = await setUp();
+    transport.setPeer('f0000000000002', 2, urlsOf(2));
+    expect([transport.idOf(2), transport.idOf(3)]).toEqual(['f0000000000002', undefined]);
+  });
+
   it('sends a keepalive on a stream that has been idle for a third of five seconds', async () => {
     const { transport, events, listen, tickAfter, run } = await setUp();
     const { received } = await listen(2);

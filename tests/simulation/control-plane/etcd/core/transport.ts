@@ -52,6 +52,9 @@ export class SimulatedTransport implements Transport {
   removePeer(raftId: RaftId): void {
     this.#peers.delete(raftId);
   }
+  idOf(raftId: RaftId): string | undefined {
+    return this.#peers.get(raftId)?.id;
+  }
 
   send(messages: readonly Message[]): void {
     if (this.#life.isOver) return;
