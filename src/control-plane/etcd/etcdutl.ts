@@ -62,8 +62,8 @@ function bumpOf(flags: Flags): number {
   const by = flags.number('bump-revision', 0);
   if (!Number.isSafeInteger(by)) throw new UsageError(`invalid argument "${by}" for "--bump-revision" flag`, 1);
   const isMarked = flags.on('mark-compacted', false);
-  if (by > 0 && !isMarked) throw new UsageError('--mark-compacted required if --revision-bump > 0', 1);
-  if (by === 0 && isMarked) throw new UsageError('--mark-compacted disallowed if --revision-bump = 0', 1);
+  // The real etcdutl prints this message whichever of the two flags is missing.
+  if (isMarked ? by === 0 : by > 0) throw new UsageError('--mark-compacted required if --revision-bump > 0');
   return by;
 }
 
