@@ -1,5 +1,15 @@
-/** Fakes of a process's telemetry, an RPC stream and a disk, and a way to look at a promise without waiting for it. */
-import { createMetrics, type Attributes, type Log, type LogBatch, type Records, type RpcStream, type Telemetry } from '#host';
+/** Fakes of a process's telemetry, checkpoint and disk, and of an RPC stream, and a way to look at a promise without waiting for it. */
+import {
+  createMetrics,
+  NO_CHECKPOINT,
+  type Attributes,
+  type Checkpoint,
+  type Log,
+  type LogBatch,
+  type Records,
+  type RpcStream,
+  type Telemetry,
+} from '#host';
 import { errorMessage } from '#stdlib';
 
 export interface Tracked {
@@ -60,6 +70,19 @@ export function recordTelemetry() {
       const lines = telemetry.metrics.text().split('\n');
       return Number(lines.find((line) => line.startsWith(`etcd_${series} `))?.split(' ')[1]);
     },
+  };
+}
+
+/** A checkpoint that resumes from `saved`. `save` returns what the lab's next snapshot would hold. */
+export function fakeCheckpoint(saved: Readonly<Record<string, unknown>> = {}) {
+  const savers = new Map<string, () => unknown>();
+  function keep(name: string, save: () => unknown): unknown {
+    savers.set(name, save);
+    return saved[name];
+  }
+  return {
+    checkpoint: { ...NO_CHECKPOINT, keep } as Checkpoint,
+    save: () => Object.fromEntries([...savers].map(([name, save]) => [name, save()])),
   };
 }
 

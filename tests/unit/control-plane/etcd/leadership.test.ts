@@ -29,7 +29,7 @@ it('logs which leader it has lost', async () => {
 it("doesn't log a lost leader while it campaigns for its first one", async () => {
   const bench = new Bench();
   bench.isolated.add('1');
-  const one = (await bench.found(2))[0]!;
+  const one = (await bench.startCluster(2))[0]!;
   await bench.clock.advance(2_000);
   expect([one.member.raft.role, one.logged('raft.node')]).toEqual(['pre-candidate', []]);
 });

@@ -4,7 +4,7 @@
  */
 import type { etcd } from '#contracts';
 import { isEtcdError } from '#etcd/errors';
-import { createCrypto, NO_CHECKPOINT, seededRandom, type Checkpoint, type Clock, type RpcCall, type RpcClient } from '#host';
+import { createCrypto, seededRandom, type Clock, type RpcCall, type RpcClient } from '#host';
 import type { Entry, Message } from '#raft';
 import { CURRENT, releaseNamed } from '#releases';
 import { logAfter, type Bootstrap } from '../../../../src/control-plane/etcd/bootstrap.ts';
@@ -22,7 +22,7 @@ import { snapshotIn } from '../../../../src/control-plane/etcd/snapshot.ts';
 import { runMember } from '../../../../src/control-plane/etcd/start-member.ts';
 import { walOf } from '../../../../src/control-plane/etcd/wal.ts';
 import { createManualClock } from '../apiserver/lab/manual-clock.ts';
-import { createGate, fakeStream, memoryDisk, recordTelemetry, track } from './fakes.ts';
+import { createGate, fakeCheckpoint, fakeStream, memoryDisk, recordTelemetry, track } from './fakes.ts';
 
 export const CALL: RpcCall = {
   peer: { address: '10.0.0.9', port: 40_000, certificate: undefined },
@@ -68,7 +68,7 @@ export class Bench {
   }
 
   /** Starts the members of a new cluster, and doesn't wait for a leader. */
-  async found(size: number, options: MemberOptions = {}): Promise<BenchMember[]> {
+  async startCluster(size: number, options: MemberOptions = {}): Promise<BenchMember[]> {
     await this.clock.advance(10_000);
     const members = Array.from({ length: size }, (_, at) => memberOf(String(at + 1)));
     const firstEntries = members.map((member, at): Entry => ({
@@ -156,9 +156,7 @@ async function startMember(bench: Bench, start: Bootstrap, disk: Disk, { flags =
   const random = seededRandom(`${id}/${disk.batches.length}`);
   /** The disk as database commits see it. It takes no time unless a test sets `writeThrough`. */
   const device = { isBusy: false, gate: createGate(), writeThrough: (_bytes: number): Promise<void> | undefined => undefined };
-  const savers = new Map<string, () => unknown>();
-  const keep = (name: string, save: () => unknown): unknown => savers.set(name, save) && saved?.[name];
-  const checkpoint = { ...NO_CHECKPOINT, keep } as Checkpoint;
+  const { checkpoint, save } = fakeCheckpoint(saved);
   let tickSlackMs: (() => number) | undefined;
   const every: Clock['every'] = (ms, tick, options) => {
     tickSlackMs ??= options?.slackMs;
@@ -193,7 +191,7 @@ async function startMember(bench: Bench, start: Bootstrap, disk: Disk, { flags =
     watch,
     peerService: peerService(member, settings),
     tickSlackMs: () => tickSlackMs!(),
-    checkpoint: () => Object.fromEntries([...savers].map(([name, save]) => [name, save()])),
+    checkpoint: save,
     /** Calls a method of the client port, and lets time pass until it ends. */
     call,
     /** Like `call`, but doesn't wait. */
@@ -217,7 +215,7 @@ function peerClient(bench: Bench, id: string): RpcClient {
 /** A cluster of one member, which has applied 3 entries and leads in term 2. */
 export async function oneMember(options?: MemberOptions) {
   const bench = new Bench();
-  const [one] = await bench.found(1, options);
+  const [one] = await bench.startCluster(1, options);
   await bench.result(one!.published);
   return { bench, clock: bench.clock, one: one! };
 }
@@ -225,7 +223,7 @@ export async function oneMember(options?: MemberOptions) {
 /** A cluster of three members, which have applied 7 entries. Member 1 leads in term 2. */
 export async function threeMembers(options?: MemberOptions) {
   const bench = new Bench();
-  const [one, two, three] = (await bench.found(3, options)) as [BenchMember, BenchMember, BenchMember];
+  const [one, two, three] = (await bench.startCluster(3, options)) as [BenchMember, BenchMember, BenchMember];
   one.member.raft.campaign();
   one.member.loop.wake();
   await bench.result(Promise.all([one.published, two.published, three.published]));

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { etcd } from '#etcd';
-import { NO_CHECKPOINT, type Checkpoint, type Program } from '#host';
+import type { Program } from '#host';
+import { fakeCheckpoint } from './fakes.ts';
 import { startHost } from './host-bench.ts';
 
 const MEMBER = '/default.etcd/member';
@@ -42,7 +43,7 @@ it('starts a new cluster with the keys of a database that has lost its WAL', asy
   expect(await keyCount()).toBe(1);
 });
 
-it('panics if its database is no database', async () => {
+it('panics if its database file is invalid', async () => {
   const { host, running } = await withOneKey();
   running.child.kill('KILL');
   await running.exitCode();
@@ -56,26 +57,22 @@ it('panics if its database is no database', async () => {
 
 it("reopens its store without forcing a new cluster again when it resumes from the lab's snapshot", async () => {
   const host = await startHost();
-  const savers = new Map<string, () => unknown>();
   async function start(saved: Record<string, unknown>) {
-    const checkpoint = {
-      ...NO_CHECKPOINT,
-      keep: (name: string, save: () => unknown) => savers.set(name, save) && saved[name],
-    } as Checkpoint;
+    const { checkpoint, save } = fakeCheckpoint(saved);
     const program: Program = (process) => etcd({ ...process, checkpoint });
     const running = host.spawn(program, '--force-new-cluster');
     await host.simulation.run(200);
-    return running;
+    return { ...running, save };
   }
   const first = await start({});
   await host.settle(host.client().memberAdd({ peerUrls: ['http://127.0.0.1:3380'], isLearner: true }));
-  const store = savers.get('store')!();
+  const { store } = first.save();
   expect(store).toMatchObject({ isBacked: true });
   const memberCount = async () => (await host.settle(host.client().memberList({}))).members.length;
   first.child.kill('KILL');
   const resumed = await start({ store });
   await host.simulation.run(2_000);
-  expect([await memberCount(), savers.get('store')!()]).toEqual([2, store]);
+  expect([await memberCount(), resumed.save()['store']]).toEqual([2, store]);
   resumed.child.kill('KILL');
   await start({});
   expect(await memberCount()).toBe(1);

@@ -30,7 +30,7 @@ describe('a write', () => {
 
   it('waits for the first leader, unless its caller gives up', async () => {
     const bench = new Bench();
-    const { begin, member } = (await bench.found(3))[0]!;
+    const { begin, member } = (await bench.startCluster(3))[0]!;
     const controller = new AbortController();
     const puts = [begin('KV/Put', PUT, { signal: controller.signal }), begin('KV/Put', PUT)];
     await bench.clock.advance(0);

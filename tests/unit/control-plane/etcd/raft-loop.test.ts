@@ -7,7 +7,7 @@ import { memberOf, oneMember, threeMembers } from './member-bench.ts';
 const FLAGS = ['--snapshot-count=8', '--snapshot-catchup-entries=2'];
 
 describe('the Raft loop', () => {
-  it('writes the entries that arrive together in one batch, and those that arrive meanwhile in the next', async () => {
+  it('writes the entries that arrive together in one batch', async () => {
     const { clock, one } = await threeMembers();
     const put = (key: string) => one.begin('KV/Put', { key, value: '' });
     one.disk.batches.length = 0;

@@ -15,7 +15,7 @@ describe('a starting member', () => {
     ['--initial-election-tick-advance=false', ['--initial-election-tick-advance=false'], [2, 3], 0],
   ])('with %s advances its election timer accordingly', async (_name, flags, active, ticks) => {
     const bench = new Bench();
-    const { member } = (await bench.found(3, { flags: [...flags, '--heartbeat-interval=200', '--election-timeout=2000'] }))[0]!;
+    const { member } = (await bench.startCluster(3, { flags: [...flags, '--heartbeat-interval=200', '--election-timeout=2000'] }))[0]!;
     await bench.clock.advance(50);
     for (const id of active) member.transport.markActive(id);
     await bench.clock.advance(100);
@@ -24,7 +24,7 @@ describe('a starting member', () => {
 
   it('gives up advancing its election timer after five seconds without peers', async () => {
     const bench = new Bench();
-    const { member } = (await bench.found(3, { flags: ['--heartbeat-interval=4000', '--election-timeout=40000'] }))[0]!;
+    const { member } = (await bench.startCluster(3, { flags: ['--heartbeat-interval=4000', '--election-timeout=40000'] }))[0]!;
     await bench.clock.advance(5_000);
     for (const id of [2, 3]) member.transport.markActive(id);
     await bench.clock.advance(100);
@@ -34,7 +34,7 @@ describe('a starting member', () => {
   it('retries publishing until it has a quorum', async () => {
     const bench = new Bench();
     bench.isolated.add('1');
-    const one = (await bench.found(2, { flags: ['--heartbeat-interval=200'] }))[0]!;
+    const one = (await bench.startCluster(2, { flags: ['--heartbeat-interval=200'] }))[0]!;
     await bench.clock.advance(7_000);
     expect([one.member.hasStarted, one.logged('failed to publish')]).toEqual([false, [{ error: 'etcdserver: request timed out' }]]);
     bench.isolated.clear();
@@ -49,9 +49,8 @@ describe('a starting member', () => {
     const restarted = await bench.restart(learner);
     expect(restarted.member.isLearner).toBe(true);
     await bench.clock.advance(100);
-    expect([learner, restarted].map(({ states }) => states.filter((state) => /follower|learner/.test(String(state))).length)).toEqual([
-      1, 1,
-    ]);
+    for (const { states } of [learner, restarted])
+      expect(states.filter((state) => /follower|learner/.test(String(state)))).toEqual(['serving.learner']);
   });
 });
 

@@ -42,7 +42,7 @@ it.each([
   expect([...live, add(key, rangeEnd, 2)].map((watcher) => drain(watcher).flat())).toEqual([keys, keys, keys]);
 });
 
-it("doesn't notify a removed watcher, or one whose start revision lies ahead", () => {
+it("doesn't notify a removed watcher, or one whose start revision is in the future", () => {
   const { hub, notified, add, write } = setUp();
   const [removed, kept] = [add('a'), add('a')];
   add('b', undefined, 3);

@@ -34,7 +34,7 @@ describe('the health checks', () => {
 
   it('need no leader for a serializable check', async () => {
     const bench = new Bench();
-    const one = (await bench.found(2))[0]!;
+    const one = (await bench.startCluster(2))[0]!;
     expect([await get(bench, one, '/health'), await get(bench, one, '/health?serializable=true')]).toEqual([
       unhealthy('RAFT NO LEADER'),
       HEALTHY,
@@ -62,7 +62,7 @@ describe('/version', () => {
     ['1.33', 1, { etcdserver: '3.5.21', etcdcluster: '3.5.0' }],
   ])('in %s, right after %d members have started, is %j', async (version, size, versions) => {
     const bench = new Bench();
-    expect(await get(bench, (await bench.found(size, { version }))[0]!, '/version')).toBe(`200 ${JSON.stringify(versions)}`);
+    expect(await get(bench, (await bench.startCluster(size, { version }))[0]!, '/version')).toBe(`200 ${JSON.stringify(versions)}`);
   });
 });
 

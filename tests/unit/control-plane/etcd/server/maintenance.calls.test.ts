@@ -16,7 +16,7 @@ describe('the status', () => {
   });
 
   it('lists a missing leader and alarms as errors', async () => {
-    const one = (await new Bench().found(2))[0]!;
+    const one = (await new Bench().startCluster(2))[0]!;
     one.member.state.setAlarm('ff', 'NOSPACE', true);
     expect(await one.call('Maintenance/Status')).toMatchObject({ errors: ['etcdserver: no leader', 'memberID:255 alarm:NOSPACE '] });
   });
