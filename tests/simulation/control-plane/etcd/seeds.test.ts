@@ -23,6 +23,10 @@ describe('a seed of etcd', () => {
     await expect(runEtcdCore('etcd 706258')).resolves.toHaveProperty('trace');
   });
 
+  it('keeps two members when two of three are to be removed at once', async () => {
+    await expect(runEtcdCore('etcd 11176')).resolves.toHaveProperty('trace');
+  });
+
   it('lives the same life again, fault by fault', async () => {
     for (const seed of ['etcd 5', 'etcd 11']) {
       const [one, other] = [await runEtcdCore(seed), await runEtcdCore(seed)];

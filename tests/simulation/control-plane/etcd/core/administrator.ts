@@ -108,7 +108,9 @@ export class Administrator implements Changes {
       const members = await this.#members();
       const member = members?.find(({ peerUrls }) => peerUrls.includes(site.url));
       // The last of two may not have heard that the other was removed, and could then never lead: no administrator goes below two.
-      if (member && members && members.length <= 2) return;
+      // A member that is being changed doesn't count, because its removal may be in progress.
+      const others = members?.filter((other) => other !== member && !this.#busy.has(this.#cluster.siteOfUrl(other.peerUrls[0]!)!));
+      if (member && others && others.length < 2) return;
       if (members && !member) break;
       if (member && (await this.#ask('Cluster/MemberRemove', { id: member.id }))) {
         marks['member removed']++;
