@@ -24,7 +24,7 @@ export function authorizationModeErrors(modes: readonly string[], files: { reado
     const file = mode === 'ABAC' ? 'policy' : 'config';
     return [
       files[mode]
-        ? `authorization-mode ${mode} is not there in this lab`
+        ? `authorization-mode ${mode} is not supported in this lab`
         : `authorization-mode ${mode}'s authorization ${file} file not passed`,
     ];
   };

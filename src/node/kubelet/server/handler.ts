@@ -3,6 +3,7 @@ import type { Pod, PodStatus } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { type HttpAnswer, type HttpHandler, type IncomingRequest } from '#host';
 import type { cri } from '#contracts';
+import { hasStrayPercent } from '#stdlib';
 import { cadvisorMetrics } from '../cadvisor.ts';
 import type { KubeletContext } from '../context.ts';
 import { LABEL_CONTAINER_NAME } from '../cri-client.ts';
@@ -149,6 +150,7 @@ export function kubeletHandler(options: KubeletServerOptions): HttpHandler {
     const refused = await refusal(request);
     if (refused) return refused;
     const [path = '/', queryText = ''] = request.path.split('?');
+    if (hasStrayPercent(path)) return text(400, '400 Bad Request');
     const query = new URLSearchParams(queryText);
     const parts = path
       .split('/')

@@ -42,6 +42,7 @@ async function setUp(settings: object = {}) {
 it.each([
   ['/healthz', 200, 'ok'],
   ['/unknown', 404, '404 page not found\n'],
+  ['/pods/%', 400, '400 Bad Request'],
   ['/flagz', 404, '404 page not found\n'],
   [LOGS, 200, 'one\ntwo\n'],
   [`${LOGS}?previous=true`, 200, 'crash\n'],
