@@ -9,7 +9,7 @@ import type { KubeletContext } from './context.ts';
 import type { Rejection } from './eviction/thresholds.ts';
 import type { NodeFacts } from './field-values.ts';
 import { podRequest } from './resize.ts';
-import { isStaticPod } from './static-pods.ts';
+import { isStaticPod } from './pod-origin.ts';
 import { sysctlProblem } from './sysctls.ts';
 
 /** Returns why a pod can't run next to the already admitted `others`, or undefined if it can. */

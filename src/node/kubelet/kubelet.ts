@@ -40,7 +40,7 @@ import { followRuntime } from './runtime-events.ts';
 import { serveHealth, serveKubelet } from './server/index.ts';
 import { createPodSources, type PodSources } from './pod-sources.ts';
 import { runtimeProblem, startProblem, unreachableRuntime } from './start-problems.ts';
-import { isStaticPod } from './static-pods.ts';
+import { isStaticPod } from './pod-origin.ts';
 import { createStatusManager, type StatusManager } from './status-manager.ts';
 import { terminationMessage } from './termination-message.ts';
 import { createVolumes } from './volumes/index.ts';

@@ -6,7 +6,8 @@ import type { KubeletContext } from './context.ts';
 import type { RuntimePod } from './cri-client.ts';
 import { LABEL_CONTAINER_NAME } from './cri-client.ts';
 import type { PodWorkers } from './pod-workers.ts';
-import { createMirrors, fullName, isMirrorPod, sourceOf, watchManifests } from './static-pods.ts';
+import { isMirrorPod, sourceOf } from './pod-origin.ts';
+import { createMirrors, fullName, watchManifests } from './static-pods.ts';
 import type { StatusManager } from './status-manager.ts';
 import { pollManifestUrl } from './manifest-url.ts';
 

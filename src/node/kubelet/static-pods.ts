@@ -10,20 +10,9 @@ import { errorMessage, isoNanoseconds } from '#stdlib';
 import { readYaml } from '#stdlib/yaml';
 import { removalWarning } from '#releases';
 import type { KubeletContext } from './context.ts';
+import { ANNOTATION_CONFIG_HASH, ANNOTATION_CONFIG_SEEN, ANNOTATION_CONFIG_SOURCE, ANNOTATION_MIRROR } from './pod-origin.ts';
 import { referencedResource } from './pod-references.ts';
 
-/** Annotations of static and mirror pods. */
-const ANNOTATION_CONFIG_HASH = 'kubernetes.io/config.hash';
-const ANNOTATION_CONFIG_SOURCE = 'kubernetes.io/config.source';
-const ANNOTATION_CONFIG_SEEN = 'kubernetes.io/config.seen';
-const ANNOTATION_MIRROR = 'kubernetes.io/config.mirror';
-
-/** Returns where a pod comes from: `file` or `http` for a static pod and its mirror, and otherwise `api`. */
-export const sourceOf = (pod: Pod): string => pod.metadata.annotations?.[ANNOTATION_CONFIG_SOURCE] ?? 'api';
-/** Whether a pod comes from this node's files or its manifest URL. */
-export const isStaticPod = (pod: Pod): boolean => ['file', 'http'].includes(sourceOf(pod)) && !isMirrorPod(pod);
-/** Whether a pod is a mirror pod, which represents a static pod in the API. */
-export const isMirrorPod = (pod: Pod): boolean => pod.metadata.annotations?.[ANNOTATION_MIRROR] !== undefined;
 /** Returns a pod's `namespace/name`. */
 export const fullName = (pod: Pod): string => `${pod.metadata.namespace ?? ''}/${pod.metadata.name}`;
 

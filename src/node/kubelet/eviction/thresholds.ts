@@ -3,7 +3,7 @@ import { podQosClass, podTotals, type Pod } from '#api';
 import { quantityValue } from '#apimachinery';
 import { toleratesTaint } from '#client';
 import type { PodFailure } from '#lifecycle';
-import { isStaticPod } from '../static-pods.ts';
+import { isStaticPod } from '../pod-origin.ts';
 
 /** The node's available resources. */
 export interface Availability {

@@ -3,14 +3,8 @@ import { describe, expect, it } from 'vitest';
 import { applyPodDefaults, type Pod } from '#api';
 import { createCrypto, seededRandom } from '#host';
 import { releaseNamed, CURRENT } from '#releases';
-import {
-  acceptedPod,
-  createMirrors,
-  isMirrorPod,
-  isStaticPod,
-  podOfManifest,
-  watchManifests,
-} from '../../../../src/node/kubelet/static-pods.ts';
+import { isMirrorPod, isStaticPod } from '../../../../src/node/kubelet/pod-origin.ts';
+import { acceptedPod, createMirrors, podOfManifest, watchManifests } from '../../../../src/node/kubelet/static-pods.ts';
 import type { Loose } from './api-server.ts';
 import { createNodeBench, podNamed, type NodeBenchOptions } from './node-bench.ts';
 
