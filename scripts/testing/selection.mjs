@@ -70,12 +70,13 @@ export const SMOKE = Object.values({
   ],
   kubectl: [
     ...named('simulation/tools/kubectl', 'describe/real-describe printers/real-printers-and-apply-sets'),
-    ...named('simulation', 'tools/workstation/edit tools/minikube/course-habits'),
+    ...named('simulation', 'tools/workstation/edit tools/minikube/minikube'),
   ],
-  kubeadm: named('simulation', 'tools/kubeadm/phases tools/node-tools/administrator tools/node-tools/guards'),
+  kubeadm: named('simulation', 'tools/kubeadm/commands/phases tools/node-tools/administrator tools/node-tools/guards tools/node-tools/systemctl/systemctl'),
   helm: named('simulation/tools/helm', 'real-template-and-lint releases'),
   terminal: [
-    ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim programs/real-programs real-errors'),
+    ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim real-errors real-bytes expand builtins/real-builtins'),
+    ...filesIn('simulation/os/shell/awk', 'simulation/os/shell/sed', 'simulation/os/shell/programs'),
     ...named('simulation', 'os/shell/terminal/terminal lab/api/files'),
   ],
   lifecycles: filesIn('simulation/kubernetes/lifecycle'),

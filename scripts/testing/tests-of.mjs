@@ -22,6 +22,7 @@ export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/s
  */
 const OTHER_SUITES = {
   'addons/metrics-server': ['scenarios'],
+  'cluster/shells': ['simulation/tools/node-tools/packages', 'simulation/tools/etcdctl'],
   'control-plane/apiserver': ['conformance/http', 'conformance/behaviours'],
   'control-plane/raft': ['vectors'],
   'kubernetes/api': ['simulation/control-plane/apiserver/real-requests'],

@@ -2,7 +2,6 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
-import { undoAfterTest } from '../../undo.ts';
 
 /** Everything that the lines below could change. */
 const STATE =
@@ -27,18 +26,6 @@ describe('the tools of a node', () => {
     'kubeadm=$(apt-cache madison kubeadm | cut -d"|" -f2 | tr -d " " | grep -vxF "$(dpkg -s kubeadm | sed -n "s/Version: //p")" | head -1)';
 
   it.each([
-    ['systemctl stop kubelet --bogus', "systemctl: unrecognized option '--bogus'"],
-    ['systemctl stop --dry-run kubelet; echo $?', '0'],
-    ['systemctl stop kubelet --help', 'systemctl [OPTIONS...]'],
-    ['systemctl stop kubelet ""', 'Failed to mangle name: Invalid argument'],
-    ['systemctl -H worker-2 stop kubelet', "--host isn't supported"],
-    ['systemctl --user stop kubelet', "--user isn't supported"],
-    ['systemctl disable --runtime kubelet', "--runtime isn't supported for disable"],
-    ['systemctl disable --now=false kubelet', "option '--now' doesn't allow an argument"],
-    ['systemctl reload kubelet', 'Job type reload is not applicable'],
-    ['systemctl daemon-reload kubelet', 'Too many arguments.'],
-    ['systemctl status kubelet -l --no-pag -o cat -n0', 'active (running)'],
-    ['service kubelet stop --dry-run', 'Usage: service'],
     [`apt-get install -sy --allow-downgrades ${upgrade}`, 'Inst kubeadm'],
     [`apt-get install -dy --allow-downgrades ${upgrade}`, 'download only mode'],
     [`apt-get install -y --allow-downgrades --assume-no ${upgrade}`, 'Abort.'],
@@ -76,12 +63,6 @@ describe('the tools of a node', () => {
   });
 
   it.each([
-    ['systemctl list-units --no-legend --type=swap', ''],
-    ['systemctl list-units --no-legend --state=dead "kube*"', ''],
-    ['systemctl list-units --no-legend -t service --state=running "kube*" | awk "{print \\$1}"', 'kubelet.service\n'],
-    ['systemctl list-unit-files --no-legend --state=disabled; echo $?', '1\n'],
-    ['systemctl list-unit-files --no-legend "*let.service"', 'kubelet.service enabled  enabled\n'],
-    ['systemctl --type=servce', "Unknown unit type or load state 'servce'.\nUse -t help to see a list of allowed values.\n"],
     ['ip -4 address | grep -c link/', '0\n'],
     ['ip -6 address; ip -6 route', ''],
     ['ip -4 -o address show lo', '1: lo    inet 127.0.0.1/8 scope host lo\\       valid_lft forever preferred_lft forever\n'],
@@ -119,13 +100,5 @@ describe('the tools of a node', () => {
     expect(await student.sh('cat c')).not.toContain('certificate-authority');
   });
 
-  it('answers only with its exit code when systemctl is quiet', async () => {
-    const line = 'for verb in is-active is-enabled is-failed; do systemctl -q $verb containerd; echo $?; done; systemctl -q is-active none';
-    expect((await student.run(onNode(line))).stdout).toBe('0\n0\n1\n');
-  });
 
-  it('leaves a stopped unit stopped at try-restart', async () => {
-    await undoAfterTest(student);
-    expect(await outputOf(onNode('systemctl stop kubelet; systemctl try-restart kubelet; systemctl is-active kubelet'))).toBe('inactive\n');
-  });
 });

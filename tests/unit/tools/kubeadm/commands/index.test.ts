@@ -38,4 +38,12 @@ describe('kubeadm', () => {
     expect(code).toBe(1);
     expect(text).toContain(error);
   });
+
+  it('reset asks, and keeps what there is unless the answer is yes', async () => {
+    const before = everyFile(site.machine.files);
+    const { code, text } = await site.run('reset', 'n\n');
+    expect(text).toContain('[reset] Are you sure you want to proceed? [y/N]: ');
+    expect(code).toBe(1);
+    expect(everyFile(site.machine.files)).toEqual(before);
+  });
 });

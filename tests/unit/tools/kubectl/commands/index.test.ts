@@ -5,31 +5,9 @@ import { createGeneratorBench } from './generator-bench.ts';
 import { createVerbBench } from './verb-bench.ts';
 
 const refusals: readonly (readonly [line: string, stderr: string])[] = [
-  [
-    'create configmap a --from-literal=a=b --from-env-file=env.txt',
-    'error: from-env-file cannot be combined with from-file or from-literal',
-  ],
-  ['create secret tls t --cert=app.conf --key=app.conf', 'error: tls: failed to find any PEM data in certificate input'],
-  ['create job j', 'error: either --image or --from must be specified'],
-  ['create job j --image=b --from=cronjob/c', 'error: either --image or --from must be specified'],
-  ['create job j --from=deploy/web', 'error: unknown object type *v1.Deployment'],
-  ['create quota q --hard=pods', 'error: Invalid argument syntax pods, expected <resource>=<value>'],
-  ['create role r --verb=get --resource=nope', `the server doesn't have a resource type "nope"`],
-  ['create clusterrolebinding b', 'error: required flag(s) "clusterrole" not set'],
-  ['create service externalname s', 'error: required flag(s) "external-name" not set'],
-  ['create', 'error: must specify one of -f and -k'],
-  ['create foo', "error: Unexpected args: [foo]\nSee 'kubectl create -h' for help and examples"],
   ['run p --image="BAD IMAGE"', 'error: Invalid image name "BAD IMAGE": invalid reference format'],
   ['run p --image=i --rm', "error: --rm should only be used for attached containers\nSee 'kubectl run -h' for help and examples"],
   ['run p --image=i --expose', "error: --port must be set when exposing a service\nSee 'kubectl run -h' for help and examples"],
-  ['set image deploy/web', 'error: at least one image update is required'],
-  ['set resources deploy web', 'error: you must specify an update to requests or limits (in the form of --requests/--limits)'],
-  [
-    'set resources deploy web --limits=cpu=x',
-    "error: quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'",
-  ],
-  ['set env deploy/web OLD=2 --overwrite=false', "error: deployments/web 'OLD' already has a value (1), and --overwrite is false"],
-  ['set subject rolebinding b', 'error: you must specify at least one value of user, group or serviceaccount'],
 ];
 
 describe('a generator refuses', () => {

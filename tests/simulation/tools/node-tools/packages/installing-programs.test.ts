@@ -1,7 +1,7 @@
 /** Two blank machines get their programs, one from apt and one from release URLs, and form a cluster. */
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
-import { step } from '../../step.ts';
+import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../../student.ts';
+import { step } from '../../../step.ts';
 
 let student: Student;
 beforeAll(async () => {

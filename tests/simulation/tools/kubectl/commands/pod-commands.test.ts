@@ -1,6 +1,6 @@
 /** Commands of a course against a pod: what they print and how they end, typed at the workstation of one shared cluster. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject, type Student } from '../../../student.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 

@@ -1,7 +1,7 @@
 /** Address rules as iptables-save shows kube-proxy's chains. */
 import { createCrypto, seededRandom, type ServiceRule } from '#host';
 import { describe, expect, it } from 'vitest';
-import { chainName, filterTable, natTable } from '../../../../src/tools/node-tools/proxy-rules/iptables-mode.ts';
+import { chainName, filterTable, natTable } from '../../../../../src/tools/node-tools/proxy-rules/iptables-mode.ts';
 
 const crypto = createCrypto(seededRandom('iptables'));
 const rule = (more: Partial<ServiceRule>): ServiceRule => ({

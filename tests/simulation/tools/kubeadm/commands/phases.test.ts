@@ -1,8 +1,8 @@
 /** The phases of reset, join and upgrade, one at a time, on a running cluster of three control plane nodes. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { voterNames } from '../../control-plane/etcd/members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
-import { step } from '../../step.ts';
+import { voterNames } from '../../../control-plane/etcd/members.ts';
+import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../../student.ts';
+import { step } from '../../../step.ts';
 
 const THIRD = 'control-plane-3';
 const ALL = ['control-plane-1', 'control-plane-2', THIRD];

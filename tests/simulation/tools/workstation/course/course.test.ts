@@ -3,8 +3,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withCourseVersion, type ClusterSpec } from '#spec';
 import { internalsOf, memoryStore } from '#lab';
 import { simulatedLab } from '#lab/simulated';
-import { prepared } from '../../student.ts';
-import { step } from '../../step.ts';
+import { prepared } from '../../../student.ts';
+import { step } from '../../../step.ts';
 
 const REPOSITORY = 'https://github.com/ada/shop';
 const FILES = {

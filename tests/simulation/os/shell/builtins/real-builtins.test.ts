@@ -1,0 +1,5 @@
+/** Replays what the real shells' builtins answered to generated command lines. */
+import { builtins } from '../../../../real/shell/builtins.ts';
+import { describeComparison } from '../replay-comparison.ts';
+
+describeComparison(builtins);

@@ -1,0 +1,5 @@
+/** Replays what the real grep answered to generated command lines. */
+import { grep } from '../../../../real/shell/grep.ts';
+import { describeComparison } from '../replay-comparison.ts';
+
+describeComparison(grep);

@@ -1,0 +1,5 @@
+/** Replays what the real sed answered to generated command lines. */
+import { sed } from '../../../../real/shell/sed.ts';
+import { describeComparison } from '../replay-comparison.ts';
+
+describeComparison(sed);

@@ -1,0 +1,20 @@
+/** Bare simulated machines, and a process to use them with. */
+import { type Machine, type Process, type Program } from '#host';
+import { createSimulation, type Simulation } from '#host/simulated';
+
+export const newSimulation = (seed = 'machine'): Simulation => createSimulation({ seed, turn: (callback) => void setImmediate(callback) });
+export const boot = (simulation: Simulation, name: string, last: number): Promise<Machine> =>
+  simulation.powerOn({ name, address: `10.0.0.${last}`, zone: 'zone-a' });
+
+/** A program that only hands its process out. */
+export function captive(): { program: Program; process: Promise<Process>; finish: (code: number) => void } {
+  let give: (process: Process) => void;
+  let finish: (code: number) => void = () => undefined;
+  const process = new Promise<Process>((resolve) => (give = resolve));
+  const program: Program = (given) => {
+    give(given);
+    return new Promise((resolve) => (finish = resolve));
+  };
+  return { program, process, finish: (code) => finish(code) };
+}
+

@@ -1,0 +1,4 @@
+/** The text filters, compared with what bash, dash or BusyBox and the real programs answered. */
+import { describeRecordedLines } from '../../recorded-lines.ts';
+
+describeRecordedLines(import.meta.dirname);

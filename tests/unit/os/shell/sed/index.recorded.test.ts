@@ -1,0 +1,4 @@
+/** sed, compared with what bash, dash or BusyBox and the real programs answered. */
+import { describeRecordedLines } from '../recorded-lines.ts';
+
+describeRecordedLines(import.meta.dirname);
