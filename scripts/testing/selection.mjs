@@ -72,7 +72,10 @@ export const SMOKE = Object.values({
     ...named('simulation/tools/kubectl', 'describe/real-describe printers/real-printers-and-apply-sets'),
     ...named('simulation', 'tools/workstation/edit tools/minikube/minikube'),
   ],
-  kubeadm: named('simulation', 'tools/kubeadm/commands/phases tools/node-tools/administrator tools/node-tools/guards tools/node-tools/systemctl/systemctl'),
+  kubeadm: named(
+    'simulation',
+    'tools/kubeadm/commands/phases tools/node-tools/administrator tools/node-tools/guards tools/node-tools/systemctl/systemctl',
+  ),
   helm: named('simulation/tools/helm', 'real-template-and-lint releases'),
   terminal: [
     ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim real-errors real-bytes expand builtins/real-builtins'),

@@ -28,8 +28,11 @@ const OTHER_SUITES = {
   'kubernetes/api': ['simulation/control-plane/apiserver/real-requests'],
   'kubernetes/apimachinery': ['conformance/http', 'simulation/control-plane/apiserver/real-requests'],
   lessons: ['lessons', 'practice'],
+  'os/host/snapshot': ['simulation/lab/snapshots', 'simulation/lab/storage/stored'],
   'tools/etcdctl': ['scenarios'],
   'tools/kubectl': ['scenarios'],
+  'tools/provisioning': ['simulation/cluster/one-pod', 'simulation/cluster/high-availability-external'],
+  'tools/provisioning/certificates': ['simulation/lab/faults/certificates'],
   'ui/i18n': ['gates/voice'],
   // A page test follows a user through several folders. It isn't split, because each part would have to boot a cluster.
   course: ['page/authoring'],

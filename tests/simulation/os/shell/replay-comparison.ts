@@ -4,13 +4,13 @@ import { findUnusedOptions, replayComparison } from '../../../real/shell/compare
 
 /** Defines the tests that replay what the real programs answered to a comparison's generated command lines. */
 export function describeComparison(comparison: Comparison): void {
-describe(comparison.name, { timeout: 60_000 }, () => {
-  it('gives the recorded answers', async () => {
-    expect(await replayComparison(comparison)).toEqual([]);
-  });
+  describe(comparison.name, { timeout: 60_000 }, () => {
+    it('gives the recorded answers', async () => {
+      expect(await replayComparison(comparison)).toEqual([]);
+    });
 
-  it('accepts no option that the generator leaves out', async () => {
-    expect(await findUnusedOptions(comparison)).toEqual([]);
+    it('accepts no option that the generator leaves out', async () => {
+      expect(await findUnusedOptions(comparison)).toEqual([]);
+    });
   });
-});
 }

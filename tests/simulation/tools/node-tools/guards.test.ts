@@ -99,6 +99,4 @@ describe('the tools of a node', () => {
     await student.sh('kubectl --kubeconfig c config set-cluster c --server=https://c --certificate-authority=""');
     expect(await student.sh('cat c')).not.toContain('certificate-authority');
   });
-
-
 });

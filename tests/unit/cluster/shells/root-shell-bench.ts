@@ -49,4 +49,3 @@ export async function rootShell() {
   };
   return { machine, run };
 }
-

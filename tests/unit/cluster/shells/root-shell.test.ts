@@ -24,7 +24,4 @@ describe('a root shell on a node', () => {
   it('knows the name of each program before their code is loaded', () => {
     expect(TOOL_NAMES.toSorted()).toEqual([...nodePrograms(services, new Map()).keys()].sort());
   });
-
-
-
 });

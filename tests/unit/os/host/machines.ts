@@ -1,5 +1,5 @@
 /** Bare simulated machines, and a process to use them with. */
-import { type Machine, type Process, type Program } from '#host';
+import type { Machine, Process, Program } from '#host';
 import { createSimulation, type Simulation } from '#host/simulated';
 
 export const newSimulation = (seed = 'machine'): Simulation => createSimulation({ seed, turn: (callback) => void setImmediate(callback) });
@@ -18,3 +18,9 @@ export function captive(): { program: Program; process: Promise<Process>; finish
   return { program, process, finish: (code) => finish(code) };
 }
 
+/** Starts a privileged process that does nothing by itself. */
+export function startProcess(simulation: Simulation, machine: Machine): Promise<Process> {
+  const { program, process } = captive();
+  machine.spawn(program, { name: 'server', privileged: true });
+  return simulation.settle(process, 100, 'the start');
+}

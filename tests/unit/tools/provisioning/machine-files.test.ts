@@ -4,20 +4,20 @@ import { provideMachineFiles } from '../../../../src/tools/provisioning/machine-
 import { rootShell } from '../../cluster/shells/root-shell-bench.ts';
 
 it.each([
-    ['. /etc/os-release; echo $ID $VERSION_ID', 'debian 12\n'],
-    ['grep -c ^processor /proc/cpuinfo; nproc', '4\n4\n'],
-    ['cat /proc/sys/net/ipv4/ip_forward', '1\n'],
+  ['. /etc/os-release; echo $ID $VERSION_ID', 'debian 12\n'],
+  ['grep -c ^processor /proc/cpuinfo; nproc', '4\n4\n'],
+  ['cat /proc/sys/net/ipv4/ip_forward', '1\n'],
 ])('%s', async (line, answer) => {
-const site = await rootShell();
-expect(await site.run(line)).toBe(answer);
+  const site = await rootShell();
+  expect(await site.run(line)).toBe(answer);
 });
 
-  it('applies the settings of /etc/sysctl.d at a boot, and leaves files that somebody changed', async () => {
-const site = await rootShell();
-    const { files, facts } = site.machine;
-    files.write('/etc/sysctl.d/zz-own.conf', '# ours\nnet.ipv4.ip_forward = 0\n');
-    files.write('/etc/crictl.yaml', 'timeout: 2\n');
-    provideMachineFiles(files, 'worker', facts);
-    expect(files.readText('/proc/sys/net/ipv4/ip_forward')).toBe('0\n');
-    expect(files.readText('/etc/crictl.yaml')).toBe('timeout: 2\n');
-  });
+it('applies the settings of /etc/sysctl.d at a boot, and leaves files that somebody changed', async () => {
+  const site = await rootShell();
+  const { files, facts } = site.machine;
+  files.write('/etc/sysctl.d/zz-own.conf', '# ours\nnet.ipv4.ip_forward = 0\n');
+  files.write('/etc/crictl.yaml', 'timeout: 2\n');
+  provideMachineFiles(files, 'worker', facts);
+  expect(files.readText('/proc/sys/net/ipv4/ip_forward')).toBe('0\n');
+  expect(files.readText('/etc/crictl.yaml')).toBe('timeout: 2\n');
+});

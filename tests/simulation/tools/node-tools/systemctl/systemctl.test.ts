@@ -7,15 +7,15 @@ import { undoAfterTest } from '../../../undo.ts';
 const STATE = 'systemctl show kubelet -p MainPID -p ActiveState; systemctl is-enabled kubelet';
 
 describe('systemctl', () => {
-let student: Student;
-const onNode = (line: string): string => `ssh worker-1 ${quoteForShell(line)}`;
-const outputOf = async (line: string): Promise<string> => student.sh(`{ ${line}; } 2>&1; true`);
+  let student: Student;
+  const onNode = (line: string): string => `ssh worker-1 ${quoteForShell(line)}`;
+  const outputOf = async (line: string): Promise<string> => student.sh(`{ ${line}; } 2>&1; true`);
 
-beforeAll(async () => {
-student = await resumedCluster('systemctl', { controlPlanes: 1, workers: 1 });
-}, BOOT_LIMIT_MS);
+  beforeAll(async () => {
+    student = await resumedCluster('systemctl', { controlPlanes: 1, workers: 1 });
+  }, BOOT_LIMIT_MS);
 
-it.each([
+  it.each([
     ['systemctl stop kubelet --bogus', "systemctl: unrecognized option '--bogus'"],
     ['systemctl stop --dry-run kubelet; echo $?', '0'],
     ['systemctl stop kubelet --help', 'systemctl [OPTIONS...]'],
@@ -28,22 +28,22 @@ it.each([
     ['systemctl daemon-reload kubelet', 'Too many arguments.'],
     ['systemctl status kubelet -l --no-pag -o cat -n0', 'active (running)'],
     ['service kubelet stop --dry-run', 'Usage: service'],
-])('%s changes nothing', async (line, text) => {
-const before = await student.sh(onNode(STATE));
-expect(await outputOf(onNode(line))).toContain(text);
-expect(await student.sh(onNode(STATE))).toBe(before);
-});
+  ])('%s changes nothing', async (line, text) => {
+    const before = await student.sh(onNode(STATE));
+    expect(await outputOf(onNode(line))).toContain(text);
+    expect(await student.sh(onNode(STATE))).toBe(before);
+  });
 
-it.each([
+  it.each([
     ['systemctl list-units --no-legend --type=swap', ''],
     ['systemctl list-units --no-legend --state=dead "kube*"', ''],
     ['systemctl list-units --no-legend -t service --state=running "kube*" | awk "{print \\$1}"', 'kubelet.service\n'],
     ['systemctl list-unit-files --no-legend --state=disabled; echo $?', '1\n'],
     ['systemctl list-unit-files --no-legend "*let.service"', 'kubelet.service enabled  enabled\n'],
     ['systemctl --type=servce', "Unknown unit type or load state 'servce'.\nUse -t help to see a list of allowed values.\n"],
-])('%s lists only what its options select', async (line, text) => {
-expect(await outputOf(onNode(line))).toBe(text);
-});
+  ])('%s lists only what its options select', async (line, text) => {
+    expect(await outputOf(onNode(line))).toBe(text);
+  });
 
   it('answers only with its exit code when systemctl is quiet', async () => {
     const line = 'for verb in is-active is-enabled is-failed; do systemctl -q $verb containerd; echo $?; done; systemctl -q is-active none';

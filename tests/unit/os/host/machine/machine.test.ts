@@ -182,11 +182,6 @@ describe('a dead machine', () => {
   });
 });
 
-
-
-
-
-
 it('a machine that runs as many processes as it can starts no more of them, and goes on', async () => {
   const simulation = newSimulation('many');
   const machine = await boot(simulation, 'a', 1);

@@ -23,7 +23,6 @@ it.each([
   expect((await bench.run(line)).stdout).toBe(stdout);
 });
 
-
 check([
   ['debug prints its input to standard error', "jq -n '{a: 1} | debug | .a'", '1\n', 0, '["DEBUG:",{"a":1}]\n'],
   ['debug prints each message, even if no result follows', "jq -n 'debug(1, 2) | empty'", '', 0, '["DEBUG:",1]\n["DEBUG:",2]\n'],

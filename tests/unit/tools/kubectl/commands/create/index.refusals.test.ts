@@ -17,6 +17,6 @@ it.each([
   ['create', 'error: must specify one of -f and -k'],
   ['create foo', "error: Unexpected args: [foo]\nSee 'kubectl create -h' for help and examples"],
 ])('refuses kubectl %s', async (line, stderr) => {
-const { bench } = await createGeneratorBench();
-expect(await bench.run(`cd ~ && kubectl ${line}`)).toEqual({ stdout: '', stderr: `${stderr}\n`, code: 1 });
+  const { bench } = await createGeneratorBench();
+  expect(await bench.run(`cd ~ && kubectl ${line}`)).toEqual({ stdout: '', stderr: `${stderr}\n`, code: 1 });
 });

@@ -11,6 +11,6 @@ it.each([
   ['set env deploy/web OLD=2 --overwrite=false', "error: deployments/web 'OLD' already has a value (1), and --overwrite is false"],
   ['set subject rolebinding b', 'error: you must specify at least one value of user, group or serviceaccount'],
 ])('refuses kubectl %s', async (line, stderr) => {
-const { bench } = await createGeneratorBench();
-expect(await bench.run(`cd ~ && kubectl ${line}`)).toEqual({ stdout: '', stderr: `${stderr}\n`, code: 1 });
+  const { bench } = await createGeneratorBench();
+  expect(await bench.run(`cd ~ && kubectl ${line}`)).toEqual({ stdout: '', stderr: `${stderr}\n`, code: 1 });
 });
