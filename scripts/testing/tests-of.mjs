@@ -61,8 +61,15 @@ const isWithin = (path, folder) => `${path}/`.startsWith(`${folder}/`);
 /** @type {(path: string) => string} Drops every extension, so `a/b.aspect.test.ts` and `a/b.svelte.ts` both become `a/b`. */
 const stemOf = (path) => path.replace(/\.[^/]*$/, '');
 
+/** @type {(files: string[], folder: string) => string[]} The files directly in `folder`, or else in the nearest folder above it that has any. */
+function nearest(files, folder) {
+  const found = files.filter((file) => posix.dirname(file) === folder);
+  const parent = posix.dirname(folder);
+  return found.length > 0 || parent in MIRRORS || folder in MIRRORS ? found : nearest(files, parent);
+}
+
 /**
- * A folder has all the tests under its path. A file has the tests of its own name, or else those in the nearest folder that has any.
+ * A folder has all the tests under its path. A file has the tests of its own name, or else those of the nearest folder in each mirror.
  *
  * @param {string} source A path from the repository's root, such as `src/node/kubelet/kubelet.ts`.
  * @returns {string[]}
@@ -70,16 +77,11 @@ const stemOf = (path) => path.replace(/\.[^/]*$/, '');
 export function testsOf(source) {
   const subject = source.replace(/^src\//, '');
   const files = filesIn('.');
-  const mirrored = Object.keys(MIRRORS).flatMap((top) =>
-    files.filter((file) => isWithin(file, top)).map((file) => ({ file, path: posix.relative(top, file) })),
-  );
-  /** @type {(matches: (path: string) => boolean) => string[]} */
-  const where = (matches) => mirrored.filter(({ path }) => matches(path)).map(({ file }) => file);
+  const paths = Object.keys(MIRRORS).map((top) => `${top}/${subject}`);
   const isFolder = statSync(join(root, source)).isDirectory();
-  let found = where((path) => (isFolder ? isWithin(path, subject) : stemOf(path) === stemOf(subject)));
-  if (found.length > 0 && !isFolder) return found;
-  for (let folder = posix.dirname(subject); found.length === 0 && folder !== '.'; folder = posix.dirname(folder))
-    found = where((path) => posix.dirname(path) === folder);
+  const own = paths.flatMap((path) => files.filter((file) => (isFolder ? isWithin(file, path) : stemOf(file) === stemOf(path))));
+  if (own.length > 0 && !isFolder) return own;
+  const found = own.length > 0 ? own : paths.flatMap((path) => nearest(files, posix.dirname(path)));
   const suites = Object.entries(OTHER_SUITES).flatMap(([folder, names]) =>
     isWithin(subject, folder) || isWithin(folder, subject) ? names : [],
   );

@@ -12,6 +12,12 @@ test('a file without such tests has those of the nearest folder', () => {
   expect(testsOf('src/spec')).toContain('tests/unit/spec/machine-plan.test.ts');
 });
 
+test('unit tests in a folder do not hide the simulations of the folder above', () => {
+  expect(testsOf('src/cluster/units/persistent-ssh-sessions.ts')).toEqual(
+    expect.arrayContaining(['tests/unit/cluster/units/lab-unit.test.ts', 'tests/simulation/cluster/one-pod.test.ts']),
+  );
+});
+
 test('a component also has its simulations, and the suites that are sorted by input', () => {
   const folders = testsOf('src/control-plane/raft').map((file) => file.split('/')[1]);
   expect(new Set(folders)).toEqual(new Set(['unit', 'simulation', 'vectors']));
