@@ -21,6 +21,7 @@ export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/s
  * @type {Record<string, string[]>}
  */
 const OTHER_SUITES = {
+  'addons/proxy': ['simulation/addons/ingress', 'simulation/addons/gateway'],
   'addons/metrics-server': ['scenarios'],
   'cluster/shells': ['simulation/tools/node-tools/packages', 'simulation/tools/etcdctl'],
   'control-plane/apiserver': ['conformance/http', 'conformance/behaviours'],
