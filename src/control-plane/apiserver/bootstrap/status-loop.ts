@@ -6,6 +6,7 @@ import { errorMessage } from '#stdlib';
 import type { Core } from '../core.ts';
 import { updateObject } from '../registry/update.ts';
 import { loopbackContext } from '../registry/write-context.ts';
+import type { WatchCache } from '../watch-cache/cache.ts';
 
 /** The polling interval. Polling picks up changes to dependencies that aren't watched. */
 const CHECK_INTERVAL_MS = 5_000;
@@ -41,7 +42,7 @@ export async function writeCondition(
 export function startStatusLoop(core: Core, name: string, kinds: readonly Kind[], check: () => Promise<unknown>): { stop(): void } {
   let isChecking = false;
   let cancelSettling: Stop | undefined;
-  const followed = new Set<Kind>();
+  let watched: readonly WatchCache[] | undefined;
   const run = async (): Promise<void> => {
     if (isChecking) return;
     isChecking = true;
@@ -57,10 +58,12 @@ export function startStatusLoop(core: Core, name: string, kinds: readonly Kind[]
     cancelSettling?.();
     cancelSettling = core.clock.after(SETTLE_MS, () => void run());
   };
+  // A cache keeps its watchers when it relists, and the next poll picks up what changed meanwhile.
+  const watcher = { scope: {}, onChange, onProgress: () => undefined, onEnd: () => undefined };
   const stopChecks = core.clock.every(CHECK_INTERVAL_MS, () => {
-    for (const kind of kinds.filter((each) => !followed.has(each))) {
-      followed.add(kind);
-      core.caches.of(kind).addWatcher({ scope: {}, onChange, onProgress: () => undefined, onEnd: () => followed.delete(kind) });
+    if (!watched) {
+      watched = kinds.map((kind) => core.caches.of(kind));
+      for (const cache of watched) cache.addWatcher(watcher);
     }
     void run();
   });
@@ -68,6 +71,7 @@ export function startStatusLoop(core: Core, name: string, kinds: readonly Kind[]
     stop() {
       stopChecks();
       cancelSettling?.();
+      for (const cache of watched ?? []) cache.removeWatcher(watcher);
     },
   };
 }

@@ -17,7 +17,7 @@ export interface Watcher {
   onChange(change: Change): void;
   /** Called when there are no further changes up to this revision. */
   onProgress(revision: number): void;
-  /** Called when the cache closes the watcher, because it has to relist or is shutting down. */
+  /** Called when the cache has relisted or is shutting down. The watcher stays registered until it's removed. */
   onEnd(): void;
 }
 

@@ -14,8 +14,22 @@ it('checks every five seconds and once after a burst of changes, until it stops'
   await lab.clock.advance(5_000);
   await post(lab, nodes, { metadata: { name: 'c' } });
   loop.stop();
+  await post(lab, nodes, { metadata: { name: 'd' } });
   await lab.clock.advance(5_000);
-  expect([checkedMs, lab.server.core.caches.of(kind).watcherCount]).toEqual([[5_000, 5_100, 10_000], 1]);
+  expect([checkedMs, lab.server.core.caches.of(kind).watcherCount]).toEqual([[5_000, 5_100, 10_000], 0]);
+});
+
+it('keeps its one watcher when the cache relists', async () => {
+  const [lab, checkedMs] = [await startBareLab(), [] as number[]];
+  startStatusLoop(lab.server.core, 'test', [kind], async () => checkedMs.push(lab.clock.monotonicMs()));
+  await lab.clock.advance(5_000);
+  lab.etcd.breakWatches();
+  await post(lab, nodes, { metadata: { name: 'a' } });
+  await lab.etcd.compact(lab.etcd.revision);
+  await lab.clock.advance(6_000);
+  await post(lab, nodes, { metadata: { name: 'b' } });
+  await lab.clock.advance(100);
+  expect([checkedMs, lab.server.core.caches.of(kind).watcherCount]).toEqual([[5_000, 10_000, 11_100], 1]);
 });
 
 it('logs a failed check, and never runs two at once', async () => {
