@@ -24,3 +24,8 @@ export function parseGroupVersion(apiVersion: string): GroupVersion {
 export function formatGroupResource(resource: GroupResource): string {
   return resource.group ? `${resource.resource}.${resource.group}` : resource.resource;
 }
+
+/** Formats a type as Go's GroupVersionKind does: "apps/v1, Kind=Deployment", or "/v1, Kind=Pod" in the core group. */
+export function formatGroupVersionKind(apiVersion: string, kind: string): string {
+  return `${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`;
+}

@@ -18,6 +18,7 @@ import {
   unionOf,
   type FieldSet,
 } from './field-set.ts';
+import { formatGroupVersionKind } from './group-version.ts';
 import { fieldsOfLastApplied, updateLastApplied } from './last-applied.ts';
 import type { KubeObject, ManagedFieldsEntry } from './meta.ts';
 import { applyConflict, badRequest, failure, type StatusCause } from './status.ts';
@@ -198,7 +199,7 @@ function conflictError(conflicts: readonly { owner: Owner; paths: string[] }[]):
 
 /** Names an object as the errors of server-side apply do: "default/web; apps/v1, Kind=Deployment". */
 export function describeApplied({ apiVersion, kind, metadata: { namespace = '', name = '' } }: KubeObject): string {
-  return `${namespace}/${name}; ${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`;
+  return `${namespace}/${name}; ${formatGroupVersionKind(apiVersion, kind)}`;
 }
 
 function checkApplied(applied: KubeObject, schema: FieldSchema): void {

@@ -1,6 +1,13 @@
 /** Evaluates one ValidatingAdmissionPolicy and binding against a write. */
 import { apiVersionOf, storageKey, type ValidatingAdmissionPolicy, type ValidatingAdmissionPolicyBinding } from '#api';
-import { CelError, compileCel, selectorFromLabelSelector, type KubeObject, type LabelSelector } from '#apimachinery';
+import {
+  CelError,
+  compileCel,
+  formatGroupVersionKind,
+  selectorFromLabelSelector,
+  type KubeObject,
+  type LabelSelector,
+} from '#apimachinery';
 import { type Regexps, loadRegexps } from '#stdlib';
 import type { AdmissionAttributes } from '../admission/chain.ts';
 import type { Core } from '../core.ts';
@@ -64,7 +71,10 @@ async function paramsOf(
   const reference = binding.spec?.paramRef;
   if (!paramKind || !reference) return undefined;
   const kind = core.served.all.find((each) => each.kind === paramKind.kind && apiVersionOf(each) === paramKind.apiVersion);
-  if (!kind) throw new CelError(`failed to find resource referenced by paramKind: '${paramKind.apiVersion}, Kind=${paramKind.kind}'`);
+  if (!kind)
+    throw new CelError(
+      `failed to find resource referenced by paramKind: '${formatGroupVersionKind(paramKind.apiVersion ?? '', paramKind.kind ?? '')}'`,
+    );
   const namespace = kind.scope === 'Namespaced' ? (reference.namespace ?? attributes.namespace) : '';
   if (reference.name) {
     const stored = await core.store.get(kind, storageKey(kind, reference.name, namespace));

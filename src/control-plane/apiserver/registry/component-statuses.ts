@@ -47,7 +47,7 @@ const objectOf = async (core: Core, name: string): Promise<KubeObject> =>
 export async function serveComponentStatuses(core: Core, exchange: Exchange, kind: Kind): Promise<ObjectReply | ListResult> {
   const { name } = exchange.info;
   if (name) {
-    if (!names.includes(name)) throw notFound({ group: '', resource: kind.plural }, name);
+    if (!names.includes(name)) throw notFound({ group: '', resource: 'componentstatus' }, name);
     return objectReply(200, await objectOf(core, name), kind);
   }
   const objects = await Promise.all(names.map((each) => objectOf(core, each)));

@@ -13,6 +13,7 @@ import {
   duplicateFieldText,
   failure,
   fieldsOf,
+  formatGroupVersionKind,
   formatJson,
   goMapText,
   invalid,
@@ -218,7 +219,7 @@ export function checkApplyRequest(exchange: Exchange, kind: Kind, value: unknown
     throw badRequest('error decoding YAML: the patch must be an object');
   }
   if (applied.apiVersion !== apiVersionOf(kind) || applied.kind !== kind.kind) {
-    throw badRequest(`invalid object type: ${applied.apiVersion ?? ''}, Kind=${applied.kind ?? ''}`);
+    throw badRequest(`invalid object type: ${formatGroupVersionKind(String(applied.apiVersion ?? ''), applied.kind ?? '')}`);
   }
   applied.metadata.name ||= name;
   checkIdentity(applied, name, namespace);

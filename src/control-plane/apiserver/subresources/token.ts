@@ -1,6 +1,6 @@
 /** serviceaccounts/token (TokenRequest): signs a token for a service account, bound to a pod, secret or node if asked. */
 import { kindByGroupKind, storageKey, type Kind, type Pod } from '#api';
-import { badRequest, conflict, formatTime, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
+import { badRequest, conflict, formatGroupVersionKind, formatTime, invalid, invalidObject, notFound, type KubeObject } from '#apimachinery';
 import { signToken } from '#client';
 import { randomUid } from '#host';
 import { refusalWarning } from '#releases';
@@ -66,7 +66,7 @@ async function boundTo(
   if (!reference) return {};
   const { apiVersion = '', kind = '', name = '' } = reference;
   if (apiVersion.includes('/') || !['Pod', 'Secret', 'Node'].includes(kind))
-    throw badRequest(`cannot bind token to object of type ${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`);
+    throw badRequest(`cannot bind token to object of type ${formatGroupVersionKind(apiVersion, kind)}`);
   const object = await readStored(core, kind, kind === 'Node' ? '' : namespace, name);
   if (!object) throw notFound({ group: '', resource: `${kind.toLowerCase()}s` }, name);
   const bound = checkUid(object, reference);

@@ -1,5 +1,5 @@
 /** The cluster data that templates can read: `.Capabilities` and the `lookup` function. */
-import { isNotFound } from '#apimachinery';
+import { formatGroupVersionKind, isNotFound } from '#apimachinery';
 import { apiVersionOfResource, pathOf, type Session } from '#kubectl';
 import type { Values } from '../chart/chart.ts';
 import { HelmError, type Invocation } from '../command.ts';
@@ -36,7 +36,7 @@ export function clusterLookup(
   return async (apiVersion, kind, namespace, name) => {
     const { session } = invocation;
     if (!(await session.discovery.groupVersions()).includes(apiVersion)) {
-      const what = `${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`;
+      const what = formatGroupVersionKind(apiVersion, kind);
       throw new HelmError(`unable to get apiresource from unstructured: ${what}: the server could not find the requested resource`);
     }
     const api = (await session.discovery.resources()).find((one) => one.kind === kind && apiVersionOfResource(one) === apiVersion);

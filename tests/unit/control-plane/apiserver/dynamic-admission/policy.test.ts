@@ -71,7 +71,7 @@ it.each([
     'Fail',
     ['failed to configure binding: no params found for policy binding with `Deny` parameterNotFoundAction'],
   ],
-  ['Thing', { name: 'a' }, 'Fail', [expect.stringContaining("failed to find resource referenced by paramKind: 'v1, Kind=Thing'")]],
+  ['Thing', { name: 'a' }, 'Fail', [expect.stringContaining("failed to find resource referenced by paramKind: '/v1, Kind=Thing'")]],
 ])('runs once for each %s that %j selects, with the failurePolicy %s', async (kind, paramRef, failurePolicy, messages) => {
   const spec = { ...failing({ messageExpression: 'params.metadata.name' }), paramKind: { apiVersion: 'v1', kind }, failurePolicy };
   expect(await messagesOf(spec, paramRef)).toEqual(messages);

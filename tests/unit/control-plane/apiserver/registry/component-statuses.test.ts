@@ -7,7 +7,7 @@ const path = '/api/v1/componentstatuses';
 it('reports a component that passes its health check', async () => {
   const lab = await startLab({ started: false, server: { probe: async () => ({ status: 200, text: 'ok' }) } });
   expect((await lab.ask({ path: `${path}/scheduler` })).json.conditions).toEqual([{ type: 'Healthy', status: 'True', message: 'ok' }]);
-  expect(failureOf(await lab.ask({ path: `${path}/kubelet` }))).toBe('404 componentstatuses "kubelet" not found');
+  expect(failureOf(await lab.ask({ path: `${path}/kubelet` }))).toBe('404 componentstatus "kubelet" not found');
 });
 
 it('says why each component is unhealthy', async () => {
