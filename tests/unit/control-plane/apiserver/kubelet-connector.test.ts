@@ -2,16 +2,14 @@ import { expect, it } from 'vitest';
 import { listenHttp } from '#host';
 import { createAuthority, issue } from '#kubeadm';
 import { createKubeletConnector, probeComponent } from '../../../../src/control-plane/apiserver/kubelet-connector.ts';
-import { createTestSimulation } from '../../create-test-simulation.ts';
-import { startProcess } from './lab/simulated-process.ts';
+import { startProcess } from './lab/process.ts';
 
 /** Starts a server on port 10250 that responds with the client's name and port. */
 async function startKubelet() {
-  const simulation = createTestSimulation('kubelet');
-  const process = await startProcess(simulation);
+  const { simulation, process } = await startProcess([]);
   const { crypto, clock, network } = process;
   const ca = createAuthority(crypto, clock.wallMs(), 'ca');
-  const identity = issue(crypto, clock.wallMs(), ca, { commonName: 'apiserver', usages: [], ipAddresses: ['10.0.0.1'] });
+  const identity = issue(crypto, clock.wallMs(), ca, { commonName: 'apiserver', usages: [], ipAddresses: ['10.0.0.11'] });
   await listenHttp(
     network,
     10250,
@@ -25,7 +23,7 @@ async function startKubelet() {
     return (port = 10250) =>
       settle(
         connector
-          .request('10.0.0.1', port, { method: 'GET', path: '/', headers: [] }, new AbortController().signal)
+          .request('10.0.0.11', port, { method: 'GET', path: '/', headers: [] }, new AbortController().signal)
           .then((answer) => answer.text()),
       );
   };

@@ -1,11 +1,10 @@
 import { expect, it } from 'vitest';
 import type { Process } from '#host';
 import { auditLog } from '../../../../../src/control-plane/apiserver/audit/log.ts';
-import { createTestSimulation } from '../../../create-test-simulation.ts';
-import { startProcess } from '../lab/simulated-process.ts';
+import { startProcess } from '../lab/process.ts';
 
 async function openLog(path: string, limits = { maxSizeMb: 0, maxBackups: 0 }) {
-  const { files } = await startProcess(createTestSimulation('audit'));
+  const { files } = (await startProcess([])).process;
   const output: string[] = [];
   let seconds = 0;
   const process = {
