@@ -61,7 +61,7 @@ function deletionProblem(claim: PersistentVolumeClaim, matches: Matches | undefi
   return `failed to check ${subject}: could not find v1.PersistentVolumeClaim "${objectKey(claim)}"`;
 }
 
-export function volumeBinding({ client, storage: { claims, volumes, classes, waitForClaims: untilClaims } }: Handle): Plugin {
+export function volumeBinding({ client, storage: { claims, volumes, classes, waitForClaims } }: Handle): Plugin {
   const claimsOf = (pod: Pod): PersistentVolumeClaim[] =>
     claimNamesOf(pod).flatMap((name) => claims.get(`${pod.metadata.namespace ?? ''}/${name}`) ?? []);
   const isDelayed = ({ spec }: PersistentVolumeClaim): boolean =>
@@ -109,7 +109,7 @@ export function volumeBinding({ client, storage: { claims, volumes, classes, wai
         return { code: 'Error', reasons: [errorMessage(error)] };
       }
       const findDeleted = (): PersistentVolumeClaim | undefined => open.find((claim) => !claims.get(objectKey(claim)));
-      const isDone = await untilClaims(() => findDeleted() !== undefined || claimsOf(pod).every(isBound), BIND_TIMEOUT_MS);
+      const isDone = await waitForClaims(() => findDeleted() !== undefined || claimsOf(pod).every(isBound), BIND_TIMEOUT_MS);
       const deleted = findDeleted();
       if (isDone && !deleted) return undefined;
       return { code: 'Error', reasons: [`binding volumes: ${deleted ? deletionProblem(deleted, matches) : 'context deadline exceeded'}`] };

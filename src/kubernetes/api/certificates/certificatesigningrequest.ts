@@ -96,7 +96,7 @@ function certificateErrors({ status }: CertificateSigningRequest): FieldError[] 
   const why = [
     ...(foreign ? [`only CERTIFICATE PEM blocks are allowed, found ${JSON.stringify(foreign.type)}`] : []),
     ...(blocks.some(({ hasHeaders }) => hasHeaders) ? ['no PEM block headers are permitted'] : []),
-    ...(blocks.some(({ isAsn1Sequence: isStructured }) => !isStructured) ? ['x509: malformed certificate'] : []),
+    ...(blocks.some(({ isAsn1Sequence }) => !isAsn1Sequence) ? ['x509: malformed certificate'] : []),
     ...(blocks.length === 0 ? ['must contain at least one CERTIFICATE PEM block'] : []),
   ];
   return why.slice(0, 1).map((text) => invalid(path('status', 'certificate'), '<certificate data>', text));

@@ -88,9 +88,9 @@ function fill(into: Record<string, unknown>, bytes: Uint8Array, node: SchemaNode
   for (const { number, value } of wireFields(bytes)) {
     const entry = layout.find((each) => each.number === number);
     if (!entry) continue;
-    const { field: name, isEmbedded: isPart } = entry;
-    if (isPart) fill(into, asBytes(value), node, name);
-    const field = isPart ? undefined : node.field(name);
+    const { field: name, isEmbedded } = entry;
+    if (isEmbedded) fill(into, asBytes(value), node, name);
+    const field = isEmbedded ? undefined : node.field(name);
     if (!field) continue;
     if (field.type === 'list' && field.items) {
       const list = (into[name] ??= []) as unknown[];

@@ -139,8 +139,8 @@ function addValue(to: Message, number: number, value: unknown, node: SchemaNode)
 }
 
 function addStruct(to: Message, object: Fields, node: SchemaNode, type = node.structName): void {
-  for (const { number, field, isEmbedded: isPart } of layoutOf(type)) {
-    if (isPart) to.message(number, (message) => addStruct(message, object, node, field));
+  for (const { number, field, isEmbedded } of layoutOf(type)) {
+    if (isEmbedded) to.message(number, (message) => addStruct(message, object, node, field));
     else {
       const schema = node.field(field);
       if (schema) addValue(to, number, object[field], schema);

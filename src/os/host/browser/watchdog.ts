@@ -38,11 +38,9 @@ interface Watched {
   benchmarkRuns: number;
 }
 
-const isSilent = ({ silentRounds, benchmarkRuns: piecesDone }: Watched): boolean =>
-  silentRounds >= ROUNDS.report && piecesDone >= BENCHMARK_RUNS;
+const isSilent = ({ silentRounds, benchmarkRuns }: Watched): boolean => silentRounds >= ROUNDS.report && benchmarkRuns >= BENCHMARK_RUNS;
 
-const needsWork = ({ silentRounds, benchmarkRuns: piecesDone }: Watched): boolean =>
-  silentRounds >= ROUNDS.suspect && piecesDone < BENCHMARK_RUNS;
+const needsWork = ({ silentRounds, benchmarkRuns }: Watched): boolean => silentRounds >= ROUNDS.suspect && benchmarkRuns < BENCHMARK_RUNS;
 
 /** Creates the watchdog. Its timer runs only while it has workers to watch. */
 export function createWatchdog({ after, work, report }: WatchdogOptions): Watchdog {

@@ -75,7 +75,7 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
   const client = (): RestClient =>
     (made ??= clientOf(process, flags, verb === 'node' && !process.files.stat(ADMIN_CONF) ? KUBELET_CONF : ADMIN_CONF));
   let read: ClusterConfiguration | undefined;
-  const present = async (): Promise<ClusterConfiguration> => {
+  const currentCluster = async (): Promise<ClusterConfiguration> => {
     if (read) return read;
     if (verb !== 'diff') await process.stdout.write(readingConfigurationMessage(process, 'upgrade'));
     read = await readConfiguration(client());
@@ -100,7 +100,7 @@ export function planUpgrade({ process, flags, args, timeouts }: Invocation, verb
     version,
     skipPhases: settings.skipPhases ?? [],
     client,
-    currentCluster: present,
-    cluster: async () => ({ ...(await present()), ...(version && { kubernetesVersion: version }) }),
+    currentCluster,
+    cluster: async () => ({ ...(await currentCluster()), ...(version && { kubernetesVersion: version }) }),
   };
 }

@@ -20,7 +20,7 @@ const CLIENT_FIELDS: Readonly<Record<string, string>> = {
 };
 
 const fieldsOf = (struct: string): string[] =>
-  layoutOf(struct).flatMap(({ field, isEmbedded: isPart }) => (isPart ? fieldsOf(field) : [field]));
+  layoutOf(struct).flatMap(({ field, isEmbedded }) => (isEmbedded ? fieldsOf(field) : [field]));
 
 function structOrder(node: SchemaNode | undefined): KeyOrder {
   if (node?.items) return structOrder(node.items);
