@@ -25,8 +25,7 @@ export function bootstrapTokenUser(caches: WatchCaches, token: string, nowMs: nu
   if (value('usage-bootstrap-authentication') !== 'true') return undefined;
   const expiration = value('expiration');
   if (expiration && !((maybeParseTime(expiration) ?? 0) > nowMs)) return undefined;
-  const extraGroups = value('auth-extra-groups')
-    .split(',')
-    .filter((group) => groupForm.test(group));
+  const extraGroups = value('auth-extra-groups') ? value('auth-extra-groups').split(',') : [];
+  if (!extraGroups.every((group) => groupForm.test(group))) return undefined;
   return { name: `system:bootstrap:${id}`, groups: ['system:bootstrappers', ...extraGroups] };
 }

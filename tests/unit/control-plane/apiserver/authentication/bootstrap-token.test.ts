@@ -29,6 +29,7 @@ it.each<[string, ...Parameters<typeof userOf>]>([
   ["isn't for authentication", { 'usage-bootstrap-authentication': 'false' }],
   ['has expired', { expiration: NOW }],
   ['has an invalid expiration', { expiration: 'tomorrow' }],
+  ['has an invalid group', { 'auth-extra-groups': 'system:bootstrappers:a,developers' }],
   ['is being deleted', {}, { deletionTimestamp: NOW }],
   ['is in another namespace', {}, { namespace: 'default' }],
   ['has another type', {}, {}, 'Opaque'],
