@@ -1,8 +1,9 @@
 /** Applies a namespace's Pod Security Standard to pods, workloads and changes to the namespace itself. */
 import { kindByGroupKind, type Namespace, type Pod, type PodSpec, type PodTemplateSpec } from '#api';
-import { invalidObject } from '#apimachinery';
+import { deepEqual, invalidObject, type KubeObject } from '#apimachinery';
 import { releaseNamed, removalWarning } from '#releases';
 import type { Core } from '../core.ts';
+import { allContainers } from './containers.ts';
 import { detailText, levels, levelText, policyOf, violations, type LevelVersion } from './policy.ts';
 import { targetsResource, refuse, type AdmissionAttributes } from '../admission/plugin.ts';
 
@@ -88,12 +89,20 @@ function checkNamespace(core: Core, attributes: AdmissionAttributes): void {
     for (const text of existingPodWarnings(core, namespace.metadata.name, policy.enforce)) attributes.warnings.add(text);
 }
 
+function imagesOf(pod: KubeObject | undefined): unknown[] {
+  const spec = (pod as Pod | undefined)?.spec;
+  return spec ? allContainers(spec).map(({ image }) => image) : [];
+}
+
 /** Enforces the Pod Security Standard for one write. `labels` are those of the object's namespace. */
 export function checkPodSecurity(core: Core, attributes: AdmissionAttributes, labels: Record<string, string>): void {
-  const { operation, kind, subresource } = attributes;
+  const { kind, subresource, object, old } = attributes;
   if (targetsResource(attributes, '', 'namespaces')) return checkNamespace(core, attributes);
-  // An existing pod is only checked again when its ephemeral containers change.
-  const isNewContent = operation === 'CREATE' ? subresource === '' : subresource === 'ephemeralcontainers';
-  if (kind === pods) return isNewContent ? checkPod(core, attributes, labels) : undefined;
+  if (kind === pods) {
+    // An existing pod is only checked again when an image changes or an ephemeral container is added.
+    if (['', 'ephemeralcontainers'].includes(subresource) && !deepEqual(imagesOf(object), imagesOf(old)))
+      checkPod(core, attributes, labels);
+    return;
+  }
   if (subresource === '' && workloads[kind.group]?.includes(kind.plural)) checkWorkload(core, attributes, labels);
 }

@@ -10,12 +10,16 @@ const namespace = (labels: Record<string, string>) =>
     labels: Object.fromEntries(Object.entries(labels).map(([key, value]) => [`pod-security.kubernetes.io/${key}`, value])),
   });
 const object = pod({ hostPID: true });
+const debugged = pod({ hostPID: true, ephemeralContainers: [{ name: 'debug', image: 'busybox' }] });
+const upgraded = pod({ hostPID: true, containers: [{ name: 'app', image: 'nginx:1.29' }] });
 const template = { spec: { hostPID: true, containers: [] } };
 const problem = 'PodSecurity "baseline:latest": host namespaces (hostPID=true)';
 
 it.each([
   ['a new pod', { object }, `violates ${problem}`],
-  ['new ephemeral containers', { object, old: object, subresource: 'ephemeralcontainers' }, `violates ${problem}`],
+  ['new ephemeral containers', { object: debugged, old: object, subresource: 'ephemeralcontainers' }, `violates ${problem}`],
+  ['a changed image', { object: upgraded, old: object }, `violates ${problem}`],
+  ['a status update', { object: upgraded, old: object, subresource: 'status' }, undefined],
   ['a pod that complies', { object: pod() }, undefined],
   ['a pod without a spec', { object: make('Pod', 'web') }, undefined],
   ['an update that changes no container', { object, old: object }, undefined],
