@@ -9,6 +9,8 @@ export interface AdmissionAttributes {
   /** The kind of the resource (of the parent for subresources). */
   readonly kind: Kind;
   readonly subresource: string;
+  /** The kind of `object`, if the subresource has its own, such as Binding. */
+  readonly objectKind?: Kind;
   readonly namespace: string;
   /** The object's name, or '' if it has yet to be generated from generateName. */
   readonly name: string;

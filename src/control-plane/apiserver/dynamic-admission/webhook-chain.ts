@@ -105,7 +105,7 @@ async function invokeWebhook(
 
 /** Applies a webhook's patch in place, and returns whether the object changed. */
 function applyWebhookPatch(
-  { kind, object }: AdmissionAttributes,
+  { kind, objectKind = kind, object }: AdmissionAttributes,
   { name }: MutatingWebhook,
   { patch }: WebhookAnswer,
   release: Release,
@@ -126,7 +126,7 @@ function applyWebhookPatch(
       );
     }
   }
-  const made = applyDefaults(kind, decodeObject(kind, patched, release).object, release) as KubeObject;
+  const made = applyDefaults(objectKind, decodeObject(objectKind, patched, release).object, release) as KubeObject;
   if (deepEqual(made, object)) return false;
   const target = object as unknown as Record<string, unknown>;
   for (const key of Object.keys(target)) delete target[key];

@@ -67,11 +67,11 @@ export async function serveBinding(core: Core, exchange: Exchange, kind: Kind): 
   placeInNamespace(bindingKind, binding, namespace);
   const podName = name || binding.metadata.name;
   if (name && binding.metadata.name !== name) throw badRequest('name in URL does not match name in Binding object');
-  checkBinding(binding);
   const attributes: AdmissionAttributes = {
     operation: 'CREATE',
     kind,
     subresource: 'binding',
+    objectKind: bindingKind,
     namespace,
     name: podName,
     object: binding,
@@ -82,6 +82,7 @@ export async function serveBinding(core: Core, exchange: Exchange, kind: Kind): 
     warnings: exchange.warnings,
   };
   await admitMutating(core, attributes);
+  checkBinding(binding);
   await admitValidating(core, attributes);
   const key = storageKey(kind, podName, namespace);
   const decide = async (current: Stored | undefined): Promise<UpdateDecision> => {

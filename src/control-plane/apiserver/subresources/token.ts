@@ -92,7 +92,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   const options = readWriteOptions(exchange, 'CreateOptions');
   const request = (await decodeBody(exchange, tokenRequestKind, options.fieldValidation)) as TokenRequest;
   placeInNamespace(tokenRequestKind, request, namespace);
-  const seconds = (request.spec.expirationSeconds ??= EXPIRATION_DEFAULT_SECONDS);
+  request.spec.expirationSeconds ??= EXPIRATION_DEFAULT_SECONDS;
   const metadata = metadataWithManagedFields(request, exchange, options.manager);
   if (metadata.name && metadata.name !== name)
     throw invalidObject(tokenRequestKind, name, [
@@ -102,6 +102,7 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
     operation: 'CREATE',
     kind,
     subresource: 'token',
+    objectKind: tokenRequestKind,
     namespace,
     name,
     object: request,
@@ -113,6 +114,8 @@ export async function serveToken(core: Core, exchange: Exchange, kind: Kind): Pr
   };
   await admitMutating(core, attributes);
   await admitValidating(core, attributes);
+  // A webhook may have changed or removed it.
+  const seconds = request.spec.expirationSeconds ?? EXPIRATION_DEFAULT_SECONDS;
   checkExpiration(seconds);
   // Read both at once, so that etcd confirms the reads in one quorum round trip. `allSettled` lets an error about the account be reported
   // first.

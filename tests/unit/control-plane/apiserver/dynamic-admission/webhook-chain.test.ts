@@ -3,7 +3,7 @@ import type { KubeObject } from '#apimachinery';
 import { mutatingWebhooks, validatingWebhooks } from '../../../../../src/control-plane/apiserver/admission/webhooks.ts';
 import { type Write, runPlugin } from '../admission/bench.ts';
 import { patchOf, webhook, webhookServer } from './fixtures.ts';
-import { make, pod } from '../lab/objects.ts';
+import { labWithObjects, make, pod } from '../lab/objects.ts';
 
 const object = make('ConfigMap', 'a', { data: { a: '1' } });
 const setting = (value: string) => patchOf({ op: 'add', path: '/data/b', value });
@@ -128,4 +128,37 @@ it('reinvokes the built-in plugins after a patch, and then the webhook that made
     object: make('PersistentVolume', 'data'),
   });
   expect([outcome.called, outcome.object?.metadata.finalizers]).toEqual(['a a', ['kubernetes.io/pv-protection']]);
+});
+
+describe('a patch to the body of a subresource', () => {
+  async function post(path: string, body: object, operation: object) {
+    const rules = [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['*/*'] }];
+    const configuration = make('MutatingWebhookConfiguration', 'hooks', { webhooks: [webhook('a', { rules })] });
+    const { connect } = webhookServer(() => patchOf(operation));
+    const lab = await labWithObjects([configuration, pod(), make('ServiceAccount', 'robot')], { connect });
+    const { json } = await lab.ask({ method: 'POST', path: `/api/v1/namespaces/default/${path}`, body });
+    return { json, lab };
+  }
+  const binding = { metadata: { name: 'web' }, target: { name: 'a' } };
+
+  it("changes a Binding's node", async () => {
+    const { lab } = await post('pods/web/binding', binding, { op: 'replace', path: '/target/name', value: 'b' });
+    expect(await lab.read(pod())).toHaveProperty('spec.nodeName', 'b');
+  });
+
+  it('is refused if it makes a Binding invalid', async () => {
+    const { json } = await post('pods/web/binding', binding, { op: 'remove', path: '/target' });
+    expect(json.message).toBe('target.name: Required value');
+  });
+
+  it.each([
+    [
+      { op: 'replace', path: '/spec/expirationSeconds', value: 600 },
+      { audiences: ['vault'], expirationSeconds: 600 },
+    ],
+    [{ op: 'remove', path: '/spec' }, { expirationSeconds: 3600 }],
+  ])('changes a TokenRequest: %j', async (operation, spec) => {
+    const { json } = await post('serviceaccounts/robot/token', { spec: { audiences: ['vault'], expirationSeconds: 900 } }, operation);
+    expect(json.spec).toMatchObject(spec);
+  });
 });
