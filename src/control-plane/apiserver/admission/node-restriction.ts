@@ -55,7 +55,8 @@ function validatePod(attributes: AdmissionAttributes, node: string): void {
       throw refuse(attributes, `node "${node}" can only delete pods with spec.nodeName set to itself`);
     return;
   }
-  if (attributes.subresource !== 'status') throw refuse(attributes, `node "${node}" can only update pod status`);
+  if (attributes.subresource !== 'status')
+    throw refuse(attributes, `unexpected operation "${attributes.operation}", node "${node}" can only create and delete mirror pods`);
   if (old?.spec?.nodeName !== node)
     throw refuse(attributes, `node "${node}" can only update pod status for pods with spec.nodeName set to itself`);
   if (!deepEqual(old.metadata.labels ?? {}, (attributes.object as Pod).metadata.labels ?? {}))

@@ -18,7 +18,7 @@ function setScheduling(pod: Pod, { scheduling }: RuntimeClass, attributes: Admis
   for (const [key, value] of Object.entries(scheduling?.nodeSelector ?? {})) {
     const chosen = spec.nodeSelector?.[key];
     if (chosen !== undefined && chosen !== value)
-      throw rejected(
+      throw refuse(
         attributes,
         `conflict: runtimeClass.scheduling.nodeSelector[${key}] = ${value}; pod.spec.nodeSelector[${key}] = ${chosen}`,
       );

@@ -35,7 +35,7 @@ it.each([
   [{ object: mirror('a', { ...owner, kind: 'Job' }) }, 'node "a" can only create pods with an owner reference set to itself'],
   [{ object: mirror('a', { ...owner, name: 'b' }) }, 'node "a" can only create pods with an owner reference set to itself'],
   [{ old: foreign }, 'node "a" can only delete pods with spec.nodeName set to itself'],
-  [{ object: own, old: own }, 'node "a" can only update pod status'],
+  [{ object: own, old: own }, 'unexpected operation "UPDATE", node "a" can only create and delete mirror pods'],
   [
     { object: foreign, old: foreign, subresource: 'status' },
     'node "a" can only update pod status for pods with spec.nodeName set to itself',

@@ -32,15 +32,18 @@ it.each([
 });
 
 it.each([
-  [{ runtimeClassName: 'gone' }, 'RuntimeClass "gone" not found'],
+  [{ runtimeClassName: 'gone' }, 'pod rejected: RuntimeClass "gone" not found'],
   [
     { ...complete, nodeSelector: { sandbox: 'kata' } },
     'conflict: runtimeClass.scheduling.nodeSelector[sandbox] = gvisor; pod.spec.nodeSelector[sandbox] = kata',
   ],
-  [{ ...complete, overhead: { cpu: '1' } }, "Pod's Overhead doesn't match RuntimeClass's defined Overhead"],
-  [{ overhead: { cpu: '1' } }, 'Pod Overhead set without corresponding RuntimeClass defined Overhead'],
-  [{ runtimeClassName: 'plain', overhead: { cpu: '1' } }, 'Pod Overhead set without corresponding RuntimeClass defined Overhead'],
-])('refuses a new pod with %j, but no update', async (spec, why) => {
-  expect((await runPlugin(runtimeClassAdmission, { object: pod(spec) }, classes)).refusal).toBe(`pod rejected: ${why}`);
+  [{ ...complete, overhead: { cpu: '1' } }, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead"],
+  [{ overhead: { cpu: '1' } }, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead'],
+  [
+    { runtimeClassName: 'plain', overhead: { cpu: '1' } },
+    'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
+  ],
+])('refuses a new pod with %j, but no update', async (spec, refusal) => {
+  expect((await runPlugin(runtimeClassAdmission, { object: pod(spec) }, classes)).refusal).toBe(refusal);
   expect((await runPlugin(runtimeClassAdmission, { object: pod(spec), old: pod(spec) }, classes)).refusal).toBeUndefined();
 });
