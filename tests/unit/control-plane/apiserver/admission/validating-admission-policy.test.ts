@@ -84,7 +84,6 @@ describe('a ValidatingAdmissionPolicy', () => {
     ]);
     expect([(await deploy('prod', 3)).status, (await deploy('prod', 4, { free: 'yes' })).status]).toEqual([201, 201]);
     expect((await deploy('test', 1)).json.message).toContain('no params found for policy binding with `Deny` parameterNotFoundAction');
-    await lab.ask({ method: 'DELETE', path: `${base}/validatingadmissionpolicybindings/most` });
   });
 
   it('warns where that is asked for, and refuses what it cannot judge unless it is to be ignored', async () => {

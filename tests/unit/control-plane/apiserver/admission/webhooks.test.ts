@@ -109,7 +109,6 @@ describe('an admission webhook', () => {
   });
 
   it('changes the object, one after the other, and sees it again where it wants to', async () => {
-    await configure('Validating');
     await configure('Mutating', { reinvocationPolicy: 'IfNeeded' }, { name: 'last.guard.io' });
     answer = ({ request }) =>
       asked.length === 2
@@ -121,7 +120,6 @@ describe('an admission webhook', () => {
     expect((await write('c')).json.message).toBe(
       'Internal error occurred: remove operation does not apply: doc is missing path: "/nothing": missing value',
     );
-    await configure('Mutating');
   });
 
   it('hears of a dry run, and has the built-in plugins complete the sidecar that it adds', async () => {
@@ -143,7 +141,6 @@ describe('an admission webhook', () => {
     expect([spec.volumes.length, spec.tolerations.length]).toEqual([1, 2]);
     expect(spec.containers[1].volumeMounts).toEqual(spec.containers[0].volumeMounts);
     expect(asked).toMatchObject([{ dryRun: true }, { dryRun: true }]);
-    await configure('Mutating');
   });
 
   it('stops a write when it cannot be reached, unless it may fail', async () => {

@@ -13,7 +13,7 @@ it.each([
     '',
     ["authorization-mode ABAC's authorization policy file not passed", "authorization-mode Webhook's authorization config file not passed"],
   ],
-  [['ABAC'], '/policy', ['authorization-mode ABAC is not there in this lab']],
+  [['ABAC'], '/policy', ['authorization-mode ABAC is not supported in this lab']],
   [['RBAC', 'RBAC'], '', ['authorization-mode ["RBAC" "RBAC"] has mode specified more than once']],
 ])('validates the modes %j with the file "%s"', (modes, file, errors) => {
   expect(authorizationModeErrors(modes, { ABAC: file, Webhook: file })).toEqual(errors);

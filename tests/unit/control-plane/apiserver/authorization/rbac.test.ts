@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
-import { accessTo, bindingOf, student } from './fixtures.ts';
+import { accessTo, bindingOf, rbac, student } from './fixtures.ts';
 import { make, labWithObjects } from '../lab/objects.ts';
+import { startLab } from '../lab/server.ts';
 
 const rules = [
   { verbs: ['get'], apiGroups: [''], resources: ['pods'] },
@@ -64,4 +65,21 @@ it("lists a user's rules from every namespace", async () => {
     bindingOf(clusterRole, 'b', { kind: 'User', name: 'bob' }),
   ]);
   expect(core.rules.allOf(student).map(({ binding }) => binding.metadata.namespace)).toEqual([undefined, undefined, 'a', 'a']);
+});
+
+it('gives the built-in roles view and system:kube-scheduler only what they need', async () => {
+  const lab = await startLab();
+  await lab.ask({
+    method: 'POST',
+    path: `${rbac}/namespaces/default/rolebindings`,
+    body: bindingOf(make('ClusterRole', 'view'), 'default'),
+  });
+  const user = { name: 'system:kube-scheduler', groups: [] };
+  const allowed = [accessTo('list', 'pods'), accessTo('create', 'pods/binding', { user })];
+  const refused = [
+    accessTo('list', 'secrets'),
+    accessTo('list', 'secrets', { user }),
+    accessTo('delete', 'nodes', { user, namespace: '' }),
+  ];
+  expect([...allowed, ...refused].filter((access) => lab.server.core.rules.authorize(access).allowed)).toEqual(allowed);
 });

@@ -1,14 +1,19 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { signToken } from '#client';
 import type { Peer } from '#host';
 import { authenticate, userOfToken } from '../../../../../src/control-plane/apiserver/chain/1-authentication.ts';
-import { make, labWithObjects } from '../lab/objects.ts';
+import { make, pod, labWithObjects } from '../lab/objects.ts';
 
 const staticTokens = [
   { token: 'abc', user: 'static', uid: '7', groups: ['readers'] },
   { token: 'def', user: 'grouped', uid: '8', groups: ['system:authenticated'] },
 ];
-const data = { 'token-id': btoa('abcdef'), 'token-secret': btoa('0123456789abcdef'), 'usage-bootstrap-authentication': btoa('true') };
+const data = {
+  'token-id': btoa('abcdef'),
+  'token-secret': btoa('0123456789abcdef'),
+  'usage-bootstrap-authentication': btoa('true'),
+  expiration: btoa('2026-01-02T04:00:00Z'),
+};
 const bootstrap = make(
   'Secret',
   { name: 'bootstrap-token-abcdef', namespace: 'kube-system' },
@@ -54,5 +59,35 @@ it("accepts a legacy token only for the server's own audiences", async () => {
   expect(userOfToken(lab.core, token, ['api', 'vault'], 0)).toMatchObject({
     user: { name: 'system:serviceaccount:default:web' },
     audiences: ['api'],
+  });
+});
+
+describe('a request with a token', () => {
+  const namespace = '/api/v1/namespaces/default';
+  async function start() {
+    const objects = [bootstrap, make('ServiceAccount', 'robot'), pod({ serviceAccountName: 'robot' })];
+    const lab = await labWithObjects(objects, { config: { authorizationModes: ['AlwaysAllow'] } });
+    const spec = { expirationSeconds: 600, boundObjectRef: { apiVersion: 'v1', kind: 'Pod', name: 'web' } };
+    const { json } = await lab.ask({ method: 'POST', path: `${namespace}/serviceaccounts/robot/token`, body: { spec } });
+    const statusWith = async (token: string): Promise<number> =>
+      (await lab.ask({ path: namespace, as: null, headers: { authorization: `Bearer ${token}` } })).status;
+    return { lab, statusWith, token: json.status.token as string };
+  }
+
+  it('is refused once the token has expired', async () => {
+    const { lab, statusWith, token } = await start();
+    const statuses = () => Promise.all([token, 'abcdef.0123456789abcdef'].map(statusWith));
+    expect(await statuses()).toEqual([200, 200]);
+    await lab.clock.advance(601_000);
+    expect(await statuses()).toEqual([401, 200]);
+    await lab.clock.advance(3_000_000);
+    expect(await statuses()).toEqual([401, 401]);
+  });
+
+  it('is refused if the signature was changed, or once the bound pod is gone', async () => {
+    const { lab, statusWith, token } = await start();
+    expect([await statusWith(token), await statusWith(`${token.slice(0, -4)}AAAA`)]).toEqual([200, 401]);
+    await lab.ask({ method: 'DELETE', path: `${namespace}/pods/web?gracePeriodSeconds=0` });
+    expect(await statusWith(token)).toBe(401);
   });
 });

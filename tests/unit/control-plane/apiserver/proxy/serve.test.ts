@@ -23,6 +23,8 @@ it.each(['GET', 'POST', 'PUT', 'PATCH', 'DELETE', 'OPTIONS'])(
       'user-agent': 'test',
       'content-type': 'text/plain',
       authorization: 'Bearer x',
+      'impersonate-user': 'bob',
+      'impersonate-group': 'system:masters',
       connection: 'close',
       'x-forwarded-for': '192.0.2.1',
       'x-forwarded-uri': '/x',

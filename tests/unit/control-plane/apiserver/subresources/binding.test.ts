@@ -60,7 +60,7 @@ it.each([
   expect((await bind(stored, body)).json).toMatchObject({ code, message: expect.stringContaining(message) });
 });
 
-it('passes validating admission', async () => {
+it('is checked by validating admission', async () => {
   const lab = await labWithObjects([pod()], { config: { authorizationModes: ['AlwaysAllow'] } });
   const body = { metadata: { name: 'web' }, target: { name: 'a' } };
   const { json } = await lab.ask({

@@ -145,3 +145,12 @@ it("finds a kubelet by the preferred address type and the Node's port", async ()
   await expect(kubeletOf(core, 'bare')).rejects.toThrow('no preferred addresses found; known addresses: []');
   await expect(kubeletOf(core, 'gone')).rejects.toThrow('nodes "gone" not found');
 });
+
+it("translates exec to the client's protocol", async () => {
+  const [client, kubelet] = [scriptedStream(`0${btoa('h')}`), scriptedStream(Uint8Array.of(1, 111))];
+  const lab = await labWithKubelet(response(101, '', [], kubelet));
+  const answer = await lab.answer({ method: 'POST', path: `${pods}/web/exec`, headers: upgradeTo('x, v4.base64.channel.k8s.io') });
+  await answer.upgrade!(client);
+  expect(answer.headers).toContainEqual(['sec-websocket-protocol', 'v4.base64.channel.k8s.io']);
+  expect([client.log[0], kubelet.log[0]]).toEqual([`1${btoa('o')}`, Uint8Array.of(0, 104)]);
+});
