@@ -23,7 +23,7 @@ export interface FieldSchema {
   readonly patchStrategies: readonly string[];
   /** The default, if any. It counts toward a list item's identity when a map key is omitted, as with a port's `protocol: TCP`. */
   readonly defaultValue: unknown;
-  /** Structs: the optional fields that are written even when they are unset, with their values. */
+  /** Structs: the optional fields that are written even when they are unset, with the value that Go writes. */
   readonly unsetValues?: Readonly<Record<string, unknown>> | undefined;
   /** Whether the API server writes the field even when it's empty. */
   readonly isRequired: boolean;

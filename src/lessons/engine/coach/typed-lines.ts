@@ -31,7 +31,7 @@ const hasArgument = ({ terms }: Call, name: string): boolean => valuesOf(terms, 
  * the result.
  */
 function outlastsStep({ nearMiss, nearDue, hasFailed, unknown, plan }: TypedLine): boolean {
-  // For a failed line, keep the advice if the learner has yet to see the output or error that the text describes.
+  // If the expected command only reads or is meant to fail, the step's text describes its output, which the failed line didn't show.
   if (hasFailed) return nearMiss !== undefined && (onlyReads(nearMiss.expected) || isMeantToFail(nearMiss.expected, plan));
   if (unknown.some((call) => misreadingOf(call, plan))) return true;
   if (nearDue) return nearDue.typed.terms.every(({ key, value }) => valuesOf(nearDue.expected.terms, key).includes(value));

@@ -34,8 +34,8 @@ export interface Checkpoint {
 }
 
 /**
- * The name of the checkpoint section for values that are only needed if a server is unreachable after a resume. Prebuilt and stored
- * clusters omit it.
+ * The checkpoint section for values that a resumed component can fetch again, such as the API server's watch caches. They only matter if
+ * its server is down at that moment. Snapshots keep the section, and prebuilt and stored clusters omit it.
  */
 export const FOR_OUTAGES = 'for-outages';
 

@@ -41,7 +41,7 @@ export interface SnapshotParts {
   readonly identity: () => Pick<SavedKernel, 'bootId' | 'hostname' | 'nextPid'>;
 }
 
-/** Returns the kernel's state in a snapshot's entries, if there are any. */
+/** Returns the kernel's state in a snapshot's entries, if they have it. */
 export const savedKernelIn = (entries: ReadonlyMap<string, string>): SavedKernel | undefined =>
   entries.has(KERNEL) ? (JSON.parse(entries.get(KERNEL)!) as SavedKernel) : undefined;
 

@@ -100,7 +100,7 @@ const SLIM_MIN_PX = 88;
 const CARD_MAX_PX = 340;
 /** The spare height above which components are drawn larger (`isRoomy`). */
 const ROOMY_PX = 96;
-/** The width that isn't available for names when two components share a line. */
+/** The width that a card needs besides the two names when two components share a line. */
 const BESIDE_NAMES_PX = 48;
 /** A card reserves at most this many pod lines to make room for system pods. */
 const USUAL_POD_LINES = 4;
