@@ -96,3 +96,19 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
   if (kind.kind === 'Role' || kind.kind === 'ClusterRole') checkRole(core, user, kind, object, old);
   else checkBinding(core, user, kind, object as Binding, old as Binding | undefined);
 }
+
+/**
+ * Lets the cache catch up if only etcd has the role of a new binding. A manifest often creates a role and binds it at once, and the two
+ * requests may reach different API servers.
+ */
+export async function waitForBoundRole(core: Core, user: User, kind: Kind, object: KubeObject): Promise<void> {
+  const { roleRef, metadata } = object as Partial<Binding> & KubeObject;
+  const roleKind = kind.group === rbacGroup && roleRef?.name ? kindByGroupKind(rbacGroup, roleRef.kind) : undefined;
+  if (!roleRef || !roleKind || user.groups.includes('system:masters')) return;
+  const namespace = metadata.namespace ?? '';
+  const key = storageKey(roleKind, roleRef.name, roleRef.kind === 'Role' ? namespace : '');
+  const cache = core.caches.of(roleKind);
+  if (cache.get(key) || may(core, user, 'bind', roleKind.plural, namespace, roleRef.name)) return;
+  const stored = await core.store.get(roleKind, key);
+  if (stored) await cache.waitFor(stored.modRevision);
+}

@@ -3,6 +3,7 @@ import { storageKey, type Kind } from '#api';
 import { alreadyExists, badRequest, failure, generateNameConflict, type KubeObject } from '#apimachinery';
 import { loadRegexps } from '#stdlib';
 import { refuse, type AdmissionAttributes } from '../admission/plugin.ts';
+import { waitForBoundRole } from '../authorization/escalation.ts';
 import { admitMutating } from '../chain/4-mutating-admission.ts';
 import { validateNew } from '../chain/5-validation.ts';
 import { admitValidating } from '../chain/6-validating-admission.ts';
@@ -35,6 +36,7 @@ async function createNamed(
   attributes: AdmissionAttributes,
   context: WriteContext,
 ): Promise<KubeObject | undefined> {
+  if (kind.kind.endsWith('RoleBinding')) await waitForBoundRole(core, context.user, kind, object);
   validateNew(core, kind, object, context, kind.strategy.usesRegexps ? await core.load(loadRegexps) : undefined);
   const named = { ...attributes, object, name: object.metadata.name };
   await admitValidating(core, named);

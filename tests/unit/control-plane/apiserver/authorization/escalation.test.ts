@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import type { KubeObject } from '#apimachinery';
 import { bindingOf, grant, rbac, student } from './fixtures.ts';
 import { make, pod, labWithObjects, kindNamed } from '../lab/objects.ts';
+import { settle } from '../lab/server.ts';
 
 const onPods = (...verbs: string[]) => ({ verbs, apiGroups: [''], resources: ['pods'] });
 const onRbac = (resource: string, ...verbs: string[]) => ({ verbs, apiGroups: ['rbac.authorization.k8s.io'], resources: [resource] });
@@ -66,4 +67,17 @@ it("names the writer's own missing roles", async () => {
   expect(await write('POST', writer, [bindingOf(missing, 'default')])).toBe(
     `${notHeld}; resolution errors: [roles.rbac.authorization.k8s.io "missing" not found]`,
   );
+});
+
+it('binds a role that etcd has but the cache has not seen yet', async () => {
+  const lab = await labWithObjects(grant(onPods('get'), onRbac('*', 'create')));
+  await lab.core.caches.of(kindNamed('Role')).start();
+  lab.etcd.watchDelayMs = 500;
+  await lab.put(reader);
+  expect(lab.core.caches.of(kindNamed('Role')).get('/registry/roles/default/reader')).toBeUndefined();
+  const path = `${rbac}/namespaces/default/rolebindings`;
+  const response = lab.ask({ method: 'POST', path, body: forBob(reader, 'default'), as: student });
+  await settle();
+  await lab.clock.advance(2_000);
+  expect((await response).status).toBe(201);
 });

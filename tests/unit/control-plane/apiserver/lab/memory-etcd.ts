@@ -12,6 +12,8 @@ interface OpenWatch {
 export interface MemoryEtcd extends Etcd {
   /** Every request rejects with etcd's timeout text while true. */
   isDown: boolean;
+  /** Watches get each change this much later, as from a lagging member. */
+  watchDelayMs?: number;
   readonly revision: number;
   keys(): string[];
   value(key: string): string | undefined;
@@ -39,13 +41,18 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
     return [...last.values()].filter(({ type }) => type === 'PUT').map(({ kv }) => kv);
   };
 
+  const respond = ({ id, listener }: OpenWatch, events: etcd.WatchEvent[]): void => {
+    const response = { header: header(), watchId: id, events };
+    if (store.watchDelayMs) clock.after(store.watchDelayMs, () => listener.onResponse(response));
+    else listener.onResponse(response);
+  };
   const deliver = (events: etcd.WatchEvent[]): void => {
     for (const watch of [...watches]) {
       const mine = events.filter(
         (event) =>
           inRange(event.kv.key, watch.request.key, watch.request.rangeEnd) && event.kv.modRevision >= (watch.request.startRevision ?? 0),
       );
-      if (mine.length > 0) watch.listener.onResponse({ header: header(), watchId: watch.id, events: mine });
+      if (mine.length > 0) respond(watch, mine);
     }
   };
   const put = (request: etcd.PutRequest, events: etcd.WatchEvent[]): void => {
@@ -165,7 +172,7 @@ export function createMemoryEtcd(clock: Clock, firstRevision = 1): MemoryEtcd {
         },
         requestProgress() {
           Promise.resolve().then(() => {
-            if (watches.has(watch) && !store.isDown) listener.onResponse({ header: header(), watchId: watch.id, events: [] });
+            if (watches.has(watch) && !store.isDown) respond(watch, []);
           });
         },
       };
