@@ -198,6 +198,8 @@ export async function runCluster(
   const random = simulation.random.fork('faults');
   const schedule = await faultSchedule(student, random, options.keep);
   const writer = startWriter(student);
+  // The first check trusts the facts that each component reports, so it must come before any component can have died.
+  invariants.look();
   const endMs = simulation.nowMs + options.faultsMs;
   let told = 0;
   const tell = (): void => {
