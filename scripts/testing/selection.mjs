@@ -69,8 +69,8 @@ export const SMOKE = Object.values({
     ...named('simulation/images/databases', 'databases'),
   ],
   kubectl: [
-    ...named('simulation/tools/kubectl', 'describe/real-describe printers/real-printers-and-apply-sets'),
-    ...named('simulation', 'tools/workstation/edit tools/minikube/minikube'),
+    ...named('simulation/tools/kubectl', 'describe/real-describe commands/get commands/apply-set'),
+    ...named('simulation', 'tools/minikube/minikube'),
   ],
   kubeadm: named(
     'simulation',

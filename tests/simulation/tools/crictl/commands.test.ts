@@ -77,6 +77,19 @@ describe('crictl', () => {
     expect(await crictl('pods -q --latest')).toBe(await crictl('pods -q --name web'));
   });
 
+  it('starts a container from files, and refuses wrong ones', async () => {
+    const onNode = (line: string): Promise<string> => student.sh(`ssh worker-1 '${line}'`);
+    const put = (name: string, value: unknown): Promise<string> =>
+      student.sh(`echo '${JSON.stringify(value)}' | ssh worker-1 'cat > ${name}'`);
+    await put('p.json', { metadata: { name: 'own', namespace: 'default', uid: 'own' } });
+    await put('c.json', { metadata: { name: 'own' }, image: { image: 'nginx:1.27' }, envs: [{ key: 'BY', value: 'hand' }] });
+    await put('bad.json', { command: 'ls' });
+    const lines = 'p=$(crictl runp p.json); c=$(crictl create $p c.json p.json); crictl start $c; crictl exec $c env; crictl rmp -f $p';
+    expect(await onNode(lines)).toContain('\nBY=hand\n');
+    expect(await onNode('crictl run bad.json p.json 2>&1 || true')).toContain('cannot unmarshal field');
+    expect(await onNode('crictl runp none.json 2>&1 || true')).toContain('config at none.json not found');
+  });
+
   it('prunes only unused images, and removes a running pod only by force', async () => {
     await undoAfterTest(student);
     const pruned = await crictl('rmi --prune');

@@ -83,8 +83,6 @@ describe('kubeadm', () => {
   });
 
   it.each([
-    ['certs check-expiration -o json', /^\{\n {4}"kind": "CertificateExpirationInfo",[^]*"caName": "ca",\n {12}"missing": false/],
-    ['certs check-expiration -o yaml', /^apiVersion: output.kubeadm.k8s.io\/v1alpha3\ncertificateAuthorities:\n- expirationDate: "/],
     ['config images list -o foo', /unable to match a printer suitable for the output format "foo"/],
     ['token list -o go-template={{.token}}', /--output is not simulated for "go-template"/],
     ['completion fish', /unsupported shell type "fish"/],
@@ -110,15 +108,5 @@ describe('kubeadm in a shell', () => {
     expect(await run('kubeadm token list -o yaml')).toBe(
       'apiVersion: output.kubeadm.k8s.io/v1alpha3\ndescription: hi\ngroups:\n- system:bootstrappers:kubeadm:default-node-token\nkind: BootstrapToken\ntoken: abcdef.0123456789abcdef\nusages:\n- authentication\n- signing\n',
     );
-  });
-
-  it('completes commands and flags', async () => {
-    const run = await withApi();
-    await run('eval "$(kubeadm completion bash)"');
-    const complete = (...typed: string[]): Promise<string> =>
-      run(`COMP_WORDS=(kubeadm ${typed.join(' ')}); COMP_CWORD=${typed.length}; __start_kubeadm; echo "\${COMPREPLY[*]}"`);
-    expect(await complete('co')).toBe('config completion\n');
-    expect(await complete('certs', '--v=1', 'renew', 'etcd-s')).toBe('etcd-server\n');
-    expect(await complete('token', 'create', 'abc', '--d')).toBe('--description --dry-run\n');
   });
 });

@@ -64,19 +64,6 @@ describe('at the workstation', () => {
     expect(await student.sh('kubectl get nodes -w --request-timeout=1s -o custom-columns=NAME:.metadata.name | grep -c NAME')).toBe('1\n');
   });
 
-  it('crictl starts a container from files, and refuses wrong ones', async () => {
-    const onNode = (line: string): Promise<string> => student.sh(`ssh worker-1 '${line}'`);
-    const put = (name: string, value: unknown): Promise<string> =>
-      student.sh(`echo '${JSON.stringify(value)}' | ssh worker-1 'cat > ${name}'`);
-    await put('p.json', { metadata: { name: 'own', namespace: 'default', uid: 'own' } });
-    await put('c.json', { metadata: { name: 'own' }, image: { image: 'nginx' }, envs: [{ key: 'BY', value: 'hand' }] });
-    await put('bad.json', { command: 'ls' });
-    const lines = 'p=$(crictl runp p.json); c=$(crictl create $p c.json p.json); crictl start $c; crictl exec $c env; crictl rmp -f $p';
-    expect(await onNode(lines)).toContain('\nBY=hand\n');
-    expect(await onNode('crictl run bad.json p.json 2>&1 || true')).toContain('cannot unmarshal field');
-    expect(await onNode('crictl runp none.json 2>&1 || true')).toContain('config at none.json not found');
-  });
-
   it('a command that does not exist ends a pod that is not restarted', async () => {
     await student.sh('kubectl run gone --image=busybox --restart=Never -- nope');
     await student.eventually('gone has failed', 20_000, async () => (await student.read(`${PODS}/gone`))!.status.phase === 'Failed');

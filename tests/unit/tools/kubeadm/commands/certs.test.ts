@@ -7,6 +7,13 @@ describe('kubeadm', () => {
     site = await controlPlane();
   });
 
+  it.each([
+    ['certs check-expiration -o json', /^\{\n {4}"kind": "CertificateExpirationInfo",[^]*"caName": "ca",\n {12}"missing": false/],
+    ['certs check-expiration -o yaml', /^apiVersion: output.kubeadm.k8s.io\/v1alpha3\ncertificateAuthorities:\n- expirationDate: "/],
+  ])('%s prints %s', async (line, pattern) => {
+    expect((await site.run(line)).text).toMatch(pattern);
+  });
+
   it('renews a certificate for the same names, with another key', async () => {
     const { files } = site.machine;
     const read = () => site.crypto.certificatesFromPem(files.readText(`${PKI}/apiserver.crt`))[0]!;

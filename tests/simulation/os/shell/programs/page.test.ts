@@ -2,7 +2,7 @@
 import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import type { pageRequests, TerminalSession } from '#lab';
-import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
 
 let student: Student;
 let terminal: TerminalSession;

@@ -1,9 +1,9 @@
 /** A cluster that is ordered with add-ons, and what a later boot does to the student's changes. */
 import { beforeAll, expect, test } from 'vitest';
 import { addonManifests } from '#addons';
-import { ADDONS } from '../../../src/ui/features/inspect/dashboard/addons/addons.ts';
-import { simulatedLab, type SimulatedLab } from '../simulated-lab.ts';
-import { undoAfterTest } from '../undo.ts';
+import { ADDONS } from '../../../../src/ui/features/inspect/dashboard/addons/addons.ts';
+import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
+import { undoAfterTest } from '../../undo.ts';
 
 let world: SimulatedLab;
 const notices: string[] = [];

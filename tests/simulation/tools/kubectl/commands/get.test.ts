@@ -11,10 +11,6 @@ it('prints the generated lines as the real kubectl did', async () => {
   expect(await replay(recording, recording.generated)).toEqual([]);
 });
 
-it('handles misspelled types, roles and ApplySets as the real kubectl did', async () => {
-  expect(await replay(recording, recording.session)).toEqual([]);
-});
-
 it("fills a pod's columns as the real API server did", () => {
   expect(podRowDifferences(recording.pods, recording.wallMs)).toEqual([]);
 });

@@ -4,7 +4,7 @@ import { internalsOf, type TerminalTab } from '#lab';
 import { simulatedLab } from '#lab/simulated';
 import { openTypist, type Typist } from '../../../terminal/typist.ts';
 import { atTheKeyboard, type Student } from '../../student.ts';
-import { preparedCluster } from './resumed.ts';
+import { preparedCluster } from '../../lab/snapshots/resumed.ts';
 
 let student: Student;
 let withPod: Awaited<ReturnType<typeof copy>>;
