@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Lease } from '#api';
-import { planLease } from '../../../../src/kubernetes/client/lease-lock.ts';
+import { LeaseLock, planLease } from '../../../../src/kubernetes/client/lease-lock.ts';
+import { clientCluster } from './client-bench.ts';
 
 describe('a lease', () => {
   const held = (holderIdentity: string, extra: object = {}) =>
@@ -26,4 +27,27 @@ describe('a lease', () => {
     if (expected) expect(plan).toMatchObject(expected);
     else expect(plan).toBeUndefined();
   });
+});
+
+it('a held Lease is renewed without a read, and another candidate gets it only after its release', async () => {
+  const { api, client, process, settled } = await clientCluster('lease lock');
+  const lock = (identity: string) =>
+    new LeaseLock({
+      client,
+      clock: process.clock,
+      telemetry: process.telemetry,
+      name: 'x',
+      namespace: 'kube-system',
+      identity,
+      leaseDurationMs: 15_000,
+      requestLimits: { timeoutMs: 5_000, signal: new AbortController().signal },
+    });
+  const [one, two] = [lock('one'), lock('two')];
+  expect([await settled(one.renew()), await settled(two.renew())]).toEqual([true, false]);
+  api.requests.length = 0;
+  expect(await settled(one.renew())).toBe(true);
+  expect(api.requests).toEqual([expect.stringMatching(/^PUT /)]);
+  await settled(one.release());
+  expect(await settled(two.renew())).toBe(true);
+  expect(api.get<Lease>('leases', 'kube-system/x')?.spec).toMatchObject({ holderIdentity: 'two', leaseTransitions: 1 });
 });

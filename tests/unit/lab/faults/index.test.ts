@@ -1,5 +1,6 @@
 /** Every fault of the list: put in by its name, told in words, and ended by its own way out. */
-import { faults } from '#lab/faults';
+import type { Lab } from '#lab';
+import { faults, type FaultContext } from '#lab/faults';
 import { describe, expect, it } from 'vitest';
 import { linkFaultLabel } from '../../../../src/ui/model/fault-groups.ts';
 import { openFake } from '../fake-data-centre.ts';
@@ -56,4 +57,65 @@ it('no two faults have the same name, and each says what it does', () => {
     for (const { title, does } of [texts, ...(remedy ? [remedy.texts] : [])].flatMap(({ en, de }) => [en, de]))
       expect(`${title} ${does}`).toMatch(/^[A-Z].+\.$/);
   expect(linkFaultLabel({ latencyMs: 300, loss: 0.3 })).toBe('+300 ms, 30% packet loss');
+});
+
+describe('faults of machines and components', () => {
+  const named = (name: string) => faults.find((fault) => fault.name === name)!;
+  /** Lists the possible actions of the faults that `names` lists, as a menu does. */
+  const offered = (names: string, target: object): string[] =>
+    names
+      .split(' ')
+      .map(named)
+      .flatMap((fault) => [fault, ...(fault.remedy ? [fault.remedy] : [])])
+      .filter((action) => action.isPossible({ machines: [], faults: [], ...target } as FaultContext))
+      .map(({ texts }) => texts.en.title);
+
+  it.each([
+    ['running', ['Kill', 'Stop', 'Freeze']],
+    ['frozen', ['Kill', 'Thaw']],
+    ['stopped', ['Start']],
+  ])('a %s component offers %j', (state, titles) => {
+    expect(offered('kill stop freeze', { component: { state } })).toEqual(titles);
+  });
+
+  it.each([
+    [{ power: 'on', state: 'up' }, ['Freeze']],
+    [{ power: 'on', state: 'frozen' }, ['Thaw']],
+    [{ power: 'off', state: 'down' }, []],
+  ])('a machine with %j offers %j', (machine, titles) => {
+    expect(offered('freeze-machine', { machine })).toEqual(titles);
+  });
+
+  it('a disk fault or a noisy client that is present offers only its remedy', () => {
+    const present = [{ kind: 'disk', machine: 'a', fault: 'full' }, { kind: 'client' }];
+    const machine = { name: 'a', power: 'on', state: 'up' };
+    expect(offered('full-disk noisy-client', { machine, faults: present })).toEqual(['Repair disk', 'Remove the noisy client']);
+  });
+
+  it.each([
+    ['kill', ['kill a etcd']],
+    ['stop', ['stop a etcd', 'start a etcd']],
+    ['freeze', ['freeze a etcd', 'thaw a etcd']],
+    ['freeze-machine', ['freeze a', 'thaw a']],
+    ['cut-all-power', ['restart a']],
+    ['noisy-client', ['noisy true', 'noisy false']],
+  ])('%s and its remedy call %j', async (name, expected) => {
+    const calls: string[] = [];
+    const record =
+      (call: string) =>
+      (...args: unknown[]) =>
+        Promise.resolve(void calls.push([call, ...args].join(' ')));
+    const list = () =>
+      Promise.resolve([
+        { name: 'a', power: 'on' },
+        { name: 'b', power: 'off' },
+      ]);
+    const machines = {
+      list,
+      ...Object.fromEntries(['kill', 'stop', 'start', 'freeze', 'thaw', 'restart'].map((call) => [call, record(call)])),
+    };
+    const lab = { machines, faults: { setNoisyClient: record('noisy') } } as unknown as Lab;
+    for (const action of [named(name), named(name).remedy]) await action?.act(lab, { machine: 'a', component: 'etcd' });
+    expect(calls).toEqual(expected);
+  });
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '../kind-steps.ts';
+import { write } from '../submit.ts';
 
 describe('namespaces', () => {
   test('are born active with the kubernetes finalizer and their name as a label', () => {
@@ -16,4 +17,9 @@ describe('namespaces', () => {
       /^metadata.name: Invalid value: "Team_B": a lowercase RFC 1123 label must/,
     );
   });
+});
+
+test("a namespace that isn't being deleted can't be Terminating", () => {
+  const { errors } = write('Namespace', {}, { status: { phase: 'Terminating' } }, 'status');
+  expect(errors).toEqual([expect.stringContaining("may only be 'Active' if `deletionTimestamp` is empty")]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it, test } from 'vitest';
 import { beforeCreate, beforeUpdate, kindOf } from '#api';
 import { CURRENT, releaseNamed } from '#releases';
 import { defaulted } from '../errors-of.ts';
-import { stepsOf } from '../kind-steps.ts';
+import { cells, stepsOf } from '../kind-steps.ts';
 import { write } from '../submit.ts';
 
 // The expected values were recorded from this release.
@@ -74,4 +74,12 @@ test('a volume says when its phase changed', () => {
   const available = volume({ phase: 'Available', lastPhaseTransitionTime: '1970-01-01T00:00:01Z' });
   beforeUpdate(kind, available, made, context(3), status);
   expect(available).toMatchObject({ status: { lastPhaseTransitionTime: '1970-01-01T00:00:03Z' } });
+});
+
+test("the table shows a volume's claim and class", () => {
+  const claimRef = { namespace: 'default', name: 'data' };
+  const spec = { ...volume, claimRef, storageClassName: 'normal', persistentVolumeReclaimPolicy: 'Retain', volumeMode: 'Block' };
+  expect(cells('v1', 'PersistentVolume', { metadata: { name: 'pv' }, spec, status: { phase: 'Released' } }).join('|')).toBe(
+    'pv|1Gi|RWO|Retain|Released|default/data|normal|<unset>||<unknown>|Block',
+  );
 });

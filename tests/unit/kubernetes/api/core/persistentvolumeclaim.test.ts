@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { change } from '../kind-steps.ts';
+import { cells, change } from '../kind-steps.ts';
 
 describe('PersistentVolumeClaim', () => {
   const claim = { metadata: { name: 'pvc' }, spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } } };
@@ -20,4 +20,13 @@ describe('PersistentVolumeClaim', () => {
       'spec: Forbidden: spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims',
     ]);
   });
+});
+
+test.each([
+  [{ volumeName: 'pv' }, 'Bound', 'data|Bound|pv|10Gi|RWO,RWX|normal|<unset>|<unknown>|Filesystem'],
+  [{}, 'Pending', 'data|Pending||||normal|<unset>|<unknown>|Filesystem'],
+])('the table shows the capacity and access modes only for a claim with a volume: %j', (binding, phase, row) => {
+  const spec = { storageClassName: 'normal', volumeMode: 'Filesystem', ...binding };
+  const status = { phase, capacity: { storage: '10Gi' }, accessModes: ['ReadWriteOnce', 'ReadWriteMany'] };
+  expect(cells('v1', 'PersistentVolumeClaim', { metadata: { name: 'data' }, spec, status }).join('|')).toBe(row);
 });

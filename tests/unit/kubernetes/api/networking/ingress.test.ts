@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { errorsOf } from '../errors-of.ts';
+import { cells } from '../kind-steps.ts';
 
 const net = 'networking.k8s.io/v1';
 const backend = { service: { name: 'web', port: { number: 80 } } };
@@ -28,4 +29,17 @@ describe('Ingress', () => {
   ])('%s %j', (kind, object, errors) => {
     expect(errorsOf(net, kind, object)).toEqual(errors);
   });
+});
+
+test.each([
+  [{}, '<none>|*|192.0.2.1|80'],
+  [{ ingressClassName: 'nginx', rules: [{ host: 'a' }, { host: 'b' }], tls: [{}] }, 'nginx|a,b|192.0.2.1|80, 443'],
+  [{ rules: ['a', 'b', 'c', 'd', 'e'].map((host) => ({ host })) }, '<none>|a,b,c + 2 more...|192.0.2.1|80'],
+])('the table shows %j as %s', (spec, row) => {
+  const status = { loadBalancer: { ingress: [{ ip: '192.0.2.1' }] } };
+  expect(
+    cells(net, 'Ingress', { metadata: { name: 'web' }, spec, status })
+      .slice(1, -1)
+      .join('|'),
+  ).toBe(row);
 });

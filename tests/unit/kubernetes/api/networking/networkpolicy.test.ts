@@ -1,6 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { isStrictSubnet } from '#stdlib';
 import { errorsOf } from '../errors-of.ts';
+import { cells, create } from '../kind-steps.ts';
+import { write } from '../submit.ts';
 
 const net = 'networking.k8s.io/v1';
 
@@ -35,5 +37,30 @@ describe('NetworkPolicy', () => {
     ['::ffff:10.0.0.1/128', '::ffff:0:0/96', true],
   ])('%s within %s: %s', (range, of, isWithin) => {
     expect(isStrictSubnet(range, of)).toBe(isWithin);
+  });
+});
+
+test.each([
+  [{}, { policyTypes: ['Ingress'] }],
+  [{ egress: [{ ports: [{ port: 53 }] }] }, { policyTypes: ['Ingress', 'Egress'], egress: [{ ports: [{ port: 53, protocol: 'TCP' }] }] }],
+  [{ policyTypes: ['Egress'] }, { policyTypes: ['Egress'] }],
+])('a new policy with %j gets %j', (rules, spec) => {
+  expect(create(net, 'NetworkPolicy', { metadata: { name: 'p' }, spec: { podSelector: {}, ...rules } })).toMatchObject({
+    errors: [],
+    object: { spec },
+  });
+});
+
+test.each([
+  [{}, '<none>'],
+  [{ matchLabels: { app: 'web' } }, 'app=web'],
+])('the table shows the pod selector %j as %s', (podSelector, text) => {
+  expect(cells(net, 'NetworkPolicy', { metadata: { name: 'p' }, spec: { podSelector } })).toEqual(['p', text, '<unknown>']);
+});
+
+test('a CIDR with host bits is accepted with a warning', () => {
+  expect(write('NetworkPolicy', { spec: { ingress: [{ from: [{ ipBlock: { cidr: '192.0.2.5/24' } }] }] } })).toMatchObject({
+    errors: [],
+    warnings: [expect.stringContaining('is ambiguous in this context (should be "192.0.2.0/24" or "192.0.2.5/32"?)')],
   });
 });

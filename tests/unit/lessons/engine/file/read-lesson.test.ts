@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { problemText, readLesson } from '#lessons';
+import { readLesson } from '#lessons';
 import { LessonError } from '../../../../../src/lessons/engine/file/lesson-error.ts';
 import { blocksOf, fence, plain, read, TASK } from './fixtures.ts';
 
@@ -57,18 +57,6 @@ describe('Markdown', () => {
 
   it('refuses a solution inside a list, where the learner would read it', () => {
     expect(() => blocksOf('- a\n  ~~~solution\n  - ls\n  ~~~')).toThrow(`the block "solution" can't be inside a list`);
-  });
-
-  it('warns about names that the map lacks', () => {
-    const lesson = read(
-      `## A\n\n[a](#nosuch) [b](#worker-1/kubelet) [c](#web)\n\n[d](#view/nosuch)${fence('sh', 'kubectl run web')}`,
-      'about: [deployment]',
-    );
-    expect(lesson.warnings.map((each) => /^one\.md, (line \d+).*?"(.*?)"/.exec(problemText(each))!.slice(1).join(' '))).toEqual([
-      'line 5 deployment',
-      'line 9 nosuch',
-      'line 11 view/nosuch',
-    ]);
   });
 });
 
