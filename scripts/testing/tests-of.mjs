@@ -16,18 +16,27 @@ import { filesIn } from './selection.mjs';
 export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/simulation': 'folder', 'tests/page': 'folder' };
 
 /**
- * Suites that are sorted by their input instead of by source path, by the source folder that they test.
+ * Suites that are sorted by their input instead of by source path, by the source folder or file that they test.
  *
  * @type {Record<string, string[]>}
  */
 const OTHER_SUITES = {
+  'addons/dns-client': ['simulation/addons/coredns'],
   'addons/proxy': ['simulation/addons/ingress', 'simulation/addons/gateway'],
   'addons/metrics-server': ['scenarios'],
   'cluster/shells': ['simulation/tools/node-tools/packages', 'simulation/tools/etcdctl'],
   'control-plane/apiserver': ['conformance/http', 'conformance/behaviours'],
   'control-plane/raft': ['vectors'],
+  'images/agnhost/webhook.ts': ['practice/troubleshooting'],
+  'images/catalog/entries': ['unit/images/agnhost', 'unit/images/base', 'unit/images/stand-in', 'simulation/tools/workstation/guestbook'],
+  'images/facts': ['unit/images/stand-in'],
   'kubernetes/api': ['simulation/control-plane/apiserver/real-requests'],
   'kubernetes/apimachinery': ['conformance/http', 'simulation/control-plane/apiserver/real-requests'],
+  'kubernetes/client/component.ts': ['simulation/kubernetes/lifecycle/component'],
+  'kubernetes/releases/gates.ts': ['unit/kubernetes/client/component-gates'],
+  'lab/api/classroom.ts': ['lessons/course', 'lessons/coach', 'practice/practice'],
+  'lab/clusters/continuation.ts': ['simulation/lab/storage/stored'],
+  'lab/workstation': ['simulation/tools/minikube', 'simulation/tools/workstation/course', 'simulation/addons/noisy-client'],
   lessons: ['lessons', 'practice'],
   'os/host/snapshot': ['simulation/lab/snapshots', 'simulation/lab/storage/stored'],
   'os/shell/bc': ['unit/os/shell/programs/index'],
