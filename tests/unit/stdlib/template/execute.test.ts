@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { BUILTINS, executeTemplate, parseTemplate } from '../../../../src/stdlib/template/index.ts';
+import { outcome, RECORDED } from './recorded.ts';
 
 const DATA = { name: 'web', ports: ['http', 'dns'], labels: { b: '2', a: '1' }, none: [] };
 const render = (source: string): string =>
@@ -20,4 +21,20 @@ test.each([
 
 test('a missing key is reported with its position', () => {
   expect(() => render('{{.other}}')).toThrow('t:1:2: executing "t" at <.other>: map has no entry for key "other"');
+});
+
+test.each(RECORDED.execute)('%s gives the same result as in Go', (source, ...expected) => {
+  expect(outcome(source)).toEqual(expected);
+});
+
+test('range counts up to a number', () => {
+  expect(render('{{range $i := 3}}{{$i}}{{end}}')).toBe('012');
+});
+
+test.each([
+  ['{{range 99999999999}}{{end}}', 'exceeded maximum number of steps'],
+  ['{{$x := "a"}}{{range 99}}{{$x = print $x $x}}{{end}}', 'memory exhausted'],
+  ['{{define "a"}}{{template "a"}}{{end}}{{template "a"}}', 'exceeded maximum template depth'],
+])('%s is stopped', { timeout: 60_000 }, (source, message) => {
+  expect(() => render(source)).toThrow(message);
 });

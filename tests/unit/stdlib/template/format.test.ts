@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { sprintf } from '../../../../src/stdlib/template/format.ts';
+import { outcome, RECORDED } from './recorded.ts';
 
 it.each([
   ['%e', 1234.5, '1.234500e+03'],
@@ -8,4 +9,12 @@ it.each([
   ['%E', Infinity, '+Inf'],
 ])('%s formats %d as %s', (format, value, text) => {
   expect(sprintf(format, [value])).toBe(text);
+});
+
+it.each(RECORDED.format)('%s gives the same result as in Go', (source, ...expected) => {
+  expect(outcome(source)).toEqual(expected);
+});
+
+it('does not pad to any width', () => {
+  expect(outcome('{{printf "%*d" 999999999 1}}')).toEqual([expect.stringContaining('%!(BADWIDTH)')]);
 });

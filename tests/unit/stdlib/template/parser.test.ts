@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { NESTING_MAX } from '../../../../src/stdlib/nesting.ts';
 import { BUILTINS, GoFloat, parseTemplate, type Template } from '../../../../src/stdlib/template/index.ts';
+import { outcome, RECORDED } from './recorded.ts';
 
 const parse = (source: string): Template => parseTemplate('t', source, BUILTINS);
 
@@ -102,4 +103,8 @@ test('bodies and parentheses share one nesting limit, and else-if adds no level'
   const nested = (body: string): string => '{{if 1}}'.repeat(NESTING_MAX) + body + '{{end}}'.repeat(NESTING_MAX);
   expect(() => parse(nested('{{else if 1}}'.repeat(10_000)))).not.toThrow();
   for (const body of ['{{(1)}}', '{{with 1}}{{end}}']) expect(() => parse(nested(body))).toThrow('max expression depth exceeded');
+});
+
+test.each(RECORDED.parser)('%s gives the same result as in Go', (source, ...expected) => {
+  expect(outcome(source)).toEqual(expected);
 });
