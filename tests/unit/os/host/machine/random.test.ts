@@ -1,5 +1,5 @@
-/** Stored logs hold these sums, so they may never change. */
-import { hashText, hashTexts } from '#host';
+/** Seeded random numbers, and the hashes behind them. Stored logs hold these hashes, so they may never change. */
+import { hashText, hashTexts, randomHex, randomSuffix, randomUid, seededRandom } from '#host';
 import { expect, it } from 'vitest';
 
 it('gives the published values of FNV-1a', () => {
@@ -13,4 +13,28 @@ it.each([0, 1, 3_000])('hashes texts of %i repeats by their UTF-16 units, one af
     const sum = units.reduce((hash, unit) => BigInt.asUintN(32, (hash ^ BigInt(unit.charCodeAt(0))) * 16_777_619n), 5n);
     expect(hashTexts(texts, 5)).toBe(Number(sum));
   }
+});
+
+it('repeats a stream for the same seed only', () => {
+  const [first, again, other] = ['a', 'a', 'b'].map((seed) => seededRandom(seed).bytes(16));
+  expect(again).toEqual(first);
+  expect(other).not.toEqual(first);
+});
+
+it('forks a stream without shifting it', () => {
+  const parent = seededRandom('a');
+  expect(parent.fork('child').next()).toBe(seededRandom('a/child').next());
+  expect(parent.next()).toBe(seededRandom('a').next());
+});
+
+it('draws every number below a bound, and no other', () => {
+  const random = seededRandom('a');
+  expect(new Set(Array.from({ length: 100 }, () => random.below(3)))).toEqual(new Set([0, 1, 2]));
+});
+
+it('makes hexadecimal IDs, version 4 UUIDs and name suffixes', () => {
+  const random = seededRandom('a');
+  expect(randomHex(random, 16)).toMatch(/^[\da-f]{16}$/);
+  expect(randomUid(random)).toMatch(/^[\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12}$/);
+  expect(randomSuffix(random, 200)).toMatch(/^[^aeiou013\W]{200}$/);
 });

@@ -1,7 +1,9 @@
 /** When a disk's writes finish, by their sizes and its latency. */
 import { expect, it } from 'vitest';
 import { createTimerHeap } from '../../../../../src/os/host/machine/timers.ts';
-import { DiskQueue } from '../../../../../src/os/host/storage/disk-queue.ts';
+import { DiskQueue, queuedDisk } from '../../../../../src/os/host/storage/disk-queue.ts';
+import { WRITE_BACK_MS } from '../../../../../src/os/host/storage/file-persistence.ts';
+import { newSimulation } from '../machines.ts';
 
 function createDisk() {
   const timers = createTimerHeap();
@@ -46,4 +48,23 @@ it('releases waiting writes in order when the disk is repaired', () => {
   write('behind');
   runUntil(200);
   expect(finished).toEqual(['slow 100', 'behind 100']);
+});
+
+it('forgets dirty bytes once they are synced or written back', () => {
+  const { queue, runUntil } = createDisk();
+  queue.addDirty(100);
+  queue.addDirty(50);
+  expect(queue.takeDirty(120)).toBe(120);
+  runUntil(WRITE_BACK_MS + 1);
+  expect(queue.takeDirty(Infinity)).toBe(0);
+});
+
+it("counts all of a disk's writes, but only the bytes of log entries", async () => {
+  const { queue } = createDisk();
+  const simulation = newSimulation();
+  const disk = queuedDisk(simulation.disk('a').disk, queue);
+  const log = disk.log('wal');
+  const writes = [log.append(1, ['ab', 'cde'], 'meta'), log.compactTo(1), disk.records('set').put({ key: 'value' }), disk.remove('old')];
+  await simulation.settle(Promise.all(writes), 100, 'the writes');
+  expect(queue.totals()).toMatchObject({ writes: 4, bytes: 5 });
 });

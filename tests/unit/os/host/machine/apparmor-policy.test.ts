@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+import { profileLabel, profileReader, RUNTIME_PROFILE, storeProfiles, type AppArmorProfile } from '#host';
+import { tree } from '../storage/fixtures.ts';
+
+test("the reader has the runtime's profile until others are stored", () => {
+  const files = tree();
+  const read = profileReader(files);
+  expect(read()).toEqual([RUNTIME_PROFILE]);
+  const profile: AppArmorProfile = { name: 'audit', mode: 'complain', rules: [] };
+  storeProfiles(files, [profile]);
+  expect(read()).toEqual([profile]);
+  expect(files.readText('/sys/kernel/security/apparmor/profiles')).toBe('audit (complain)\n');
+});
+
+test('a process without a profile is unconfined', () => {
+  expect(profileLabel(undefined)).toBe('unconfined');
+});
