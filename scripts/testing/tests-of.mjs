@@ -21,7 +21,9 @@ export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/s
  * @type {Record<string, string[]>}
  */
 const OTHER_SUITES = {
+  'addons/base': ['simulation/addons/prometheus', 'simulation/addons/ingress'],
   'addons/dns-client': ['simulation/addons/coredns'],
+  'addons/manifests.ts': ['simulation/tools/workstation/install-addons'],
   'addons/proxy': ['simulation/addons/ingress', 'simulation/addons/gateway'],
   'addons/metrics-server': ['scenarios'],
   'cluster/images': [
