@@ -26,7 +26,7 @@ export function valueAt(value: unknown, key: unknown): unknown {
   else if (Array.isArray(value) && typeof key === 'number') return (value as unknown[]).at(Math.floor(key)) ?? null;
   else if (Array.isArray(value) && Array.isArray(key))
     return value.flatMap((_, at) => (key.every((one, offset) => compare(value[at + offset], one) === 0) ? [at] : []));
-  if (typeof key === 'string') throw new JqError(`Cannot index ${typeOf(value)} with "${key}"`);
+  if (typeof key === 'string') throw new JqError(`Cannot index ${typeOf(value)} with string "${key}"`);
   throw new JqError(`Cannot index ${typeOf(value)} with ${typeOf(key)}`);
 }
 
