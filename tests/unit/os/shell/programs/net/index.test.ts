@@ -32,7 +32,8 @@ test.each([
   ['wget -qO- --post-data a=1 127.0.0.1/form', 'POST /form a=1', 0],
   ['wget -qO- 127.0.0.1/missing 2>&1', 'wget: server returned error: HTTP/1.1 404 Not Found\n', 1],
   ["ping -c 2 127.0.0.1 | grep -o '.* transmitted, 2'", '2 packets transmitted, 2\n', 0],
-  ['nc -z 127.0.0.1 80 && nc -z 127.0.0.1 81', '', 1],
+  ['nc -z 127.0.0.1 80', '', 0],
+  ['nc -z 127.0.0.1 81', '', 1],
 ])('%s', async (line, stdout, code) => {
   const bench = await createWorkbench();
   bench.machine.spawn(echo, { name: 'echo' });
