@@ -29,9 +29,9 @@ const OTHER_SUITES = {
   'cluster/images': [
     'simulation/load-balancing/power-loss',
     'simulation/kubernetes/releases/components',
-    'simulation/addons/install-addons',
+    'simulation/tools/workstation/install-addons',
   ],
-  'cluster/lazy': ['simulation/addons/install-addons', 'simulation/images/databases'],
+  'cluster/lazy': ['simulation/tools/workstation/install-addons', 'simulation/images/databases'],
   'cluster/machines': ['simulation/lab/hosts', 'simulation/lab/storage/stored'],
   'cluster/shells': [
     'simulation/tools/node-tools/packages',

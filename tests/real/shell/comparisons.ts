@@ -1,4 +1,4 @@
-/** Each of these is a part of `npm run test:real`, and `npm test` replays its recorded sample. */
+/** Each of these is a part of `npm run test:real`. A test in tests/simulation/os/shell replays its sample with `describeComparison`. */
 import { awk } from './awk.ts';
 import { builtins } from './builtins.ts';
 import { bytes } from './bytes.ts';
