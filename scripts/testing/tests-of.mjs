@@ -20,7 +20,7 @@ export const MIRRORS = { 'tests/unit': 'file', 'tests/browser': 'file', 'tests/s
  *
  * @type {Record<string, string[]>}
  */
-const OTHER_SUITES = {
+export const OTHER_SUITES = {
   'addons/base': ['simulation/addons/prometheus', 'simulation/addons/ingress'],
   'addons/dns-client': ['simulation/addons/coredns'],
   'addons/manifests.ts': ['simulation/tools/workstation/install-addons'],

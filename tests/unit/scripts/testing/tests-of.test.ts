@@ -1,6 +1,10 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { root } from '../../../../scripts/paths.mjs';
+import { filesIn } from '../../../../scripts/testing/selection.mjs';
 import { chooseSteps } from '../../../../scripts/testing/steps.mjs';
-import { testsOf } from '../../../../scripts/testing/tests-of.mjs';
+import { OTHER_SUITES, testsOf } from '../../../../scripts/testing/tests-of.mjs';
 
 test('a file has the tests of its own name', () => {
   expect(testsOf('src/spec/versions.ts')).toEqual(['tests/unit/spec/versions.test.ts']);
@@ -21,6 +25,14 @@ test('unit tests in a folder do not hide the simulations of the folder above', (
 test('a component also has its simulations, and the suites that are sorted by input', () => {
   const folders = testsOf('src/control-plane/raft').map((file) => file.split('/')[1]);
   expect(new Set(folders)).toEqual(new Set(['unit', 'simulation', 'vectors']));
+});
+
+test('every entry of OTHER_SUITES names an existing source path and existing tests', () => {
+  const files = filesIn('.');
+  const isSource = (path: string): boolean => ['src', '.'].some((top) => existsSync(join(root, top, path)));
+  const hasTests = (suite: string): boolean => files.some((file) => ['/', '.'].some((next) => file.startsWith(`tests/${suite}${next}`)));
+  expect(Object.keys(OTHER_SUITES).filter((path) => !isSource(path))).toEqual([]);
+  expect(Object.values(OTHER_SUITES).flatMap((suites) => suites.filter((suite) => !hasTests(suite)))).toEqual([]);
 });
 
 test('the runner takes a source file, and refuses one that is missing', () => {
