@@ -115,7 +115,9 @@ export function testsOf(source) {
   const isFolder = statSync(join(root, source)).isDirectory();
   const own = paths.flatMap((path) => files.filter((file) => (isFolder ? isWithin(file, path) : stemOf(file) === stemOf(path))));
   if (own.length > 0 && !isFolder) return own;
-  const found = own.length > 0 ? own : paths.flatMap((path) => nearest(files, posix.dirname(path)));
+  // A file such as `a/b.ts` often keeps its parts in the folder `a/b`.
+  const around = paths.flatMap((path) => [...files.filter((file) => isWithin(file, stemOf(path))), ...nearest(files, posix.dirname(path))]);
+  const found = own.length > 0 ? own : around;
   const suites = Object.entries(OTHER_SUITES).flatMap(([folder, names]) =>
     isWithin(subject, folder) || isWithin(folder, subject) ? names : [],
   );

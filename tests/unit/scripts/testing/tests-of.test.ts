@@ -22,6 +22,10 @@ test('unit tests in a folder do not hide the simulations of the folder above', (
   );
 });
 
+test('a file also has the tests of the folder of its name', () => {
+  expect(testsOf('src/os/host/network/network-stack.ts')).toContain('tests/unit/os/host/network/network-stack/relays.test.ts');
+});
+
 test('a component also has its simulations, and the suites that are sorted by input', () => {
   const folders = testsOf('src/control-plane/raft').map((file) => file.split('/')[1]);
   expect(new Set(folders)).toEqual(new Set(['unit', 'simulation', 'vectors']));
