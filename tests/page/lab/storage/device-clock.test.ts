@@ -1,7 +1,7 @@
 /** Clusters of earlier versions open on a device whose clock is years ahead, and again once it is corrected. */
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { DAY_MS, MADE_AT_MS, savedCluster, storedCluster, TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
-import { CURRENT_VERSION, TINY, openLab, PATIENCE_MS, until, type LabPage } from '../../lab-page.ts';
+import { openLab, PATIENCE_MS, until, type LabPage } from '../../lab-page.ts';
 import { step, STORY } from '../../story.ts';
 
 type Databases = Record<string, Record<string, [IDBValidKey, unknown][]>>;
@@ -16,7 +16,7 @@ beforeAll(async () => {
     const realNow = Date.now;
     Date.now = () => realNow() + Number(sessionStorage.getItem('offset'));
   });
-  await tab.open(TINY);
+  await tab.open('?controlPlanes=1&workers=0');
 });
 afterAll(() => tab.close());
 
@@ -67,7 +67,7 @@ test('a cluster that bad3f7c stored opens after 400 days, after 10 years, and wi
 
 test('a cluster that bad3f7c saved opens after 400 days, after 10 years, and with the clock corrected', TIMEOUT, async () => {
   for (const laterMs of [400 * DAY_MS, TEN_YEARS_MS]) {
-    await openAfter(laterMs, `?cluster=saved-${laterMs}&controlPlanes=1&workers=0&${CURRENT_VERSION}`);
+    await openAfter(laterMs, `?cluster=saved-${laterMs}&controlPlanes=1&workers=0`);
     await tab.page.evaluate(
       (base64) => lab.load(new Blob([Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))])),
       savedCluster().toString('base64'),
@@ -95,10 +95,12 @@ test('a cluster whose disks were being moved when the storage filled up opens wh
       return put.apply(this, args);
     };
   });
+  const makeRoom = () => tab.page.evaluate(() => sessionStorage.removeItem('full'));
+  onTestFinished(makeRoom);
   await tab.page.evaluate(() => sessionStorage.setItem('full', 'yes'));
-  await openAfter(DAY_MS, `?cluster=moved&controlPlanes=1&workers=1&${CURRENT_VERSION}`);
+  await openAfter(DAY_MS, '?cluster=moved&controlPlanes=1&workers=1');
   await tab.page.getByText('Your stored clusters are unchanged').waitFor();
-  await tab.page.evaluate(() => sessionStorage.removeItem('full'));
+  await makeRoom();
   await openAfter(DAY_MS, '?cluster=moved');
   await expectWhole(DAY_MS);
 });
