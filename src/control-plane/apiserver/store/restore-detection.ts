@@ -2,8 +2,8 @@
 import type { Etcd } from './etcd.ts';
 
 /**
- * Wraps an etcd client, and calls `onRestore` once if a linearizable read or a transaction returns a lower revision than an earlier
- * response did. The watch caches then no longer match etcd's history.
+ * Wraps an etcd client, and calls `onRestore` once if a linearizable read or a transaction returns a lower revision than was seen
+ * before it was sent. The watch caches then no longer match etcd's history.
  */
 export function withRestoreDetection(etcd: Etcd, onRestore: (seen: number, now: number) => void): Etcd {
   let newest = 0;

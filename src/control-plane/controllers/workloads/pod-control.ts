@@ -107,7 +107,7 @@ export async function deletePods(control: PodControl, owner: KubeObject, pods: r
   return failed?.status === 'rejected' ? failed.reason : undefined;
 }
 
-/** Adopts orphans that match the selector, and releases owned objects that no longer do. Returns the matching objects that `owner` owns. */
+/** Adopts orphans that match the selector, and releases owned objects that no longer do. Returns the matching ones that `owner` controls. */
 export async function claim<T extends KubeObject>(
   client: RestClient,
   informer: Pick<Informer<T>, 'resource'>,

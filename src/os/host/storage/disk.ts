@@ -28,7 +28,7 @@ export interface LogBatch {
 /** One named log of consecutive entries. */
 export interface Log {
   /**
-   * Appends `entries` at `firstIndex`, atomically with `meta`, and resolves once they're stored. They supersede any earlier entries from
+   * Appends `entries` at `firstIndex`, atomically with `meta`, and resolves once they're durable. They supersede any earlier entries from
    * `firstIndex` on. Pass no entries to store only `meta`. Appends may be issued without waiting, and complete in order.
    */
   append(firstIndex: number, entries: readonly string[], meta: string): Promise<void>;

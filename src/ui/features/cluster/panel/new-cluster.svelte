@@ -30,7 +30,7 @@
     proxyMode: first.proxyMode,
     cloudProvider: first.cloudProvider,
   });
-  /** The random seed field. It's empty for the default seed, because entering any seed makes the cluster boot from scratch. */
+  /** The random seed field. It's empty for the default seed, because a custom seed makes the cluster boot from scratch. */
   let seed = $state(firstSeed === DEFAULT_SPEC.seed ? null : firstSeed);
   let hostNames = $state(first.hosts?.join(', ') ?? '');
   const hosts = $derived(hostNames.split(/[\s,]+/).filter((name) => name !== ''));
