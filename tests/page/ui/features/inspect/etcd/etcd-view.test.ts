@@ -22,7 +22,7 @@ describe('the view of etcd', () => {
 
   test('follows external etcd through writes, a compaction and a lost quorum', STORY, async () => {
     await open.page.setViewportSize({ width: 1280, height: 720 });
-    await open.open(`?topology=external&controlPlanes=1&etcdMembers=3&workers=1&${CURRENT_VERSION}#etcd`);
+    await open.open(`?topology=external&controlPlanes=1&etcdMembers=3&workers=0&${CURRENT_VERSION}#etcd`);
     await open.ready();
 
     await step('shows one leader, and who is really connected and watches', async () => {
