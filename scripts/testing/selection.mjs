@@ -115,5 +115,8 @@ export const SEEDED = {
     ...named('simulation', 'cluster/seeds lab/storage/stored load-balancing/power-loss'),
     ...named('practice', 'architecture applications troubleshooting incidents'),
   ],
-  page: named('page', 'ui/random-user lab/storage/resume ui/features/course/steps/marks-in-view ui/features/course/learn/learn-path'),
+  page: [
+    ...named('page', 'ui/random-user lab/storage/resume'),
+    ...named('page/ui/features', 'course/steps/marks-in-view course/learn/learn-path cluster/scenes/large-scenes cluster/map/map-fit'),
+  ],
 };

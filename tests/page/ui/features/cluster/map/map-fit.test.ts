@@ -1,6 +1,7 @@
 /** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a fake lab. */
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { isSampled } from '../../../../../simulation/sample.ts';
 import { createProfile, type Profile } from '../../../../chromium.ts';
 import { serveFakeLab } from '../../../fake-lab/serve.ts';
 
@@ -12,6 +13,9 @@ const SIZES = [
   [1440, 900],
   [3840, 2160],
 ] as const;
+
+/** The full suite shows each cluster at three widths, and each width with at least one cluster. */
+const sizesOf = (sampledWidths: readonly number[]) => SIZES.filter(([width]) => !isSampled || sampledWidths.includes(width));
 
 /** In the page: how far the map scrolls each way, and the things that arrow keys do not lead to from its first. */
 async function flawsOf(frame: HTMLElement) {
@@ -47,13 +51,13 @@ describe('a small cluster fits, a large one scrolls down, and arrow keys reach a
   });
 
   test.each([
-    ['?lang=de&fake-off=worker-2', 6, { downPx: 0 }],
-    ['?topology=external&embed', 6, { downPx: 0 }],
-    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=9', 14, {}],
-  ])('%s', async (query, nodes, fit) => {
+    ['?lang=de&fake-off=worker-2', 6, { downPx: 0 }, [360, 1024, 3840]],
+    ['?topology=external&embed', 6, { downPx: 0 }, [360, 800, 1280]],
+    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=9', 14, {}, [360, 1280, 1440]],
+  ])('%s', async (query, nodes, fit, sampledWidths) => {
     await page.goto(served.url + query);
     await page.locator('[data-link]').first().waitFor({ state: 'attached' });
-    for (const [width, height] of SIZES) {
+    for (const [width, height] of sizesOf(sampledWidths)) {
       await page.setViewportSize({ width, height });
       await expect
         .poll(() => page.locator('.map .frame').evaluate(flawsOf), { message: `${width}×${height}` })

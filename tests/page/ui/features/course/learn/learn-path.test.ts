@@ -16,7 +16,7 @@ const core = (await lessonHeads())
   .sort((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part) || a.core! - b.core!);
 
 /** The full suite plays only the start of the track. */
-const chosen = isSampled ? core.slice(0, 5) : core;
+const chosen = isSampled ? core.slice(0, 3) : core;
 
 /** `DEEPER=1` plays the other lessons instead, which takes too long for every run. */
 const deeper = process.env['DEEPER'] ? (await lessonHeads()).filter(({ id }) => !core.some((head) => head.id === id)) : undefined;

@@ -1,7 +1,7 @@
 /**
  * At 1280×720, each command's first mark is in view, and its others can be reached. Playing every lesson in the page takes half an hour,
  * so this plays them in the simulation, and the page prints those outputs with the same marks, in a terminal as high as their step's.
- * The full suite takes about one lesson in five.
+ * The full suite takes about one lesson in fifteen.
  * `-t 'rbac|services'` runs only those lessons. `play-lesson.ts` makes the same check on the lessons themselves.
  */
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -22,7 +22,7 @@ interface PrintedStep {
 }
 
 const lessons = (await Promise.all((await lessonHeads()).map(async ({ id }) => (await lessonOf(id))!))).filter(
-  (lesson) => markedCommands(lesson).length > 0 && isInSample(lesson.id, 5),
+  (lesson) => markedCommands(lesson).length > 0 && isInSample(lesson.id, 15),
 );
 const printed: PrintedStep[] = [];
 const failures = new Map<string, unknown>();
