@@ -56,7 +56,7 @@ async function press(): Promise<void> {
   if (await hasPassed(1)) return;
   await lesson.button('act').click();
   await lesson.uncover();
-  await until('the button has done its work', async () => (await lesson.button('act').locator('.lucide-check').count()) > 0);
+  await until('the button has done its work', async () => (await lesson.button('act').locator('[data-icon=Check]').count()) > 0);
 }
 
 /** Lets a watch run while `meanwhile` happens, and stops it once the step has passed. */

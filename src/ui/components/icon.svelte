@@ -3,7 +3,10 @@
   import { ICONS, type IconName } from './icons.ts';
 
   const { name }: { name: IconName | '' | undefined } = $props();
-  const Shape = $derived(name && ICONS[name]);
 </script>
 
-{#if Shape}<Shape />{/if}
+{#if name}
+  <svg class="lucide" data-icon={name} viewBox="0 0 24 24" aria-hidden="true">
+    {#each ICONS[name] as [tag, attributes] (attributes)}<svelte:element this={tag} {...attributes} />{/each}
+  </svg>
+{/if}
