@@ -8,9 +8,9 @@ import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
 import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node';
 import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
-import { bridgePlugin } from './src/lab/bridge/vite-plugin.ts';
 import { apiDescriptions } from './scripts/api-descriptions.mjs';
 import { scriptsInAscii } from './scripts/ascii.mjs';
+import { bridgePlugin } from './scripts/bridge-plugin.ts';
 import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
@@ -46,12 +46,12 @@ const compiled = compiledSources();
 
 /** Vite finds these late, so the first browser test would otherwise stop halfway to optimize them. */
 const optimizeDeps = {
-  exclude: ['@lucide/svelte'],
   include: [
     'axe-core',
     'bits-ui',
     'comlink',
     'idb',
+    'lucide',
     'xstate',
     'yaml',
     're2js',

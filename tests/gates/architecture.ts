@@ -164,7 +164,7 @@ export const packages: readonly PackageRule[] = [
   { name: 'comlink', modules: ['host/browser', 'workers'], why: 'calls between page and workers' },
   { name: 'idb', modules: ['host/browser'], why: 'IndexedDB with promises, for the disk of a machine' },
   { name: 'bits-ui', modules: ['ui'], why: 'keyboard and focus in tabs and toggle groups' },
-  { name: '@lucide/svelte', modules: ['ui'], why: 'the icons' },
+  { name: 'lucide', modules: ['ui'], why: 'the icons' },
   { name: 'svelte', modules: ['ui'], why: 'the page' },
   { name: '@xterm/xterm', modules: ['ui'], why: 'the terminal, loaded after first paint' },
   { name: 'get-east-asian-width', modules: ['stdlib'], why: 'the width of characters on a terminal' },
@@ -196,7 +196,6 @@ export const packages: readonly PackageRule[] = [
   { name: 'marked', modules: ['lessons', 'authoring'], why: "lessons' Markdown as tokens, and the preview of an author's pages" },
   { name: 'ignore', modules: ['authoring'], why: 'the patterns of .gitignore, without Git' },
   { name: 'kubernetes-models', modules: ['api'], why: 'the types of the kinds', types: true },
-  { name: 'vite', modules: ['lab/bridge'], why: 'the type of a plug-in', types: true },
   { name: 'node:', modules: ['lab/bridge', 'authoring'], why: "the bridge's server and the authors' tools run in Node" },
 ];
 

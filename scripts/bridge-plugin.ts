@@ -2,15 +2,17 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Connect, Plugin } from 'vite';
-import { createBridgeServer } from './server.ts';
+import type { BridgeServer } from '../src/lab/bridge/server.ts';
+import { loadBridge } from './load.mjs';
 
 interface Host {
   readonly middlewares: Connect.Server;
   readonly httpServer: unknown;
 }
 
-function mount({ middlewares, httpServer }: Host): void {
-  const bridge = createBridgeServer();
+async function mount({ middlewares, httpServer }: Host): Promise<void> {
+  // An import would make every build and test run bundle the bridge's 200 modules with Vite's configuration.
+  const bridge = (await loadBridge()) as BridgeServer;
   middlewares.use((request, response, next) => {
     if (!bridge.handle(request, response)) next();
   });
@@ -21,5 +23,10 @@ function mount({ middlewares, httpServer }: Host): void {
 }
 
 export function bridgePlugin(): Plugin {
-  return { name: 'tabernetes-bridge', apply: 'serve', configureServer: mount, configurePreviewServer: mount };
+  return {
+    name: 'tabernetes-bridge',
+    apply: (_config, { command, mode }) => command === 'serve' && mode !== 'test',
+    configureServer: mount,
+    configurePreviewServer: mount,
+  };
 }
