@@ -1,4 +1,5 @@
 /** The list of conformance behaviours names tests that exist, or says why there is none. */
+// @covers src/control-plane/apiserver
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { loadBehaviours, testOf } from './behaviours.ts';

@@ -2,6 +2,8 @@
  * Recorded answers of a real API server, replayed against ours with its storage in memory. Recordings of kinds that are not
  * served yet are counted apart. Every answer agrees but those that stand here with their reason.
  */
+// @covers src/control-plane/apiserver
+// @covers src/kubernetes/apimachinery
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { kindByResource } from '#api';

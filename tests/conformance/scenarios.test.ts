@@ -2,6 +2,7 @@
  * This test replays the recorded sessions with the lab's kubectl in a simulated cluster. Exactly the steps in floors.json must differ.
  * After you edit that file, run `npm run conformance -- --print` to update docs/reference/CONFORMANCE.md.
  */
+// @covers src/tools/kubectl/commands/apply-last-applied.ts
 import { describe, expect, it } from 'vitest';
 import { simulatedLab } from '../simulation/simulated-lab.ts';
 import { play } from './play.ts';

@@ -1,4 +1,5 @@
 /** The gate for lessons and their languages: those of the lab pass, planted gaps are caught. */
+// @covers src/lessons/content/path.ts
 import { FIND_THE_FAULT, lessonOf } from '#lessons';
 import { expect, test } from 'vitest';
 import { PATH } from '../../src/lessons/content/path.ts';

@@ -1,4 +1,7 @@
 /** The gate for the lab's tasks: each is complete in every variant and language. */
+// @covers src/lessons/content/tasks
+// @covers src/lessons/engine/file/plain-text.ts
+// @covers src/lessons/engine/file/read-task.ts
 import { lessonHeads, taskHeads, taskOf, type Task } from '#lessons';
 import { describe, expect, test } from 'vitest';
 import { blocksText, solutionText } from '../../src/lessons/engine/file/plain-text.ts';

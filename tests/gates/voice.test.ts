@@ -1,4 +1,5 @@
 /** The gate for wording: no text uses a banned phrase, the core lessons use the official terms, and planted mistakes are caught. */
+// @covers src/ui/i18n
 import { describe, expect, test } from 'vitest';
 import { listFiles, readText } from './source.ts';
 import { BANS, CORE_TERMS, LESSON_TERMS } from './voice-rules.ts';

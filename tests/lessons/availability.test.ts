@@ -1,4 +1,5 @@
 /** Every lesson of the part "High availability", played on its cluster. */
+// @covers src/lessons
 import { lessonHeads } from '#lessons';
 import { describe } from 'vitest';
 import { testLesson } from './plays.ts';

@@ -1,4 +1,5 @@
 /** The other tests play lessons on clusters that are a day old. `EVERY_LESSON=1` plays each one on a new and on an old cluster too. */
+// @covers src/lessons
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
 import { beginLesson, failOnFinding, closeLearner } from './player.ts';

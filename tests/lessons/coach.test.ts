@@ -1,4 +1,8 @@
 /** The coach, "Reset this step" and "Your turn" in a teacher's lesson that says nothing about any of them. */
+// @covers src/lab/api/classroom.ts
+// @covers src/lessons
+// @covers src/lessons/engine/coach/objects.ts
+// @covers src/lessons/engine/passed-step.ts
 import { resultsText } from '#lessons';
 import type { LabEvents } from '#lab';
 import { expect, onTestFinished, test } from 'vitest';

@@ -1,4 +1,7 @@
 /** `lab.lessons` as a script uses it: a lesson's cluster takes the place of the learner's own, and progress outlives the page. */
+// @covers src/lab/api/classroom.ts
+// @covers src/lab/api/lessons.ts
+// @covers src/lessons
 import { setImmediate } from 'node:timers/promises';
 import type { LabEvents } from '#lab';
 import { expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** The lesson on etcd's leader election, played by a learner who has powered off one node too many. */
+// @covers src/lessons
 import { lessonOf } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
 import { beginLesson, closeLearner, passedChecks, solveUntil } from './player.ts';

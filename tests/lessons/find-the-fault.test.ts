@@ -1,4 +1,5 @@
 /** Plays the capstone's faults one after the other on one cluster, so each repair has to leave it fit for the next. */
+// @covers src/lessons
 import { lessonOf, LessonSession } from '#lessons';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { resumedCluster, type Student } from '../simulation/student.ts';

@@ -1,4 +1,5 @@
 /** In "Find the fault", only the first answer counts, whatever the learner does afterward. */
+// @covers src/lessons
 import { FIND_THE_FAULT, lessonOf } from '#lessons';
 import { expect, test } from 'vitest';
 import { visit, type Visit } from './visit.ts';

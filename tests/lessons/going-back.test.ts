@@ -1,4 +1,5 @@
 /** A session follows its cluster back to a snapshot, and forward again. `EVERY_LESSON=1` undoes each step of every lesson. */
+// @covers src/lessons
 import { lessonHeads, lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
 import { beginLesson, closeLearner, passedChecks, type Learner } from './player.ts';

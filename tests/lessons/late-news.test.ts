@@ -1,4 +1,5 @@
 /** In a fast lab on a busy computer the page hears of things many lab seconds after they happened. Lessons measure the same. */
+// @covers src/lessons
 import type { Lab } from '#lab';
 import { lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';

@@ -1,4 +1,5 @@
 /** An attempt that was stored without a version shows today's text, so the Run buttons have to work on its release too. */
+// @covers src/lessons
 import { test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { UNVERSIONED } from '#releases';

@@ -1,4 +1,5 @@
 /** `upgrade-a-cluster` was released as a patch upgrade on 1.33. Its attempts resume at one point here, and at more in the long run. */
+// @covers src/lessons
 import { expect, test } from 'vitest';
 import { commandsIn } from '#lessons';
 import type { AttemptHead } from '../../src/lessons/engine/attempts/attempt-store.ts';

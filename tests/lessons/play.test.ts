@@ -1,3 +1,4 @@
+// @covers src/lessons
 import { lessonOf } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
 import { beginLesson, closeLearner } from './player.ts';

@@ -1,4 +1,5 @@
 /** A learner who reloads the page can pass a lesson. The full suite reloads twice in every 18th lesson, and the long run everywhere. */
+// @covers src/lessons
 import { expect, test } from 'vitest';
 import { lessonHeads } from '#lessons';
 import { isSampled } from '../simulation/sample.ts';

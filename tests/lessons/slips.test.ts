@@ -2,6 +2,7 @@
  * Mutates the commands of "Your turn". If a command succeeds and a check stays open, the lesson should name the wrong value or
  * what is missing. The full suite makes two slips in each Basics lesson, and `EVERY_LESSON=1` makes all. `SEED` chooses others.
  */
+// @covers src/lessons
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { expect, onTestFinished, test } from 'vitest';

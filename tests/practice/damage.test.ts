@@ -1,4 +1,5 @@
 /** The damage check covers the kinds that the cluster serves. */
+// @covers src/lessons
 import { taskOf } from '#lessons';
 import { expect, test } from 'vitest';
 import type { Play } from '../../src/lessons/engine/file/lesson.ts';

@@ -1,4 +1,5 @@
 /** Exams on simulated clusters, with a pretended device whose clock, storage and tabs the tests control. */
+// @covers src/lessons
 import { setImmediate } from 'node:timers/promises';
 import { describe, expect, test, vi } from 'vitest';
 import type { Classroom, Lab } from '#lab';

@@ -2,6 +2,7 @@
  * Every incident follows from its cause, doesn't heal by itself, and ends with its cure, on ten seeds or as many as `INCIDENT_SEEDS` says.
  * The full suite has one seed, and leaves the start and the cure to `plays.ts`.
  */
+// @covers src/lessons
 import { taskHeads, taskOf, TaskSession, type Task } from '#lessons';
 import { describe, expect, test } from 'vitest';
 import { failuresOf, gradeSolution, gradeUntouched } from '../../src/authoring/check/lessons/task-trials.ts';

@@ -1,4 +1,6 @@
 /** Which attempt a learner gets back, and where their files go when it's discarded. */
+// @covers src/lessons
+// @covers src/lessons/engine/course/own-content.ts
 import { readFileSync } from 'node:fs';
 import { brotliDecompressSync } from 'node:zlib';
 import { expect, test, vi } from 'vitest';

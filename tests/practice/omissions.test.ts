@@ -1,4 +1,5 @@
 /** Each change in a model solution must matter to the grade. `EVERY_LESSON=1` adds the other faults of the troubleshooting tasks. */
+// @covers src/lessons
 import { taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';
 import { isInSample } from '../simulation/sample.ts';

@@ -1,4 +1,7 @@
 /** `lab.practice`, with the example task of the manual. */
+// @covers src/lab/api/classroom.ts
+// @covers src/lab/api/tasks.ts
+// @covers src/lessons
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { visit } from '../lessons/visit.ts';

@@ -1,4 +1,5 @@
 /** An incident's timeline and a check that has to hold, with the manual's example as a teacher's own file. */
+// @covers src/lessons
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test } from 'vitest';
 import { readTask } from '#lessons';

@@ -3,6 +3,17 @@
  * The others are regression tests that hold the lab's own output, and `SCENARIOS=write` rewrites them. `ONLY=course-` selects files by name.
  * A transcript runs on the current release, unless a `# release:` line names another.
  */
+// @covers src/addons/metrics-server
+// @covers src/images/catalog/entries/conformance.ts
+// @covers src/tools/etcdctl
+// @covers src/tools/etcdctl/commands/index.ts
+// @covers src/tools/etcdctl/commands/txn.ts
+// @covers src/tools/etcdctl/etcdctl.ts
+// @covers src/tools/kubectl
+// @covers src/tools/kubectl/commands/create/index.ts
+// @covers src/tools/kubectl/commands/debug/index.ts
+// @covers src/tools/kubectl/commands/describe.ts
+// @covers src/tools/kubectl/commands/set/index.ts
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';

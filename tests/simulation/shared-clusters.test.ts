@@ -1,4 +1,5 @@
 /** A test's history must not depend on which process has prepared its cluster. */
+// @covers src/lab/simulated/prepared-clusters.ts
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

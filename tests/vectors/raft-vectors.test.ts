@@ -1,3 +1,4 @@
+// @covers src/control-plane/raft
 // Judges the consensus core and the checkers by the vectors in tests/vectors/raft, or by those of the folder that
 // RAFT_VECTORS names; prints passed/total per file.
 

@@ -1,4 +1,14 @@
 /** An author's course in the page: its list, its language, the author's tools, and own files in assignments and frames. */
+// @covers src/course
+// @covers src/lessons/engine/course/own-content.ts
+// @covers src/ui/features/course/steps/text-language.ts
+// @covers src/ui/features/course/teach/make-package.ts
+// @covers src/ui/features/course/teach/packaged-assignment.ts
+// @covers src/ui/features/course/teach/task-tools.svelte
+// @covers src/ui/state/course-archives.ts
+// @covers src/ui/state/course/assigned.ts
+// @covers src/ui/state/course/course-file.ts
+// @covers src/ui/state/offered.ts
 import { readFileSync } from 'node:fs';
 import { strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,8 @@
 /** The main job in its thinnest form, in a real browser: a pod is applied, and outlives every way in which the browser can take its cluster down. */
+// @covers src/ui/features/cluster/panel/pod-details.svelte
+// @covers src/ui/features/cluster/state-chart
+// @covers src/ui/state/lab/machine-feed.svelte.ts
+// @covers workers
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { seriousViolations } from '../axe.ts';
 import { hasProcesses } from '../browser-processes.ts';

@@ -1,4 +1,6 @@
 /** Machines load shells, tools and images late. A lab that is open has them all the same when its site is gone. */
+// @covers src/lab/browser/code-cache.ts
+// @covers workers
 import { expect, test } from 'vitest';
 import { createProfile } from '../chromium.ts';
 import { serveLab } from '../serve.ts';

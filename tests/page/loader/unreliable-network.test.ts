@@ -1,4 +1,13 @@
 /** Each kind of file fails or stalls, in a browser that remembers failed imports. */
+// @covers src/lab/browser/early-workers.ts
+// @covers src/lab/browser/page-loader.ts
+// @covers src/lab/browser/site-workers.ts
+// @covers src/ui/app/shell/offline-status.svelte
+// @covers src/ui/components/failure-text.svelte
+// @covers src/ui/components/reload-button.svelte
+// @covers src/ui/components/reload.ts
+// @covers src/ui/i18n/en/offline.ts
+// @covers workers
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { ServerResponse } from 'node:http';
 import { tmpdir } from 'node:os';

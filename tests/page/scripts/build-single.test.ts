@@ -1,4 +1,8 @@
 /** What `npm run build:single` makes, alone in a folder and opened from there. */
+// @covers src/lab/browser/page-workers.ts
+// @covers src/ui/i18n/de/dashboard-objects.ts
+// @covers src/ui/i18n/de/downloads.ts
+// @covers src/ui/i18n/de/editor.ts
 import { execFile } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,9 @@
 /** What a page does with what it should not be given: wrong parameters, denied or full storage, dead workers, manifests with errors. */
+// @covers src/os/host/browser/disk-store.ts
+// @covers src/os/host/browser/memory-disks.ts
+// @covers src/ui/model/lab-errors.ts
+// @covers src/ui/state/storage-status.svelte.ts
+// @covers workers/memory-disks.ts
 import { afterEach, describe, expect, it } from 'vitest';
 import { openLab, until, type LabPage } from '../lab-page.ts';
 

@@ -1,4 +1,11 @@
 /** What a link, a host that has lost files and a full browser storage do to one stored cluster. */
+// @covers src/main.ts
+// @covers src/os/host/browser/management-calls.ts
+// @covers src/ui/app/shell
+// @covers src/ui/features/workbench/saved-clusters/storage-full.svelte
+// @covers src/ui/model/lab-errors.ts
+// @covers src/ui/state/startup.svelte.ts
+// @covers src/ui/state/storage-status.svelte.ts
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';

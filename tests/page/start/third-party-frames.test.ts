@@ -1,4 +1,10 @@
 /** The lab in a frame of another site, whatever the browser allows it there: shared, partitioned or no storage, a sandbox, a private window. */
+// @covers src/lab/browser/site-workers.ts
+// @covers src/os/host/browser/ownership.ts
+// @covers src/ui/app/shell/sandboxed-forms.ts
+// @covers src/ui/i18n/de/learn.ts
+// @covers src/ui/i18n/en/lab.ts
+// @covers src/ui/i18n/storage-blocked.ts
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, get } from 'node:http';
 import type { AddressInfo } from 'node:net';

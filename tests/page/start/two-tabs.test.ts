@@ -1,4 +1,8 @@
 /** Two tabs of one browser and one stored cluster: the second is told, may take it over, and gives it back; nothing stored is lost. */
+// @covers src/lab/browser/early-workers.ts
+// @covers src/os/host/browser/ownership.ts
+// @covers src/ui/app/shell/elsewhere.svelte
+// @covers src/ui/state/startup.svelte.ts
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../chromium.ts';

@@ -1,4 +1,5 @@
 /** A smoke run in WebKitGTK, the engine of Safari, under the strict policy that the docs give to hosts. */
+// @covers src/ui/features/inspect/browser/frame-sandbox.ts
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { RunOutput } from '#lab';

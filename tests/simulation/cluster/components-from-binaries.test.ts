@@ -1,4 +1,6 @@
 /** The components run from a shell on a blank machine, with relative paths, an RSA key and little more than their required flags. */
+// @covers src/cluster/shells
+// @covers src/kubernetes/client/web-token.ts
 import { beforeAll, expect, test } from 'vitest';
 import { travelerAt } from '../lab/snapshots/resumed.ts';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../student.ts';

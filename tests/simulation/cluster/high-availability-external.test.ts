@@ -1,4 +1,5 @@
 /** Two control plane nodes, three etcd hosts of their own, three workers: one machine of each kind may be off at once. */
+// @covers src/tools/provisioning
 import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdLeaders, everyApiServerReady, isReadyAt } from '../control-plane.ts';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../student.ts';

@@ -1,4 +1,5 @@
 /** One pod, end to end: a cluster of one control plane and one worker, a manifest typed by a student, power cuts. */
+// @covers src/tools/provisioning
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, READY_LIMIT_MS, type Student } from '../student.ts';
 import { step } from '../step.ts';

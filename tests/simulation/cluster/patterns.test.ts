@@ -1,4 +1,5 @@
 /** Patterns that users give to the cluster's programs: Go's syntax, linear time, and the same answers after a restart. */
+// @covers src/stdlib/load-regexps.ts
 import { beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';

@@ -1,4 +1,5 @@
 /** The nine applications of tests/applications, each in its namespace of one cluster: they come up, talk, stay, feel a fault and heal. */
+// @covers src/images/stand-in/pod-hints.ts
 import { readFileSync } from 'node:fs';
 import type { LabEvents } from '#lab';
 import { beforeAll, describe, expect, it } from 'vitest';

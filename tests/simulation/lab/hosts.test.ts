@@ -1,4 +1,5 @@
 /** A lab of blank machines. */
+// @covers src/cluster/machines
 import { expect, it } from 'vitest';
 import { memoryStore } from '#lab';
 import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';

@@ -1,4 +1,5 @@
 /** The load balancer is a single point of failure: however it fails, the workers lose the API server until it is back. */
+// @covers src/cluster/units/load-balancer-units.ts
 import { beforeAll, expect, it } from 'vitest';
 import type { Lab } from '#lab';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';

@@ -1,4 +1,9 @@
 /** The lab's own load balancer after a new cluster was created behind it, and HAProxy in its place. */
+// @covers src/cluster/lazy/load-balancing.ts
+// @covers src/cluster/machines/start-files.ts
+// @covers src/cluster/shells
+// @covers src/tools/node-tools/packages/load-balancers.ts
+// @covers src/tools/node-tools/system
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { bootedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';

@@ -1,4 +1,5 @@
 /** Each machine of a hand-built cluster loses power in turn, while a client writes. The seed decides the order and the instants. */
+// @covers src/cluster/images
 import { expect, it } from 'vitest';
 import { seededRandom } from '#host';
 import { isSampled } from '../sample.ts';

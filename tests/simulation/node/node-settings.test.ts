@@ -1,4 +1,7 @@
 /** Settings that an administrator changes on a node, each with its symptom and its cure. */
+// @covers src/addons/coredns/loop.ts
+// @covers src/cluster/images/flannel-images.ts
+// @covers src/tools/node-tools/system/machine.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
 import { step } from '../step.ts';

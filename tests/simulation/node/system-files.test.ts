@@ -1,4 +1,5 @@
 /** Linux's standard directories, /proc and /dev, and what curl, ip and dpkg say when something isn't there. */
+// @covers src/os/shell/stdin-file.ts
 import { beforeAll, expect, it } from 'vitest';
 import { openTypist } from '../../terminal/typist.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../student.ts';

@@ -1,4 +1,6 @@
 /** Commands get outside files from the lab's options. Two maps stand in for the site and the real hosts. */
+// @covers src/os/shell/outside.ts
+// @covers src/tools/kubectl/kustomize/remote.ts
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { MissingFile } from '#lab';
 import { prepared } from '../student.ts';

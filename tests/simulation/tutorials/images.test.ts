@@ -1,4 +1,5 @@
 /** Tutorials expect these files, tools and responses from images, and a notice where the lab lacks a program. */
+// @covers src/os/shell/programs/net/plain-to-tls.ts
 import { beforeAll, expect, it } from 'vitest';
 import { openTypist } from '../../terminal/typist.ts';
 import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';

@@ -1,4 +1,5 @@
 /** These tests cover kubectl's plugins and kubeconfigs, and the tools that exercises use on the workstation and on nodes. */
+// @covers src/tools/kubectl/plugins.ts
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, hereDocument, resumedCluster, type Student } from '../student.ts';
 import { undoAfterTest } from '../undo.ts';

@@ -1,4 +1,5 @@
 /** Probes follow redirects, etcd runs as a workload, and containers get the users and files of their images. */
+// @covers src/cluster/images/etcd-image.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../student.ts';
 

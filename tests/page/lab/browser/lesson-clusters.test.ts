@@ -1,4 +1,5 @@
 /** What happens to workers and to the learner's own cluster as lessons open, restart and close. */
+// @covers workers/expose-service.ts
 import { afterAll, describe, expect, test } from 'vitest';
 import { openLab, PATIENCE_MS, until, type LabPage } from '../../lab-page.ts';
 import { step, STORY } from '../../story.ts';

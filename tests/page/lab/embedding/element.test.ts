@@ -1,4 +1,10 @@
 /** Two `<tabernetes-lab>` in a page of another site that embed.json lists: attributes, methods and events. */
+// @covers src/lab/bridge/lab-calls.ts
+// @covers src/ui/app/embed/cluster-events.svelte.ts
+// @covers src/ui/app/embed/framed-page.svelte.ts
+// @covers src/ui/app/embed/lesson-events.svelte.ts
+// @covers src/ui/app/embed/serve-parent.svelte.ts
+// @covers src/ui/features/course/learn/storage-warning.svelte
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LabElement } from '../../../../src/lab/embedding/element.ts';
 import { openCourseSite, type CourseSite } from '../../course-site.ts';

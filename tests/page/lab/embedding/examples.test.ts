@@ -1,4 +1,5 @@
 /** What is given to be copied runs: the snippets of the manual, the examples, and the pages that `--site` writes. */
+// @covers src/ui/features/workbench/terminal/refused-styles.ts
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,6 @@
 /** The page with blank machines. */
+// @covers src/ui/features/cluster/map/row.svelte
+// @covers src/ui/features/cluster/panel/hosts.svelte
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../../../scripts/static-server.mjs';

@@ -1,4 +1,7 @@
 /** Clusters of earlier versions open on a device whose clock is years ahead, and again once it is corrected. */
+// @covers src/os/host/browser/rename-disk.ts
+// @covers src/ui/app/shell/boot-remedies.svelte
+// @covers src/ui/features/cluster/faults/fault-menu.svelte
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { DAY_MS, MADE_AT_MS, savedCluster, storedCluster, TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
 import { openLab, PATIENCE_MS, until, type LabPage } from '../../lab-page.ts';

@@ -1,4 +1,6 @@
 /** The package outside the checkout: its command, both libraries and their types. One build serves all of it. */
+// @covers src/lab/browser/start-worker.ts
+// @covers src/lab/library/browser.ts
 import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';

@@ -1,4 +1,20 @@
 /** The page over a fake lab: accessibility, keyboard, narrow screens, states in words, bad addresses. */
+// @covers src/ui/app/shell
+// @covers src/ui/components
+// @covers src/ui/features/cluster/failover
+// @covers src/ui/features/cluster/faults
+// @covers src/ui/features/cluster/map/component-card.svelte
+// @covers src/ui/features/cluster/map/etcd-card.svelte
+// @covers src/ui/features/cluster/map/legend.svelte
+// @covers src/ui/features/cluster/map/slim-label.svelte
+// @covers src/ui/features/cluster/map/steering-parts.svelte
+// @covers src/ui/features/cluster/map/zoom.svelte.ts
+// @covers src/ui/features/cluster/panel
+// @covers src/ui/features/inspect/dashboard/namespace-choice.svelte
+// @covers src/ui/i18n/en/invitation.ts
+// @covers src/ui/i18n/en/panel.ts
+// @covers src/ui/i18n/en/terminal.ts
+// @covers src/ui/state
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../axe.ts';

@@ -1,4 +1,6 @@
 /** The zip of the site under Python's file server, in a sub-path: one visit, no server, a new version. */
+// @covers src/ui/app/shell
+// @covers src/ui/i18n/de/offline.ts
 import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

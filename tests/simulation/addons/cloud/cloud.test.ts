@@ -1,4 +1,7 @@
 /** A cluster in the lab's cloud: nodes, routes and load balancers. A machine that is gone is played by the lesson. */
+// @covers src/cluster/machines/cloud-machines.ts
+// @covers src/cluster/machines/outside-routes.ts
+// @covers src/tools/provisioning/cloud-manager-objects.ts
 import { beforeAll, expect, it } from 'vitest';
 import type { StoredLab } from '#lab';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';

@@ -1,4 +1,6 @@
 /** CoreDNS charges its work to the machine. */
+// @covers src/addons/dns-client
+// @covers src/os/host/machine/process-metrics.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

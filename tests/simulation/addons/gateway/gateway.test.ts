@@ -1,4 +1,7 @@
 /** The gateway add-on from the workstation: its CRDs, routing, filters, TLS, ReferenceGrants and status conditions. */
+// @covers src/addons/proxy
+// @covers src/cluster/lazy/gateway-programs.ts
+// @covers src/cluster/machines/outside-routes.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

@@ -1,4 +1,8 @@
 /** The ingress add-on from the workstation: routes, TLS, annotations, nginx' own answers, and the admission webhook with its Jobs. */
+// @covers src/addons/base
+// @covers src/addons/proxy
+// @covers src/cluster/lazy/pattern-programs.ts
+// @covers src/os/shell/programs/net
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TEN_YEARS_MS } from '../../../fixtures/old-clusters/index.ts';
 import { openLater } from '../../open-later.ts';

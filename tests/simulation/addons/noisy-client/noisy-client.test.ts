@@ -1,4 +1,5 @@
 /** The noisy client's image and its fault, on one small cluster. */
+// @covers src/lab/workstation
 import { afterAll, afterEach, expect, test } from 'vitest';
 import { resumedCluster } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

@@ -1,4 +1,6 @@
 /** The add-on `monitoring` from its installation to its removal: what Prometheus says is what the test did to the cluster. */
+// @covers src/addons/base
+// @covers src/addons/prometheus/rules.ts
 import { beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

@@ -1,4 +1,5 @@
 /** The image of Prometheus under a configuration of one's own: discovery, scraping and reloading. */
+// @covers src/addons/base
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

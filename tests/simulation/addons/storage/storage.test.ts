@@ -1,4 +1,6 @@
 /** Storage as a student meets it: provisioners, ephemeral and local volumes, and the add-on's shares through growth, outage and power cut. */
+// @covers src/kubernetes/client/csi.ts
+// @covers src/tools/provisioning/standard-storage-class.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

@@ -1,4 +1,15 @@
 /** Replays the recorded responses of a real API server against the lab. It needs no binaries. */
+// @covers src/kubernetes/api
+// @covers src/kubernetes/api/batch/cronjob.ts
+// @covers src/kubernetes/api/core/persistentvolume.ts
+// @covers src/kubernetes/api/core/persistentvolumeclaim.ts
+// @covers src/kubernetes/api/core/replicationcontroller.ts
+// @covers src/kubernetes/api/core/secret.ts
+// @covers src/kubernetes/api/flowcontrol/flowschema.ts
+// @covers src/kubernetes/api/flowcontrol/prioritylevelconfiguration.ts
+// @covers src/kubernetes/api/networking/ingress.ts
+// @covers src/kubernetes/api/networking/networkpolicy.ts
+// @covers src/kubernetes/apimachinery
 import { expect, test } from 'vitest';
 import { listDifferences, readDifferences, replaySample } from '../../../real/sample.ts';
 

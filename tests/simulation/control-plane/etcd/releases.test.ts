@@ -1,4 +1,6 @@
 /** These tests compare etcd 3.5 and 3.6, and upgrade one to the other. The expected texts come from etcd's source. */
+// @covers src/kubernetes/releases/changes/etcd.ts
+// @covers src/tools/etcdctl/commands/snapshot.ts
 import { describe, expect, it } from 'vitest';
 import { etcd, etcdutl } from '#etcd';
 import { etcdctl, printerOf } from '#etcdctl';

@@ -1,4 +1,5 @@
 /** The exam exercise: etcd is saved, something is lost, and a restored data directory is put in place by editing the static pod manifest. */
+// @covers src/tools/etcdctl/commands/snapshot.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { everyApiServerReady, etcdLeaders, machinesOf, processesOf } from '../../control-plane.ts';
 import { etcdctlOn, voterNames } from './members.ts';

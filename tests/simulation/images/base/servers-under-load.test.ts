@@ -1,4 +1,6 @@
 /** Web servers charge their work to the machine. */
+// @covers src/images/catalog/entries/documentation.ts
+// @covers src/os/host/capacity/request-cost.ts
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { resumedCluster, type Student } from '../../student.ts';
 

@@ -1,4 +1,5 @@
 /** The small databases and brokers, typed at as the tutorials of Kubernetes do it. */
+// @covers src/cluster/lazy
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';

@@ -1,4 +1,5 @@
 /** Images that ConfigMaps define: the five examples of the home directory, the other keys, and what is said of a bad definition. */
+// @covers src/kubernetes/api/own-images.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

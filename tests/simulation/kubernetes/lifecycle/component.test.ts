@@ -1,4 +1,6 @@
 /** The component machine in a running cluster. */
+// @covers src/cluster/machines/components.ts
+// @covers src/kubernetes/client/component.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { componentMachine } from '#lifecycle';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';

@@ -1,4 +1,5 @@
 /** What a leader does with its Lease after SIGTERM. */
+// @covers src/kubernetes/client/lease-lock.ts
 import { expect, it } from 'vitest';
 import { resumedCluster } from '../../student.ts';
 

@@ -1,4 +1,5 @@
 /** Drives a machine of a real cluster through every state of its lifecycle, and shows that the cluster follows the definition. */
+// @covers src/lab/machines/machines-api.ts
 import { createSimulation } from '#host/simulated';
 import { createLab, memoryStore, type Lab } from '#lab';
 import { labFetch } from '#lab/fetch';

@@ -1,4 +1,6 @@
 /** Drives one cluster through every state of the pod's and the container's machine, and compares the states with the API. */
+// @covers src/kubernetes/contracts/index.ts
+// @covers src/kubernetes/contracts/management.ts
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ContainerStatus, Pod } from '#api';
 import type { management } from '#contracts';

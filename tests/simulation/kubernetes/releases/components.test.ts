@@ -1,4 +1,6 @@
 /** The kubelet, the runtime, kube-proxy and the controllers act on the features of their own release. */
+// @covers src/cluster/images
+// @covers src/control-plane/scheduler/plugins/dynamic-resources.ts
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

@@ -1,4 +1,7 @@
 /** A wrong manifest fails in a new cluster that names its version. In any other cluster, it works with a warning. */
+// @covers src/addons/ingress/admission.ts
+// @covers src/images/stand-in/foreign-programs.ts
+// @covers src/images/stand-in/mongo-express.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { memoryStore } from '#lab';
 import { simulatedLab } from '../../simulated-lab.ts';

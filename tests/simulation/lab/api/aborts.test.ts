@@ -1,4 +1,5 @@
 /** A signal stops a call to the lab however early it's aborted. */
+// @covers src/lab/workstation/connections.ts
 import { expect, test } from 'vitest';
 import { resumedCluster } from '../../student.ts';
 

@@ -1,4 +1,6 @@
 /** docs/reference/API.md describes every member, event and fault of a real lab, and its examples print what their comments say. */
+// @covers src/lab/create-lab.ts
+// @covers src/lab/index.ts
 import { runInThisContext } from 'node:vm';
 import { afterAll, expect, test } from 'vitest';
 import type { Lab, LabEvents } from '#lab';

@@ -1,4 +1,7 @@
 /** `lab.files` in a simulated lab: what it reads and writes, and that a refusal changes nothing. */
+// @covers src/kubernetes/contracts/workstation-files.ts
+// @covers src/tools/workstation/files/operations.ts
+// @covers src/tools/workstation/files/transaction.ts
 import { strToU8, unzipSync, zipSync, type Zippable } from 'fflate';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { Lab, UploadEntry } from '#lab';

@@ -1,4 +1,5 @@
 /** A client's identity reaches the API server unchanged. */
+// @covers src/lab/fetch.ts
 import type { IncomingMessage } from 'node:http';
 import { request, type RequestOptions } from 'node:https';
 import { json } from 'node:stream/consumers';

@@ -1,4 +1,6 @@
 /** The faults "Expire the certificates" and "Skew the clock", and the cure that the Kubernetes documentation describes. */
+// @covers src/tools/kubeadm/commands/certs.ts
+// @covers src/tools/provisioning/certificates
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
 

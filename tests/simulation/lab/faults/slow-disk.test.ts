@@ -1,4 +1,8 @@
 /** A disk's latency, from the lab's API to the Leases. Real components kept theirs at 1 s on three members, and lost them at 1.5 s. */
+// @covers src/lab/storage/disk-latency.ts
+// @covers src/os/host/machine/process-writes.ts
+// @covers src/os/host/storage/disk-queue.ts
+// @covers src/tools/node-tools/system
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

@@ -1,4 +1,6 @@
 /** The package's entries in Node: a simulated lab is awaited as one in a browser is, and nobody drives its simulation. */
+// @covers src/lab/api/lab-options.ts
+// @covers src/lab/fetch.ts
 import { beforeAll, expect, test } from 'vitest';
 import * as browser from '../../../../src/lab/library/browser.ts';
 import * as simulated from '../../../../src/lab/library/simulated.ts';

@@ -1,4 +1,7 @@
 /** Real HTTPS clients use a simulated lab through `lab.listen()`. */
+// @covers src/lab/api/dispose.ts
+// @covers src/lab/bridge/listener.ts
+// @covers src/lab/bridge/tls-listener.ts
 /* eslint-disable no-restricted-syntax -- a listening lab follows the real clock */
 import { once } from 'node:events';
 import type { IncomingMessage } from 'node:http';

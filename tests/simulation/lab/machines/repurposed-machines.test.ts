@@ -1,4 +1,5 @@
 /** Machines that the lab has built count as what the learner has made of them. */
+// @covers src/cluster/machines/retired-role.ts
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { memoryStore } from '#lab';
 import { drawnComponents } from '../../../../src/ui/model/cluster-summary.ts';

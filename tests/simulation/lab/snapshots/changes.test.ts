@@ -1,4 +1,5 @@
 /** The page keeps an undo step only if the `change` event says that the learner changed something. */
+// @covers src/os/host/snapshot
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { etcdctlOn } from '../../control-plane/etcd/members.ts';
 import { busybox, openTerminal, preparedCluster, type Traveler } from './resumed.ts';

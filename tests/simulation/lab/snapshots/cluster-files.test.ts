@@ -1,4 +1,6 @@
 /** The build names the files of the prepared clusters before it makes them, and browsers keep a file of one name forever. */
+// @covers src/lab/simulated/prepared-clusters.ts
+// @covers src/os/host/snapshot
 import { expect, test } from 'vitest';
 import { shapeKey } from '#lab';
 import { completeSpec, FIRST_CLUSTER } from '#spec';

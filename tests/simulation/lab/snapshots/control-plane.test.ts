@@ -1,4 +1,5 @@
 /** What a resume keeps of the control plane: its leaders, its caches during an outage, and whatever an administrator has done to it. */
+// @covers src/os/host/snapshot
 import { afterEach, expect, test } from 'vitest';
 import { etcdLeaders, everyApiServerReady, holderOf } from '../../control-plane.ts';
 import { etcdctlOn } from '../../control-plane/etcd/members.ts';

@@ -1,4 +1,5 @@
 /** Edited files leave the plain style that the YAML reader's fast path handles. */
+// @covers src/os/host/snapshot
 import { expect, onTestFinished, test } from 'vitest';
 import { preparedCluster } from './resumed.ts';
 

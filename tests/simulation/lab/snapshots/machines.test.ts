@@ -1,4 +1,6 @@
 /** What a resume keeps of machines: their kernels, files, units, faults and shells, and which of them exist. */
+// @covers src/lab/machines/clock-skews.ts
+// @covers src/os/host/snapshot
 import { afterEach, describe, expect, test } from 'vitest';
 import { atTheKeyboard } from '../../student.ts';
 import { busybox, openTerminal, preparedCluster, twins, type Traveler } from './resumed.ts';

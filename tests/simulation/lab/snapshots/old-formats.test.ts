@@ -1,4 +1,7 @@
 /** A cluster that was running when format 6 stored it resumes whole, and then survives a power cut. */
+// @covers src/os/host/network/network-stack/saved-network.ts
+// @covers src/os/host/snapshot
+// @covers src/os/systemd
 import { expect, it } from 'vitest';
 import { createSimulation } from '#host/simulated';
 import { decodeSnapshot, memoryStore, STORED_FORMAT } from '#lab';

@@ -1,4 +1,8 @@
 /** A resume isn't a power cut: pods and their containers carry on as if nothing had happened, and so do their timers. */
+// @covers src/addons/metrics-server/access.ts
+// @covers src/addons/metrics-server/api.ts
+// @covers src/addons/metrics-server/metrics-server.ts
+// @covers src/os/host/snapshot
 import { readFileSync } from 'node:fs';
 import { addonManifests } from '#addons';
 import { afterEach, expect, test } from 'vitest';

@@ -1,4 +1,5 @@
 /** A prepared cluster may be years older than the device's clock, or ahead of it. */
+// @covers src/os/host/snapshot
 import { expect, test } from 'vitest';
 import { SIMULATED_START_MS } from '../../../../src/lab/simulated/simulated-lab.ts';
 import { atTheKeyboard, prepared, type Student } from '../../student.ts';

@@ -1,4 +1,5 @@
 /** A client outside the lab has to list again after the cluster was restored or replaced, and only once. */
+// @covers src/os/host/snapshot
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { KubeObject, ListMeta } from '#apimachinery';
 import { CURRENT } from '#releases';

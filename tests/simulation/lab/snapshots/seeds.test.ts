@@ -1,4 +1,5 @@
 /** A few seeds of restores on every run of the tests. `npm run sim -- --topology snapshots` runs more. */
+// @covers src/os/host/snapshot
 import { expect, test } from 'vitest';
 import { runRestores } from './restore-run.ts';
 

@@ -1,4 +1,9 @@
 /** A stored cluster resumes from its machines' own disks, at whatever moment its page has ended. */
+// @covers src/cluster/machines
+// @covers src/lab/clusters/boot-quorum.ts
+// @covers src/lab/clusters/cluster-boot.ts
+// @covers src/lab/clusters/continuation.ts
+// @covers src/os/host/snapshot
 import { describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
 import { memoryStore, type LabFact } from '#lab';

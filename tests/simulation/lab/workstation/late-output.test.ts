@@ -1,4 +1,5 @@
 /** A caller of `lab.run` stops listening when its line ends, although a background job may print later. */
+// @covers src/lab/workstation/terminals.ts
 import { expect, onTestFinished, test } from 'vitest';
 import { simulatedLab } from '../../simulated-lab.ts';
 

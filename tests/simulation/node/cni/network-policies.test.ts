@@ -1,4 +1,5 @@
 /** NetworkPolicies as courses practise them: who reaches whom, typed at the workstation of one shared cluster. */
+// @covers src/tools/provisioning/node-network-access.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

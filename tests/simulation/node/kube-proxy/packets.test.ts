@@ -1,4 +1,6 @@
 /** Who reaches whom, and as whom: by Service, traffic policy, NetworkPolicy and kube-proxy's mode, held against the rules that nodes print. */
+// @covers src/os/host/network/network-stack/kernel-spans.ts
+// @covers src/os/shell/programs/net/tracing.ts
 import type { LabEvents } from '#lab';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { byIptables, byIpvs, byNftables } from './printed-rules.ts';

@@ -1,4 +1,7 @@
 /** Names and addresses of Services as courses practise them, and what is seen when a part of the network is missing. */
+// @covers src/addons/coredns/coredns.ts
+// @covers src/addons/coredns/index.ts
+// @covers src/os/shell/programs/net
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

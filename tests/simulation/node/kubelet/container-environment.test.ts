@@ -1,4 +1,5 @@
 /** What a container is started with: its command, environment, user, kernel parameters, names, and what it leaves behind at its end. */
+// @covers src/os/host/machine/capabilities.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { runToEnd, type OneShot, type Outcome } from './one-shot-pods.ts';
 import { BOOT_LIMIT_MS, resumedCluster } from '../../student.ts';

@@ -1,4 +1,6 @@
 /** Runs every program and builtin against files that can't be used. None of them may print a JavaScript error, or end its shell. */
+// @covers src/cluster/shells/workstation-shell.ts
+// @covers src/os/shell/programs/small.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { seededRandom } from '#host';
 import { busyboxPrograms, quoteForShell } from '#shell';

@@ -1,4 +1,8 @@
 /** Terminals, sessions and their jobs, after a restore and in another lab that resumes the cluster as a reloaded page does. */
+// @covers src/lab/api/internals.ts
+// @covers src/lab/workstation/terminals.ts
+// @covers src/tools/workstation/terminals.ts
+// @covers src/tools/workstation/workstation.ts
 import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
 import { internalsOf, type TerminalTab } from '#lab';
 import { simulatedLab } from '#lab/simulated';

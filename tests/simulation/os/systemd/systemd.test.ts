@@ -1,4 +1,7 @@
 /** A learner's own units and components on a blank machine. */
+// @covers src/cluster/units/persistent-ssh-sessions.ts
+// @covers src/cluster/units/system-units.ts
+// @covers src/tools/node-tools/systemctl
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { openTerminal, travelerAt, type Traveler } from '../../lab/snapshots/resumed.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument } from '../../student.ts';

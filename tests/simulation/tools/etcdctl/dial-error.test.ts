@@ -1,4 +1,5 @@
 /** etcdctl names the reason for a refused connection, even if its deadline passes in the middle of another attempt. */
+// @covers src/cluster/shells
 import { expect, onTestFinished, test } from 'vitest';
 import { simulatedLab } from '../../simulated-lab.ts';
 

@@ -1,4 +1,6 @@
 /** etcdctl and etcdutl on a control plane node change only what they were asked to change. */
+// @covers src/cluster/lazy/workstation-tools.ts
+// @covers src/cluster/shells
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { undoAfterTest } from '../../undo.ts';

@@ -1,4 +1,5 @@
 /** `helm template` and `helm lint` print what the real Helm printed for the lines of helm-cases.yaml. */
+// @covers src/stdlib/yaml/encoding.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
 import { CASE_NAMES, readRecording, runCase } from '../../../real/helm-cases.ts';

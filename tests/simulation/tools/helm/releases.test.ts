@@ -1,4 +1,5 @@
 /** Helm's releases in a running cluster. `npm run test:real -- --record --only releases` records the transcripts with the real Helm. */
+// @covers src/cluster/lazy/helm.ts
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { SCENARIOS } from '../../../real/helm-release-steps.ts';

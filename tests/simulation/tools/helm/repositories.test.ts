@@ -1,4 +1,5 @@
 /** Helm's repositories, packages and dependencies, and the lab's own charts. */
+// @covers src/cluster/shells/helm-tools.ts
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openTerminal, preparedCluster, type Traveler } from '../../lab/snapshots/resumed.ts';

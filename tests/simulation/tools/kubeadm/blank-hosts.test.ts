@@ -1,4 +1,6 @@
 /** kubeadm builds a cluster on blank machines, with names, ports, ranges and paths that the lab's own clusters never have. */
+// @covers src/cluster/images/flannel-images.ts
+// @covers src/tools/kubeadm/commands/init.ts
 import { beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

@@ -1,4 +1,7 @@
 /** Each line runs on one cluster with two kubectls: that of the release that changed its output, and the one before. */
+// @covers src/kubernetes/releases/changes/kubectl.ts
+// @covers src/tools/kubectl/commands
+// @covers src/tools/kubectl/commands/describe.ts
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { MINORS, RELEASE_VARIABLE, releaseNamed, type Minor } from '#releases';
 import { resumedCluster, type Student } from '../../student.ts';

@@ -1,4 +1,7 @@
 /** What courses type: minikube, kustomize, and tools that aren't on the workstation. */
+// @covers src/cluster/lazy/minikube.ts
+// @covers src/lab/workstation
+// @covers src/tools/kubectl/kustomize-alias.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { LabEvents } from '#lab';
 import { openTerminal, preparedCluster, type Traveler } from '../../lab/snapshots/resumed.ts';

@@ -1,4 +1,13 @@
 /** What an administrator does on the machines of a cluster and in its system pods, as courses have it. */
+// @covers src/cluster/images/component-image.ts
+// @covers src/cluster/images/control-plane-images.ts
+// @covers src/cluster/images/control-plane-programs.ts
+// @covers src/cluster/images/node-images.ts
+// @covers src/cluster/lazy/flag-help.ts
+// @covers src/cluster/lazy/tools.ts
+// @covers src/tools/kubeadm/commands/version.ts
+// @covers src/tools/kubeadm/join/kubelet-start.ts
+// @covers src/tools/node-tools/packages/unit-texts.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

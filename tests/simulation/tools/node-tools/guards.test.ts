@@ -1,4 +1,5 @@
 /** The tools of a node change nothing when they are asked for a dry run, or meet a word that they don't understand. */
+// @covers src/os/shell/programs/net
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';

@@ -1,4 +1,5 @@
 /** iptables and iptables-save list kube-proxy's rules on a running node. */
+// @covers src/tools/node-tools/firewall/listing.ts
 import { beforeAll, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 

@@ -1,4 +1,5 @@
 /** journalctl's filters and formats, on a running node. */
+// @covers src/os/systemd/journal.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 

@@ -1,4 +1,6 @@
 /** reboot, poweroff and shutdown take a node through a clean shutdown and the lab's power switch. */
+// @covers src/lab/api/events.ts
+// @covers src/os/systemd
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openTypist } from '../../../terminal/typist.ts';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';

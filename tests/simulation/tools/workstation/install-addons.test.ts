@@ -1,4 +1,10 @@
 /** A cluster that is ordered with add-ons, and what a later boot does to the student's changes. */
+// @covers src/addons/index.ts
+// @covers src/addons/manifests.ts
+// @covers src/addons/metrics-server/metrics-server.ts
+// @covers src/cluster/images
+// @covers src/cluster/lazy
+// @covers src/ui/features/inspect/dashboard/addons/addons.ts
 import { beforeAll, expect, test } from 'vitest';
 import { addonManifests } from '#addons';
 import { ADDONS } from '../../../../src/ui/features/inspect/dashboard/addons/addons.ts';

@@ -1,4 +1,5 @@
 /** What somebody with a root shell on a machine finds there. */
+// @covers src/tools/node-tools/packages/containerd.ts
 import { beforeEach, describe, expect, it } from 'vitest';
 import { nodePrograms } from '../../../../src/cluster/shells/node-shell.ts';
 import { TOOL_NAMES } from '../../../../src/cluster/shells/root-shell.ts';

@@ -1,4 +1,7 @@
 /** API servers of three releases share one etcd here, as two do during an upgrade. They start oldest first. */
+// @covers src/kubernetes/api/resource/claim-spec.ts
+// @covers src/kubernetes/api/schema/added-types.ts
+// @covers src/kubernetes/api/schema/other-releases.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { decodeProtobuf, encodeProtobuf } from '#api';
 import { releaseNamed } from '#releases';

@@ -1,4 +1,10 @@
 /** Each case sends one request to the API server of the release that changed its answer, and to the one before. */
+// @covers src/kubernetes/api/core/mount-validation.ts
+// @covers src/kubernetes/api/core/pod-annotations.ts
+// @covers src/kubernetes/api/legacy-validation-fallback.ts
+// @covers src/kubernetes/releases/changes/api.ts
+// @covers src/kubernetes/releases/changes/feature-gates.ts
+// @covers src/kubernetes/releases/changes/schema.ts
 import { beforeEach, describe, expect, it } from 'vitest';
 import { MINORS, releaseNamed, type Minor } from '#releases';
 import { equalIgnoringHash, podTemplateHash } from '../../../../src/control-plane/controllers/workloads/pod-template-hash.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/contracts/load.ts
 import { expect, test } from 'vitest';
 import { createSpanSampler, isOverloaded, reportLoad } from '../../../../src/control-plane/apiserver/load-report.ts';
 import { requestInfoOf } from '../../../../src/control-plane/apiserver/request-info.ts';

@@ -1,4 +1,5 @@
 /** kubeadm runs each controller under its own service account, so a controller without a bootstrap role gets 403 on every write. */
+// @covers src/control-plane/apiserver/bootstrap/controller-roles.ts
 import { controllers } from '../../../../src/control-plane/controllers/all-controllers.ts';
 import { expect, test } from 'vitest';
 import { namespacedBindings, namespacedRoles } from '../../../../src/control-plane/apiserver/bootstrap/component-roles.ts';

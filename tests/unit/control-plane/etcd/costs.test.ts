@@ -1,3 +1,4 @@
+// @covers src/os/host/machine/background-usage.ts
 import { expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import type { Capacity } from '#host';

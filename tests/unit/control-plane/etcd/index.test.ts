@@ -1,3 +1,4 @@
+// @covers src/control-plane/etcd/peers.ts
 import { describe, expect, it } from 'vitest';
 import { createEtcdCluster, memberName, type EtcdCluster } from './etcd-cluster.ts';
 import { putMany, putUntilDone } from './puts.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/contracts/etcd-inside.ts
 import { expect, it } from 'vitest';
 import { insideOf } from '../../../../src/control-plane/etcd/inside.ts';
 import { ClientTracker } from '../../../../src/control-plane/etcd/server/client-tracker.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/contracts/raft-peer.ts
 import { describe, expect, it } from 'vitest';
 import type { raftPeer } from '#contracts';
 import { etcdError } from '#etcd/errors';

@@ -1,4 +1,6 @@
 /** The scheduling queue: which pod is next, and what requeues a waiting pod. */
+// @covers src/control-plane/scheduler/plugins/priority-sort.ts
+// @covers src/control-plane/scheduler/plugins/scheduling-gates.ts
 import { describe, expect, it } from 'vitest';
 import type { Node } from '#api';
 import type { ClusterEvent } from '../../../../src/control-plane/scheduler/cluster-event.ts';

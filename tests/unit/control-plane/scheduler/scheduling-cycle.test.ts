@@ -1,3 +1,6 @@
+// @covers src/control-plane/scheduler/plugins/dynamic-resources.ts
+// @covers src/control-plane/scheduler/profile.ts
+// @covers src/kubernetes/contracts/decisions.ts
 import { describe, expect, it } from 'vitest';
 import type { Pod } from '#api';
 import type { decisions } from '#contracts';

@@ -1,3 +1,4 @@
+// @covers src/images/catalog/entries
 import { expect, it } from 'vitest';
 import { createBench } from '../../node/containerd/machine.ts';
 import { start } from '../start-image.ts';

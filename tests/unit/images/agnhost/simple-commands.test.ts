@@ -1,3 +1,5 @@
+// @covers src/images/base/go-log.ts
+// @covers src/images/catalog/entries
 import { expect, test } from 'vitest';
 import { createBench } from '../../node/containerd/machine.ts';
 import { logOf, start } from '../start-image.ts';

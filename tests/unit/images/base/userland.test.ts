@@ -1,4 +1,8 @@
 /** What containers have of programs: busybox's applets, Debian's own, what package managers bring; what is not there is not found. */
+// @covers src/images/catalog/entries
+// @covers src/os/shell/programs/busybox.ts
+// @covers src/os/shell/programs/net/nc.ts
+// @covers src/os/shell/programs/net/tcpdump.ts
 import { describe, expect, it } from 'vitest';
 import type { cri } from '../../../../src/kubernetes/contracts/index.ts';
 import { containerConfig, createBench, sandboxConfig, type Bench } from '../../node/containerd/machine.ts';

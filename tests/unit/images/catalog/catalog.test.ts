@@ -1,4 +1,8 @@
 /** A catalog loads its lazy parts in order, and only as far as an image needs. */
+// @covers src/cluster/lazy/published-images.ts
+// @covers src/cluster/lazy/remaining-images.ts
+// @covers src/node/containerd/oci/catalog.ts
+// @covers src/node/containerd/oci/index.ts
 import { expect, test } from 'vitest';
 import { createCrypto, seededRandom, type Process } from '#host';
 import { createCatalog, pause, redis, standInImage } from '#images';

@@ -1,3 +1,4 @@
+// @covers src/images/stand-in/known-software.ts
 import { describe, expect, it } from 'vitest';
 import { createCatalog, genericImages, imageFactsOf, standInImage } from '#images';
 import { environmentOf, manifestDigest } from '../../../../src/node/containerd/oci/image.ts';

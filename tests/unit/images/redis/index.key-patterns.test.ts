@@ -1,3 +1,4 @@
+// @covers src/images/redis/commands/keys.ts
 import { expect, test } from 'vitest';
 import { globMatcher } from '../../../../src/images/redis/commands/keys.ts';
 

@@ -1,3 +1,4 @@
+// @covers src/images/redis/commands
 import { describe, expect, it } from 'vitest';
 import type { cri } from '../../../../src/kubernetes/contracts/index.ts';
 import { containerConfig, createBench, sandboxConfig, type Bench } from '../../node/containerd/machine.ts';

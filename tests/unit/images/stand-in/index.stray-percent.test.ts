@@ -1,3 +1,5 @@
+// @covers src/images/catalog/entries
+// @covers src/images/facts
 import { expect, it } from 'vitest';
 import { createBench } from '../../node/containerd/machine.ts';
 import { start } from '../start-image.ts';

@@ -1,4 +1,6 @@
 /** Well-known images run correct manifests, and they fail on mistakes as the real ones do. These tests need only containerd. */
+// @covers src/images/catalog/entries
+// @covers src/images/facts
 import { beforeAll, describe, expect, it } from 'vitest';
 import type { Container, Pod } from '#api';
 import { RpcError } from '#host';

@@ -1,3 +1,5 @@
+// @covers src/images/catalog/entries
+// @covers src/images/facts
 import { describe, expect, it } from 'vitest';
 import { labLimitOf } from '../../../../src/images/stand-in/lab-limits.ts';
 

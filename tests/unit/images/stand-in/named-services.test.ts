@@ -1,4 +1,6 @@
 /** Which services a stand-in finds in its settings; `?` marks one that counts only if its name resolves. */
+// @covers src/images/catalog/entries
+// @covers src/images/facts
 import { expect, it } from 'vitest';
 import { demoOf } from '../../../../src/images/stand-in/demos.ts';
 import { namedServices, type Settings } from '../../../../src/images/stand-in/named-services.ts';

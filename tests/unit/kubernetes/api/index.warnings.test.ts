@@ -1,3 +1,4 @@
+// @covers src/kubernetes/api/core/storage-warnings.ts
 import { describe, expect, it } from 'vitest';
 import { warned } from './warned.ts';
 

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/api/core/pod-resize.ts
 import { describe, expect, it } from 'vitest';
 import { beforeUpdate } from '#api';
 import { applyMergePatch } from '#apimachinery';

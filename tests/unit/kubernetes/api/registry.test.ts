@@ -1,3 +1,5 @@
+// @covers src/kubernetes/api/schema/compile.ts
+// @covers src/kubernetes/api/schema/schema-node.ts
 import { describe, expect, test } from 'vitest';
 import { allVerbs, applyDefaults, collectionPath, kinds, storageKey, storagePrefixOf } from '#api';
 import { schemaNamed } from '../../../../src/kubernetes/api/schema/compile.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/apimachinery/patch/apply.ts
 import { describe, expect, test } from 'vitest';
 import { applyConfiguration, recordUpdate, type StatusError, type KubeObject, type ManagedFieldsEntry } from '#apimachinery';
 import { applyDefaults, fieldSchemaOf, kindOf, type Kind, type Pod } from '#api';

@@ -1,4 +1,8 @@
 /** The components' flags, feature gates and pure decisions follow their release. */
+// @covers src/kubernetes/releases/changes/components.ts
+// @covers src/kubernetes/releases/changes/feature-gates.ts
+// @covers src/kubernetes/releases/gate-names.ts
+// @covers src/kubernetes/releases/gates.ts
 import { describe, expect, it } from 'vitest';
 import { configuredRelease, featureMetric, parseComponentFlags } from '#client';
 import { gatesOf, MINORS, releaseNamed, type Change } from '#releases';

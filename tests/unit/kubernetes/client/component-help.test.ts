@@ -1,4 +1,15 @@
 /** What Go programs answer on their command line before they start. The texts of Kubernetes' components are those of 1.33. */
+// @covers src/control-plane/apiserver/flag-help.ts
+// @covers src/control-plane/apiserver/flag-types.ts
+// @covers src/control-plane/controllers/manager/flag-help.ts
+// @covers src/control-plane/controllers/manager/flag-types.ts
+// @covers src/control-plane/scheduler/flag-help.ts
+// @covers src/control-plane/scheduler/flag-types.ts
+// @covers src/node/kube-proxy/flag-help.ts
+// @covers src/node/kube-proxy/flag-types.ts
+// @covers src/node/kubelet/flag-help.ts
+// @covers src/node/kubelet/flag-types.ts
+// @covers src/os/host/machine/with-flags.ts
 import { kubeApiserver } from '#apiserver';
 import { COMPONENT_FLAGS, LEADER_FLAGS, SERVING_FLAGS } from '#client';
 import { etcd } from '#etcd';

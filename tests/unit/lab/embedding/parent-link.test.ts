@@ -1,4 +1,5 @@
 /** Who may ask what of a lab in a frame, and what becomes of messages that are wrong. */
+// @covers src/lab/bridge/lab-calls.ts
 import { describe, expect, test, vi } from 'vitest';
 import type { Lab } from '#lab';
 import { readAllowedOrigins } from '../../../../src/lab/embedding/allowed-origins.ts';

@@ -1,4 +1,8 @@
 /** Saving and loading over a data centre without machines: bad files, and storage that fails at each step of a load. */
+// @covers src/lab/clusters/clusters.ts
+// @covers src/lab/clusters/initial-state.ts
+// @covers src/lab/file.ts
+// @covers src/lab/storage/saved-cluster.ts
 import { gzipSync } from 'node:zlib';
 import { expect, it, test } from 'vitest';
 import { memoryStore, type LabStore } from '#lab';

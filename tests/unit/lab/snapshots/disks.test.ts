@@ -1,3 +1,4 @@
+// @covers src/lab/clusters/clusters.ts
 import { describe, expect, test } from 'vitest';
 import { memoryStore, type Lab, type LabStore } from '#lab';
 import type { FakeDataCentre } from '../fake-data-centre.ts';

@@ -1,3 +1,4 @@
+// @covers src/lab/storage/cluster-snapshot.ts
 import { describe, expect, test } from 'vitest';
 import { decodeSnapshot, encodeSnapshot } from '../../../../src/lab/snapshots/encoding.ts';
 import { open, writeAll } from './fake-disks.ts';

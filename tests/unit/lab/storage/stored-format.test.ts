@@ -1,3 +1,4 @@
+// @covers src/lab/clusters/initial-state.ts
 import { expect, test, vi } from 'vitest';
 import { memoryStore, STORED_FORMAT, type LabStore, type StoredLab } from '#lab';
 import { CURRENT } from '#releases';

@@ -1,4 +1,5 @@
 /** A terminal outlives the workstation that a restore replaces. */
+// @covers src/kubernetes/contracts/workstation.ts
 import { setImmediate } from 'node:timers/promises';
 import { expect, test, vi } from 'vitest';
 import type { workstation } from '#contracts';

@@ -1,4 +1,5 @@
 /** The manual's curriculum is current, has no empty row, and its addresses lead to screens. */
+// @covers src/lessons/engine/file/curriculum.ts
 import { readFileSync } from 'node:fs';
 import { taskHeads } from '#lessons';
 import { expect, it } from 'vitest';

@@ -1,4 +1,5 @@
 /** HAProxy's configuration, balancing and checks. The messages are those of Debian's HAProxy 2.6. */
+// @covers src/os/host/network/network-stack/relayed-session.ts
 import { expect, it } from 'vitest';
 import { createHttpClient, listenHttp, type Program } from '#host';
 import { haproxy } from '#load-balancing';

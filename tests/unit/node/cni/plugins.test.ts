@@ -1,3 +1,4 @@
+// @covers src/node/containerd/cni.ts
 import { describe, expect, it } from 'vitest';
 import { readConfigurationList } from '../../../../src/node/cni/configuration.ts';
 import { podSubnetOf } from '../../../../src/node/cni/plugins.ts';

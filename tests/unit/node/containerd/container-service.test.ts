@@ -1,3 +1,4 @@
+// @covers src/kubernetes/contracts/cri.ts
 import { expect, it } from 'vitest';
 import type { cri } from '#contracts';
 import type { Program } from '#host';

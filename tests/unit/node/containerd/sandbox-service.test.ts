@@ -1,3 +1,4 @@
+// @covers src/images/catalog/entries/pause.ts
 import { expect, it } from 'vitest';
 import type { cri } from '#contracts';
 import { pause } from '#images';

@@ -1,3 +1,4 @@
+// @covers src/os/host/snapshot/checkpoint.ts
 import { expect, it } from 'vitest';
 import { NO_CHECKPOINT, type Checkpoint, type Program } from '#host';
 import { ShimTasks } from '../../../../src/node/containerd/shim-tasks.ts';

@@ -1,3 +1,4 @@
+// @covers src/os/host/machine/process-metrics.ts
 import { describe, expect, it } from 'vitest';
 import { createHttpClient, createPipe, readAll, type Process } from '#host';
 import { kubeProxy } from '#kube-proxy';

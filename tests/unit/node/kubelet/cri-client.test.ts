@@ -1,4 +1,5 @@
 /** The kubelet's CRI calls, against a scripted server on a simulated machine. */
+// @covers src/kubernetes/contracts/cri.ts
 import { expect, it } from 'vitest';
 import type { cri } from '#contracts';
 import { RpcError, serveRpc, type RpcService, type RpcStream } from '#host';

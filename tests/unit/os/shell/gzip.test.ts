@@ -1,4 +1,5 @@
 /** gzip files against zlib, and the programs that make and read them; pipelines whose reader has gone. */
+// @covers src/os/shell/programs/files/compression.ts
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { gunzip, gzip } from '../../../../src/os/shell/gzip.ts';

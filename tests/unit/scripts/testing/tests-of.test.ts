@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { root } from '../../../../scripts/paths.mjs';
 import { filesIn } from '../../../../scripts/testing/selection.mjs';
 import { chooseSteps } from '../../../../scripts/testing/steps.mjs';
-import { OTHER_SUITES, testsOf } from '../../../../scripts/testing/tests-of.mjs';
+import { coversTags, testsOf } from '../../../../scripts/testing/tests-of.mjs';
 
 test('a file has the tests of its own name', () => {
   expect(testsOf('src/spec/versions.ts')).toEqual(['tests/unit/spec/versions.test.ts']);
@@ -12,12 +12,11 @@ test('a file has the tests of its own name', () => {
 });
 
 test('a file without such tests has those of the nearest folder', () => {
-  expect(testsOf('src/spec/index.ts')).toEqual(testsOf('src/spec'));
-  expect(testsOf('src/spec')).toContain('tests/unit/spec/machine-plan.test.ts');
+  expect(testsOf('src/spec/index.ts')).toEqual(filesIn('unit/spec'));
 });
 
 test('unit tests in a folder do not hide the simulations of the folder above', () => {
-  expect(testsOf('src/cluster/units/persistent-ssh-sessions.ts')).toEqual(
+  expect(testsOf('src/cluster/units/node-units.ts')).toEqual(
     expect.arrayContaining(['tests/unit/cluster/units/lab-unit.test.ts', 'tests/simulation/cluster/one-pod.test.ts']),
   );
 });
@@ -26,17 +25,17 @@ test('a file also has the tests of the folder of its name', () => {
   expect(testsOf('src/os/host/network/network-stack.ts')).toContain('tests/unit/os/host/network/network-stack/relays.test.ts');
 });
 
-test('a component also has its simulations, and the suites that are sorted by input', () => {
+test('a component also has its simulations, and the tests that are tagged for it', () => {
   const folders = testsOf('src/control-plane/raft').map((file) => file.split('/')[1]);
   expect(new Set(folders)).toEqual(new Set(['unit', 'simulation', 'vectors']));
 });
 
-test('every entry of OTHER_SUITES names an existing source path and existing tests', () => {
-  const files = filesIn('.');
-  const isSource = (path: string): boolean => ['src', '.'].some((top) => existsSync(join(root, top, path)));
-  const hasTests = (suite: string): boolean => files.some((file) => ['/', '.'].some((next) => file.startsWith(`tests/${suite}${next}`)));
-  expect(Object.keys(OTHER_SUITES).filter((path) => !isSource(path))).toEqual([]);
-  expect(Object.values(OTHER_SUITES).flatMap((suites) => suites.filter((suite) => !hasTests(suite)))).toEqual([]);
+test('a tag for a file replaces the tests of its folder', () => {
+  expect(testsOf('src/control-plane/controllers/manager/flag-help.ts')).toEqual(['tests/unit/kubernetes/client/component-help.test.ts']);
+});
+
+test('every @covers tag names an existing source path', () => {
+  expect(coversTags().filter(({ source }) => !existsSync(join(root, source)))).toEqual([]);
 });
 
 test('the runner takes a source file, and refuses one that is missing', () => {

@@ -1,4 +1,5 @@
 /** The expected error messages are those of Go 1.26. */
+// @covers src/stdlib/nesting.ts
 import { expect, test } from 'vitest';
 import { NESTING_MAX } from '../../../../src/stdlib/nesting.ts';
 import { BUILTINS, GoFloat, parseTemplate, type Template } from '../../../../src/stdlib/template/index.ts';

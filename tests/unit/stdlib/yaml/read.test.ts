@@ -1,3 +1,4 @@
+// @covers src/stdlib/yaml/write.ts
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { NESTING_MAX } from '#stdlib';

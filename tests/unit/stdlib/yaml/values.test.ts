@@ -1,4 +1,5 @@
 /** These tests cover keys, aliases, merges and the limits on expansion. */
+// @covers src/stdlib/nesting.ts
 import { expect, test } from 'vitest';
 import { NESTING_MAX } from '../../../../src/stdlib/nesting.ts';
 import { readYaml, readYamlWithDuplicates } from '../../../../src/stdlib/yaml/read.ts';

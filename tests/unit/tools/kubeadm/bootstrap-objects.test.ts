@@ -1,3 +1,4 @@
+// @covers src/tools/kubeadm/addons/kube-proxy.ts
 import { describe, expect, it } from 'vitest';
 import { initObjects } from '../../../../src/tools/kubeadm/index.ts';
 import { cluster, make, node, nowMs } from './provisioned.ts';

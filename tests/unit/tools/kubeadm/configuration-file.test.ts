@@ -1,3 +1,4 @@
+// @covers src/tools/kubeadm/static-pods.ts
 import { beforeAll, expect, test } from 'vitest';
 import type { Pod } from '#api';
 import { isRsa } from '#host';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/releases/changes/kubeadm.ts
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { createCrypto, seededRandom } from '#host';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/releases/versions.ts
 import { expect, it } from 'vitest';
 import { CURRENT, minorNumber, releaseNamed } from '#releases';
 import { checkVersions, requireSupportedVersion, upgradeProblems } from '../../../../src/tools/kubeadm/version-skew.ts';

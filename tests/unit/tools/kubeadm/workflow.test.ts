@@ -1,4 +1,6 @@
 /** kubeadm's phases and command line: a command does what it was asked for and nothing else. */
+// @covers src/tools/kubeadm/commands/version.ts
+// @covers src/tools/kubeadm/index.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { controlPlane, everyFile, PKI } from './control-plane.ts';
 import realHelp from './real-help.json' with { type: 'json' };

@@ -1,4 +1,10 @@
 /** A node's tools for kernel modules, swap and the machine itself. */
+// @covers src/tools/node-tools/system/loaded-modules.ts
+// @covers src/tools/node-tools/system/machine.ts
+// @covers src/tools/node-tools/system/modules.ts
+// @covers src/tools/node-tools/system/sudo.ts
+// @covers src/tools/node-tools/system/swap-areas.ts
+// @covers src/tools/node-tools/system/swap.ts
 import { expect, it } from 'vitest';
 import { provideMachineFiles } from '../../../../src/tools/provisioning/machine-files.ts';
 import { rootShell } from '../../cluster/shells/root-shell-bench.ts';

@@ -1,3 +1,5 @@
+// @covers src/ui/i18n/de/happenings.ts
+// @covers src/ui/i18n/de/story.ts
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { LabFault, MachineInfo } from '#lab';
 import { switchLanguage } from '../../../../src/ui/i18n/languages.ts';

@@ -1,3 +1,4 @@
+// @covers src/ui/i18n/en/work.ts
 import { expect, test } from 'vitest';
 import { describeSpan, schedulingDecisionOf } from '../../../../src/ui/model/activity.ts';
 import { shown, span } from './spans.ts';

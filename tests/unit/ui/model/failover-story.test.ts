@@ -1,3 +1,5 @@
+// @covers src/ui/features/cluster/failover/step-text.ts
+// @covers src/ui/i18n/en/story.ts
 import { describe, expect, test } from 'vitest';
 import type { LabFault } from '#lab';
 import { stepText } from '../../../../src/ui/features/cluster/failover/step-text.ts';

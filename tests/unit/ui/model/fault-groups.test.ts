@@ -1,3 +1,4 @@
+// @covers src/ui/i18n/en/faults.ts
 import { describe, expect, test } from 'vitest';
 import type { LabFault } from '#lab';
 import { faultText, groupFaults, linkBetween, linkFaultLabel, partitionGroups } from '../../../../src/ui/model/fault-groups.ts';

@@ -1,3 +1,4 @@
+// @covers src/ui/i18n/en/states.ts
 import { describe, expect, test } from 'vitest';
 import { isActiveLeader, componentLabel, stateStyle } from '../../../../src/ui/model/state-styles.ts';
 import { etcd, running } from './cluster-fixtures.ts';

@@ -1,3 +1,4 @@
+// @covers src/ui/i18n/en/topology.ts
 import { describe, expect, test } from 'vitest';
 import { evenMembersNotice, losses, machineCosts, memberCount, quorumFacts } from '../../../../src/ui/model/topology.ts';
 

@@ -1,3 +1,5 @@
+// @covers src/spec/url-parameters.ts
+// @covers src/ui/i18n/en/address.ts
 import { describe, expect, test } from 'vitest';
 import { readParameters } from '../../../../src/ui/state/parameters.ts';
 

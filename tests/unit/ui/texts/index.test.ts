@@ -1,4 +1,5 @@
 /** A course's file of interface texts: the list for translators, and its check. */
+// @covers src/ui/i18n/counted.ts
 import { expect, test } from 'vitest';
 import { checkTexts, englishTexts } from '#ui/texts';
 import { counted } from '../../../../src/ui/i18n/counted.ts';

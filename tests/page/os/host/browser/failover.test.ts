@@ -1,4 +1,6 @@
 /** Three control plane nodes in a real browser lose their etcd leader in every way there is, while clients write: how long it takes, and that nothing is lost. */
+// @covers src/cluster/machines/start-load-balancer.ts
+// @covers workers/load-balancer.ts
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { failOver, WAYS } from './failover.ts';
 import { CURRENT_VERSION, openLab, type LabPage } from '../../../lab-page.ts';

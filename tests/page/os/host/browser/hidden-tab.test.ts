@@ -1,4 +1,5 @@
 /** A tab that nobody sees keeps the time of its lab. Driven by Puppeteer: Playwright makes every page believe that it is in front. */
+// @covers workers/clock.ts
 import puppeteer, { type Browser, type Page } from 'puppeteer-core';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { chromiumArgs } from '../../../../../scripts/chromium.mjs';

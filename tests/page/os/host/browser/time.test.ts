@@ -1,4 +1,5 @@
 /** Time in a real browser: a pause in which nothing moves, steps that are exact, ten minutes at sixty times the speed. */
+// @covers workers/clock.ts
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { openLab, until, type LabPage } from '../../../lab-page.ts';
 

@@ -1,4 +1,6 @@
 /** The SCORM packages in a small learning platform, which launches what their manifests name. */
+// @covers src/ui/state/course/scorm-package.ts
+// @covers src/ui/state/device/platform-progress.ts
 import { hash } from 'node:crypto';
 import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

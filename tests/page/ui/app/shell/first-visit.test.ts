@@ -1,4 +1,12 @@
 /** Somebody who knows no word of Kubernetes answers five questions from the screen alone: by what is in sight at 1280 × 720, and by clicks on it. */
+// @covers src/ui/components/details-layout.svelte
+// @covers src/ui/features/cluster/map/note.svelte
+// @covers src/ui/features/cluster/panel/etcd-places.svelte
+// @covers src/ui/features/cluster/panel/talks-to.svelte
+// @covers src/ui/i18n/en/explanations.ts
+// @covers src/ui/i18n/en/frame.ts
+// @covers src/ui/i18n/en/map.ts
+// @covers src/ui/state/welcome.ts
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { openLab, type LabPage } from '../../../lab-page.ts';

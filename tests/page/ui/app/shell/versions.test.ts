@@ -1,4 +1,5 @@
 /** The header and the map show the versions that really run, and a URL's version chooses among stored clusters. */
+// @covers src/ui/features/cluster/map/version-tag.svelte
 import { expect, onTestFinished, test } from 'vitest';
 import { CURRENT, releaseNamed } from '#releases';
 import { openLab, PATIENCE_MS } from '../../../lab-page.ts';

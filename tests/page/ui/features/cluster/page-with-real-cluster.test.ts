@@ -1,4 +1,6 @@
 /** The built page over a real cluster of workers: it boots, types what the address asks for, shows what runs, and survives a reload. */
+// @covers src/ui/features/cluster/map/hop-badge.svelte
+// @covers src/ui/state
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../../../chromium.ts';

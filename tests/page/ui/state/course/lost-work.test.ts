@@ -1,4 +1,19 @@
 /** Attempts, files and drafts survive reloads, other tabs and full storage. Each test has a fresh page, because the order of first use matters. */
+// @covers src/start/browser-storage.ts
+// @covers src/start/lessons.ts
+// @covers src/ui/app/erased-page.svelte
+// @covers src/ui/app/shell
+// @covers src/ui/features/course/learn/other-folders.svelte
+// @covers src/ui/features/course/learn/storage-warning.svelte
+// @covers src/ui/features/inspect/dashboard/whole-lab-link.svelte
+// @covers src/ui/features/workbench/files/recovered-button.svelte
+// @covers src/ui/features/workbench/files/recovered-dialog.svelte
+// @covers src/ui/features/workbench/saved-clusters/erase-button.svelte
+// @covers src/ui/features/workbench/terminal/editor-drafts.ts
+// @covers src/ui/features/workbench/workspace/restore-files.ts
+// @covers src/ui/features/workbench/workspace/tab-draft.svelte.ts
+// @covers src/ui/i18n/en/saving.ts
+// @covers src/ui/state
 import { afterEach, expect, test } from 'vitest';
 import { seriousViolations } from '../../../axe.ts';
 import { asksBeforeClosing, openLab, SMALL, storedText, storedValues, until, untilSaved, type LabPage } from '../../../lab-page.ts';

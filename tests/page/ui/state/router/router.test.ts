@@ -1,4 +1,8 @@
 /** Back, Forward and reload across scenes, lessons and tasks, and the memory that closed lessons and tasks leave behind. */
+// @covers src/ui/app/page.svelte
+// @covers src/ui/app/shell/tab-title.ts
+// @covers src/ui/state/course/course-url.ts
+// @covers src/ui/state/course/follow-course.svelte.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openScene, openView } from '../../../dock.ts';
 import { openLab, SMALL, type LabPage } from '../../../lab-page.ts';

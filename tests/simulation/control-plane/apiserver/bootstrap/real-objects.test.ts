@@ -1,4 +1,6 @@
 /** Replays the recorded objects of a new API server. */
+// @covers src/control-plane/apiserver/flowcontrol/configuration.ts
+// @covers src/kubernetes/releases/changes/schema.ts
 import { expect, it } from 'vitest';
 import { digestsOf, labObjects, readDigests } from '../../../../real/bootstrap.ts';
 

@@ -1,4 +1,6 @@
 /** What the coach says about typed lines, without a cluster: tables of slips, and rewrites and mutations of every lesson's commands. */
+// @covers src/lessons/engine/coach/failures.ts
+// @covers src/lessons/engine/command-lines
 import { chainedIn, isSameCommand, lessonHeads, lessonOf, lineToPaste, readLesson, type Advice, type Template } from '#lessons';
 import { expect, test } from 'vitest';
 import { planOf, type Plan } from '../../../../../src/lessons/engine/coach/plan.ts';

@@ -1,4 +1,8 @@
 /** man has a page for every command of the workstation and of a node, and reading them changes nothing. */
+// @covers src/cluster/shells/workstation-shell.ts
+// @covers src/os/shell/programs/lazy.ts
+// @covers src/tools/etcdctl/help.ts
+// @covers src/tools/helm/help.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { workstationPrograms } from '../../../../../src/cluster/shells/workstation-shell.ts';
 import { openTypist } from '../../../../terminal/typist.ts';

@@ -1,4 +1,6 @@
 /** Replays what the real expr, xargs, find and date answered to generated command lines. */
+// @covers src/os/shell/date
+// @covers src/os/shell/programs/files/find-tests.ts
 import { scriptTools } from '../../../../real/shell/script-tools.ts';
 import { describeComparison } from '../replay-comparison.ts';
 

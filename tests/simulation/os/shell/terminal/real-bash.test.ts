@@ -1,4 +1,6 @@
 /** The lab's screen equals what the real bash showed for the same keys. */
+// @covers src/os/shell/complete-line.ts
+// @covers src/os/shell/prompt.ts
 import type { Lab } from '#lab';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DIALOGUES } from '../../../../real/bash-dialogues.ts';

@@ -1,4 +1,10 @@
 /** These tests type into the lab's terminal and read the rendered screen. `tests/simulation/os/shell/terminal/real-bash.test.ts` has what bash itself can confirm. */
+// @covers src/cluster/shells/helm-tools.ts
+// @covers src/cluster/shells/installed-kubectl.ts
+// @covers src/os/host/terminal/pseudo-terminal.ts
+// @covers src/os/shell/job-control.ts
+// @covers src/tools/kubectl/commands/attach.ts
+// @covers src/tools/workstation/terminals.ts
 import type { Lab } from '#lab';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { startShellLab } from '../../../../real/bash.ts';

@@ -1,4 +1,6 @@
 /** These tests type into vim, and read the rendered screen and the saved file. tests/real/vim.ts compares its edits with Vim's. */
+// @covers src/os/shell/programs/vi.ts
+// @covers src/os/shell/terminal/screen.ts
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import type { Lab } from '#lab';
 import { CURRENT } from '#releases';

@@ -1,4 +1,5 @@
 /** The phases of reset, join and upgrade, one at a time, on a running cluster of three control plane nodes. */
+// @covers src/tools/kubeadm/join/kubelet-start.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { voterNames } from '../../../control-plane/etcd/members.ts';
 import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../../student.ts';

@@ -1,4 +1,6 @@
 /** Machines that come to a running cluster and go from it: kubeadm join and reset, members that are learners first, replaced or removed. */
+// @covers src/cluster/units
+// @covers src/lab/machines/add-and-remove.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { backendsOf, everyApiServerReady, isReadyAt, pidsOf, processesOf } from '../../../control-plane.ts';
 import { etcdctlOn, memberOf, membersAt, voterNames } from '../../../control-plane/etcd/members.ts';

@@ -1,4 +1,8 @@
 /** A cluster of an earlier version of the lab goes from 1.33 to 1.35 by hand, with the usual mistakes. */
+// @covers src/kubernetes/releases/changes/kubeadm.ts
+// @covers src/tools/kubeadm/commands/upgrade.ts
+// @covers src/tools/node-tools/packages/gpg.ts
+// @covers src/tools/node-tools/packages/sources.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { labFile } from '#lab/file';
 import { oldClusterValues } from '../../../../fixtures/old-data/index.ts';

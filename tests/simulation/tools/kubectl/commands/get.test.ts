@@ -1,4 +1,6 @@
 /** The lab's kubectl prints what the real one printed, given the replies of a real API server. */
+// @covers src/tools/kubectl/printers
+// @covers src/tools/kubectl/printers/go-template.ts
 import { expect, it } from 'vitest';
 import { get } from '../../../../../src/tools/kubectl/commands/get.ts';
 import { readPrinters, replay } from '../../../../real/printers/compare.ts';

@@ -1,4 +1,6 @@
 /** Commands of a course against a pod: what they print and how they end, typed at the workstation of one shared cluster. */
+// @covers src/kubernetes/api/core/pod-resize.ts
+// @covers src/tools/kubectl/commands/debug/index.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type ApiObject, type Student } from '../../../student.ts';
 

@@ -1,4 +1,5 @@
 /** Replays the recorded descriptions with the lab's kubectl. It needs no binaries and no cluster. */
+// @covers src/tools/kubectl/describe/index.ts
 import { expect, test } from 'vitest';
 import { describeInLab, readDescriptions } from '../../../../real/describe.ts';
 

@@ -1,4 +1,5 @@
 /** Filter rules, addresses and routes on the nodes of a running cluster. */
+// @covers src/os/host/network/network-stack/saved-network.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';
 import { undoAfterTest } from '../../../undo.ts';

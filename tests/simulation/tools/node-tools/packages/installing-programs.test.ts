@@ -1,4 +1,7 @@
 /** Two blank machines get their programs, one from apt and one from release URLs, and form a cluster. */
+// @covers src/cluster/lazy/software-pages.ts
+// @covers src/cluster/shells
+// @covers src/os/shell/programs/system/dpkg.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../../student.ts';
 import { step } from '../../../step.ts';

@@ -1,4 +1,6 @@
 /** systemctl and service on a running node. Units of a learner's own are in tests/simulation/os/systemd. */
+// @covers src/os/systemd/service-manager.ts
+// @covers src/tools/node-tools/systemctl/options.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { quoteForShell } from '#shell';
 import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../../student.ts';

@@ -1,4 +1,9 @@
 /** One learner visits a course several times. */
+// @covers src/lab/api/internals.ts
+// @covers src/lab/workstation
+// @covers src/os/host/network/loopback-fallback.ts
+// @covers src/os/shell/repository-url.ts
+// @covers src/tools/workstation/workstation.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { withCourseVersion, type ClusterSpec } from '#spec';
 import { internalsOf, memoryStore } from '#lab';

@@ -1,4 +1,6 @@
 /** "Why?" explains the failures that the cluster really reports, and doesn't repeat their messages. */
+// @covers src/os/host/network/network-stack/port-states.ts
+// @covers src/ui/i18n/en/failures.ts
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import type { decisions } from '#lab';
 import { diagnoseSubject } from '../../../../../src/ui/model/failures/diagnose.ts';

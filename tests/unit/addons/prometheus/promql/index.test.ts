@@ -1,3 +1,4 @@
+// @covers src/addons/prometheus/promql/arithmetic.ts
 import { describe, expect, it } from 'vitest';
 import { ask } from '../fixtures.ts';
 

@@ -1,4 +1,5 @@
 /** Signing requests at the API server: who asks is noted, deciding takes a right of its own, and nobody becomes an administrator by them. */
+// @covers src/kubernetes/api/certificates/certificatesigningrequest.ts
 import { describe, expect, it } from 'vitest';
 import { createCrypto, seededRandom } from '#host';
 import { releaseNamed } from '#releases';

@@ -1,4 +1,6 @@
 /** Admission webhooks at the API server: what they are asked, what their answers do, and what is said when they give none. */
+// @covers src/control-plane/apiserver/chain/4-mutating-admission.ts
+// @covers src/control-plane/apiserver/chain/6-validating-admission.ts
 import { beforeEach, describe, expect, it } from 'vitest';
 import { NetworkError, type HttpClient, type HttpResponse } from '#host';
 import { labWithObjects } from '../lab/objects.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/api/apiextensions/approval.ts
 import { expect, it } from 'vitest';
 import { startDefinitionControllers } from '../../../../../src/control-plane/apiserver/apiextensions/definition-controllers.ts';
 import { beforeNextWrite, failureOf, patch, post, remove } from '../lab/requests.ts';

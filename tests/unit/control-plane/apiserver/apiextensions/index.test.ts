@@ -1,4 +1,5 @@
 /** Custom resources: definitions get their names, their objects are served, checked, changed, shown, and go with them. */
+// @covers src/kubernetes/api/apiextensions/customresourcedefinition.ts
 import { beforeEach, describe, expect, it } from 'vitest';
 import { settle, startLab, type ApiRequest, type Lab, type ApiResponse } from '../lab/server.ts';
 

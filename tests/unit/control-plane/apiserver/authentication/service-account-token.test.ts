@@ -1,3 +1,4 @@
+// @covers src/kubernetes/client/web-token.ts
 import { describe, expect, it } from 'vitest';
 import { signToken } from '#client';
 import { createCrypto, seededRandom, type Crypto } from '#host';

@@ -1,3 +1,4 @@
+// @covers src/control-plane/apiserver/bootstrap/node-rules.ts
 import { expect, it } from 'vitest';
 import type { Attributes } from '../../../../../src/control-plane/apiserver/authorization/attributes.ts';
 import { createNodeAuthorizer } from '../../../../../src/control-plane/apiserver/authorization/node.ts';

@@ -1,4 +1,5 @@
 /** What the API server charges for its work, and what happens to a request when the CPU is busy. */
+// @covers src/os/host/network/lazy-body.ts
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { LazyBody, type Capacity } from '#host';
 import { settle, startLab, type Lab } from '../lab/server.ts';

@@ -1,3 +1,4 @@
+// @covers src/control-plane/apiserver/flowcontrol/configuration.ts
 import { expect, it } from 'vitest';
 import { AUTO_UPDATE } from '../../../../../src/control-plane/apiserver/flowcontrol/configuration.ts';
 import { ensureFlowControl } from '../../../../../src/control-plane/apiserver/flowcontrol/upkeep.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/api/schema/unstructured.ts
 import { expect, it } from 'vitest';
 import { failureOf, patch, post, warningsOf } from '../lab/requests.ts';
 import { startBareLab, type Lab } from '../lab/server.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/apimachinery/status.ts
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { startBareLab, type Lab } from '../lab/server.ts';
 import { configMap, expectCachesUnchanged, maps, pod, pods } from './fixtures.ts';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/api/policy/disruptions.ts
 import { describe, expect, it } from 'vitest';
 import type { Pod, PodDisruptionBudget } from '#api';
 import {

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/contracts/etcd.ts
 import { describe, expect, it } from 'vitest';
 import type { etcd } from '#contracts';
 import { Lessor } from '../../../../../src/control-plane/etcd/lease/lessor.ts';

@@ -1,3 +1,4 @@
+// @covers src/control-plane/etcd/metrics.ts
 import { describe, expect, it } from 'vitest';
 import { createHttpClient } from '#host';
 import { createEtcdCluster, type EtcdCluster } from '../etcd-cluster.ts';

@@ -1,3 +1,5 @@
+// @covers src/images/base/go-log.ts
+// @covers src/images/base/quantity-bytes.ts
 import { describe, expect, it } from 'vitest';
 import type { cri } from '../../../../../src/kubernetes/contracts/index.ts';
 import { createBench } from '../../../node/containerd/machine.ts';

@@ -1,4 +1,5 @@
 /** The expected errors are those of kube-apiserver 1.33. */
+// @covers src/kubernetes/apimachinery/cel/types.ts
 import { describe, expect, it } from 'vitest';
 import { defaulted, errorsOf } from '../errors-of.ts';
 

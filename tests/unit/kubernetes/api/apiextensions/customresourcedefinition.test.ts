@@ -1,4 +1,6 @@
 /** The expected errors are those of kube-apiserver 1.33. */
+// @covers src/kubernetes/apimachinery/cel/cost.ts
+// @covers src/kubernetes/apimachinery/cel/types.ts
 import { describe, expect, it } from 'vitest';
 import { beforeUpdate, kindOf, type StrategyContext } from '#api';
 import { formatFieldError, path, type KubeObject } from '#apimachinery';

@@ -1,3 +1,4 @@
+// @covers src/kubernetes/apimachinery/cel/patterns.ts
 // Rules in CEL of a definition's schema, and what is said of the objects that break them.
 import { describe, expect, test } from 'vitest';
 import { path } from '#apimachinery';

@@ -1,4 +1,7 @@
 /** The defaults, errors and tables are those of kube-apiserver 1.33. */
+// @covers src/kubernetes/api/tables.ts
+// @covers src/kubernetes/apimachinery/object-meta-validation.ts
+// @covers src/kubernetes/apimachinery/validation.ts
 import { describe, expect, test } from 'vitest';
 import { formatFieldErrors, invalidObject, type StatusError } from '#apimachinery';
 import { applyDefaults, beforeCreate, beforeUpdate, decodeObject, kindOf, tableOf, type Kind, type Pod, type StrategyContext } from '#api';

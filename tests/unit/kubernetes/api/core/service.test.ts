@@ -1,3 +1,5 @@
+// @covers src/kubernetes/api/address-rules.ts
+// @covers src/kubernetes/apimachinery/addresses.ts
 import { describe, expect, it, test } from 'vitest';
 import { stepsOf } from '../kind-steps.ts';
 import { write } from '../submit.ts';

@@ -1,4 +1,5 @@
 /** Differences as recorded from kube-apiserver 1.33: changed fields, their neighbors, and how many more there are. */
+// @covers src/kubernetes/api/core/pod-difference.ts
 import { describe, expect, it } from 'vitest';
 import type { PodSpec } from '#api';
 import { releaseNamed } from '#releases';

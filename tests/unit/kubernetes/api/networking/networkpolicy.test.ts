@@ -1,3 +1,4 @@
+// @covers src/kubernetes/api/address-rules.ts
 import { describe, expect, test } from 'vitest';
 import { isStrictSubnet } from '#stdlib';
 import { errorsOf } from '../errors-of.ts';

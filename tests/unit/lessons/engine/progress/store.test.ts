@@ -1,4 +1,5 @@
 /** Progress on a device whose storage is shared, full or damaged. */
+// @covers src/lessons/engine/course/results.ts
 import { expect, test } from 'vitest';
 import { seededRandom } from '#host';
 import { latestOf, ProgressStore, resultsText, type LessonProgress } from '#lessons';

@@ -1,3 +1,4 @@
+// @covers src/lessons/engine/progress/cards.ts
 import { readLesson, type LessonProgress } from '#lessons';
 import { expect, test } from 'vitest';
 import { Review } from '../../../../../src/lessons/engine/review/review.ts';

@@ -1,4 +1,5 @@
 /** Driver registration and volume expansion on the node. */
+// @covers src/kubernetes/client/csi.ts
 import { describe, expect, it } from 'vitest';
 import { PLUGINS_REGISTRY } from '#client';
 import { driverSpec, expandOnNode, reportDrivers } from '../../../../../src/node/kubelet/volumes/csi.ts';

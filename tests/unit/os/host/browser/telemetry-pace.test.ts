@@ -1,3 +1,4 @@
+// @covers src/cluster/machines/routine-spans.ts
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { isRoutineSpan } from '#cluster';
 import { paceTelemetry } from '../../../../../src/os/host/browser/telemetry-pace.ts';

@@ -1,3 +1,6 @@
+// @covers src/os/host/machine/clock.ts
+// @covers src/os/host/machine/process-clock.ts
+// @covers src/os/host/machine/timers.ts
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { createTimeDriver } from '../../../../../src/os/host/browser/time-driver.ts';
 import { realNowMs, type KeeperMessage } from '../../../../../src/os/host/browser/time-protocol.ts';

@@ -1,4 +1,5 @@
 /** The machine: what kill and freeze mean for a process, its timers, promises, connections and disk work. */
+// @covers src/os/host/index.ts
 import { describe, expect, it } from 'vitest';
 import { createHttpClient, createRpcClient, listenHttp, serveRpc, type Program } from '#host';
 import { boot, captive, newSimulation } from '../machines.ts';

@@ -1,4 +1,5 @@
 /** /proc and /dev, as an ordinary process sees them. */
+// @covers src/os/host/capacity/usage-files.ts
 import { expect, test } from 'vitest';
 import { createPipe, readAll, type SpawnOptions } from '#host';
 import { oneMachine } from '../machines.ts';

@@ -1,3 +1,4 @@
+// @covers src/os/host/crypto/x509.ts
 import { expect, it } from 'vitest';
 import { createCrypto, seededRandom, type Certificate } from '#host';
 import { createVerifyCache, whyUntrusted } from '../../../../../src/os/host/network/handshake.ts';

@@ -1,3 +1,5 @@
+// @covers src/os/host/storage/disk-image.ts
+// @covers src/os/host/storage/disk.ts
 import { expect, test } from 'vitest';
 import { newSimulation } from '../machines.ts';
 

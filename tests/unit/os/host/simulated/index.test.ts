@@ -1,4 +1,5 @@
 /** The simulation's faults, and that a seed makes it repeatable. */
+// @covers src/os/host/network/network-card.ts
 import { describe, expect, it } from 'vitest';
 import { DiskError, NetworkError } from '#host';
 import { boot, captive, newSimulation } from '../machines.ts';

@@ -1,3 +1,4 @@
+// @covers src/os/host/machine/process-disk.ts
 import { expect, test } from 'vitest';
 import { parseStore } from '#host';
 import { boot, oneMachine, startProcess } from '../machines.ts';

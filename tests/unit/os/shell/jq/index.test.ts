@@ -1,4 +1,5 @@
 /** jq's filter language, at a prompt. */
+// @covers src/os/shell/jq/builtins.ts
 import { describe } from 'vitest';
 import { check } from '../programs/check-lines.ts';
 

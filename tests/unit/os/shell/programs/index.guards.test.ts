@@ -1,4 +1,5 @@
 /** Programs that download do only what they were asked to do. Lines that need no server are in `recorded/*-guards.txt`. */
+// @covers src/os/shell/bc
 import { beforeAll, describe, expect, it } from 'vitest';
 import { curlWith, wgetWith } from '#shell';
 import { apt } from '../../../../../src/os/shell/programs/system/apt.ts';

@@ -1,4 +1,9 @@
 /** Patterns in the shell's programs: none freezes the machine, and a bad one gets the program's own error and exit code. */
+// @covers src/os/shell/bc
+// @covers src/os/shell/programs/files/find-patterns.ts
+// @covers src/os/shell/regular-expression.ts
+// @covers src/stdlib/regexp/limits.ts
+// @covers src/stdlib/regexp/perl-errors.ts
 import { beforeAll, describe, expect, test } from 'vitest';
 import { createWorkbench, type Workbench } from '../workbench.ts';
 

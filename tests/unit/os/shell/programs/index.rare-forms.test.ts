@@ -1,3 +1,4 @@
+// @covers src/os/shell/bc
 import { describe } from 'vitest';
 import { check } from './check-lines.ts';
 

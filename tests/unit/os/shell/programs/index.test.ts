@@ -1,4 +1,6 @@
 /** Checks options that no comparison with the real programs covers. */
+// @covers src/os/shell/bc
+// @covers src/os/shell/colors.ts
 import { expect, it, test } from 'vitest';
 import { busyboxPrograms } from '#shell';
 import { PROGRAM_GROUPS } from '../../../../../src/os/shell/programs/index.ts';

@@ -1,4 +1,6 @@
 /** Helm's template engine. template-cases.json holds what Helm 3.19 rendered for each template in the chart of template-chart.ts. */
+// @covers src/stdlib/template/format.ts
+// @covers src/tools/helm/version.ts
 import { describe, expect, it } from 'vitest';
 import { errorMessage } from '#stdlib';
 import type { Values } from '../../../../../src/tools/helm/chart/chart.ts';

@@ -1,4 +1,6 @@
 /** Flags whose behavior was compared with the real kubectl 1.33, against a fake API server. */
+// @covers src/tools/kubectl/commands/debug/custom-profile.ts
+// @covers src/tools/kubectl/commands/debug/profiles.ts
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Workbench } from '../../../os/shell/workbench.ts';
 import type { FakeApi } from '../fake-api.ts';

@@ -1,4 +1,5 @@
 /** Tab at the prompt, `kubectl __complete` and the script of `kubectl completion bash`. */
+// @covers src/os/shell/completion.ts
 import { beforeEach, describe, expect, it } from 'vitest';
 import { kubectl, kubectlCompleter } from '#kubectl';
 import { openPrompt, type Workbench } from '../../../os/shell/workbench.ts';

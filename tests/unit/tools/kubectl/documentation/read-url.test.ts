@@ -1,3 +1,4 @@
+// @covers src/os/shell/outside.ts
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { Process } from '#host';

@@ -1,4 +1,7 @@
 /** What kubectl adds to Go's templates. go-templates.json holds a real kubectl's output. */
+// @covers src/stdlib/template/format.ts
+// @covers src/stdlib/template/nodes.ts
+// @covers src/stdlib/template/strings.ts
 import { expect, it } from 'vitest';
 import { parseOutputTemplate, runOutputTemplate, templateWriter } from '../../../../../src/tools/kubectl/printers/go-template.ts';
 import { outcome } from '../../../stdlib/template/recorded.ts';

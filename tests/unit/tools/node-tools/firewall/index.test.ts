@@ -1,3 +1,4 @@
+// @covers src/tools/node-tools/iptables.ts
 import { describe, expect, it } from 'vitest';
 import { VRRP_PORT } from '#host';
 import { A, B, C, machines } from '../network-bench.ts';

@@ -1,4 +1,5 @@
 /** openssl at a prompt: what the files of one command are to the next. */
+// @covers src/os/host/crypto/x509.ts
 import { createHash, createPrivateKey, X509Certificate } from 'node:crypto';
 import { createCrypto, createPipe, seededRandom } from '#host';
 import { beforeAll, describe, expect, it } from 'vitest';

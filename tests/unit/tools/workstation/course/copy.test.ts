@@ -1,3 +1,5 @@
+// @covers src/os/shell/provided-files.ts
+// @covers src/tools/workstation/samples.ts
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { Process } from '#host';

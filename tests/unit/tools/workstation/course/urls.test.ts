@@ -1,3 +1,4 @@
+// @covers src/os/shell/repository-url.ts
 import { expect, test } from 'vitest';
 import { repositoryOf } from '#shell';
 import { matchCourseUrl } from '../../../../../src/tools/workstation/course/urls.ts';

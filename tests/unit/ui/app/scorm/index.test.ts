@@ -1,4 +1,6 @@
 /** What a learning platform is told, and what fits into it. */
+// @covers src/ui/i18n/scorm-texts.ts
+// @covers src/ui/state/course/scorm-package.ts
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, onTestFinished, test } from 'vitest';

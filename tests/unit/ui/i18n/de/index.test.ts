@@ -1,4 +1,5 @@
 /** The German catalogs, against the English ones. The types ensure that no text is missing, but not that a text uses its arguments. */
+// @covers src/ui/i18n/catalogue.ts
 import { expect, test } from 'vitest';
 import { de } from '../../../../../src/ui/i18n/de/index.ts';
 import { parseMessage, placeholdersIn } from '../../../../../src/ui/i18n/message-format.ts';

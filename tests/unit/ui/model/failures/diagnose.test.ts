@@ -1,4 +1,5 @@
 /** Diagnoses that need several nodes or a certain moment. `tests/simulation/ui/model/failures/diagnose.test.ts` has the others. */
+// @covers src/ui/features/cluster/scenes/strip/strip-subject.ts
 import { expect, test } from 'vitest';
 import { stripDiagnosis } from '../../../../../src/ui/features/cluster/scenes/strip/strip-subject.ts';
 import { diagnoseSubject, latestProblem } from '../../../../../src/ui/model/failures/diagnose.ts';

@@ -1,3 +1,4 @@
+// @covers src/ui/model/traffic/call.ts
 import { expect, test } from 'vitest';
 import { edgesToDraw } from '../../../../../src/ui/features/cluster/map/traffic/graph-layout.ts';
 import { factText } from '../../../../../src/ui/model/happenings.ts';

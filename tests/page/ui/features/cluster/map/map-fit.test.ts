@@ -1,4 +1,5 @@
 /** The map's layout is reckoned, not measured: here it is held against what a browser draws, over a fake lab. */
+// @covers src/ui/i18n/de/map.ts
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { isSampled } from '../../../../../simulation/sample.ts';

@@ -1,4 +1,5 @@
 /** The map over a real cluster: menus, keyboard, links, a rollout, nodes, messages. */
+// @covers src/ui/state/lab/api.ts
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';

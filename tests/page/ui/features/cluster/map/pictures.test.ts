@@ -1,4 +1,7 @@
 /** The map draws a picture while a cluster resumes. The test holds its workers back to see what comes without them. */
+// @covers src/lab/browser/open-store.ts
+// @covers src/lab/browser/prepared-clusters.ts
+// @covers src/ui/state/pictures.svelte.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { openLab, SMALL, storedValues, type LabPage } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';

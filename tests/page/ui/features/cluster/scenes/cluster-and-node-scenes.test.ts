@@ -1,4 +1,8 @@
 /** The Cluster and Node scenes over a real cluster, at the sizes that a learner meets. */
+// @covers src/ui/features/cluster/map/cluster-headline.svelte
+// @covers src/ui/features/cluster/map/scene-headline.svelte
+// @covers src/ui/i18n/en/node-scene.ts
+// @covers src/ui/state/lab/machine-feed.svelte.ts
 import type { Page } from 'playwright';
 import { afterAll, afterEach, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { showTab } from '../../../../dock.ts';

@@ -1,4 +1,6 @@
 /** The mock exams as a learner takes them, with real clicks, keys and reloads. */
+// @covers src/ui/app/shell/exam-bar.svelte
+// @covers src/ui/i18n/en/exam.ts
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText, storedValues } from '../../../../lab-page.ts';

@@ -1,4 +1,20 @@
 /** The Learn home, a quiz, the handbook and the glossary cards, as a learner uses them. */
+// @covers src/ui/app/help
+// @covers src/ui/features/course/learn/lesson-list.svelte
+// @covers src/ui/features/course/learn/list-item.svelte
+// @covers src/ui/features/course/learn/path-extras.svelte
+// @covers src/ui/features/course/learn/path-part.svelte
+// @covers src/ui/features/course/learn/track-card.svelte
+// @covers src/ui/features/course/learn/track-page.svelte
+// @covers src/ui/features/course/quiz
+// @covers src/ui/features/inspect/glossary
+// @covers src/ui/i18n/de/handbook.ts
+// @covers src/ui/i18n/en/handbook.ts
+// @covers src/ui/i18n/en/help.ts
+// @covers src/ui/i18n/en/home.ts
+// @covers src/ui/i18n/marked.svelte
+// @covers src/ui/state/course/path-view.svelte.ts
+// @covers src/ui/state/router/topics.ts
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { lessonHeads, trackOf, TRACKS } from '#lessons';
 import { english as questions } from '../../../../../../src/ui/i18n/en/quiz-questions.ts';

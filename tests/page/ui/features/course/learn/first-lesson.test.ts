@@ -1,4 +1,16 @@
 /** Learn as a newcomer meets it, in the first lesson. */
+// @covers src/ui/features/cluster/map/workstation.svelte
+// @covers src/ui/features/cluster/panel/lesson-about.svelte
+// @covers src/ui/features/cluster/panel/ruled-list.svelte
+// @covers src/ui/features/cluster/panel/talks-to.svelte
+// @covers src/ui/features/course/lesson/lesson-announcements.svelte
+// @covers src/ui/features/course/lesson/stepper.svelte
+// @covers src/ui/features/course/steps/map-targets.ts
+// @covers src/ui/features/course/steps/outcomes.svelte
+// @covers src/ui/features/course/steps/see-link.svelte
+// @covers src/ui/state/course/open-lesson.ts
+// @covers src/ui/state/course/path-view.svelte.ts
+// @covers src/ui/state/learning.svelte.ts
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonOf } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';

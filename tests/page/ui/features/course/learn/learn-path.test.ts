@@ -1,4 +1,7 @@
 /** The Architecture track's core lessons from the first to the last in one page, without a reload: guesses and buttons by clicks, all else by the first solution. */
+// @covers src/ui/features/course/lesson/next-lesson.svelte
+// @covers src/ui/features/course/steps/act-button.svelte
+// @covers src/ui/features/course/steps/guess-field.svelte
 import type { JSHandle, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, trackOf, type Course, type Step } from '#lessons';

@@ -1,4 +1,6 @@
 /** The large area shows a step's output or file, and a lesson fits into a low frame. */
+// @covers src/ui/features/cluster/scenes/strip
+// @covers src/ui/features/workbench/workspace/host-files.ts
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS, type LabPage, untilSaved } from '../../../../lab-page.ts';

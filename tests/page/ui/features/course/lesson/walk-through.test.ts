@@ -1,4 +1,9 @@
 /** An ordinary Markdown page as a lesson, by clicks and keys. */
+// @covers src/ui/features/course/steps/course-links.ts
+// @covers src/ui/features/course/steps/inline-run.svelte
+// @covers src/ui/features/course/steps/lab-link.svelte
+// @covers src/ui/features/course/steps/manifest-button.svelte
+// @covers src/ui/features/course/steps/placeholder-fields.svelte
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { openLab, PATIENCE_MS } from '../../../../lab-page.ts';

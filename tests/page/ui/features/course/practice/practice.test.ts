@@ -1,4 +1,11 @@
 /** Practice as a learner uses it, with real clicks and keys. */
+// @covers src/start/lessons.ts
+// @covers src/ui/features/course/learn/practice-card.svelte
+// @covers src/ui/features/course/task
+// @covers src/ui/i18n/de/practice.ts
+// @covers src/ui/i18n/en/practice.ts
+// @covers src/ui/state/course/open-task.ts
+// @covers src/ui/state/course/task-list.svelte.ts
 import { readFileSync } from 'node:fs';
 import type { FrameLocator, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -1,4 +1,9 @@
 /** The open lesson, with a lesson that uses every part of the view. */
+// @covers src/ui/app/shell/pane-keys.ts
+// @covers src/ui/components/facts.svelte
+// @covers src/ui/features/course/lesson
+// @covers src/ui/features/course/teach/author-warnings.svelte
+// @covers src/ui/i18n/en/learn.ts
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -1,4 +1,9 @@
 /** A teacher's and a student's way: an assignment, results from an embedded frame, the class view, and progress on another device. */
+// @covers src/ui/app/embed/still-picture.svelte
+// @covers src/ui/app/embed/still.svelte
+// @covers src/ui/features/course/teach/class
+// @covers src/ui/state/course/assigned.ts
+// @covers src/ui/state/course/assignment-view.svelte.ts
 import { readFileSync } from 'node:fs';
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, expect, test } from 'vitest';

@@ -1,4 +1,9 @@
 /** The add-ons as a new user meets them: installed by clicks, then a slow disk is found in a curve and in a log, and healed. */
+// @covers src/ui/features/cluster/faults/fault-menu.svelte
+// @covers src/ui/features/inspect/dashboard/logs
+// @covers src/ui/features/inspect/dashboard/monitoring
+// @covers src/ui/i18n/en/addons.ts
+// @covers src/ui/i18n/en/monitoring.ts
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';

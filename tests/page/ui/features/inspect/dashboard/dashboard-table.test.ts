@@ -1,4 +1,5 @@
 /** The dashboard over a fake lab: a table of 5,000 pods under a watch, and a part that is added as CONTRIBUTING says. */
+// @covers src/ui/state/lab/follow-list.svelte.ts
 import type { BrowserContext, JSHandle, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../../../../chromium.ts';

@@ -1,4 +1,10 @@
 /** The view of etcd over a real cluster, and the terminal below it. */
+// @covers src/ui/app/help/differences.svelte
+// @covers src/ui/features/inspect/dashboard/read-only-note.svelte
+// @covers src/ui/features/workbench/terminal/type-line.svelte
+// @covers src/ui/i18n/de/etcd.ts
+// @covers src/ui/i18n/de/help.ts
+// @covers src/ui/i18n/en/etcd.ts
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
 import { CURRENT_VERSION, openLab, PATIENCE_MS, type LabPage } from '../../../../lab-page.ts';

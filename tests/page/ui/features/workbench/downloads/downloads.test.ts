@@ -2,6 +2,8 @@
  * Downloads by real keys and clicks. The browser resolves every host name to one loopback server, which records each request, so nothing
  * can reach a real host even if the lab's own checks fail.
  */
+// @covers src/ui/i18n/en/downloads.ts
+// @covers src/ui/state/downloads/downloads.svelte.ts
 import { once } from 'node:events';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';

@@ -1,4 +1,5 @@
 /** The code editor in Chromium, Firefox and WebKit, under the strict policy that the docs give to hosts. */
+// @covers src/ui/features/inspect/dashboard/states/broken.svelte
 import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';

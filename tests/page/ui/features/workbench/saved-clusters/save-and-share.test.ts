@@ -1,4 +1,10 @@
 /** Keep and share in Settings, on real storage: a file, a link, the list of clusters with a second tab. */
+// @covers src/os/host/browser/disk-store.ts
+// @covers src/os/host/browser/stored-clusters.ts
+// @covers src/ui/components/save-file.ts
+// @covers src/ui/components/task-outcome.svelte
+// @covers src/ui/i18n/en/keep.ts
+// @covers src/ui/state/lab/stored-clusters.ts
 import { randomBytes } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright';

@@ -1,4 +1,13 @@
 /** Marks and wide tables in the real terminal. */
+// @covers src/ui/app/embed/hidden-shell.svelte
+// @covers src/ui/components/mark-number.svelte
+// @covers src/ui/features/course/steps/act-button.svelte
+// @covers src/ui/features/course/steps/command-output.svelte
+// @covers src/ui/features/course/steps/command-text.svelte
+// @covers src/ui/features/course/steps/current-mark.svelte
+// @covers src/ui/features/course/steps/mark-notes.svelte
+// @covers src/ui/features/course/steps/mark-sentences.svelte
+// @covers src/ui/features/course/steps/step-marks.svelte.ts
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
@@ -198,7 +207,7 @@ test('a lesson’s marks work in a frame without a terminal', STORY, async () =>
     await clickRun(1);
     await textOf('[data-marked]').toBe("There's a new one.");
     await lesson.button('act').click();
-    await open.page.locator('[data-does=act] .lucide-check').waitFor({ state: 'attached' });
+    await open.page.locator('[data-does=act] [data-icon=Check]').waitFor({ state: 'attached' });
     await lesson.uncover();
     await clickRun(2);
     await textOf('[data-marked]').toBe("There's a new one. Only this one is left.");

@@ -1,4 +1,6 @@
 /** The control plane's scenes are compared with what the components told kubectl, under faults too. */
+// @covers src/os/shell/programs/net/tracing.ts
+// @covers src/ui/model/trace/clients.ts
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
 import { accessRequestOf } from '../../../../../../src/ui/features/cluster/scenes/access/access-request.ts';
 import { filterTableOf, scoreTableOf } from '../../../../../../src/ui/features/cluster/scenes/scheduling/decision-rows.ts';

@@ -1,4 +1,6 @@
 /** The Node scene shows what really runs on a node, also when the kubelet or containerd doesn't know. */
+// @covers src/cluster/machines/machine-daemons.ts
+// @covers src/kubernetes/contracts/node-inside.ts
 import { beforeAll, describe, expect, test } from 'vitest';
 import { inspectionOf } from '../../../../../../src/lessons/engine/inspections.ts';
 import { requestOf } from '../../../../../../src/lessons/engine/requests.ts';

@@ -1,4 +1,6 @@
 /** The editor's checks and suggestions, against the OpenAPI documents of a running cluster. */
+// @covers src/ui/i18n/en/editor.ts
+// @covers src/ui/i18n/message-ref.ts
 import { Text } from '@codemirror/state';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { writeYaml } from '#stdlib/yaml';

@@ -1,4 +1,5 @@
 /** Ordinary Markdown as a lesson, and the list of a file's mistakes. */
+// @covers src/lessons/engine/file/plain-text.ts
 import { describe, expect, it } from 'vitest';
 import { commandsIn, isTaskFile, LessonError, readLesson, readTask } from '#lessons';
 import { blocksText } from '../../../../../../src/lessons/engine/file/plain-text.ts';

@@ -1,4 +1,5 @@
 /** A connection that another machine handed on depends on that machine, although its packets don't pass through it. */
+// @covers src/os/host/network/network-card.ts
 import { describe, expect, it } from 'vitest';
 import { NetworkError, type Connection, type Machine, type Process, type Program } from '#host';
 import { createSimulation } from '#host/simulated';

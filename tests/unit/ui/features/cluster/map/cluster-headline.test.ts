@@ -1,3 +1,4 @@
+// @covers src/ui/i18n/en/cluster-scene.ts
 import { expect, test } from 'vitest';
 import type { ComponentInfo, MachineInfo } from '#lab';
 import type { OpenLesson } from '#lessons';

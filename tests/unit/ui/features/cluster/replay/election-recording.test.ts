@@ -1,3 +1,4 @@
+// @covers src/ui/state/lab/request-trace.svelte.ts
 import { describe, expect, test } from 'vitest';
 import type { Lab } from '#lab';
 import { latestElection } from '../../../../../../src/ui/features/cluster/replay/election-spans.ts';

@@ -1,3 +1,5 @@
+// @covers src/ui/i18n/de/state-chart.ts
+// @covers src/ui/i18n/en/state-chart.ts
 import { describe, expect, test } from 'vitest';
 import type { Lifecycle } from '#lab';
 import { isWithin, readGraph } from '../../../../../../src/ui/features/cluster/state-chart/graph.ts';

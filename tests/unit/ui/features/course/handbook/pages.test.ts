@@ -1,3 +1,11 @@
+// @covers src/ui/features/inspect/glossary/glossary.ts
+// @covers src/ui/features/inspect/glossary/terms.ts
+// @covers src/ui/i18n/de/handbook-chapter.ts
+// @covers src/ui/i18n/de/handbook-reference.ts
+// @covers src/ui/i18n/en/handbook-chapter.ts
+// @covers src/ui/i18n/en/handbook-reference.ts
+// @covers src/ui/i18n/handbook-pages.ts
+// @covers src/ui/i18n/handbook-reading.ts
 import { describe, expect, test } from 'vitest';
 import { FAULT_COUNT, lessonOf } from '#lessons';
 import { PATH } from '../../../../../../src/lessons/content/path.ts';

@@ -1,3 +1,4 @@
+// @covers src/lessons/content/searchable.ts
 import { describe, expect, test } from 'vitest';
 import { searchableCourse } from '#lessons';
 import { activePages, type Pages } from '../../../../../../src/ui/features/course/handbook/pages.ts';

@@ -1,4 +1,6 @@
 /** The quizzes' questions, and what is saved and reported of the answers. */
+// @covers src/ui/i18n/de/quiz-questions.ts
+// @covers src/ui/i18n/en/quiz-questions.ts
 import { describe, expect, test } from 'vitest';
 import { lessonHeads, resultsText } from '#lessons';
 import { german } from '../../../../../../src/ui/i18n/de/quiz-questions.ts';

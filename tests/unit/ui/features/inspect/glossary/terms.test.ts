@@ -1,3 +1,5 @@
+// @covers src/ui/i18n/de/glossary.ts
+// @covers src/ui/i18n/en/glossary.ts
 import { describe, expect, test } from 'vitest';
 import { readLesson } from '#lessons';
 import { markTerms } from '../../../../../../src/ui/features/inspect/glossary/term-marks.ts';

@@ -1,4 +1,7 @@
 /** The traffic of applications on the map, over a fake lab. */
+// @covers src/ui/features/cluster/map/traffic-host.svelte
+// @covers src/ui/state/lab/lazy-traffic.svelte.ts
+// @covers src/ui/state/lab/traffic.svelte.ts
 import { expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../../axe.ts';
 import { createProfile } from '../../../../../chromium.ts';

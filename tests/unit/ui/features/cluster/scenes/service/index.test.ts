@@ -1,3 +1,4 @@
+// @covers src/ui/i18n/en/service-scene.ts
 import { describe, expect, test } from 'vitest';
 import { serviceHeadline } from '../../../../../../../src/ui/features/cluster/scenes/service/service-headline.ts';
 import {

@@ -1,3 +1,4 @@
+// @covers src/lessons/engine/course/results.ts
 import { describe, expect, test } from 'vitest';
 import { columnsOf } from '../../../../../../../src/ui/features/course/teach/class/columns.ts';
 import { csvOf } from '../../../../../../../src/ui/features/course/teach/class/csv.ts';

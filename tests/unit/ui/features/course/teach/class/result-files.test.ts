@@ -1,3 +1,5 @@
+// @covers src/ui/features/course/teach/saved-file.ts
+// @covers src/ui/features/course/teach/shapes.ts
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { changed, old, OLD, read } from './fixtures.ts';
