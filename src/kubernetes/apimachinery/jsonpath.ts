@@ -65,12 +65,20 @@ class Evaluator {
       case 'recursive':
         return values.flatMap((value) => this.counted(descendants(value)));
       case 'slice': {
-        // As in kubectl, stop at the first list for which the slice selects nothing, and ignore the lists after it.
-        const empty = values.findIndex((value) => this.slice(node, value).length === 0 && Array.isArray(value));
-        return values.slice(0, empty < 0 ? undefined : empty).flatMap((value) => this.slice(node, value));
+        const found: unknown[] = [];
+        for (const value of values) {
+          const items = this.slice(node, value);
+          // As in kubectl, stop at the first list for which the slice selects nothing, and ignore the lists after it.
+          if (items.length === 0 && Array.isArray(value)) break;
+          for (const item of items) found.push(item);
+        }
+        return found;
       }
-      case 'union':
-        return node.members.flatMap((member) => this.path(member, values));
+      case 'union': {
+        const found: unknown[] = [];
+        for (const member of node.members) for (const value of this.path(member, values)) found.push(value);
+        return found;
+      }
       case 'filter':
         return values.flatMap((value) => {
           if (Array.isArray(value)) return (value as unknown[]).filter((item) => this.isMatch(node, item));
@@ -106,7 +114,8 @@ class Evaluator {
     if (from > until) throw new Error(`starting index ${from} is greater than ending index ${until}`);
     const step = node.step ?? 1;
     if (step <= 0) throw new Error('step must be > 0');
-    return list.slice(from, until).filter((_, index) => index % step === 0);
+    const items = list.slice(from, until);
+    return step === 1 ? items : items.filter((_, index) => index % step === 0);
   }
 
   private isMatch(node: Extract<Node, { type: 'filter' }>, item: unknown): boolean {

@@ -35,6 +35,8 @@ export type Row = Readonly<Partial<Record<(typeof FACTS)[number][number], string
 export type Fields = Record<string, unknown>;
 type Entry = readonly [fact: string, value: string];
 
+const KNOWN_FACTS: ReadonlySet<string> = new Set(FACTS.flat());
+
 const cellsOf = (line: string): string[] =>
   line
     .split('|')
@@ -45,8 +47,7 @@ const cellsOf = (line: string): string[] =>
 function entriesOf(text: string): Entry[] {
   return text.split('; ').map((entry) => {
     const [, fact = '', value = ''] = /^(\S+): (.+)$/.exec(entry) ?? [];
-    if (!FACTS.flat().some((known) => known === fact) && !PARTS.some((part) => fact.startsWith(`${part}.`)))
-      throw new Error(`unknown fact in "${entry}"`);
+    if (!KNOWN_FACTS.has(fact) && !PARTS.some((part) => fact.startsWith(`${part}.`))) throw new Error(`unknown fact in "${entry}"`);
     return [fact, value];
   });
 }
