@@ -23,7 +23,9 @@ describe('what never ends', () => {
     'while true; do ls > /dev/null; done',
   ])('%s is ended by timeout', async (line) => {
     const bench = await createWorkbench();
-    const { stdout } = await bench.alone(`timeout 2 bash -c '${line.replaceAll("'", "'\\''")}'; echo $?`);
+    // tail checks its file once a second. The others compute all the time.
+    const seconds = line.includes('tail') ? 2 : 0.5;
+    const { stdout } = await bench.alone(`timeout ${seconds} bash -c '${line.replaceAll("'", "'\\''")}'; echo $?`);
     expect(stdout).toMatch(/124\n$/);
   });
 

@@ -24,7 +24,7 @@ describe('a refusal', SLOW, () => {
     ['x=$(yes)', EXHAUSTED],
     ['read x < /dev/zero', EXHAUSTED],
     ['x=$(printf %1000000s); while :; do a[i++]=$x$i; done', EXHAUSTED],
-    ['set -- {1..600000}; set -- "$@" "$@"', EXHAUSTED],
+    ['set -- {1..2000}; set -- {1..999000} "$@"', EXHAUSTED],
     ["printf '%999999999s' a", EXHAUSTED],
     ['echo {1..99999999999}', 'bash: line 1: brace expansion: failed to allocate memory for 99999999999 elements'],
     ['echo {1..2000}{1..2000}', 'bash: line 1: brace expansion: failed to allocate memory for 4000000 elements'],

@@ -91,12 +91,14 @@ it('holds what was synced after any changes, restarts and failed writes', async 
   }
 });
 
-it('stores a text of control characters whose JSON would be too long for a string', async () => {
-  const { boot } = diskWith();
+it('stores a long text of control characters compactly, because its JSON could be too long for a string', async () => {
+  const { state, boot } = diskWith();
+  const length = 32 * 1024 ** 2 + 1;
   const { files } = await boot();
-  files.write('/big', '\u0001'.repeat(100 * 1024 ** 2));
+  files.write('/big', '\u0001'.repeat(length));
   await files.sync();
-  expect((await boot()).files.stat('/big')?.sizeBytes).toBe(100 * 1024 ** 2);
+  expect(state.written).toBeLessThan(2 * length);
+  expect((await boot()).files.stat('/big')?.sizeBytes).toBe(length);
 });
 
 it.each(['truncated', 'removed', 'moved to /tmp'])('gives the room of a large file back when it is %s', async (how) => {
