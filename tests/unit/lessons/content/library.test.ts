@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { lessonHeads, lessonOf } from '#lessons';
+import { FIND_THE_FAULT, lessonHeads, lessonOf } from '#lessons';
 
 const folders = readdirSync('src/lessons/content', { withFileTypes: true })
   .filter((entry) => entry.isDirectory() && readdirSync(`src/lessons/content/${entry.name}`).includes('lesson.md'))
@@ -12,10 +12,16 @@ describe('the lessons of the lab', () => {
     expect((await lessonHeads()).map(({ id }) => id).sort()).toEqual(folders);
   });
 
-  it.each(folders)('%s can be read in each language, and is complete in each', async (id) => {
+  it('each have a German question', async () => {
+    const [english, german] = [await lessonHeads(), await lessonHeads('de')];
+    expect(german.filter(({ question }, at) => question === english[at]!.question).map(({ id }) => id)).toEqual([]);
+  });
+
+  // tests/gates/lessons.test.ts reads every lesson and its translation.
+  it.each([folders[0]!, FIND_THE_FAULT])('are loaded in each language, such as %s', async (id) => {
     const english = (await lessonOf(id))!;
     const german = (await lessonOf(id, 'de'))!;
-    expect(german.question, 'src/lessons/content/de has its words').not.toBe(english.question);
+    expect(german.question).not.toBe(english.question);
     expect(german.steps).toHaveLength(english.steps.length);
   });
 });
