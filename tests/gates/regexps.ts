@@ -96,10 +96,11 @@ interface Use {
 
 function usesIn(file: SourceFile): Use[] {
   const uses: Use[] = [];
-  const constants = constantsOf(file);
+  let constants: ReturnType<typeof constantsOf> | undefined;
   walk(file.tree, (node) => {
     const pattern = patternOf(node);
-    if (pattern && !isFixed(pattern, constants)) uses.push({ file: file.path, place: at(file, node), argument: pattern.getText() });
+    if (pattern && !isFixed(pattern, (constants ??= constantsOf(file))))
+      uses.push({ file: file.path, place: at(file, node), argument: pattern.getText() });
   });
   if (!file.path.endsWith('.svelte')) return uses;
   // A component's markup is not in its syntax tree.

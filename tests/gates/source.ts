@@ -69,8 +69,11 @@ export function readSources(...folders: string[]): SourceFile[] {
 
 /** Calls `visit` for the node and all below it. */
 export function walk(node: ts.Node, visit: (node: ts.Node) => void): void {
-  visit(node);
-  ts.forEachChild(node, (child) => walk(child, visit));
+  const descend = (each: ts.Node): void => {
+    visit(each);
+    ts.forEachChild(each, descend);
+  };
+  descend(node);
 }
 
 /** `path:line`, as editors open it. */
