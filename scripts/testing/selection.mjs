@@ -110,8 +110,10 @@ export const EVERY_LESSON = {
 
 /** The long run repeats these with all of their seeds and actions. */
 export const SEEDED = {
-  node: named('unit/control-plane/raft', 'index.interleavings'),
+  raft: named('unit/control-plane/raft', 'index.interleavings'),
+  node: named('unit', 'control-plane/etcd/index.faults kubernetes/api/index.empty-values stdlib/regexp/index stdlib/yaml/read'),
   simulation: [
+    ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim'),
     ...named('simulation', 'cluster/seeds lab/storage/stored load-balancing/power-loss'),
     ...named('practice', 'architecture applications troubleshooting incidents'),
   ],

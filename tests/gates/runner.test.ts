@@ -20,7 +20,7 @@ describe('the selection', () => {
     expect(new Set(shards.flatMap((shard) => namesOf(shard)))).toEqual(new Set(namesOf({ full: true })));
   });
 
-  test('samples generated cases only in the full suite, and the long run has every file that does so', () => {
+  test('samples generated cases, except in named files and in the long run, which has every file that samples', () => {
     const isSampled = (...choice: Choice) => chooseSteps(...choice).some((step) => step.isSampled);
     expect([isSampled({ full: true }), isSampled({ long: true }), isSampled({}, ['tests/lessons'])]).toEqual([true, false, false]);
     const sampling = filesIn('.').filter((file) => /^import .*\b(isSampled|isInSample)\b/m.test(readFileSync(file, 'utf8')));

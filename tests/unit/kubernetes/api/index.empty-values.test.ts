@@ -18,6 +18,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import basesText from '../../../real/bases.yaml?raw';
 import { edited, formatPath, type Edit, type Path } from '../../../real/json.ts';
+import { isInSample } from '../../../simulation/sample.ts';
 
 const context = {
   release: releaseNamed(CURRENT),
@@ -49,16 +50,22 @@ function* emptyValues(node: SchemaNode, path: Path, visited: Set<SchemaNode>): G
   }
 }
 
-/** Does what the server does with a body, as a create and as an update of `old` through each path. */
-function serve(kind: Kind, body: object, old: KubeObject): void {
-  const decoded = applyDefaults(kind, decodeObject(kind, body).object);
-  const writes = [undefined, ...kind.subresources.filter(({ name }) => name === 'status')].map(
-    (subresource) => (object: KubeObject) => beforeUpdate(kind, object, old, context, subresource),
-  );
-  for (const write of [(object: KubeObject) => beforeCreate(kind, object, context), ...writes]) {
+/**
+ * Does what the server does with an edited body, as a create and as an update of `old` through each path. A sampled run has all of these
+ * for some fields, and for the others only the write that sets the field.
+ */
+function serve(kind: Kind, base: object, edit: Edit, old: KubeObject): void {
+  const decoded = applyDefaults(kind, decodeObject(kind, edited(base, edit)).object);
+  const status = kind.subresources.filter(({ name }) => name === 'status');
+  const writes = [
+    (object: KubeObject) => beforeCreate(kind, object, context),
+    ...[undefined, ...status].map((subresource) => (object: KubeObject) => beforeUpdate(kind, object, old, context, subresource)),
+  ];
+  const setter = writes.at(edit.path[0] === 'status' && status.length > 0 ? -1 : 0)!;
+  for (const write of isInSample(formatPath(edit.path), 8) ? writes : [setter]) {
     const object = structuredClone(decoded);
     if (write(object).length > 0) continue;
-    warningsFor(kind, object, releaseNamed(CURRENT));
+    warningsFor(kind, object, context.release);
     tableOf(kind, [object], {}, 0);
   }
 }
@@ -81,7 +88,7 @@ it('survives an empty value in any field', () => {
     for (const edit of emptyValues(schemaNamed(kind.schema), [], visited)) {
       count++;
       try {
-        serve(kind, edited(base, edit), old);
+        serve(kind, base, edit, old);
       } catch (error) {
         crashes.push(`${name} with ${formatPath(edit.path)}=${JSON.stringify(edit.value)}: ${String(error)}`);
       }

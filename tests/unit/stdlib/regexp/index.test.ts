@@ -4,6 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PatternError, type Dialect, type PatternOptions } from '#stdlib';
 import { compilePattern, createRegexps } from '#stdlib/regexp';
+import { isSampled } from '../../../simulation/sample.ts';
 
 const marked = (source: string, text: string, options: PatternOptions): string =>
   compilePattern(source, options).replace(text, ({ groups }) => `<${groups.join('|')}>`);
@@ -147,7 +148,7 @@ describe('for any pattern', () => {
           expect(pattern.test(text)).toBe(pattern.find(text) !== undefined);
         });
       });
-      fc.assert(property, { seed: 25, numRuns: 600 });
+      fc.assert(property, { seed: 25, numRuns: isSampled ? 200 : 600 });
     },
   );
 
@@ -175,6 +176,6 @@ describe('for any pattern', () => {
       // An empty look-ahead changes nothing but the engine.
       expect(offsetsOf(`(?=)${source}`, text, ignoreCase)).toEqual(offsetsOf(source, text, ignoreCase));
     });
-    fc.assert(property, { seed: 25, numRuns: 400 });
+    fc.assert(property, { seed: 25, numRuns: isSampled ? 150 : 400 });
   });
 });

@@ -6,6 +6,7 @@ import { readYaml, readYamlDocuments, readYamlStrict, writeYaml, YamlError } fro
 import { parseYamlBody } from '../../../../src/control-plane/apiserver/yaml-body.ts';
 import { parseKubeconfig } from '../../../../src/kubernetes/client/kubeconfig.ts';
 import { parseManifest } from '../../../../src/tools/kubectl/documents.ts';
+import { isSampled } from '../../../simulation/sample.ts';
 
 const HEAD = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
 const FENCE = '```';
@@ -132,7 +133,7 @@ describe('for any input', () => {
           expect(error).toBeInstanceOf(YamlError);
         }
       }),
-      { seed: 1, numRuns: 5_000 },
+      { seed: 1, numRuns: isSampled ? 1_000 : 5_000 },
     );
   });
 
@@ -145,7 +146,7 @@ describe('for any input', () => {
       fc.property(fc.dictionary(text, fc.oneof(text, fc.array(text, { maxLength: 2 })), { maxKeys: 2, noNullPrototype: true }), (value) => {
         expect(readYaml(writeYaml(value))).toEqual(value);
       }),
-      { seed: 1, numRuns: 5_000 },
+      { seed: 1, numRuns: isSampled ? 1_000 : 5_000 },
     );
   });
 });
