@@ -1,6 +1,14 @@
 /** Nodes that are not there: one that dies under its pods, and none at all beside the control plane. */
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student, siteDeployment } from '../student.ts';
+import {
+  BOOT_LIMIT_MS,
+  resumedCluster,
+  hereDocument,
+  isRunningAndReady,
+  type ApiObject,
+  type Student,
+  siteDeployment,
+} from '../student.ts';
 import { processesOf } from '../control-plane.ts';
 import { step } from '../step.ts';
 
@@ -16,7 +24,7 @@ describe('a node that fails under its pod', () => {
     )!.status;
 
   beforeAll(async () => {
-    student = await bootedCluster('dead node', { controlPlanes: 1, workers: 2 });
+    student = await resumedCluster('dead node', { controlPlanes: 1, workers: 2 });
     await student.sh(hereDocument('site.yaml', siteDeployment(1)));
     await student.sh('kubectl apply -f site.yaml');
     await student.eventually('the pod is ready', 30_000, async () => isRunningAndReady((await student.list(PODS))[0]));
@@ -54,9 +62,10 @@ describe('a node that fails under its pod', () => {
     });
 
     await step('has its pod evicted after another 300 seconds and replaced on the other worker', async () => {
+      await student.simulation.run(deadMs + 335_000 - student.simulation.nowMs);
       await student.eventually(
         'the pod is being deleted',
-        330_000,
+        40_000,
         async () => (await student.read(`${PODS}/${pod.metadata.name}`))!.metadata.deletionTimestamp !== undefined,
       );
       expect(student.simulation.nowMs - deadMs).toBeGreaterThan(340_000);
@@ -141,7 +150,7 @@ describe('a node that fails under its pod', () => {
 
 describe('a cluster without workers', () => {
   it('is ready, leaves a plain pod Pending with the words of the scheduler, and runs it once the taint is removed', async () => {
-    const student = await bootedCluster('no workers', { controlPlanes: 1, workers: 0 });
+    const student = await resumedCluster('no workers', { controlPlanes: 1, workers: 0 });
     await student.sh(
       hereDocument(
         'pod.yaml',

@@ -1,7 +1,7 @@
 /** Authentication switched on under a cluster: the API server is known by the name in its certificate, and has to be somebody. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { etcdctlOn } from './members.ts';
-import { BOOT_LIMIT_MS, bootedCluster, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const API_SERVER = 'kube-apiserver-etcd-client';
@@ -11,7 +11,7 @@ describe('a cluster whose etcd asks who is there', () => {
   const etcdctl = (line: string): Promise<string> => student.sh(etcdctlOn('control-plane', line));
 
   beforeAll(async () => {
-    student = await bootedCluster('auth', { controlPlanes: 1, workers: 0 });
+    student = await resumedCluster('auth', { controlPlanes: 1, workers: 0 });
     await student.sh('kubectl create configmap before');
   }, BOOT_LIMIT_MS);
 

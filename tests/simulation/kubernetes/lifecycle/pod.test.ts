@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { ContainerStatus, Pod } from '#api';
 import type { management } from '#contracts';
 import { containerMachine, podMachine } from '#lifecycle';
-import { BOOT_LIMIT_MS, bootedCluster, hereDocument, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, hereDocument, type Student } from '../../student.ts';
 import { changeDelay, removeTransition } from './mutate.ts';
 import { definedStates, SeenStates } from './states.ts';
 import { step } from '../../step.ts';
@@ -82,7 +82,7 @@ async function expectAgreement(): Promise<void> {
 }
 
 beforeAll(async () => {
-  student = await bootedCluster('pod lifecycles', { controlPlanes: 1, workers: 1 });
+  student = await resumedCluster('pod lifecycles', { controlPlanes: 1, workers: 1 });
 }, BOOT_LIMIT_MS);
 afterAll(() => student.lab.close());
 

@@ -63,11 +63,7 @@ describe('pods on a node', () => {
   it('see a changed ConfigMap in their volume, but not where they mounted a single file of it', async () => {
     await startConfigured();
     await student.sh(`kubectl patch configmap settings -p '{"data":{"color":"red","size":"big"}}'`);
-    await student.eventually(
-      'the file has changed',
-      120_000,
-      async () => (await student.sh('kubectl exec configured -- cat /settings/color')) === 'red',
-    );
+    await student.sh(`kubectl exec configured -- sh -c 'until [ "$(cat /settings/color)" = red ]; do sleep 2; done'`, 120_000);
     expect(await student.sh('kubectl exec configured -- ls /settings')).toBe('color\nsize\n');
     expect(await student.sh('kubectl exec configured -- cat /fixed')).toBe('blue');
     expect(await student.sh('kubectl exec configured -- ls -l /settings')).toContain('color -> ..data/color\n');

@@ -1,9 +1,9 @@
 /** What kubectl's commands that follow something do when their API server dies. */
 import { expect, it } from 'vitest';
-import { bootedCluster } from '../../student.ts';
+import { resumedCluster } from '../../student.ts';
 
 it('a watch ends, a log tells why, and a wait goes on', async () => {
-  const student = await bootedCluster('broken watches', { workers: 0 });
+  const student = await resumedCluster('broken watches', { workers: 0 });
   const { lab, settle, simulation } = student;
   await student.sh('kubectl create configmap awaited');
   const begin = (line: string) => lab.run(`kubectl ${line}`, { session: line });
