@@ -46,6 +46,7 @@ const ALL_PERMISSIONS: readonly PolicyRule[] = [
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
 
+const isRoleKind = (kind: string): boolean => kind === 'Role' || kind === 'ClusterRole';
 const aggregates = (role: Role | undefined): boolean => Boolean(role?.aggregationRule?.clusterRoleSelectors?.length);
 
 function checkRole(core: Core, user: User, kind: Kind, role: Role, old: Role | undefined): void {
@@ -58,16 +59,22 @@ function checkRole(core: Core, user: User, kind: Kind, role: Role, old: Role | u
     throw forbidden({ group: rbacGroup, resource: kind.plural }, name, 'must have cluster-admin privileges to use the aggregationRule');
 }
 
+/** Locates the role whose rules the writer of a binding must hold. Returns undefined if the writer has the `bind` verb for it. */
+function roleToCheck(core: Core, user: User, { roleRef, metadata }: Binding): { kind: Kind; key: string } | undefined {
+  const { namespace = '' } = metadata;
+  const kind = kindByGroupKind(rbacGroup, roleRef.kind)!;
+  if (may(core, user, 'bind', kind.plural, namespace, roleRef.name)) return undefined;
+  return { kind, key: storageKey(kind, roleRef.name, roleRef.kind === 'Role' ? namespace : '') };
+}
+
 function checkBinding(core: Core, user: User, kind: Kind, binding: Binding, old: Binding | undefined): void {
-  const { namespace = '' } = binding.metadata;
   const { roleRef } = binding;
   if (old && deepEqual(binding.subjects ?? [], old.subjects ?? []) && deepEqual(roleRef, old.roleRef)) return;
   // Respond with 500 rather than 422, as Kubernetes does: it looks up the role before it validates the binding.
-  if (roleRef.kind !== 'ClusterRole' && roleRef.kind !== 'Role')
-    throw failure(500, '', `unsupported role reference kind: ${JSON.stringify(roleRef.kind ?? '')}`);
-  const roleKind = kindByGroupKind(rbacGroup, roleRef.kind)!;
-  if (may(core, user, 'bind', roleKind.plural, namespace, roleRef.name)) return;
-  const role = core.caches.of(roleKind).get(storageKey(roleKind, roleRef.name, roleRef.kind === 'Role' ? namespace : ''));
+  if (!isRoleKind(roleRef.kind)) throw failure(500, '', `unsupported role reference kind: ${JSON.stringify(roleRef.kind ?? '')}`);
+  const bound = roleToCheck(core, user, binding);
+  if (!bound) return;
+  const role = core.caches.of(bound.kind).get(bound.key);
   // A missing role could get any rules later. As in Kubernetes, the error names the binding's resource instead of the role's.
   if (!role) throw notFound({ group: rbacGroup, resource: kind.plural }, roleRef.name);
   requireRules(core, user, kind, binding, (role.object as Role).rules ?? []);
@@ -93,7 +100,7 @@ function requireRules(core: Core, user: User, kind: Kind, object: KubeObject, ru
 /** Refuses a write that would grant more than the writer has. Throws 403, or 404 for a binding to a missing role. */
 export function forbidEscalation(core: Core, user: User, kind: Kind, object: KubeObject, old: KubeObject | undefined): void {
   if (kind.group !== rbacGroup || user.groups.includes('system:masters')) return;
-  if (kind.kind === 'Role' || kind.kind === 'ClusterRole') checkRole(core, user, kind, object, old);
+  if (isRoleKind(kind.kind)) checkRole(core, user, kind, object, old);
   else checkBinding(core, user, kind, object as Binding, old as Binding | undefined);
 }
 
@@ -102,13 +109,10 @@ export function forbidEscalation(core: Core, user: User, kind: Kind, object: Kub
  * requests may reach different API servers.
  */
 export async function waitForBoundRole(core: Core, user: User, kind: Kind, object: KubeObject): Promise<void> {
-  const { roleRef, metadata } = object as Partial<Binding> & KubeObject;
-  const roleKind = kind.group === rbacGroup && roleRef?.name ? kindByGroupKind(rbacGroup, roleRef.kind) : undefined;
-  if (!roleRef || !roleKind || user.groups.includes('system:masters')) return;
-  const namespace = metadata.namespace ?? '';
-  const key = storageKey(roleKind, roleRef.name, roleRef.kind === 'Role' ? namespace : '');
-  const cache = core.caches.of(roleKind);
-  if (cache.get(key) || may(core, user, 'bind', roleKind.plural, namespace, roleRef.name)) return;
-  const stored = await core.store.get(roleKind, key);
-  if (stored) await cache.waitFor(stored.modRevision);
+  const { roleRef } = object as Partial<Binding>;
+  if (kind.group !== rbacGroup || !roleRef?.name || !isRoleKind(roleRef.kind)) return;
+  const bound = roleToCheck(core, user, object as Binding);
+  if (!bound || core.caches.of(bound.kind).get(bound.key)) return;
+  const stored = await core.store.get(bound.kind, bound.key);
+  if (stored) await core.caches.of(bound.kind).waitFor(stored.modRevision);
 }
