@@ -122,7 +122,8 @@ export function planPods(job: Job, accounting: Accounting, pods: readonly Pod[],
   const kept = active.filter((pod) => !surplus.includes(pod));
   const difference = wantedPods(job, accounting, kept.length) - kept.length;
   if (difference === 0) return { create: [], remove: surplus, waitMs: 0 };
-  if (difference < 0) return { create: [], remove: [...surplus, ...inDeletionOrder(kept).slice(0, -difference)], waitMs: 0 };
+  if (difference < 0)
+    return { create: [], remove: [...surplus, ...inDeletionOrder(kept, { usesCost: false }).slice(0, -difference)], waitMs: 0 };
   const count = Math.min(BURST_REPLICAS, Math.max(0, difference - terminating.length));
   const isPerIndex = job.spec?.backoffLimitPerIndex !== undefined;
   const waitMs = isPerIndex ? 0 : retryDelayMs(pods, nowMs);

@@ -19,7 +19,10 @@ export function planReplicas(
 ): { create: number; remove: readonly Pod[] } {
   const difference = active.length - (owner.spec?.replicas ?? 1);
   if (difference <= 0) return { create: Math.min(-difference, BURST_REPLICAS), remove: [] };
-  return { create: 0, remove: inDeletionOrder(active, related()).slice(0, Math.min(difference, BURST_REPLICAS)) };
+  return {
+    create: 0,
+    remove: inDeletionOrder(active, { related: related(), usesCost: true }).slice(0, Math.min(difference, BURST_REPLICAS)),
+  };
 }
 
 /** Computes the owner's status from its pods. `failure` is the error of this reconcile, if there was one. */

@@ -33,5 +33,6 @@ it('lets each reason outweigh the later ones, and counts the restarts of the wor
     pod('a', {}),
     pod('b', {}),
   ];
-  expect(inDeletionOrder(pods.toReversed(), [...pods, pod('neighbor', { nodeName: 'crowded' })])).toEqual(pods);
+  const related = [...pods, pod('neighbor', { nodeName: 'crowded' })];
+  expect(inDeletionOrder(pods.toReversed(), { related, usesCost: true })).toEqual(pods);
 });
