@@ -12,6 +12,7 @@ export { normalizedTemplate } from './stored-objects.ts';
 export { rewordFor } from './error-wording.ts';
 export { tableOf } from './tables.ts';
 export { isPodTerminal, podQosClass } from './core/pod-qos.ts';
+export { allContainers, initAndAppContainers } from './core/pod-containers.ts';
 export { containerTotals, podTotals } from './core/pod-resources.ts';
 export { hasHostPortConflict } from './core/host-ports.ts';
 export { claimNamesOf, volumeClaimName } from './core/volume-claims.ts';

@@ -2,16 +2,10 @@
  * Hides the pod fields that a component's release doesn't know. During an upgrade, the API server accepts fields that an older kubelet,
  * scheduler or controller doesn't act on.
  */
-import type { Container, Pod } from '#api';
+import { allContainers, type Container, type Pod } from '#api';
 import type { Change, Release } from '#releases';
 
 type Spec = NonNullable<Pod['spec']>;
-
-const containersOf = ({ initContainers, containers, ephemeralContainers }: Spec): Container[] => [
-  ...(initContainers ?? []),
-  ...containers,
-  ...((ephemeralContainers ?? []) as Container[]),
-];
 
 /** Lists a pod's containers except sidecars (init containers with restartPolicy Always), whose `restartPolicy` every release knows. */
 const withoutSidecars = ({ initContainers, containers }: Spec): Container[] => [
@@ -26,8 +20,8 @@ const GATED_FIELDS: readonly (readonly [Change, string, (spec: Spec) => readonly
   ['HostnameOverride', 'hostnameOverride', (spec) => [spec]],
   ['ImageVolume', 'image', ({ volumes }) => volumes ?? []],
   ['ContainerRestartRules', 'restartPolicy', withoutSidecars],
-  ['ContainerRestartRules', 'restartPolicyRules', containersOf],
-  ['EnvFiles', 'fileKeyRef', (spec) => containersOf(spec).flatMap(({ env }) => env?.flatMap(({ valueFrom }) => valueFrom ?? []) ?? [])],
+  ['ContainerRestartRules', 'restartPolicyRules', allContainers],
+  ['EnvFiles', 'fileKeyRef', (spec) => allContainers(spec).flatMap(({ env }) => env?.flatMap(({ valueFrom }) => valueFrom ?? []) ?? [])],
 ];
 
 /** Returns the pod without the fields whose gates are off in a component's release. Most pods have none, and aren't copied. */

@@ -1,5 +1,5 @@
 /** /metrics/cadvisor: each container's CPU and memory usage, and the machine's capacity. Pod and system cgroups aren't reported. */
-import type { Pod } from '#api';
+import { initAndAppContainers, type Pod } from '#api';
 import type { cri } from '#contracts';
 import { familyText } from '#host';
 import type { KubeletContext } from './context.ts';
@@ -8,7 +8,7 @@ import { LABEL_CONTAINER_NAME, LABEL_POD_NAME, LABEL_POD_NAMESPACE, LABEL_POD_UI
 /** Renders the metrics from the runtime's container stats. */
 export async function cadvisorMetrics(context: KubeletContext, pods: readonly Pod[]): Promise<string> {
   const { cpus, memoryBytes } = context.process.kernel!.facts;
-  const specs = new Map(pods.map(({ metadata, spec }) => [metadata.uid, [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])]]));
+  const specs = new Map(pods.map(({ metadata, spec }) => [metadata.uid, initAndAppContainers(spec)]));
   const containers = (await context.cri.listStats()).map((stat) => {
     const container = stat.labels[LABEL_CONTAINER_NAME];
     const image = specs.get(stat.labels[LABEL_POD_UID])?.find(({ name }) => name === container)?.image;

@@ -1,5 +1,5 @@
 /** Builds the CRI configuration of a pod's sandbox and containers from its spec: DNS, environment, command, mounts and resources. */
-import { podQosClass, type Container, type Pod, type VolumeMount } from '#api';
+import { initAndAppContainers, podQosClass, type Container, type Pod, type VolumeMount } from '#api';
 import { milliValue } from '#apimachinery';
 import type { cri } from '#contracts';
 import type { Files } from '#host';
@@ -99,7 +99,7 @@ export function sandboxConfigOf(pod: Pod, attempt: number, settings: KubeletSett
   const { name, namespace = '', uid = '' } = pod.metadata;
   const sysctls = pod.spec?.securityContext?.sysctls;
   const portMappings = portMappingsOf(pod);
-  const limits = [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])].map((each) => limitsOf(pod, each).memoryLimitBytes);
+  const limits = initAndAppContainers(pod.spec).map((each) => limitsOf(pod, each).memoryLimitBytes);
   return {
     metadata: { name, namespace, uid, attempt },
     hostname: (pod.spec?.setHostnameAsFQDN && fqdnOf(pod, settings)) || hostnameOf(pod, settings),

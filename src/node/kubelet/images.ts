@@ -1,5 +1,5 @@
 /** The kubelet's image manager. It applies the pull policy, pulls images in parallel and records Events. It has no registry credentials. */
-import { ownImageOf, type Container, type Pod } from '#api';
+import { initAndAppContainers, ownImageOf, type Container, type Pod } from '#api';
 import type { EventSubject, EventType } from '#client';
 import { RpcError } from '#host';
 import { formatDuration } from '#stdlib';
@@ -113,9 +113,8 @@ async function pull(context: KubeletContext, image: string, request: PullRequest
 }
 
 async function pullUnmounted(pod: Pod, ensure: (use: ImageUse, request: PullRequest) => Promise<string>): Promise<void> {
-  const { initContainers = [], containers = [], volumes = [] } = pod.spec ?? {};
-  const mounts = [...initContainers, ...containers].flatMap(({ volumeMounts = [] }) => volumeMounts);
-  for (const { name, image } of volumes) {
+  const mounts = initAndAppContainers(pod.spec).flatMap(({ volumeMounts = [] }) => volumeMounts);
+  for (const { name, image } of pod.spec?.volumes ?? []) {
     if (!image || mounts.some((mount) => mount.name === name)) continue;
     try {
       await ensure({ image: image.reference, imagePullPolicy: image.pullPolicy }, { subject: pod, failedPulls: new Map() });

@@ -2,7 +2,7 @@
  * Stops containers and pods (kuberuntime's killPod). A container gets its preStop hook, then SIGTERM, and SIGKILL after the grace period.
  * The sandbox stops last.
  */
-import type { Container, Pod } from '#api';
+import { allContainers, type Container, type Pod } from '#api';
 import { asDouble } from '#apimachinery';
 import type { cri } from '#contracts';
 import { containerSubject } from './container-subject.ts';
@@ -22,11 +22,7 @@ export function gracePeriodOf(pod: Pod): number {
 
 /** Finds a container's spec by name. If the pod has none for it, the result has only the name. */
 function containerOf(pod: Pod, name: string): Container {
-  const { containers = [], initContainers = [], ephemeralContainers = [] } = pod.spec ?? {};
-  const known = [...containers, ...initContainers, ...(ephemeralContainers as readonly Container[])].find(
-    (container) => container.name === name,
-  );
-  return known ?? { name };
+  return allContainers(pod.spec).find((container) => container.name === name) ?? { name };
 }
 
 /** Runs the preStop hook of a container, and then stops it within what is left of the grace period. */

@@ -1,17 +1,11 @@
 /** Runs the state machines of one pod and its containers. */
-import type { Container, Pod, PodStatus } from '#api';
+import { allContainers, type Pod, type PodStatus } from '#api';
 import type { Process, Stop } from '#host';
 import { podMachine, startLifecycle, type LifecycleActor, type PodEvent, type PodFailure, type SavedLifecycle } from '#lifecycle';
 import { ContainerLifecycle, type LifecycleTelemetry } from './container-lifecycle.ts';
 import type { RuntimePod } from './cri-client.ts';
 import { newest } from './pod-actions.ts';
 import type { PodPhase } from './pod-status.ts';
-
-const allContainersOf = ({ spec }: Pod): Container[] => [
-  ...(spec?.initContainers ?? []),
-  ...(spec?.containers ?? []),
-  ...((spec?.ephemeralContainers ?? []) as readonly Container[]),
-];
 
 /** A pod's state machines, as stored in a snapshot. */
 export interface SavedPodLifecycle {
@@ -115,7 +109,7 @@ export class PodLifecycle {
 
   /** Updates the containers' state machines from the spec and the runtime, and starts those that are missing. */
   observe(pod: Pod, runtime: RuntimePod | undefined): void {
-    for (const { name, image = '' } of allContainersOf(pod)) {
+    for (const { name, image = '' } of allContainers(pod.spec)) {
       const latest = newest(runtime, name);
       const container = this.#containers.get(name);
       if (container) {

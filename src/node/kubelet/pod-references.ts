@@ -1,5 +1,5 @@
 /** Finds the ConfigMaps and Secrets that pods reference in their environment, volumes and imagePullSecrets. Pure. */
-import type { Pod } from '#api';
+import { allContainers, type Pod } from '#api';
 
 /** The referenced objects, as `namespace/name` keys. */
 export interface PodReferences {
@@ -14,7 +14,7 @@ export function referencesOf(pods: Iterable<Pod>): PodReferences {
     const add = (keys: Set<string>, name: string | undefined): void => {
       if (name) keys.add(`${metadata.namespace ?? ''}/${name}`);
     };
-    for (const container of [...(spec?.initContainers ?? []), ...(spec?.containers ?? []), ...(spec?.ephemeralContainers ?? [])]) {
+    for (const container of allContainers(spec)) {
       for (const { configMapRef, secretRef } of container.envFrom ?? []) {
         add(configMaps, configMapRef?.name);
         add(secrets, secretRef?.name);

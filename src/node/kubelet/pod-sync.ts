@@ -2,7 +2,7 @@
  * Syncs one pod from its current runtime state to its spec, in the real kubelet's order. Each finished step sends an event to the pod's
  * state machine, and the next step runs only if the state has advanced.
  */
-import type { Pod } from '#api';
+import { initAndAppContainers, type Pod } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { NO_DEVICES_NOTICE } from '#client';
 import { RpcError, type Span } from '#host';
@@ -191,7 +191,7 @@ export function createPodSync(options: PodSyncOptions): PodSync {
   };
 
   const resumeHooks = async ({ pod, lifecycle, waiting }: PodRecord, runtime: RuntimePod | undefined): Promise<void> => {
-    for (const container of [...(pod.spec?.initContainers ?? []), ...(pod.spec?.containers ?? [])]) {
+    for (const container of initAndAppContainers(pod.spec)) {
       const status = container.lifecycle?.postStart && newest(runtime, container.name);
       if (status?.state !== 'CONTAINER_RUNNING') continue;
       const request = { pod, container, lifecycle: lifecycle.container(container.name)!, facts: options.facts(runtime) };

@@ -1,5 +1,5 @@
 /** Merges the pod's and the container's security contexts, and enforces runAsNonRoot. Pure. */
-import type { Container, Pod } from '#api';
+import { allContainers, type Container, type Pod } from '#api';
 import type { cri } from '#contracts';
 
 /** The effective runAsUser. Undefined means the image's user. */
@@ -61,9 +61,6 @@ export function securityOf(
 
 /** Returns the runAsUser that all of a pod's containers share, if any. That user owns the projected token files. */
 export function commonUserOf(pod: Pod): number | undefined {
-  const { containers = [], initContainers = [], ephemeralContainers = [] } = pod.spec ?? {};
-  const users = new Set(
-    [...initContainers, ...containers, ...(ephemeralContainers as readonly Container[])].map((each) => userOf(pod, each)),
-  );
+  const users = new Set(allContainers(pod.spec).map((each) => userOf(pod, each)));
   return users.size === 1 ? [...users][0] : undefined;
 }

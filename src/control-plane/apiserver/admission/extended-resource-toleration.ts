@@ -1,5 +1,5 @@
 /** ExtendedResourceToleration: a pod that requests an extended resource, such as a GPU, gets a toleration for the taint of that name. */
-import type { Pod } from '#api';
+import { initAndAppContainers, type Pod } from '#api';
 import { targetsResource, type AdmissionPlugin } from './plugin.ts';
 
 const isExtended = (resource: string): boolean =>
@@ -12,7 +12,7 @@ export const extendedResourceToleration: AdmissionPlugin = {
     if (attributes.operation === 'DELETE' || !targetsResource(attributes, '', 'pods')) return;
     const { spec } = attributes.object as Pod;
     if (!spec) return;
-    const wanted = [...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ resources }) => Object.keys(resources?.requests ?? {}));
+    const wanted = initAndAppContainers(spec).flatMap(({ resources }) => Object.keys(resources?.requests ?? {}));
     for (const key of [...new Set(wanted.filter(isExtended))].sort()) {
       const tolerations = (spec.tolerations ??= []);
       const has = tolerations.some((each) => each.key === key && each.operator === 'Exists' && each.effect === 'NoSchedule');

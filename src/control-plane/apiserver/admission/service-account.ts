@@ -1,5 +1,5 @@
 /** ServiceAccount: a pod runs as a service account that exists, and gets its token, CA and namespace as a projected volume. */
-import { kindByGroupKind, storageKey, type Pod, type ServiceAccount } from '#api';
+import { initAndAppContainers, kindByGroupKind, storageKey, type Pod, type ServiceAccount } from '#api';
 import type { Core } from '../core.ts';
 import { targetsResource, refuse, type AdmissionAttributes, type AdmissionPlugin } from './plugin.ts';
 
@@ -36,7 +36,7 @@ function refuseMirrorPod(attributes: AdmissionAttributes, pod: Pod): void {
 
 function mountToken(pod: Pod, core: Core): void {
   const spec = pod.spec!;
-  const containers = [...(spec.initContainers ?? []), ...spec.containers];
+  const containers = initAndAppContainers(spec);
   const lacking = containers.filter((container) => !(container.volumeMounts ?? []).some((mount) => mount.mountPath === mountPath));
   if (lacking.length === 0) return;
   const existing = (spec.volumes ?? []).find((volume) => volume.name.startsWith('kube-api-access-'));

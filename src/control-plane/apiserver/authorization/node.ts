@@ -2,7 +2,7 @@
  * The Node authorizer limits a kubelet to its own Node, Lease and pods, the objects that those pods reference, and a few fixed rules.
  * References are looked up in the pod cache.
  */
-import { claimNamesOf, kindByGroupKind, ownImageOf, type Container, type Kind, type Pod } from '#api';
+import { allContainers, claimNamesOf, kindByGroupKind, ownImageOf, type Kind, type Pod } from '#api';
 import type { Release } from '#releases';
 import type { User } from '../authentication/user.ts';
 import type { WatchCaches } from '../watch-cache/caches.ts';
@@ -22,15 +22,9 @@ const readVerbs: readonly string[] = ['get', 'list', 'watch'];
 const allow: Decision = { allowed: true, reason: '' };
 const deny = (reason: string): Decision => ({ allowed: false, reason });
 
-const containersOf = ({ spec }: Pod): Container[] => [
-  ...(spec?.initContainers ?? []),
-  ...(spec?.containers ?? []),
-  ...(spec?.ephemeralContainers ?? []),
-];
-
 /** Whether a selector targets the ConfigMaps that define one of a pod's images. */
 const selectsImageOf = (pod: Pod, selector: string): boolean =>
-  [...containersOf(pod).map(({ image }) => image), ...(pod.spec?.volumes ?? []).map(({ image }) => image?.reference)].some(
+  [...allContainers(pod.spec).map(({ image }) => image), ...(pod.spec?.volumes ?? []).map(({ image }) => image?.reference)].some(
     (image = '') => ownImageOf(image)?.labelSelector === selector,
   );
 
@@ -39,7 +33,7 @@ function podReferences(pod: Pod, resource: string, name: string): boolean {
   const { spec } = pod;
   if (!spec) return false;
   const volumes = spec.volumes ?? [];
-  const containers = containersOf(pod);
+  const containers = allContainers(pod.spec);
   if (resource === 'persistentvolumeclaims') return claimNamesOf(pod).includes(name);
   if (resource === 'secrets') {
     return (

@@ -1,5 +1,5 @@
 /** Helpers that visit a pod's containers and format violations (pod-security-admission policy/helpers, visitor). */
-import type { Container, PodSpec } from '#api';
+import { allContainers, type Container, type PodSpec } from '#api';
 import type { Change } from '#releases';
 
 /** A violation, or undefined if the check passed. */
@@ -13,11 +13,6 @@ export interface PodCheck {
   /** Newer versions of the standard skip this check for a pod with its own user namespace. */
   readonly trustsUserNamespace?: true;
   run(spec: PodSpec, annotations: Readonly<Record<string, string>>): Finding;
-}
-
-/** Every container of a pod: init containers first, ephemeral ones last. */
-export function allContainers(spec: PodSpec): Container[] {
-  return [...(spec.initContainers ?? []), ...spec.containers, ...((spec.ephemeralContainers ?? []) as Container[])];
 }
 
 /** Returns the names of the matching containers. */

@@ -1,7 +1,7 @@
 /** The restricted Pod Security Standard, which requires hardening settings on top of the baseline. */
-import type { Container, PodSpec } from '#api';
+import { allContainers, type Container, type PodSpec } from '#api';
 import { procMount, settersOf } from './baseline.ts';
-import { allContainers, containersWhere, named, plural, quoted, sorted, type Finding, type PodCheck } from './containers.ts';
+import { containersWhere, named, plural, quoted, sorted, type Finding, type PodCheck } from './containers.ts';
 
 const allowedVolumes: ReadonlySet<string> = new Set([
   'configMap',

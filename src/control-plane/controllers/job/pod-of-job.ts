@@ -2,7 +2,7 @@
  * Builds a Job's pod with the tracking finalizer. An Indexed Job's pod gets its index as a label, annotation, hostname and environment
  * variable.
  */
-import type { Container, Job, Pod, PodTemplateSpec } from '#api';
+import { initAndAppContainers, type Container, type Job, type Pod, type PodTemplateSpec } from '#api';
 import { podFromTemplate } from '../workloads/pod-control.ts';
 import { earlierFailures, INDEX_FAILURES, TRACKING } from './accounting.ts';
 import { COMPLETION_INDEX } from './indexes.ts';
@@ -32,6 +32,6 @@ export function podOf(job: Job, index: number | undefined, replaced: Pod | undef
     pod.metadata.annotations[INDEX_FAILURES] = String(replaced ? earlierFailures(replaced) + (counts ? 1 : 0) : 0);
   }
   pod.spec!.hostname = `${job.metadata.name}-${index}`;
-  for (const container of [...(pod.spec!.initContainers ?? []), ...(pod.spec!.containers ?? [])]) addVariable(container);
+  for (const container of initAndAppContainers(pod.spec)) addVariable(container);
   return pod;
 }

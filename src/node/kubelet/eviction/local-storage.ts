@@ -2,7 +2,7 @@
  * Checks pods against their emptyDir sizeLimit and `ephemeral-storage` limits (the eviction manager's localStorageEviction). It measures
  * emptyDirs and logs, but not a container's writable layer.
  */
-import { containerTotals, type Pod } from '#api';
+import { containerTotals, initAndAppContainers, type Pod } from '#api';
 import { formatQuantity, quantityValue } from '#apimachinery';
 import type { Files } from '#host';
 import { podLogDirectory } from '../container-logs.ts';
@@ -27,9 +27,7 @@ export interface LocalUsage {
 /** Whether a pod has a storage limit. Other pods aren't measured for the limit check. */
 export const hasStorageLimits = ({ spec }: Pod): boolean =>
   (spec?.volumes ?? []).some(({ emptyDir }) => emptyDir?.sizeLimit !== undefined) ||
-  [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].some(
-    ({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined,
-  );
+  initAndAppContainers(spec).some(({ resources }) => resources?.limits?.['ephemeral-storage'] !== undefined);
 
 export function localUsageOf(files: Files, pod: Pod): LocalUsage {
   const volumes = (pod.spec?.volumes ?? []).filter(({ emptyDir }) => emptyDir !== undefined);

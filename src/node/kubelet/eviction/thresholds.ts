@@ -1,5 +1,5 @@
 /** The eviction manager's decisions for memory and disk: which thresholds are met, which pod goes first, and the eviction message. Pure. */
-import { podQosClass, podTotals, type Pod } from '#api';
+import { initAndAppContainers, podQosClass, podTotals, type Pod } from '#api';
 import { quantityValue } from '#apimachinery';
 import { toleratesTaint } from '#client';
 import type { PodFailure } from '#lifecycle';
@@ -62,7 +62,7 @@ function podRequestOf({ spec }: Pod, shortage: Shortage): number {
 }
 
 function containerRequestOf({ spec }: Pod, name: string, shortage: Shortage): number {
-  const container = [...(spec?.containers ?? []), ...(spec?.initContainers ?? [])].find((each) => each.name === name);
+  const container = initAndAppContainers(spec).find((each) => each.name === name);
   return quantityValue(container?.resources?.requests?.[shortage] ?? 0);
 }
 

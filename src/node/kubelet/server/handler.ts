@@ -1,5 +1,5 @@
 /** Answers the kubelet's API: logs, exec, attach, port-forward, pods, stats and metrics. The kubelet loads this at its first request. */
-import type { Pod, PodStatus } from '#api';
+import { allContainers, type Pod, type PodStatus } from '#api';
 import { maybeParseTime } from '#apimachinery';
 import { type HttpAnswer, type HttpHandler, type IncomingRequest } from '#host';
 import type { cri } from '#contracts';
@@ -51,9 +51,7 @@ async function containerLogs(
   const { files, clock } = context.process;
   const pod = podOf(options, namespace, name);
   if (!pod) return text(404, `pod "${name}" does not exist\n`);
-  const known = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? []), ...(pod.spec?.ephemeralContainers ?? [])].some(
-    (candidate) => candidate.name === container,
-  );
+  const known = allContainers(pod.spec).some((candidate) => candidate.name === container);
   if (!known) return text(404, `container "${container}" not found in pod "${name}"\n`);
   const source = logSourceOf(name, options.status(pod.metadata.uid!) ?? pod.status, container, flag(query, 'previous'));
   if ('problem' in source) return text(400, `${source.problem}\n`);

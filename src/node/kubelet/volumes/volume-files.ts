@@ -1,5 +1,5 @@
 /** Builds the files of configMap, secret, downwardAPI and projected volumes. It reads from the API, but writes nothing. */
-import type { Pod, Volume } from '#api';
+import { initAndAppContainers, type Pod, type Volume } from '#api';
 import { isNotFound, StatusError } from '#apimachinery';
 import { decodeBase64 } from '#stdlib';
 import type { ApiReader } from '../context.ts';
@@ -83,9 +83,7 @@ export async function volumeContent(
   const downward = (items: NonNullable<Volume['downwardAPI']>['items'], mode: number): void => {
     for (const item of items ?? []) {
       const { fieldRef, resourceFieldRef } = item;
-      const container = [...(pod.spec?.containers ?? []), ...(pod.spec?.initContainers ?? [])].find(
-        (candidate) => candidate.name === resourceFieldRef?.containerName,
-      );
+      const container = initAndAppContainers(pod.spec).find((candidate) => candidate.name === resourceFieldRef?.containerName);
       const text = fieldRef
         ? fieldValue(pod, fieldRef.fieldPath, facts)
         : container
