@@ -29,8 +29,9 @@ export function containerTotals({ containers = [], initContainers = [] }: PodSpe
     if (container.restartPolicy === 'Always') sidecars = running;
     starting = combined(starting, running, larger);
   }
-  const running = containers.reduce((sum, container) => combined(sum, amountsOf(container, side)), sidecars);
-  return combined(running, starting, larger);
+  const running = containers.reduce<Amounts>((sum, container) => combined(sum, amountsOf(container, side)), {});
+  // The app containers come first, because a sum has the format (decimal or binary) of its first term.
+  return combined(combined(running, sidecars), starting, larger);
 }
 
 export const podTotals = (spec: PodSpec | undefined, side: Side): Amounts =>

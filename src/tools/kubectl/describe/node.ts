@@ -1,6 +1,6 @@
 /** `kubectl describe node` shows conditions, capacity, and the requests and limits of the node's pods. */
 import { addQuantity, ageOf, formatQuantity, parseQuantity, zeroQuantity, type Quantity } from '#apimachinery';
-import type { Lease, Node, Pod } from '#api';
+import { addUsage, containerTotals, podTotals, type Lease, type Node, type Pod, type Usage } from '#api';
 import type { Release } from '#releases';
 import { isNotFound } from '../discovery.ts';
 import type { Session } from '../session.ts';
@@ -9,42 +9,13 @@ import { amountLines, conditionTable, longTime, labelsAndAnnotations } from './f
 import { field, header, indent, row, stacked, type Outline } from './outline.ts';
 
 type Amounts = Readonly<Record<string, string | number>>;
-type Totals = Map<string, Quantity>;
 
-function addTo(totals: Totals, amounts: Amounts | undefined): void {
-  for (const [name, amount] of Object.entries(amounts ?? {})) {
-    const quantity = parseQuantity(amount);
-    const known = totals.get(name);
-    totals.set(name, known ? addQuantity(known, quantity) : quantity);
-  }
-}
-
-/** Raises each total that's lower than the same resource in `other`. */
-function raiseTo(totals: Totals, other: Totals): void {
-  for (const [name, quantity] of other) if ((totals.get(name)?.nanos ?? -1n) < quantity.nanos) totals.set(name, quantity);
-}
-
-/**
- * Returns a pod's effective requests or limits, including the overhead. That's the sum of its containers and sidecars, unless an init
- * container needs more together with the sidecars that start before it.
- */
-function podTotals(pod: Pod, side: 'requests' | 'limits', release: Release): Totals {
-  const totals: Totals = new Map();
-  for (const { resources } of pod.spec?.containers ?? []) addTo(totals, resources?.[side] as Amounts | undefined);
-  const sidecars: Totals = new Map();
-  const initPeak: Totals = new Map();
-  for (const { resources, restartPolicy } of pod.spec?.initContainers ?? []) {
-    const amounts = resources?.[side] as Amounts | undefined;
-    if (restartPolicy === 'Always') addTo(totals, amounts);
-    const running = restartPolicy === 'Always' ? sidecars : new Map(sidecars);
-    addTo(running, amounts);
-    raiseTo(initPeak, running);
-  }
-  raiseTo(totals, initPeak);
-  if (release.has('describeCountsPodResources'))
-    for (const [name, amount] of Object.entries((pod.spec?.resources?.[side] ?? {}) as Amounts)) totals.set(name, parseQuantity(amount));
-  if (side === 'requests' || totals.size > 0) addTo(totals, pod.spec?.overhead as Amounts | undefined);
-  return totals;
+/** Returns a pod's effective requests or limits, including the overhead. */
+function totalsWithOverhead({ spec }: Pod, side: 'requests' | 'limits', release: Release): Usage {
+  if (!spec) return {};
+  const totals = release.has('describeCountsPodResources') ? podTotals(spec, side) : containerTotals(spec, side);
+  if (side === 'limits' && Object.keys(totals).length === 0) return totals;
+  return addUsage(totals, Object.fromEntries(Object.entries(spec.overhead ?? {}).map(([name, amount]) => [name, parseQuantity(amount)])));
 }
 
 function share(amount: Quantity, of: string | number | undefined): number {
@@ -55,8 +26,8 @@ function share(amount: Quantity, of: string | number | undefined): number {
 function usageOutline(pods: readonly Pod[], allocatable: Amounts, { session, nowMs }: DescriptionContext): Outline {
   const usages = pods.map((pod) => ({
     metadata: pod.metadata,
-    requests: podTotals(pod, 'requests', session.release),
-    limits: podTotals(pod, 'limits', session.release),
+    requests: totalsWithOverhead(pod, 'requests', session.release),
+    limits: totalsWithOverhead(pod, 'limits', session.release),
   }));
   const offered = Object.keys(allocatable)
     .filter((name) => name !== 'pods')
@@ -65,7 +36,7 @@ function usageOutline(pods: readonly Pod[], allocatable: Amounts, { session, now
   /** Returns two table cells: the total requests and the total limits of the pods in `group`, for the resource `name`. */
   const cells = (name: string, group: typeof usages): string[] =>
     (['requests', 'limits'] as const).map((side) => {
-      const [first = zeroQuantity, ...others] = group.flatMap((usage) => usage[side].get(name) ?? []);
+      const [first = zeroQuantity, ...others] = group.flatMap((usage) => usage[side][name] ?? []);
       const sum = others.reduce(addQuantity, first);
       return formatQuantity(sum) + (withShare.includes(name) ? ` (${share(sum, allocatable[name])}%)` : '');
     });
