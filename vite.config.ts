@@ -14,7 +14,7 @@ import { bridgePlugin } from './scripts/bridge-plugin.ts';
 import { BUNDLER_CHECKS } from './scripts/bundler-checks.mjs';
 import { compiledSources } from './scripts/compiled-sources.mjs';
 import { elementScript } from './scripts/element.mjs';
-import { STARTUP_FLAGS } from './scripts/engine-flags.mjs';
+import { SIMULATION_FLAGS, STARTUP_FLAGS } from './scripts/engine-flags.mjs';
 import { lazyImports } from './scripts/lazy-imports.mjs';
 import { worksOffline } from './scripts/offline.mjs';
 import { preparedClusters } from './scripts/prepared/plugin.ts';
@@ -139,7 +139,7 @@ export default defineConfig({
     projects: [
       project('node', { ...IN_NODE, include: [...filesOf('node'), 'tests/tidy.test.ts'] }, compiled),
       project('vectors', IN_NODE, compiled),
-      project('simulation', { ...IN_NODE, ...LONG_TIMEOUTS }, compiled),
+      project('simulation', { ...IN_NODE, ...LONG_TIMEOUTS, execArgv: SIMULATION_FLAGS }, compiled),
       {
         ...project('browser', {
           browser: {

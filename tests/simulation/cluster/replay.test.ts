@@ -4,6 +4,7 @@ import { rmSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { STARTUP_FLAGS } from '../../../scripts/engine-flags.mjs';
 
 const root = fileURLToPath(new URL('../../..', import.meta.url));
 const outDir = `${root}node_modules/.cache/tabernetes/replay-${process.pid}`;
@@ -22,7 +23,7 @@ afterAll(() => rmSync(outDir, { recursive: true, force: true }));
 /** What a process printed that lived the life of a seed. */
 function lived(seed: string, controlPlanes: number, workers: number): Promise<string> {
   return new Promise((resolve, reject) => {
-    const args = [`${outDir}/main.mjs`, seed, `${controlPlanes}`, `${workers}`];
+    const args = [...STARTUP_FLAGS, `${outDir}/main.mjs`, seed, `${controlPlanes}`, `${workers}`];
     const child = spawn(process.execPath, args, { cwd: root, stdio: ['ignore', 'pipe', 'pipe'] });
     let output = '';
     let errors = '';
