@@ -4,18 +4,19 @@
  */
 // @covers src/tools/kubectl/commands/apply-last-applied.ts
 import { describe, expect, it } from 'vitest';
-import { simulatedLab } from '../simulation/simulated-lab.ts';
+import { bootedCluster, resumedCluster } from '../simulation/student.ts';
 import { play } from './play.ts';
 import { agreeing, differencesOf, loadFloors, loadScenarios, oneLine } from './scenarios.ts';
 import { workstationShell, type LabRun } from './shells.ts';
 
-const BOOT_LIMIT_MS = 180_000;
 const RECORDED_CLUSTER = { kubernetesVersion: '1.33', topology: 'stacked', controlPlanes: 1, workers: 2 } as const;
+/** Its listed step depends on the second in which a rollout ends, and agrees by chance on a prepared cluster. */
+const NEEDS_BOOT = '18-server-side-apply';
 
 describe.each(loadScenarios((process.env['SCENARIOS'] ?? '').split(',').filter(Boolean)))('$name', ({ name, scenario, steps, text }) => {
   it('agrees with a real cluster except in the listed steps', { timeout: 600_000 }, async () => {
-    const { lab, simulation, settle } = await simulatedLab(`conformance ${name}`, RECORDED_CLUSTER);
-    await settle(lab.ready, BOOT_LIMIT_MS, 'the cluster is ready');
+    const start = name === NEEDS_BOOT ? bootedCluster : resumedCluster;
+    const { lab, simulation, settle } = await start(`conformance ${name}`, RECORDED_CLUSTER);
     const run: LabRun = async (line, { stdin, session, timeoutMs }) => {
       const aborter = new AbortController();
       const running = lab.run(line, { session, signal: aborter.signal, ...(stdin === undefined ? {} : { stdin }) });

@@ -1,7 +1,7 @@
 /** The example application on three control plane nodes and three workers: a web tier that finds its store by name, seen from outside, through everything that happens to it. */
 // @covers src/images/catalog/entries
 import { beforeAll, describe, expect, it } from 'vitest';
-import { BOOT_LIMIT_MS, bootedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
+import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { step } from '../../step.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
@@ -15,7 +15,7 @@ describe('the guestbook', () => {
   const page = (node = 'worker-1'): Promise<string> => student.sh(`curl -s http://${node}:30080/`);
 
   beforeAll(async () => {
-    student = await bootedCluster('guestbook', { controlPlanes: 3, workers: 3 });
+    student = await resumedCluster('guestbook', { controlPlanes: 3, workers: 3 });
   }, BOOT_LIMIT_MS);
 
   it('keeps answering through a rollout and failures', async () => {
