@@ -115,6 +115,7 @@ export const SEEDED = {
   simulation: [
     ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim'),
     ...named('simulation', 'cluster/seeds lab/storage/stored load-balancing/power-loss'),
+    ...named('simulation', 'cluster/idle images/applications tools/kubeadm/upgrade/power-cuts'),
     ...named('practice', 'architecture applications troubleshooting incidents'),
   ],
   page: [

@@ -2,6 +2,7 @@
 // @covers src/lessons
 import { lessonOf, LessonSession } from '#lessons';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
+import { isSampled } from '../simulation/sample.ts';
 import { resumedCluster, type Student } from '../simulation/student.ts';
 import { undoAfterTest } from '../simulation/undo.ts';
 
@@ -20,6 +21,9 @@ const QUIET_FAULTS = `expired-certificate ip-forward forward-drop bridge-netfilt
 
 const { cluster, variant } = (await lessonOf(ID))!;
 const { ids } = variant!;
+const components = await Promise.all(ids.map(async (_id, at) => (await lessonOf(ID, 'de', at))!.variant!.values['component']));
+/** The full suite plays the first fault of each component. */
+const playedIds = ids.filter((_id, at) => !isSampled || components.indexOf(components[at]) === at);
 let student: Student;
 
 beforeAll(async () => {
@@ -56,7 +60,7 @@ async function beginAt(id: string, step: number): Promise<LessonSession> {
 
 it('has as many faults as its text says', () => expect(ids).toHaveLength(40));
 
-it.for(ids)(`${ID}: %s shows, wants evidence and the right answers, and can be repaired`, async (id) => {
+it.for(playedIds)(`${ID}: %s shows, wants evidence and the right answers, and can be repaired`, async (id) => {
   const session = await beginAt(id, 0);
   const value = (name: string): string => String(session.lesson.variant!.values[name]);
 

@@ -2,6 +2,7 @@
 // @covers src/lessons
 import { lessonHeads, lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
+import { isSampled } from '../simulation/sample.ts';
 import { beginLesson, closeLearner, passedChecks, type Learner } from './player.ts';
 
 /** Lab time in which a check that a restore has disturbed would tick. */
@@ -13,7 +14,7 @@ async function learnerIn(lesson: Lesson): Promise<Learner> {
   return learner;
 }
 
-const SAMPLE = ['kill-the-etcd-leader', 'lose-quorum', 'service-is-a-rule'];
+const SAMPLE = isSampled ? ['kill-the-etcd-leader'] : ['kill-the-etcd-leader', 'lose-quorum', 'service-is-a-rule'];
 const ids = process.env['EVERY_LESSON'] ? (await lessonHeads()).map(({ id }) => id) : SAMPLE;
 
 it.for(ids)('each step of %s can be undone, and then has to be passed again', async (id) => {

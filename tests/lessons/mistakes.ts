@@ -116,5 +116,5 @@ async function play(lesson: Lesson): Promise<void> {
 }
 
 export function testMistakes(lesson: Lesson): void {
-  if (isInSample(lesson.id, 16)) it('recovers from a mistake in each step', () => play(lesson), TIMEOUT_MS);
+  if (isInSample(lesson.id, 32)) it('recovers from a mistake in each step', () => play(lesson), TIMEOUT_MS);
 }

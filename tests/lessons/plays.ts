@@ -32,7 +32,7 @@ function testSolutionsAndTricks(lesson: Lesson): void {
     const hasCommands = allSteps(lesson).some(({ solutions }) => solutions[0]?.some((play) => play.do === 'run'));
     if (hasCommands) expect(problems).toEqual([]);
   });
-  if (!isInSample(lesson.id, 3)) return;
+  if (!isInSample(lesson.id, 6)) return;
   for (const { name, run } of trials.tricksAndOtherSolutions) it(name, () => run(failOnFinding));
 }
 

@@ -1,4 +1,4 @@
-/** A learner who reloads the page can pass a lesson. The full suite reloads twice in every 18th lesson, and the long run everywhere. */
+/** A learner who reloads the page can pass a lesson. The full suite reloads twice in every 36th lesson, and the long run everywhere. */
 // @covers src/lessons
 import { expect, test } from 'vitest';
 import { lessonHeads } from '#lessons';
@@ -6,7 +6,7 @@ import { isSampled } from '../simulation/sample.ts';
 import { FakeDevice } from './fake-device.ts';
 import { visit } from './visit.ts';
 
-const lessons = (await lessonHeads()).filter((_, at) => process.env['EVERY_LESSON'] || at % (isSampled ? 18 : 3) === 0);
+const lessons = (await lessonHeads()).filter((_, at) => process.env['EVERY_LESSON'] || at % (isSampled ? 36 : 3) === 0);
 
 test.each(lessons.map(({ id }) => id))('%s continues on its stored cluster', async (id) => {
   const device = { storage: new FakeDevice(), keepsAttempts: true };

@@ -1,6 +1,6 @@
 /**
  * Every incident follows from its cause, doesn't heal by itself, and ends with its cure, on ten seeds or as many as `INCIDENT_SEEDS` says.
- * The full suite has one seed, and leaves the start and the cure to `plays.ts`.
+ * The full suite has one seed for a sample of the incidents, and leaves the start and the cure to `plays.ts`.
  */
 // @covers src/lessons
 import { taskHeads, taskOf, TaskSession, type Task } from '#lessons';
@@ -8,7 +8,7 @@ import { describe, expect, test } from 'vitest';
 import { failuresOf, gradeSolution, gradeUntouched } from '../../src/authoring/check/lessons/task-trials.ts';
 import { timelineOf } from '../../src/lessons/engine/incident/timeline.ts';
 import { failOnFinding } from '../lessons/player.ts';
-import { isSampled } from '../simulation/sample.ts';
+import { isInSample, isSampled } from '../simulation/sample.ts';
 import { resumedCluster } from '../simulation/student.ts';
 import { withSession, type Attempt } from './attempts.ts';
 
@@ -27,7 +27,7 @@ const withoutCause = ({ incident, ...task }: Task): Task => ({
   incident: { ...incident!, cause: incident!.cause.filter((play) => play.do === 'wait') },
 });
 
-for (const { id } of (await taskHeads()).filter(({ isIncident }) => isIncident))
+for (const { id } of (await taskHeads()).filter(({ id, isIncident }) => isIncident && isInSample(id, 6)))
   describe.each([...Array(SEEDS).keys()])(`${id}, seed %i`, async (seed) => {
     const task = (await taskOf(id, 'en', seed))!;
 

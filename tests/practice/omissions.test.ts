@@ -55,7 +55,7 @@ const known: string[] = [];
 for (const { id, domain } of await taskHeads()) {
   const variants = (await taskOf(id))!.variant!.ids;
   known.push(id, ...variants.map((variant) => `${id}/${variant}`));
-  if ((id === SLOW_TASK && !process.env['EVERY_LESSON']) || !isInSample(id, 20)) continue;
+  if ((id === SLOW_TASK && !process.env['EVERY_LESSON']) || !isInSample(id, 30)) continue;
   for (const seed of process.env['EVERY_LESSON'] && domain === 'troubleshooting' ? variants.keys() : [0]) {
     const task = (await taskOf(id, 'en', seed))!;
     const name = `${id}/${task.variant!.id}`;

@@ -7,8 +7,8 @@ import { isInSample, isSampled } from '../simulation/sample.ts';
 import { TypedSolution } from '../terminal/typed-solution.ts';
 import { withAttempt, withCopy, type Attempt } from './attempts.ts';
 
-/** The full suite plays only the model solutions of the other tasks. */
-const hasAllTrials = ({ id }: Task): boolean => isInSample(id, 3);
+/** The full suite plays only the model solutions of the other tasks. An incident is slow to play. */
+const hasAllTrials = ({ id, incident }: Task): boolean => isInSample(id, incident ? 10 : 5);
 
 /** An exam hands a cluster back from one snapshot, and grades another. Neither may repair the fault or undo the learner's work. */
 function playAsInExam(attempt: Attempt): Promise<void> {
@@ -30,7 +30,7 @@ function playModelSolution(task: Task, { run }: TaskTrial, isFirstVariant: boole
   return withAttempt(task, work, typed?.labOf);
 }
 
-/** The model solution is played in every variant. The other solutions and the tricks move on to the next variant each time. */
+/** The long run plays the model solution in every variant. The other solutions and the tricks move on to the next variant each time. */
 async function testTask(id: string): Promise<void> {
   const first = (await taskOf(id))!;
   const variants = await Promise.all((first.variant?.ids ?? ['']).map(async (_id, seed) => (await taskOf(id, 'en', seed))!));
@@ -43,9 +43,9 @@ async function testTask(id: string): Promise<void> {
         : withAttempt(task, (attempt) => trial.run(attempt, failOnFinding)));
   };
   // The variants of a troubleshooting task have different faults. Those of other tasks differ only in names and numbers.
-  // An incident is slow to play, and the long run has all of its variants.
-  for (const seed of isSampled && (first.domain !== 'troubleshooting' || first.incident) ? [0] : variants.keys())
-    declare(solutions[0]!, seed);
+  const samplesVariants = first.domain === 'troubleshooting' && !first.incident;
+  for (const [seed, { variant }] of variants.entries())
+    if (seed === 0 || !isSampled || (samplesVariants && isInSample(`${id}/${variant?.id}`, 5))) declare(solutions[0]!, seed);
   if (!hasAllTrials(first)) return;
   solutions.slice(1).forEach((trial, index) => declare(trial, index + 1));
   tricks.forEach((trial, index) => declare(trial, index + 2));

@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { LabEvents } from '#lab';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
+import { isSampled } from '../sample.ts';
 import { step } from '../step.ts';
 
 /** Who calls whom in the real applications. */
@@ -33,6 +34,7 @@ const CALLS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   deny: { web: 'api', api: 'cache', stray: 'cache(failed)' },
 };
 const NAMES = Object.keys(CALLS);
+const STEADY_MINUTES = isSampled ? 2 : 10;
 
 /** The part that is switched off, a caller of it, and the caller's port. */
 const FAULTS = [
@@ -98,10 +100,10 @@ describe('applications in the shape of public ones', () => {
       expect(await student.sh('curl -sS worker-1:30081')).toContain('"failing":[]');
     });
 
-    await step('stay ready for ten minutes, in which the parts that belong together call each other, and no others', async () => {
+    await step('stay ready while the parts that belong together call each other, and no others', async () => {
       const versions = async (): Promise<string[]> => (await pods()).map(({ metadata }) => `${metadata.name} ${metadata.resourceVersion}`);
       const before = await versions();
-      expect(await callsDuring(600_000)).toEqual(CALLS);
+      expect(await callsDuring(STEADY_MINUTES * 60_000)).toEqual(CALLS);
       expect(await versions()).toEqual(before);
     });
 

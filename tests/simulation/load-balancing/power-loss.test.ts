@@ -35,7 +35,8 @@ it.each(FRONTS.flatMap((front) => SEEDS.map((seed) => [front, seed] as const)))(
     await settle(lab.snapshots.restore((await settle(lab.snapshots.take())).id));
     await simulation.run(1_000);
     expect(await holdersOf(student)).toEqual([holder]);
-    const rest = hosts.filter((host) => host !== holder);
+    // In the full suite, the holder of the virtual IP and one other control plane node lose power.
+    const rest = hosts.filter((host) => host !== holder).slice(0, isSampled ? 1 : undefined);
     for (let victim = holder; victim; [victim] = rest.splice(random.below(rest.length || 1), 1)) {
       expect(await settle(write())).toBe(true);
       const inFlight = Promise.all([write(), write()]);

@@ -1,21 +1,24 @@
 /** Machines lose power while three control plane nodes are upgraded and a client writes. `UPGRADE_SEEDS=20` runs more seeds. */
 import { expect, test } from 'vitest';
 import { randomFrom } from '../../../../../src/lessons/engine/exam/draw.ts';
+import { isSampled } from '../../../sample.ts';
 import { BOOT_LIMIT_MS, resumedCluster } from '../../../student.ts';
-import { IMAGES_OF_1_35, install, newest, on, SYSTEM_IMAGES, UPGRADE_LIMIT_MS, upgradeNode } from './upgrade-steps.ts';
+import { IMAGES_OF_1_34, IMAGES_OF_1_35, install, newest, on, SYSTEM_IMAGES, UPGRADE_LIMIT_MS, upgradeNode } from './upgrade-steps.ts';
 
 const NODES = ['control-plane-1', 'control-plane-2', 'control-plane-3'];
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-controller-manager'];
 const SEEDS = Array.from({ length: Number(process.env['UPGRADE_SEEDS'] ?? 1) }, (_, at) => at + 1);
+/** The first upgrade is the one that changes etcd's minor version. */
+const MINORS = isSampled ? (['1.34'] as const) : (['1.34', '1.35'] as const);
 const WRITER =
   'n=0; until test -e stop; do n=$((n+1)); kubectl create configmap w$n --request-timeout=3s -o name 2>/dev/null; sleep 1; done';
 
-test.each(SEEDS)('no acknowledged write is lost from 1.33 to 1.35, seed %i', { timeout: 3 * BOOT_LIMIT_MS }, async (seed) => {
+test.each(SEEDS)(`no acknowledged write is lost up to ${MINORS.at(-1)}, seed %i`, { timeout: 3 * BOOT_LIMIT_MS }, async (seed) => {
   const student = await resumedCluster(`upgrade ${seed}`, { kubernetesVersion: '1.33', controlPlanes: 3, workers: 0 });
   const { lab, sh, settle, simulation } = student;
   const random = randomFrom(seed);
   const writing = lab.run(WRITER, { session: 'writer' });
-  for (const minor of ['1.34', '1.35'] as const)
+  for (const minor of MINORS)
     for (const [at, node] of NODES.entries()) {
       await sh(on(node, `${install(minor, 'kubeadm')} && rm -rf /etc/kubernetes/tmp`));
       const aborter = new AbortController();
@@ -36,14 +39,14 @@ test.each(SEEDS)('no acknowledged write is lost from 1.33 to 1.35, seed %i', { t
     }
   await sh('touch stop; sleep 40');
   const acknowledged = (await settle(writing)).stdout.match(/w\d+/g) ?? [];
-  expect(acknowledged.length).toBeGreaterThan(100);
+  expect(acknowledged.length).toBeGreaterThan(50 * MINORS.length);
   for (const last of [11, 12, 13]) {
     const keys = await sh(
       `. ./etcdctl.env; ETCDCTL_ENDPOINTS=https://10.0.0.${last}:2379 etcdctl get --consistency=s --prefix --keys-only /registry/configmaps/default/`,
     );
     expect(acknowledged.filter((name) => !keys.includes(`/${name}\n`))).toEqual([]);
   }
-  expect(await sh(SYSTEM_IMAGES)).toBe(IMAGES_OF_1_35);
+  expect(await sh(SYSTEM_IMAGES)).toBe(isSampled ? IMAGES_OF_1_34 : IMAGES_OF_1_35);
   lab.close();
 });
 

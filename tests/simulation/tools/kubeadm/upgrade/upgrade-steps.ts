@@ -24,5 +24,7 @@ export const upgradeNode = (minor: Minor, isFirst: boolean): string =>
   `${install(minor, 'kubeadm')} && sudo kubeadm upgrade ${isFirst ? `apply -y ${newest(minor)}` : 'node'} && ${upgradeKubelet(minor)}`;
 
 export const SYSTEM_IMAGES = `kubectl get pods -n kube-system -o jsonpath='{range .items[*]}{.spec.containers[0].image}{"\\n"}{end}' | sed 's,.*/,,' | sort -u | xargs`;
+export const IMAGES_OF_1_34 =
+  'coredns:v1.12.1 etcd:3.6.5-0 kube-apiserver:v1.34.10 kube-controller-manager:v1.34.10 kube-proxy:v1.34.10 kube-scheduler:v1.34.10\n';
 export const IMAGES_OF_1_35 =
   'coredns:v1.13.1 etcd:3.6.6-0 kube-apiserver:v1.35.7 kube-controller-manager:v1.35.7 kube-proxy:v1.35.7 kube-scheduler:v1.35.7\n';
