@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import { cacheFolder, sourceHash } from '../../../../scripts/prepared/cache.mjs';
 import { root } from '../../../gates/source.ts';
 
 /** Without what the npm, git and Vitest around this test have set for themselves; how npm reaches its registry stays. */
@@ -25,12 +26,14 @@ export function run(cwd: string, program: string, ...args: string[]): Promise<st
   );
 }
 
-/** Installs it below `scratch`, and gives the folder of the project that has it. Nothing is written into the checkout. */
+/** Installs it below `scratch`, and gives the folder of the project that has it. The checkout's own repository isn't touched. */
 export async function installPackage(scratch: string): Promise<string> {
   const [repository, project] = [join(scratch, 'tabernetes.git'), join(scratch, 'my project')];
   await run(scratch, 'git', 'init', '--bare', repository);
   const git = ['--git-dir', repository, '--work-tree', root, '-c', 'user.name=Test', '-c', 'user.email=test@example.com'];
   await run(root, 'git', ...git, 'add', '--all');
+  // The site's build has prepared the same clusters, so the package's build finds them in its cache.
+  await run(root, 'git', ...git, 'add', '--force', cacheFolder(sourceHash()));
   await run(root, 'git', ...git, 'commit', '--quiet', '--no-gpg-sign', '--no-verify', '--message', 'The sources');
   const packed = await run(scratch, ...NPM, 'pack', '--prefer-offline', '--loglevel=error', `git+${pathToFileURL(repository).href}`);
   await mkdir(project);
