@@ -119,7 +119,7 @@ export const SEEDED = {
     ...named('practice', 'architecture applications troubleshooting incidents'),
   ],
   page: [
-    ...named('page', 'ui/random-user lab/storage/resume'),
+    ...named('page', 'ui/random-user lab/storage/resume os/host/browser/crashes'),
     ...named('page/ui/features', 'course/steps/marks-in-view course/learn/learn-path cluster/scenes/large-scenes cluster/map/map-fit'),
   ],
 };
