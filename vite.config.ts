@@ -7,7 +7,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { playwright } from '@vitest/browser-playwright';
 import { defineConfig, type Plugin, type UserWorkspaceConfig } from 'vitest/config';
 import { BaseSequencer, type ProjectConfig, type TestSpecification } from 'vitest/node';
-import { chromiumArgs, findChromium } from './scripts/chromium.mjs';
+import { chromiumArgs, findChromium, findHeadlessShell } from './scripts/chromium.mjs';
 import { apiDescriptions } from './scripts/api-descriptions.mjs';
 import { scriptsInAscii } from './scripts/ascii.mjs';
 import { bridgePlugin } from './scripts/bridge-plugin.ts';
@@ -146,7 +146,7 @@ export default defineConfig({
             enabled: true,
             headless: true,
             screenshotFailures: false,
-            provider: playwright({ launchOptions: { executablePath: findChromium(), args: chromiumArgs } }),
+            provider: playwright({ launchOptions: { executablePath: findHeadlessShell() ?? findChromium(), args: chromiumArgs } }),
             instances: [{ browser: 'chromium' }],
           },
         }),
