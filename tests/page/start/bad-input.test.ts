@@ -98,7 +98,7 @@ describe('a page that is given what is wrong', () => {
   });
 
   it('refuses a manifest with errors in the words of kubectl and the API server, and changes nothing', async () => {
-    tab = await openLab('?controlPlanes=1&workers=0');
+    tab = await openLab();
     await tab.ready();
     const version = async (): Promise<string> =>
       tab!.sh("kubectl get pods,configmaps -o jsonpath='{range .items[*]}{.metadata.name} {.metadata.resourceVersion} {end}'");
@@ -129,7 +129,7 @@ describe('a page that is given what is wrong', () => {
   });
 
   it('ends in a state with a name when a disk has no room left, and goes on once it has', async () => {
-    tab = await openLab('?controlPlanes=1&workers=0');
+    tab = await openLab();
     await tab.ready();
     await tab.page.evaluate(() => {
       const told: string[] = [];
@@ -150,7 +150,7 @@ describe('a page that is given what is wrong', () => {
       const etcd = (await tab!.machine('control-plane')).components.find(({ name }) => name === 'etcd');
       return !etcd?.state.startsWith('serving');
     });
-    await tab.page.evaluate(() => lab.disk.fault('control-plane', 'none'));
+    await tab.page.evaluate(() => lab.disk.fault('control-plane', 'none').then(() => lab.time.setRate(10)));
     await until(
       'it goes on',
       async () => (await tab!.run('kubectl --request-timeout=5s create configmap accepted-$RANDOM')).exitCode === 0,

@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { launchPage } from '../../../scripts/scorm/documents.mjs';
-import { openLab, storedValues, TINY, type LabPage } from '../lab-page.ts';
+import { openLab, SMALL, storedValues, type LabPage } from '../lab-page.ts';
 import { learnerIn } from '../learner.ts';
 
 let open: LabPage;
@@ -63,7 +63,7 @@ function dropConnections(): void {
 
 test('a cluster keeps storing after it has lost every connection, and says so when its data is cleared', async () => {
   const { page, says } = learnerIn(open.page);
-  await open.open(TINY);
+  await open.open(SMALL);
   await open.ready();
   await page.evaluate(dropConnections);
   // A spare worker may end at any moment.
@@ -82,7 +82,7 @@ test('a cluster keeps storing after it has lost every connection, and says so wh
 test('without beforeunload, the files of a temporary cluster survive', async () => {
   const { page, says, restore } = learnerIn(open.page);
   await page.addInitScript('delete window.onbeforeunload');
-  await open.open(`${TINY}&ephemeral`);
+  await open.open(`${SMALL}&ephemeral`);
   await open.ready();
   for (const text of ['first', 'second']) {
     await open.sh(`rm -f first; touch ${text}; echo ${text} > a.txt`);

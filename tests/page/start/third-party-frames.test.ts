@@ -11,12 +11,13 @@ import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { collectErrors, createProfile } from '../chromium.ts';
-import { PATIENCE_MS, TINY } from '../lab-page.ts';
+import { PATIENCE_MS, SMALL, TINY } from '../lab-page.ts';
 import { serveLab } from '../serve.ts';
 
 /** Chromium would start a renderer for each of these parts of its window, which nobody sees here. */
 const BROWSER_UI = 'WebUIOmniboxPopup,WebUIOmniboxAimPopup,WebUIOmniboxFullPopup,WebUIReloadButton,InitialWebUI,PreloadTopChromeWebUI';
 const CALM = 'Your browser can’t store data here.';
+const NODES = 'node/control-plane\nnode/worker-1\n';
 const LESSON = /````markdown\n(.*?)````/s.exec(readFileSync('docs/teach/AUTHORING.md', 'utf8'))![1]!.replace('workers: 2', 'workers: 1');
 
 let site: Awaited<ReturnType<typeof serveLab>>;
@@ -105,9 +106,9 @@ describe('a frame of another site', () => {
 
   test.each(['allowed', 'partitioned'] as const)('stores its cluster and says nothing where storage is %s', async (storage) => {
     const page = await browserWith(storage);
-    const frame = await embed(page, site.url + TINY);
+    const frame = await embed(page, site.url + SMALL);
     expect(await storageOf(frame)).toBe('indexeddb');
-    expect(await sh(frame, 'kubectl get nodes -o name')).toBe('node/control-plane\n');
+    expect(await sh(frame, 'kubectl get nodes -o name')).toBe(NODES);
     expect(await said(frame)).toEqual([]);
     await page.goto(`${site.url}favicon.svg`);
     expect(await page.evaluate(async () => (await indexedDB.databases()).length > 0)).toBe(storage === 'allowed');
@@ -115,17 +116,17 @@ describe('a frame of another site', () => {
 
   test('runs in a private window', async () => {
     const browser = (await browserWith('partitioned')).context().browser()!;
-    const frame = await embed(await browser.newPage(), site.url + TINY);
+    const frame = await embed(await browser.newPage(), site.url + SMALL);
     await storageOf(frame);
-    expect(await sh(frame, 'kubectl get nodes -o name')).toBe('node/control-plane\n');
+    expect(await sh(frame, 'kubectl get nodes -o name')).toBe(NODES);
   });
 
   test('runs from memory where storage is blocked, says one line, and is in no second frame’s way', async () => {
     const page = await browserWith('blocked');
     const errors = collectErrors(page);
-    const frame = await embed(page, site.url + TINY);
+    const frame = await embed(page, site.url + SMALL);
     expect(await storageOf(frame)).toBe('memory');
-    expect(await sh(frame, 'kubectl get nodes -o name')).toBe('node/control-plane\n');
+    expect(await sh(frame, 'kubectl get nodes -o name')).toBe(NODES);
     expect(await said(frame)).toEqual([expect.stringContaining(CALM)]);
     expect(await storageOf(await embed(await page.context().newPage(), site.url + TINY))).toBe('memory');
     expect(errors).toEqual([]);

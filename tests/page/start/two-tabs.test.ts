@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { collectErrors, createProfile, type Profile } from '../chromium.ts';
 import { serveLab } from '../serve.ts';
 import { step, STORY } from '../story.ts';
-import { CURRENT_VERSION, SMALL } from '../lab-page.ts';
+import { SMALL } from '../lab-page.ts';
 
 describe('two tabs and one cluster', () => {
   let served: Awaited<ReturnType<typeof serveLab>>;
@@ -67,7 +67,7 @@ describe('two tabs and one cluster', () => {
   });
 
   test('asks for no claim on a cluster that is not saved', async () => {
-    await second.goto(`${served.url}?ephemeral&controlPlanes=1&workers=0&${CURRENT_VERSION}`);
+    await second.goto(`${served.url}${SMALL}&ephemeral`);
     await ready(second);
     await second.getByText('not saved').waitFor();
     expect(errors.flat()).toEqual([]);

@@ -8,6 +8,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import type { LabElement } from '../../../../src/lab/embedding/element.ts';
 import { openCourseSite, type CourseSite } from '../../course-site.ts';
+import { step, STORY } from '../../story.ts';
 
 const LESSON = `---
 id: short
@@ -17,7 +18,7 @@ question: Two steps?
 minutes: 1
 part: control-plane
 about: [etcd]
-cluster: { controlPlanes: 1, workers: 0 }
+cluster: { controlPlanes: 1, workers: 1 }
 ---
 
 ## Store
@@ -51,10 +52,10 @@ That is all.
 It is short.
 `;
 
-const SECOND_LAB = '<tabernetes-lab id="two" panels="map" controlPlanes="1" workers="0" height="300" readonly></tabernetes-lab>';
+const SECOND_LAB = '<tabernetes-lab id="two" panels="map" controlPlanes="1" workers="1" height="300" readonly></tabernetes-lab>';
 const PAGE = `<script src="https://lab.example.org/tabernetes-lab.js"></script>
 <script src="https://lab.example.org/tabernetes-lab.js"></script>
-<tabernetes-lab id="one" panels="map,lesson" control-planes="1" workers="0"></tabernetes-lab>
+<tabernetes-lab id="one" panels="map,lesson" control-planes="1" workers="1"></tabernetes-lab>
 <button>Elsewhere</button>
 <script>
   var early = one.call('spec');
@@ -95,41 +96,42 @@ describe('the element', () => {
     await open(PAGE + SECOND_LAB);
     await two('ready');
     expect([await one('cluster'), await two('cluster')]).toEqual(['lab-1', 'lab-2']);
-    expect(await site.page.evaluate('early')).toMatchObject({ controlPlanes: 1, workers: 0 });
+    expect(await site.page.evaluate('early')).toMatchObject({ controlPlanes: 1, workers: 1 });
     await heard('ready').toEqual([{ version: await one('version'), protocol: 1 }]);
     await heard('leaderChanged').toMatchObject([{ machine: 'control-plane' }]);
     await expect(two('run', 'date')).rejects.toThrow('this lab is readonly');
     await expect.poll(() => site.page.evaluate('[heard.resize.at(-1)?.height - one.clientHeight, two.clientHeight]')).toEqual([0, 300]);
   });
 
-  test('follows theme and language without starting anew, and tells of a wrong one', async () => {
+  test('follows its attributes and its calls', STORY, async () => {
     await open();
-    await site.page.evaluate(`one.setAttribute('theme', 'dark'); one.lang = 'de'`);
-    await inside('html[lang=de][data-theme=dark]').waitFor();
-    await site.page.evaluate(`one.setAttribute('theme', 'pink'); one.lang = 'en'`);
-    await heard('error').toEqual([{ message: '"pink" is not one of auto, light, dark' }]);
-    await heard('ready').toHaveLength(1);
-  });
 
-  test('opens no script as its lab', async () => {
-    await open();
-    await site.page.evaluate(`one.setAttribute('src', 'javascript:parent.document.title="ran"')`);
-    await site.page.getByText('src is not an http').waitFor();
-    await expect(one('version')).rejects.toThrow('not in the page');
-    expect(await site.page.title()).toBe('Course');
-  });
+    await step('follows theme and language without starting anew, and tells of a wrong one', async () => {
+      await site.page.evaluate(`one.setAttribute('theme', 'dark'); one.lang = 'de'`);
+      await inside('html[lang=de][data-theme=dark]').waitFor();
+      await site.page.evaluate(`one.setAttribute('theme', 'pink'); one.lang = 'en'`);
+      await heard('error').toEqual([{ message: '"pink" is not one of auto, light, dark' }]);
+      await heard('ready').toHaveLength(1);
+    });
 
-  test('sets the speed, pauses, steps and focuses a component', async () => {
-    await open();
-    await one('setSpeed', 2);
-    await one('pause');
-    expect(await one('time.rate')).toBe(0);
-    await one('step', 100);
-    await one('resume');
-    expect(await one('time.rate')).toBe(2);
-    await one('focus', 'kube-scheduler');
-    await inside('[data-component=kube-scheduler][aria-pressed=true]').waitFor();
-    await expect(one('focus', 'nothing')).rejects.toThrow('there is no "nothing"');
+    await step('sets the speed, pauses, steps and focuses a component', async () => {
+      await one('setSpeed', 2);
+      await one('pause');
+      expect(await one('time.rate')).toBe(0);
+      await one('step', 100);
+      await one('resume');
+      expect(await one('time.rate')).toBe(2);
+      await one('focus', 'kube-scheduler');
+      await inside('[data-component=kube-scheduler][aria-pressed=true]').waitFor();
+      await expect(one('focus', 'nothing')).rejects.toThrow('there is no "nothing"');
+    });
+
+    await step('opens no script as its lab', async () => {
+      await site.page.evaluate(`one.setAttribute('src', 'javascript:parent.document.title="ran"')`);
+      await site.page.getByText('src is not an http').waitFor();
+      await expect(one('version')).rejects.toThrow('not in the page');
+      expect(await site.page.title()).toBe('Course');
+    });
   });
 
   test('tells of a fault, and brings back the state from before it', async () => {
@@ -165,7 +167,7 @@ describe('the element', () => {
     expect(await one('getProgress')).toEqual({ lesson, step: 2, steps: 2, score: 0.5, done: false });
     await one('lessons.next');
     await heard('lessonCompleted').toEqual([{ lesson, score: 1, seconds: expect.any(Number), hintsUsed: 1 }]);
-    for (const step of [1, 2]) await inside(`.lesson-column:has([data-step="${step}"]) [data-does=continue]`).click();
+    for (const number of [1, 2]) await inside(`.lesson-column:has([data-step="${number}"]) [data-does=continue]`).click();
     await inside('p:has-text("Inside another site, your browser may delete your progress")').waitFor();
   });
 

@@ -70,7 +70,7 @@ test('a cluster that bad3f7c stored opens after 400 days, after 10 years, and wi
 
 test('a cluster that bad3f7c saved opens after 400 days, after 10 years, and with the clock corrected', TIMEOUT, async () => {
   for (const laterMs of [400 * DAY_MS, TEN_YEARS_MS]) {
-    await openAfter(laterMs, `?cluster=saved-${laterMs}&controlPlanes=1&workers=0`);
+    await openAfter(laterMs, `?cluster=saved-${laterMs}&controlPlanes=1&workers=1`);
     await tab.page.evaluate(
       (base64) => lab.load(new Blob([Uint8Array.from(atob(base64), (char) => char.charCodeAt(0))])),
       savedCluster().toString('base64'),

@@ -109,9 +109,9 @@ describe('in Chromium', () => {
   test('lab --headless has a cluster behind its address, and leaves no profile behind', async () => {
     const temporary = mkdtempSync(join(scratch, 't'));
     const profiles = (): string[] => readdirSync(temporary).filter((name) => name.startsWith('tabernetes-lab-'));
-    const command = tabernetes('lab --headless --port 0 --query controlPlanes=1&workers=0', { TMPDIR: temporary, TEMP: temporary });
+    const command = tabernetes('lab --headless --port 0 --query controlPlanes=1&workers=1', { TMPDIR: temporary, TEMP: temporary });
     const nodes = await fetch(`${await command.address}/api/v1/nodes`);
-    expect(await nodes.json()).toMatchObject({ items: [{ metadata: { name: 'control-plane' } }] });
+    expect(await nodes.json()).toMatchObject({ items: [{ metadata: { name: 'control-plane' } }, { metadata: { name: 'worker-1' } }] });
     expect(profiles()).toHaveLength(1);
     await command.interrupt();
     // A killed process can't clean up.

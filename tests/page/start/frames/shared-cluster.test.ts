@@ -8,7 +8,7 @@ import { step, STORY } from '../../story.ts';
 
 const PAGE = `<script src="https://lab.example.org/tabernetes-lab.js"></script>
 <tabernetes-lab id="map" cluster="c" panels="map" height="200" readonly></tabernetes-lab>
-<tabernetes-lab id="one" cluster="c" panels="terminal" height="220" start="click" control-planes="1" workers="0" run="A=first"></tabernetes-lab>
+<tabernetes-lab id="one" cluster="c" panels="terminal" height="220" start="click" control-planes="1" workers="1" run="A=first"></tabernetes-lab>
 <tabernetes-lab id="two" cluster="c" panels="terminal" height="220" start="click" run="A=second; kubectl create configmap note"></tabernetes-lab>
 <div style="height: 5000px"></div>`;
 
@@ -38,7 +38,7 @@ afterAll(() => site?.close());
 test('figures share one cluster, also after the frame that runs it is removed', STORY, async () => {
   await step('they show one cluster, each with its own shell and permissions', async () => {
     await call('map', 'ready');
-    expect(await call('map', 'spec')).toMatchObject({ controlPlanes: 1, workers: 0 });
+    expect(await call('map', 'spec')).toMatchObject({ controlPlanes: 1, workers: 1 });
     for (const id of ['two', 'one']) await inside(id).getByRole('button', { name: 'Start the cluster' }).click();
     await screen('two').toContain('configmap/note created');
     await screen('one').toContain('A=first');
