@@ -2,7 +2,6 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { Connect, Plugin } from 'vite';
-import type { BridgeServer } from '../src/lab/bridge/server.ts';
 import { loadBridge } from './load.mjs';
 
 interface Host {
@@ -12,7 +11,7 @@ interface Host {
 
 async function mount({ middlewares, httpServer }: Host): Promise<void> {
   // An import would make every build and test run bundle the bridge's 200 modules with Vite's configuration.
-  const bridge = (await loadBridge()) as BridgeServer;
+  const bridge = await loadBridge();
   middlewares.use((request, response, next) => {
     if (!bridge.handle(request, response)) next();
   });
