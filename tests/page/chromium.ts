@@ -13,12 +13,23 @@ export const browserPath = findChromium();
 
 /** Benchmarks and pictures are of the browser that people have. */
 const isTest = process.env['VITEST'] !== undefined;
-const lightPath = (isTest && findHeadlessShell()) || browserPath;
+export const lightPath = (isTest && findHeadlessShell()) || browserPath;
 
 /** A test's workers live for seconds, so most optimizing and many garbage collections wouldn't pay off. */
 const TIERING_FLAGS = '--invocation-count-for-maglev=4000 --invocation-count-for-turbofan=50000';
 const HEAP_FLAGS = '--min-semi-space-size=16 --initial-old-space-size=256 --no-memory-reducer --single-threaded-gc --expose-gc';
-const ENGINE_ARGS = isTest ? [`--js-flags=${TIERING_FLAGS} ${HEAP_FLAGS}`] : [];
+export const ENGINE_ARGS = isTest ? [`--js-flags=${TIERING_FLAGS} ${HEAP_FLAGS}`] : [];
+
+/**
+ * An init script that keeps the page from prefetching its machines' lazy code, which takes a third of a page load's CPU time. Machines still
+ * load what they use. It leaves a sandboxed frame alone, because there all code comes from the page.
+ */
+export const SKIP_PREFETCH = `if (window.origin !== 'null') window.Worker &&= class extends Worker {
+  constructor(...args) {
+    super(...args);
+    this.addEventListener('message', ({ data }) => data?.lazyFiles?.splice(0));
+  }
+};`;
 
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
 const ACTION_LIMIT_MS = 120_000;
@@ -39,6 +50,8 @@ export interface LaunchOptions {
   locale?: string;
   /** Blocked unless asked for: one fetches the whole build, and answers before a test's routes do. */
   serviceWorkers?: 'allow' | 'block';
+  /** Whether the page prefetches its machines' lazy code. In tests, it does so by default only if service workers are allowed. */
+  prefetchesCode?: boolean;
 }
 
 export interface Profile {
@@ -63,6 +76,7 @@ export async function createProfile(): Promise<Profile> {
       colorScheme,
       locale = 'en-US',
       serviceWorkers = 'block',
+      prefetchesCode = !isTest || serviceWorkers === 'allow',
     }: LaunchOptions = {}) {
       const context = await chromium.launchPersistentContext(folder, {
         executablePath: wholeBrowser ? browserPath : lightPath,
@@ -77,6 +91,7 @@ export async function createProfile(): Promise<Profile> {
         reducedMotion: motion ? 'no-preference' : 'reduce',
       });
       if (!reportsMemory) await context.addInitScript('delete Navigator.prototype.deviceMemory');
+      if (!prefetchesCode) await context.addInitScript(SKIP_PREFETCH);
       context.setDefaultTimeout(ACTION_LIMIT_MS);
       return { context, page: context.pages()[0] ?? (await context.newPage()) };
     },

@@ -8,7 +8,7 @@ import { SMALL } from '../lab-page.ts';
 
 test('runs a first pod and a first login without server, cache or service worker', async () => {
   const [server, profile] = await Promise.all([serveLab(), createProfile()]);
-  const { context, page } = await profile.launch();
+  const { context, page } = await profile.launch({ prefetchesCode: true });
   try {
     await page.addInitScript(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
     await page.addInitScript(() => performance.setResourceTimingBufferSize(1_000));

@@ -3,7 +3,7 @@ import { openLab } from '../lab-page.ts';
 import { weightAtFirstAnswer } from './download-size.ts';
 
 test.each(['', '?controlPlanes=3&workers=3'])('a first visit to "%s" stays within its limits until kubectl answers', async (query) => {
-  const tab = await openLab(query);
+  const tab = await openLab(query, { prefetchesCode: true });
   onTestFinished(() => tab.close());
   const { downloadKiB, scriptMiB } = await weightAtFirstAnswer(tab.page, tab.served);
   expect(downloadKiB).toBeLessThanOrEqual(1_400);

@@ -110,6 +110,7 @@ beforeAll(async () => {
   profile = await createProfile();
   ({ context, page } = await profile.launch({
     serviceWorkers: 'allow',
+    prefetchesCode: false,
     args: [rules, '--no-proxy-server', '--ignore-certificate-errors'],
   }));
   context.setDefaultTimeout(30_000);
