@@ -7,7 +7,7 @@ export const firefoxPath = findFirefox();
 
 if (!firefoxPath) console.warn('No Firefox was found (Debian: apt-get install firefox-esr, or set FIREFOX_PATH): its tests are skipped.');
 
-/** Starts a headless Firefox with a fresh profile. The caller closes it. */
+/** Starts a headless Firefox with a fresh profile, without animations or spare processes. The caller closes it. */
 export function launchFirefox(): Promise<Browser> {
   if (!firefoxPath) throw new Error('There is no Firefox on this machine.');
   return puppeteer.launch({
@@ -15,6 +15,6 @@ export function launchFirefox(): Promise<Browser> {
     executablePath: firefoxPath,
     headless: true,
     protocol: 'webDriverBiDi',
-    extraPrefsFirefox: { 'intl.accept_languages': 'en-US, en' },
+    extraPrefsFirefox: { 'intl.accept_languages': 'en-US, en', 'ui.prefersReducedMotion': 1, 'dom.ipc.processPrelaunch.enabled': false },
   });
 }

@@ -7,6 +7,10 @@ import type { BridgeServer } from '../../src/lab/bridge/server.ts';
 /** The built lab; another build of it than the one in dist where LAB_DIST names its folder. */
 const built = resolve(process.env['LAB_DIST'] ?? 'dist');
 
+/** A `handle` for browsers whose driver can't block the service worker, which would fetch the whole build. */
+export const refuseOfflineCopy: BridgeServer['handle'] = ({ url = '' }, response) =>
+  url.includes('/service-worker.js') && response.writeHead(404).end().writableEnded;
+
 /** Starts the server on a free port; `served` grows by one entry for each file sent. `handle` sees each request first, and gives true if it has answered. Throws when nothing is built. */
 export async function serveLab(
   basePath = '/courses/ha/',

@@ -1,7 +1,7 @@
 /** A real WebKitGTK on an X server of its own, driven over classic WebDriver. Playwright drives only its own patched WebKit. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtemp, rm } from 'node:fs/promises';
+import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,6 +28,15 @@ const HEADLESS = {
   GIO_USE_VFS: 'local',
   NO_AT_BRIDGE: '1',
 };
+
+/** WebKitGTK takes `prefers-reduced-motion` from the settings of the GTK that it was built with. */
+async function turnOffAnimations(home: string): Promise<void> {
+  for (const version of ['gtk-3.0', 'gtk-4.0']) {
+    const folder = join(home, '.config', version);
+    await mkdir(folder, { recursive: true });
+    await writeFile(join(folder, 'settings.ini'), '[Settings]\ngtk-enable-animations=0\n');
+  }
+}
 
 /** Runs a program in a process group that ends with its standard input, so nothing is left even if this process is killed. */
 function startGroup(command: readonly string[], env: NodeJS.ProcessEnv): ChildProcess {
@@ -109,6 +118,7 @@ export class WebKit {
 export async function launchWebKit(): Promise<WebKit> {
   if (!webKitPaths) throw new Error('There is no WebKitGTK on this machine.');
   const home = await mkdtemp(join(tmpdir(), 'tabernetes-webkit-'));
+  await turnOffAnimations(home);
   const env = { PATH: process.env['PATH'], HOME: home, XDG_RUNTIME_DIR: home, LANG: 'C.UTF-8', ...HEADLESS };
   // Xvfb picks a free display and prints its number.
   const groups = [startGroup([webKitPaths.xvfb, '-displayfd', '1', '-nolisten', 'tcp', '-screen', '0', '1400x1000x24'], env)];

@@ -13,7 +13,7 @@ import { recordIn, suspendDataOf } from '../../../../../src/ui/app/scorm/suspend
 import { createProfile, type Profile } from '../../../chromium.ts';
 import { PATIENCE_MS, SMALL, until, storedText } from '../../../lab-page.ts';
 import { hasPython, pack, unpack } from '../../../packed.ts';
-import { serveLab } from '../../../serve.ts';
+import { refuseOfflineCopy, serveLab } from '../../../serve.ts';
 import { openLms, type SmallLms } from '../../../small-lms.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from '../../../store-lesson.ts';
 import { learnerIn } from '../../../learner.ts';
@@ -85,7 +85,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     writeFileSync(join(folder, 'index.html'), '<!doctype html><title>Course</title><iframe width="1240" height="760"></iframe>');
     server = await serveFolder({ folder });
     profile = await createProfile();
-    ({ context, page } = await profile.launch({ serviceWorkers: 'allow' }));
+    ({ context, page } = await profile.launch({ serviceWorkers: 'allow', prefetchesCode: false }));
     page.setDefaultTimeout(PATIENCE_MS);
     await page.goto(server.url);
   });
@@ -157,7 +157,7 @@ describe.skipIf(!hasPython)('a SCORM package', () => {
     await expect(pack('scorm', folder, '--tasks', `${TASK},nope`)).rejects.toThrow('There is no task "nope"');
     await pack('scorm', folder, '--lessons', STORE_LESSON, '--tasks', TASK);
     await unpack(join(folder, name), join(folder, 'command'));
-    const site = await serveLab();
+    const site = await serveLab(undefined, undefined, refuseOfflineCopy);
     try {
       await page.goto(`${site.url}${SMALL}&ephemeral&lessons=${STORE_LESSON}&tasks=${TASK}`);
       await page.getByText('For teachers').click();

@@ -4,15 +4,15 @@ import { readFileSync } from 'node:fs';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
-import { createProfile, type Profile } from '../../../../chromium.ts';
+import { createProfile, SKIP_PREFETCH, type Profile } from '../../../../chromium.ts';
 import { editorText } from '../../editor-text.ts';
 import { firefoxPath, launchFirefox } from '../../../../firefox.ts';
-import { TINY, PATIENCE_MS, until } from '../../../../lab-page.ts';
-import { serveLab } from '../../../../serve.ts';
+import { PATIENCE_MS, SMALL, until } from '../../../../lab-page.ts';
+import { refuseOfflineCopy, serveLab } from '../../../../serve.ts';
 import { ENTER, launchWebKit, webKitPaths } from '../../../../webkit.ts';
 
 const POLICY = readFileSync('examples/strict-csp/lab-policy.txt', 'utf8').trim();
-const START = `${TINY}#dashboard/configmaps/default`;
+const START = `${SMALL}#dashboard/configmaps/default`;
 const EDITOR = `document.querySelector('[data-editor]')?.shadowRoot`;
 /** CodeMirror ignores Enter for 75 ms after the list of suggestions opens. */
 const LIST_DELAY_MS = 100;
@@ -28,7 +28,9 @@ interface Tab {
 
 let server: Awaited<ReturnType<typeof serveLab>>;
 beforeAll(async () => {
-  server = await serveLab(undefined, undefined, (_, response) => response.setHeader('content-security-policy', POLICY).writableEnded);
+  server = await serveLab(undefined, undefined, (request, response) =>
+    refuseOfflineCopy(request, response.setHeader('content-security-policy', POLICY)),
+  );
 });
 afterAll(() => server.close());
 
@@ -150,6 +152,7 @@ test.skipIf(!firefoxPath)('the editor in Firefox suggests a field, announces an 
   onTestFinished(() => browser.close(), PATIENCE_MS);
   const page = await browser.newPage();
   await page.setViewport({ width: 1280, height: 720 });
+  await page.evaluateOnNewDocument(SKIP_PREFETCH);
   await page.goto(server.url + START);
   await createWithSuggestionAndFix({
     evaluate: (expression) => page.evaluate(expression),

@@ -2,10 +2,11 @@
 import { mkdirSync } from 'node:fs';
 import puppeteer, { type Browser, type KeyInput, type Page } from 'puppeteer-core';
 import { expect, onTestFinished, test } from 'vitest';
-import { browserPath } from '../../../../chromium.ts';
+import { chromiumArgs } from '../../../../../../scripts/chromium.mjs';
+import { browserPath, ENGINE_ARGS, lightPath, SKIP_PREFETCH } from '../../../../chromium.ts';
 import { firefoxPath, launchFirefox } from '../../../../firefox.ts';
 import { PATIENCE_MS, SMALL } from '../../../../lab-page.ts';
-import { serveLab } from '../../../../serve.ts';
+import { refuseOfflineCopy, serveLab } from '../../../../serve.ts';
 
 const SCREENSHOTS = 'test-results/terminal';
 /** The last two lines lack two spaces of indentation. */
@@ -27,7 +28,11 @@ spec:
       command: [sleep, "3600"]`;
 
 const launchChromium = (): Promise<Browser> =>
-  puppeteer.launch({ executablePath: browserPath!, headless: 'shell', args: ['--no-sandbox'] });
+  puppeteer.launch({
+    executablePath: lightPath!,
+    headless: 'shell',
+    args: [...chromiumArgs, ...ENGINE_ARGS, '--no-sandbox', '--force-prefers-reduced-motion'],
+  });
 
 async function pressWithControl({ keyboard }: Page, key: KeyInput): Promise<void> {
   await keyboard.down('Control');
@@ -38,13 +43,14 @@ async function pressWithControl({ keyboard }: Page, key: KeyInput): Promise<void
 /** Copies the manifest from another page, and then opens the lab. */
 async function copyAndOpen(browser: Browser): Promise<Page> {
   onTestFinished(() => browser.close());
-  const server = await serveLab();
+  const server = await serveLab(undefined, undefined, refuseOfflineCopy);
   onTestFinished(() => server.close());
   const page = await browser.newPage();
   await page.setViewport({ width: 1280, height: 720 });
   await page.setContent(`<textarea>${DEPLOYMENT}</textarea>`);
   await page.click('textarea');
   for (const key of ['a', 'c'] as const) await pressWithControl(page, key);
+  await page.evaluateOnNewDocument(SKIP_PREFETCH);
   await page.goto(server.url + SMALL);
   await page.waitForFunction(() => typeof window.lab?.run === 'function', { timeout: PATIENCE_MS });
   await page.evaluate(() => lab.ready);
