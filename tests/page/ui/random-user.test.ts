@@ -15,7 +15,10 @@ test.each(SEEDS.split(','))('the page survives a random user with the seed %s', 
 });
 
 test('files, drafts and results survive each disaster', { timeout: 400_000 }, async () => {
-  const steps = 'write:file tab:own open:task write:file write:draft tab:same crash fill open:lesson write:file crash open:task';
+  // lost-work.test.ts checks second tabs and a task's crash, so the full suite leaves them out here.
+  const steps = isSampled
+    ? 'open:lesson write:file write:draft crash fill'
+    : 'write:file tab:own open:task write:file write:draft tab:same crash fill open:lesson write:file crash open:task';
   const actions = steps.split(' ').map((step) => step.split(':') as unknown as Action);
   const { ledger } = await useAtRandom('disasters', actions.length, actions);
   expect(ledger.entries.length).toBeGreaterThan(1);

@@ -52,12 +52,13 @@ export class Ledger {
   /** Each file has to be in Recovered files or on the cluster where it was written. Which exam task that was, the URL doesn't say. */
   async findFiles() {
     const { tab } = this;
+    let reopened: string | undefined;
     for (const { path, text, query } of this.entries) {
       const isRecovered = async () =>
         ((await storedValues(tab.page, 'files', '')) as { data: string }[]).some(({ data }) => Buffer.from(data).toString().includes(text));
       if ((await isRecovered()) || JSON.stringify(await storedValues(tab.page, 'attempts', 'body/exam/')).includes(`/${path}`)) continue;
-      await tab.page.goto('about:blank');
-      await tab.open(query);
+      if (query !== reopened) await tab.page.goto('about:blank').then(() => tab.open(query));
+      reopened = query;
       const read = (name: string) => lab.files.readText(name).catch(() => lab.machines.powerOn('workstation').then(String, String));
       await until(
         `${path} of ${query} is found`,
