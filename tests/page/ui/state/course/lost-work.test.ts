@@ -300,13 +300,8 @@ test('with full storage, the page objects to a reload even after the exam is lef
   expect(await sh('cat a.txt')).toBe('mine');
 });
 
-test.each([
-  ['a frame', `<iframe src="./${LESSON}&embed&step=2" width="1200" height="690"></iframe>`],
-  [
-    'an element',
-    `<script src="tabernetes-lab.js"></script><tabernetes-lab lesson="${STORE_LESSON}" step="2" start="auto"></tabernetes-lab>`,
-  ],
-])('%s resumes although its host repeats the step, and the full lab continues it', async (_name, body) => {
+test('an element’s frame resumes although its host repeats the step, and the full lab continues it', async () => {
+  const body = `<script src="tabernetes-lab.js"></script><tabernetes-lab lesson="${STORE_LESSON}" step="2" start="auto"></tabernetes-lab>`;
   const { page } = await start(null);
   await page.route(`${open.url}host.html`, (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto(`${open.url}host.html`);

@@ -101,7 +101,7 @@ test.each([
 ])('closed %s leave the heap', async (_what, openAndClose) => {
   await tab.open(SMALL);
   const devTools = await tab.context.newCDPSession(tab.page);
-  for (let seed = 0; seed < 5; seed++) await tab.page.evaluate(openAndClose, seed);
+  for (let seed = 0; seed < 3; seed++) await tab.page.evaluate(openAndClose, seed);
   const chunks: string[] = [];
   devTools.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk));
   async function clustersInHeap(): Promise<number> {

@@ -33,7 +33,8 @@ describe('undo', () => {
   /** Types a line, and waits until the screen ends with `end`. */
   async function type(line: string, end: RegExp, at = 0): Promise<void> {
     await terminal(at).click();
-    await tab.page.keyboard.type(`${line}\n`);
+    await tab.page.keyboard.insertText(line);
+    await tab.page.keyboard.press('Enter');
     await rows(at).toMatch(end);
   }
 
