@@ -1,11 +1,14 @@
 /** The page with blank machines. */
 // @covers src/ui/features/cluster/map/row.svelte
 // @covers src/ui/features/cluster/panel/hosts.svelte
+// @covers src/ui/features/cluster/scenes/no-cluster-scene.svelte
+// @covers src/ui/features/inspect/dashboard/states/no-cluster.svelte
 import { resolve } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { serveFolder } from '../../../../scripts/static-server.mjs';
 import { createBridgeServer } from '../../../../src/lab/bridge/server.ts';
 import type { LabElement } from '../../../../src/lab/embedding/element.ts';
+import { openScene } from '../../dock.ts';
 import { openLab } from '../../lab-page.ts';
 
 test('draws a host by what runs on it, also after a power cut and a reload', async () => {
@@ -16,6 +19,9 @@ test('draws a host by what runs on it, also after a power cut and a reload', asy
   await tab.ready();
   await page.getByText('No cluster yet').waitFor();
   await card('Hosts', 'server').getByText('No components').waitFor();
+  await page.evaluate(() => void (location.hash = 'map?scene=workloads'));
+  await page.locator('.scene-stage').getByText('Start an API server, then save').waitFor();
+  await openScene(page, 'Cluster');
 
   await tab.sh('ssh server "apt-get update && apt-get install -y etcd-server"');
   await page.getByText('etcd leader: server').first().waitFor();

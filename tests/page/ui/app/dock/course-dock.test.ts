@@ -80,6 +80,11 @@ test('a course page runs its blocks in one shell, through logins, editors, a new
   await step('types into logins and clients, but not into vim', async () => {
     await run('kubectl create deploy db --image=redis', 'kubectl exec -it deploy/db -- sh');
     expect(await run('redis-cli', 'set a 1\nincr a', 'exit', '(exit $(redis-cli get a))', 'exit')).toEqual({ exitCode: 2 });
+    await frame()
+      .getByRole('region', { name: 'Nodes and your pods' })
+      .locator('li', { hasText: 'worker-1' })
+      .locator('[data-pod^="default/db-"]')
+      .waitFor();
     expect(await run('kubectl run box -it --rm --image=busybox -- sh', '[ $(hostname) = box ]', 'exit')).toEqual(OK);
     expect(await run('ssh worker-1', '[ $(hostname) = worker-1 ]', 'exit', 'exit', '[ $A = 1 ]')).toEqual(OK);
     await page.getByRole('button').focus();

@@ -1,5 +1,10 @@
 /** The built page over a real cluster of workers: it boots, types what the address asks for, shows what runs, and survives a reload. */
+// @covers src/ui/features/cluster/map/edge-caption.svelte
 // @covers src/ui/features/cluster/map/hop-badge.svelte
+// @covers src/ui/features/cluster/map/legend-keys.svelte
+// @covers src/ui/features/cluster/map/load-balancer.svelte
+// @covers src/ui/features/cluster/map/log-cells.svelte
+// @covers src/ui/features/cluster/map/other-actors.svelte
 // @covers src/ui/state
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
@@ -51,10 +56,40 @@ describe('the page over a real cluster', () => {
   test('shows who leads etcd, that the nodes are Ready, and the pods of the API', async () => {
     await page.getByText(/etcd leader: control-plane-\d/).waitFor();
     await page.getByText('6 of 6 nodes Ready').waitFor();
+    await page.locator('.map').getByText('Worker nodes connect here too').waitFor();
+    await page.getByRole('list', { name: 'Legend' }).getByText('Raft replication').waitFor();
+    await expect
+      .poll(() =>
+        page
+          .locator('.etcd .cells')
+          .first()
+          .locator('i')
+          .allTextContents()
+          .then((cells) => Number(cells[2]) - Number(cells[0])),
+      )
+      .toBe(2);
     await page
       .getByRole('button', { name: /^pod coredns-.* in kube-system, Running$/ })
       .first()
       .waitFor();
+    await page.locator('[data-pod^="kube-system/coredns-"]').first().click();
+    await page.getByText(/Belongs to\s+coredns, along with\s+coredns-/).waitFor();
+  });
+
+  test('shows the etcd leader’s size and recent writes, and offers to transfer leadership', async () => {
+    await page.locator('.map .etcd.acts').click();
+    await expect
+      .poll(() => page.locator('aside').innerText())
+      .toMatch(/On disk\s+\d+\.\d MiB.*Transfer leadership[^:]*:\s+to control-plane-\d/s);
+    await page.locator('aside h3:text-is("Recent writes") + ol li').first().waitFor();
+  });
+
+  test('names a Lease holder that isn’t one of the machines', async () => {
+    const spec = { holderIdentity: 'laptop_1', leaseDurationSeconds: 15, renewTime: '2100-01-01T00:00:00.000000Z' };
+    const lease = { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name: 'operator' }, spec };
+    await page.evaluate((text) => lab.run(`kubectl create -n kube-system -f - <<< '${text}'`), JSON.stringify(lease));
+    await page.locator('[data-other-actors]').getByText('laptop holds the Lease operator').waitFor();
+    await page.evaluate(() => lab.run('kubectl delete lease -n kube-system operator'));
   });
 
   test('explains a component by its own log, and tells of its death and return', async () => {
@@ -100,6 +135,7 @@ describe('the page over a real cluster', () => {
     await told.getByText(/^\S+ s control-plane-\d, the etcd leader in term \d+, has lost power\..* between 1 and 2\ss/).waitFor();
     await told.getByText(/is elected leader for term \d+, \d+\.\d\ss after the failure\. 2 of 3 members form a quorum/).waitFor();
     await told.getByText('The load balancer sends requests to 2 of 3 API servers').waitFor();
+    await page.locator('.map .balancer').getByText('2 of 3 ready').waitFor();
     expect(await pods()).toBe(before);
     await page
       .getByRole('button', { name: /^Power on control-plane-\d/ })

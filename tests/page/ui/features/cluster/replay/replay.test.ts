@@ -39,6 +39,9 @@ describe('in free play', () => {
         .toMatch(/POST request[^]*Authorization[^]*201 Created[^]*Binding[^]*StartContainer/);
       for (const key of ['ArrowRight', 'ArrowRight', 'ArrowRight', 'ArrowLeft']) await keyboard.press(key);
       await player().getByRole('heading', { name: 'Authentication' }).waitFor();
+      await player()
+        .locator('.where .part.lit', { hasText: /API|apiserver/ })
+        .waitFor();
       expect(await seriousViolations(open.page)).toEqual([]);
       await keyboard.press('End');
       expect(await position()).toBe((await rows()).length);
@@ -82,6 +85,10 @@ describe('in free play', () => {
       await openScene(open.page, 'Service');
       await scene.getByLabel('Node').selectOption('worker-2');
       await open.page.getByRole('heading', { name: 'worker-2 routes traffic for example to 1 endpoint' }).waitFor();
+      expect(await scene.locator('.slice code').allTextContents()).toEqual(await realRules());
+      expect(await scene.locator('.entry .address code').textContent()).toBe(
+        await open.sh('kubectl get service example -o jsonpath={.spec.clusterIP}:80'),
+      );
       await open.page.evaluate(() => lab.machines.freeze('worker-2', 'kube-proxy'));
       await open.sh('kubectl delete pod -l app=example && kubectl wait pod -l app=example --for=condition=Ready');
       await open.page.getByRole('heading', { name: 'One rule still points at a deleted pod' }).waitFor();
@@ -129,6 +136,7 @@ describe('in free play', () => {
       await player()
         .getByRole('heading', { name: `${next.name} wins the election` })
         .waitFor();
+      await player().locator('.lane .leader', { hasText: next.name }).waitFor();
       expect(await seriousViolations(open.page)).toEqual([]);
       await open.page.setViewportSize({ width: 360, height: 740 });
       await expect

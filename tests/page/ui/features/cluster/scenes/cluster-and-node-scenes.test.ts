@@ -81,6 +81,7 @@ describe('the scenes', () => {
       await page.getByLabel('Node to show').selectOption('control-plane-1');
       await page.getByRole('button', { name: /^kube-scheduler\s*, running/ }).click();
       await page.getByRole('group', { name: 'Pod sandbox kube-scheduler-control-plane-1' }).getByText('static pod').waitFor();
+      await poll(() => page.locator('.volumes').textContent()).toMatch(/kubeconfig\s+hostPath\s+\/etc\/kubernetes\/scheduler\.conf/);
       await page.evaluate(() => lab.machines.freeze('control-plane-1', 'kubelet'));
       await headline().toBe('The kubelet is frozen. The containers keep running.');
       await page.getByText('needs the kubelet').first().waitFor();

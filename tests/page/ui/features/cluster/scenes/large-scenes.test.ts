@@ -11,14 +11,19 @@ test('each scene sums up a large cluster in at most two screens', { timeout: 5 *
     viewport: { width: 1280, height: 720 },
   });
   onTestFinished(() => tab.close());
+  const scene = tab.page.locator('.scene-frame');
+  const textOf = (selector: string) => expect.poll(() => scene.locator(selector).textContent(), { timeout: PATIENCE_MS });
+  await tab.page.evaluate(() => lab.ready);
+  await scene.getByText('is watching for workloads').waitFor();
+  await textOf('[data-node-facts]').toMatch(/control-plane:NoSchedule.*worker-1\s*No taints/s);
+  await tab.page.evaluate(() => (location.hash = 'map?scene=access'));
+  await scene.getByText('kubectl or another client').waitFor();
   await tab.page.evaluate(async (pods) => {
-    await lab.ready;
     // In granted time, a busy computer causes no timeouts.
     await lab.time.setRate(2);
     await lab.run(`kubectl create deployment web --image=nginx:1.27 --replicas=${pods} && kubectl rollout status deployment web`);
   }, PODS);
   await tab.sh('kubectl run last --image=nginx:1.27');
-  const scene = tab.page.locator('.scene-frame');
   for (const [name, text] of Object.entries({
     workloads: `${PODS} pods`,
     scheduling: `${WORKERS} of ${WORKERS + 1} nodes fit`,
@@ -26,6 +31,7 @@ test('each scene sums up a large cluster in at most two screens', { timeout: 5 *
   })) {
     await tab.page.evaluate((show) => (location.hash = `map?scene=${show}`), name);
     await expect.poll(() => scene.innerText(), { timeout: PATIENCE_MS }).toContain(text);
+    if (name === 'scheduling') await textOf('[data-scores] .chosen').toMatch(/^worker-\d+.*Chosen/s);
     expect(await scene.evaluate((box) => box.scrollWidth - box.clientWidth), name).toBe(0);
     expect(await scene.evaluate((box) => box.scrollHeight / box.clientHeight), name).toBeLessThan(2);
   }

@@ -4,6 +4,7 @@
 // @covers src/ui/features/course/learn/list-item.svelte
 // @covers src/ui/features/course/learn/path-extras.svelte
 // @covers src/ui/features/course/learn/path-part.svelte
+// @covers src/ui/features/course/learn/small-map.svelte
 // @covers src/ui/features/course/learn/track-card.svelte
 // @covers src/ui/features/course/learn/track-page.svelte
 // @covers src/ui/features/course/quiz
@@ -67,6 +68,7 @@ describe('learning without a lesson', () => {
 
     await step('the home leads to every lesson of the three tracks, and has not loaded the handbook', async () => {
       await says('.resume').toContain('Lesson 1 of 18');
+      expect(await part('.resume rect.about').count()).toBeGreaterThan(0);
       await expect(part('[data-card=practice]').boundingBox()).resolves.toSatisfy(({ y, height }) => y + height <= 720);
       expect(await seriousViolations(open.page)).toEqual([]);
       expect(await part('[data-track] h3').allInnerTexts()).toEqual(['Architecture', 'Kubernetes basics', 'Operate a cluster']);
@@ -178,6 +180,9 @@ describe('learning without a lesson', () => {
     await part('[data-term]').hover();
     // The definition's second sentence would answer the open prediction.
     await says('.term-card').toMatch(/behind a Service\.\s+Handbook/);
+    expect(await part('.term-card').getByRole('link', { name: 'Kubernetes docs' }).getAttribute('href')).toBe(
+      'https://kubernetes.io/docs/concepts/services-networking/endpoint-slices/',
+    );
     const [card, column] = await Promise.all([part('.term-card').boundingBox(), part('p:has([data-term])').boundingBox()]);
     expect([card!.x >= column!.x - 1, card!.x + card!.width <= column!.x + column!.width + 1]).toEqual([true, true]);
     expect(await seriousViolations(open.page)).toEqual([]);

@@ -124,9 +124,11 @@ describe('the lesson view', () => {
     await step('tells the coach of a failed command, and counts a command that is typed by hand', async () => {
       await lesson.type('kubectl create configmapp first');
       await lesson.part('[data-coach]').waitFor();
+      await textOf(lesson.part('[data-checks]')).toContain('To do: Create the ConfigMap');
       await lesson.type('kubectl  create configmap   first');
       await expect.poll(() => command(1).getAttribute('data-state')).toBe('done');
       await textOf(lesson.part('[data-result]')).toMatch(/Correct!.*The first explanation/);
+      await textOf(lesson.part('[data-checks]')).toBe('Passed: Create the ConfigMap');
       await textOf(part('.control.primary')).toBe('Continue');
       expect(await seriousViolations(open.page)).toEqual([]);
     });
@@ -220,6 +222,7 @@ describe('the lesson view', () => {
       expect(await open.sh('kubectl get configmaps')).toContain('prepared');
       await lesson.button('skip').click();
       await textOf(part('.lesson-summary')).toMatch(/Three things to remember.*First point.*ConfigMap.*Workloads.*ConfigMaps/);
+      await textOf(lesson.part('[data-predictions] summary')).toBe('Your predictions: 1 of 1 correct');
       await textOf(part('.stage')).toContain('worker-1');
       await lesson.part('[data-solution] summary').click();
       await textOf(lesson.part('[data-solution] pre')).toBe('kubectl create configmap own');

@@ -1,8 +1,10 @@
 /** The add-ons as a new user meets them: installed by clicks, then a slow disk is found in a curve and in a log, and healed. */
 // @covers src/ui/features/cluster/faults/fault-menu.svelte
+// @covers src/ui/features/inspect/dashboard/addons/node-usage.svelte.ts
 // @covers src/ui/features/inspect/dashboard/logs
 // @covers src/ui/features/inspect/dashboard/monitoring
 // @covers src/ui/i18n/en/addons.ts
+// @covers src/ui/i18n/en/logs.ts
 // @covers src/ui/i18n/en/monitoring.ts
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
@@ -48,6 +50,8 @@ describe('the add-ons', () => {
       for (const name of ['Disk latency', 'API requests', 'CPU', 'Memory']) await shows(row(name), /control-plane \d/);
       await shows(row('Pods'), /Running [1-9]/);
       expect(await tab.sh('kubectl top nodes')).toMatch(/control-plane +\d+m/);
+      await open('dashboard/overview');
+      await shows(article(), /CPU in use\s+[1-9]\d*m of \d+m/);
     });
 
     await step('a slow disk shows in its curve, and its mark leads to what etcd logged', async () => {
@@ -62,6 +66,7 @@ describe('the add-ons', () => {
       await click(/^[\d:]+ .*disk/);
       await article().getByRole('searchbox').fill('fdatasync');
       await shows(article(), /Logs from .*etcd-control-plane.*slow fdatasync/s);
+      await shows(article(), /\d+ of \d+ found, newest last\./);
       expect(await seriousViolations(tab.page)).toEqual([]);
     });
 
@@ -90,6 +95,11 @@ describe('the add-ons', () => {
       await shows(row('Your query'), /{job="etcd"} 0.5/);
       expect(decodeURIComponent(tab.page.url())).toContain('(up) / 2');
       expect(tab.errors).toEqual([]);
+    });
+
+    await step('an add-on without a ready pod links to its Deployment', async () => {
+      await tab.sh('kubectl -n monitoring scale deployment prometheus --replicas=0');
+      await shows(tab.page.locator('p', { hasText: 'has no ready pods' }).locator('a, button'), /^prometheus$/);
     });
   });
 });

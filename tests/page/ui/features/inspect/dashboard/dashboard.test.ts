@@ -1,4 +1,5 @@
 /** The dashboard over a real cluster: every action, each checked by kubectl; logs, revisions, YAML, search, and who may what. */
+// @covers src/ui/features/cluster/scenes/workloads/custom-owners.svelte
 // @covers src/ui/i18n/en/dashboard-actions.ts
 // @covers src/ui/i18n/en/dashboard-objects.ts
 // @covers src/ui/i18n/en/dashboard.ts
@@ -107,6 +108,14 @@ describe('the dashboard', () => {
         .getByText(/ErrImagePull|ImagePullBackOff/)
         .waitFor();
       await region('Why?').getByText('The registry doesn’t have nginx:1.999').waitFor();
+      await expect
+        .poll(() => page.locator('.rollout i').evaluateAll((parts) => parts.map((part) => part.matches('.starts'))))
+        .toEqual([true, false, false]);
+      await open('#dashboard/overview');
+      await expect
+        .poll(() => page.getByRole('article', { name: 'Overview' }).textContent())
+        .toMatch(/Nodes Ready\s+3 of 3.*CPU requested\s+\d+m of \d+m.*need attention\s+Deployment\s+web/s);
+      await open('#dashboard/deployments/default/web');
       await region('Revisions').getByRole('button', { name: 'Roll back to 2' }).click();
       await region('Revisions').getByText('kubectl rollout undo deployment/web --to-revision=2').waitFor();
       await kubectl('rollout status deployment/web');
@@ -248,6 +257,8 @@ describe('the dashboard', () => {
       await region('Pods').getByText('pods is forbidden').waitFor();
       await page.getByLabel('Act as').selectOption({ label: 'kubernetes-admin' });
       await expect.poll(() => remove.isDisabled()).toBe(false);
+      await open('#dashboard/roles/default/reader');
+      await expect.poll(() => region('Permissions').getByRole('cell').allInnerTexts()).toEqual(['apps', 'deployments', 'get, list, watch']);
     });
 
     expect([...tried].sort()).toEqual(ACTIONS.map((action) => action.title()).sort());
@@ -286,6 +297,7 @@ describe('the dashboard', () => {
     const log = page.getByRole('log', { name: 'Logs' });
     await log.getByText('second').waitFor();
     await region('Why?').getByText('bypassed the scheduler').waitFor();
+    await expect.poll(() => region('Containers').innerText()).toMatch(/prepare \(init\)\s+busybox\s+Completed, exit code 0/);
     await page.getByLabel('previous container').check();
     await log.getByText('first').waitFor();
     await page.getByLabel('previous container').uncheck();
@@ -303,6 +315,15 @@ describe('the dashboard', () => {
     await log.getByText('ready for start up').first().waitFor();
   });
 
+  test('marks a pod that runs a stand-in', async () => {
+    await kubectl('run shop -n kube-public --image=ghcr.io/example/shop:1.0');
+    await open('#dashboard/pods/kube-public');
+    await page.getByRole('img', { name: /^simulated image/ }).waitFor();
+    await open('#dashboard/pods/kube-public/shop');
+    await region('Containers').getByRole('note').getByText("The lab doesn't know ghcr.io/example/shop:1.0").waitFor();
+    await kubectl('delete pod shop -n kube-public --now --wait=false');
+  });
+
   test('hides a Secret until asked, and says what base64 is not', async () => {
     await kubectl('create secret generic door --from-literal=code=s3cret');
     await open('#dashboard/secrets/default/door');
@@ -310,6 +331,11 @@ describe('the dashboard', () => {
     await region('Data').getByRole('button', { name: 'Show' }).click();
     await region('Data').getByText('s3cret').waitFor();
     await region('Data').getByText('base64-encoded, not encrypted').waitFor();
+    expect(await region('YAML').innerText()).not.toContain(btoa('s3cret'));
+    await button('Show with values').click();
+    await region('YAML')
+      .getByText(`code: ${btoa('s3cret')}`)
+      .waitFor();
   });
 
   test('shows custom resources', STORY, async () => {
@@ -332,6 +358,9 @@ describe('the dashboard', () => {
       await kinds.getByRole('button', { name: 'Custom resources' }).click();
       await kinds.getByRole('button', { name: 'Boats' }).click();
       await page.getByRole('heading', { name: 'No Boats in default' }).waitFor();
+      await kubectl(`create -f - <<< '{"apiVersion":"sea.example.com/v1","kind":"Boat","metadata":{"name":"ferry"}}'`);
+      await open('#map?scene=workloads&workload=default/Boat/ferry');
+      await page.locator('.scene-headline', { hasText: 'Boat ferry doesn’t own a workload' }).waitFor();
       await button('Map').click();
       await page.keyboard.press('Control+k');
       await page.getByRole('combobox', { name: 'Search' }).fill('web deployment');

@@ -1,4 +1,5 @@
 /** The editor's tabs in Chromium, with the terminal below them: from a dropped folder to an applied manifest and a download. */
+// @covers src/ui/features/workbench/files/drop-hint.svelte
 // @covers src/ui/i18n/en/workspace.ts
 // @covers src/ui/state/workbench.svelte.ts
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -56,8 +57,10 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     const { page } = it;
     const session = await it.context.newCDPSession(page);
     const data = { items: [], files: [join(device, 'course')], dragOperationsMask: 1 };
-    for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    for (const type of ['dragEnter', 'dragOver', 'drop'] as const) {
+      if (type === 'drop') await page.getByText('Drop to upload to your home directory').waitFor();
       await session.send('Input.dispatchDragEvent', { type, x: 700, y: 300, data });
+    }
     await page.getByRole('button', { name: 'colors.yaml', exact: true }).click();
     await shows('1 error, line 5');
     await button('Apply…').click();
@@ -95,6 +98,10 @@ test('a learner edits files of the workstation, the API and a node, and loses no
     await button('Close notes.txt').click();
     expect(await seriousViolations(it.page)).toEqual([]);
     await button('Don’t save').click();
+    await button('New file').click();
+    await workspace().getByLabel('File name').fill('new.txt');
+    await button('Create').click();
+    await button('Close new.txt').click();
     await button('Close colors.yaml').click();
     await workspace().waitFor({ state: 'detached' });
     expect(await it.sh('cat notes.txt')).toBe('two\nmine');

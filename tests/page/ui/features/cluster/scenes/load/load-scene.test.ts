@@ -18,6 +18,8 @@ test('shows a flood and its past, also without an API server', async () => {
   await page.getByRole('radio', { name: 'Load', exact: true }).click();
   await textOf('.scene-headline').toContain('stock-sync need more CPU');
   await textOf('[data-level=workload-low]').toContain('HTTP 429');
+  await textOf('.clients .hot').toContain('stock-sync');
+  await textOf('[data-disk]').toMatch(/Disk latency\s+[\d.]+\sms\s+Healthy: under 10\sms/);
   expect(await seriousViolations(page)).toEqual([]);
 
   await page.evaluate(async () =>
