@@ -8,6 +8,8 @@ import globals from 'globals';
 import ts from 'typescript-eslint';
 import svelteConfig from './svelte.config.js';
 
+const SVELTE_FILES = ['**/*.svelte', '**/*.svelte.ts'];
+
 const viaProcess = 'Take it from the process: time, chance, disk, network, crypto and telemetry come from the host.';
 const closedGlobals = [
   'crypto',
@@ -57,7 +59,7 @@ export default ts.config(
   { ignores: ['dist/', 'lib/', 'node_modules/', '.svelte-check/', 'coverage/', 'test-results/', '**/*.d.ts', '**/*.d.mts'] },
   js.configs.recommended,
   ...ts.configs.recommended,
-  ...svelte.configs.recommended,
+  ...svelte.configs.recommended.map((config) => ({ files: SVELTE_FILES, ...config })),
   {
     linterOptions: { reportUnusedDisableDirectives: 'error' },
     rules: {
@@ -80,7 +82,7 @@ export default ts.config(
     },
   },
   {
-    files: ['**/*.svelte', '**/*.svelte.ts'],
+    files: SVELTE_FILES,
     languageOptions: { globals: globals.browser, parserOptions: { parser: ts.parser, extraFileExtensions: ['.svelte'], svelteConfig } },
     rules: { 'svelte/no-at-html-tags': 'error', 'svelte/require-each-key': 'error', 'svelte/button-has-type': 'error' },
   },
