@@ -1,5 +1,6 @@
 /** A session follows its cluster back to a snapshot, and forward again. `EVERY_LESSON=1` undoes each step of every lesson. */
 // @covers src/lessons
+// @covers src/lessons/engine/history.ts
 import { lessonHeads, lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
 import { isSampled } from '../simulation/sample.ts';

@@ -5,6 +5,7 @@
 // @covers src/kubernetes/api/core/persistentvolumeclaim.ts
 // @covers src/kubernetes/api/core/replicationcontroller.ts
 // @covers src/kubernetes/api/core/secret.ts
+// @covers src/kubernetes/api/error-wording.ts
 // @covers src/kubernetes/api/flowcontrol/flowschema.ts
 // @covers src/kubernetes/api/flowcontrol/prioritylevelconfiguration.ts
 // @covers src/kubernetes/api/networking/ingress.ts

@@ -2,6 +2,7 @@
 // @covers src/addons/ingress/admission.ts
 // @covers src/images/stand-in/foreign-programs.ts
 // @covers src/images/stand-in/mongo-express.ts
+// @covers src/lab/machines/provisioning.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { memoryStore } from '#lab';
 import { simulatedLab } from '../../simulated-lab.ts';

@@ -1,5 +1,6 @@
 /** The example application on three control plane nodes and three workers: a web tier that finds its store by name, seen from outside, through everything that happens to it. */
 // @covers src/images/catalog/entries
+// @covers src/images/catalog/entries/guestbook.ts
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, isRunningAndReady, type ApiObject, type Student } from '../../student.ts';
 import { step } from '../../step.ts';

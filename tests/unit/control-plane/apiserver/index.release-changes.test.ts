@@ -1,6 +1,7 @@
 /** Each case sends one request to the API server of the release that changed its answer, and to the one before. */
 // @covers src/kubernetes/api/core/mount-validation.ts
 // @covers src/kubernetes/api/core/pod-annotations.ts
+// @covers src/kubernetes/api/error-wording.ts
 // @covers src/kubernetes/api/legacy-validation-fallback.ts
 // @covers src/kubernetes/releases/changes/api.ts
 // @covers src/kubernetes/releases/changes/feature-gates.ts

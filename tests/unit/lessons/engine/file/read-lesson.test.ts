@@ -1,3 +1,4 @@
+// @covers src/lessons/engine/file/lesson-error.ts
 import { describe, expect, it } from 'vitest';
 import { readLesson } from '#lessons';
 import { LessonError } from '../../../../../src/lessons/engine/file/lesson-error.ts';

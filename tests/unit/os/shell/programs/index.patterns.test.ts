@@ -1,5 +1,6 @@
 /** Patterns in the shell's programs: none freezes the machine, and a bad one gets the program's own error and exit code. */
 // @covers src/os/shell/bc
+// @covers src/os/shell/jq/regex-functions.ts
 // @covers src/os/shell/programs/files/find-patterns.ts
 // @covers src/os/shell/regular-expression.ts
 // @covers src/stdlib/regexp/limits.ts

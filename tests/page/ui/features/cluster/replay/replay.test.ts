@@ -1,4 +1,5 @@
 /** The replay and the Service scene over a real cluster of workers, used with clicks and keys. */
+// @covers src/ui/features/cluster/replay/player-controls.svelte
 // @covers src/ui/features/cluster/scenes/service
 import type { Locator } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';

@@ -1,5 +1,6 @@
 /** The dashboard over a real cluster: every action, each checked by kubectl; logs, revisions, YAML, search, and who may what. */
 // @covers src/ui/features/cluster/scenes/workloads/custom-owners.svelte
+// @covers src/ui/features/inspect/dashboard/details/yaml.svelte
 // @covers src/ui/i18n/en/dashboard-actions.ts
 // @covers src/ui/i18n/en/dashboard-objects.ts
 // @covers src/ui/i18n/en/dashboard.ts
