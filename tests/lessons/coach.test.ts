@@ -89,6 +89,7 @@ test('a selector that matches nothing is named until the learner tries again', a
   await typed('kubectl delete pods -n default -l env=tset');
   expect(await typed('kubectl get pods')).toMatchObject({ kind: 'no-match', selector: 'env=tset', namespace: 'default' });
   expect(await typed('kubectl delete pod none --ignore-not-found')).toBeUndefined();
+  expect(await typed('kubectl delete pods --field-selector status.phase=Failed')).toMatchObject({ selector: 'status.phase=Failed' });
   expect(await typed('curl localhost:8001')).toMatchObject({ reason: 'closed-port', name: '8001' });
 });
 

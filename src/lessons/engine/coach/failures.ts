@@ -175,7 +175,7 @@ function misspellingOf(call: Call, name: string, plan: Plan): Advice | undefined
 
 /** Returns advice if a write's selector matched nothing. That's easy to miss, because kubectl still exits with 0. */
 export function noMatchOf(call: Call, output: string, current: string): Advice | undefined {
-  const selector = valuesOf(call.terms, '--selector').join();
+  const selector = ['--selector', '--field-selector'].flatMap((flag) => valuesOf(call.terms, flag)).join();
   if (onlyReads(call) || !selector || !output.startsWith('No resources found')) return undefined;
   const isEverywhere = hasTerm(call, '--all-namespaces') || valuesOf(call.terms, 'kind').some(isClusterWide);
   const namespace = isEverywhere ? '' : (valuesOf(call.terms, '--namespace')[0] ?? current);
