@@ -1,7 +1,8 @@
 /**
  * A real Chromium with a profile on disk, so that IndexedDB outlives a reload, a crash and the browser itself.
- * The profile is a new folder under the system's temporary one; close() keeps it for the next launch, remove() deletes it.
+ * The profile is a new temporary folder; close() keeps it for the next launch, remove() deletes it.
  */
+import { existsSync, statfsSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -30,6 +31,18 @@ export const SKIP_PREFETCH = `if (window.origin !== 'null') window.Worker &&= cl
     this.addEventListener('message', ({ data }) => data?.lazyFiles?.splice(0));
   }
 };`;
+
+const RAM_DISK = '/dev/shm';
+
+/** A container's RAM disk may have only 64 MiB. */
+function hasLargeRamDisk(): boolean {
+  if (!existsSync(RAM_DISK)) return false;
+  const { bavail, bsize } = statfsSync(RAM_DISK);
+  return bavail * bsize > 4 * 2 ** 30;
+}
+
+/** Holds profiles and Chromium's shared memory. On a real disk, they cost a tenth of a test's CPU time. Benchmarks measure that too. */
+const TMPDIR = isTest && hasLargeRamDisk() ? RAM_DISK : tmpdir();
 
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
 const ACTION_LIMIT_MS = 120_000;
@@ -63,7 +76,7 @@ export interface Profile {
 
 /** A new, empty profile. */
 export async function createProfile(): Promise<Profile> {
-  const folder = await mkdtemp(join(tmpdir(), 'tabernetes-profile-'));
+  const folder = await mkdtemp(join(TMPDIR, 'tabernetes-profile-'));
   return {
     folder,
     async launch({
@@ -81,6 +94,7 @@ export async function createProfile(): Promise<Profile> {
       const context = await chromium.launchPersistentContext(folder, {
         executablePath: wholeBrowser ? browserPath : lightPath,
         args: [...chromiumArgs, ...ENGINE_ARGS, ...args],
+        env: { ...process.env, TMPDIR },
         ignoreDefaultArgs: withoutDefaults
           ? ['--disable-background-timer-throttling', '--disable-backgrounding-occluded-windows', '--disable-renderer-backgrounding']
           : [],
