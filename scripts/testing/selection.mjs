@@ -71,6 +71,7 @@ export const SMOKE = Object.values({
   kubectl: [
     ...named('simulation/tools/kubectl', 'describe/real-describe commands/get commands/apply-set'),
     ...named('simulation', 'tools/minikube/minikube'),
+    ...named('scenarios', 'scenarios'),
   ],
   kubeadm: named(
     'simulation',
