@@ -1,5 +1,5 @@
 /**
- * A real Chromium with a profile on disk, so that IndexedDB outlives a reload, a crash and the browser itself.
+ * A real Chromium with a persistent profile, so that IndexedDB outlives a reload, a crash and the browser itself.
  * The profile is a new temporary folder; close() keeps it for the next launch, remove() deletes it.
  */
 import { existsSync, statfsSync } from 'node:fs';
@@ -41,7 +41,7 @@ function hasLargeRamDisk(): boolean {
   return bavail * bsize > 4 * 2 ** 30;
 }
 
-/** Holds profiles and Chromium's shared memory. On a real disk, they cost a tenth of a test's CPU time. Benchmarks measure that too. */
+/** Holds profiles and Chromium's shared memory. A real disk costs a tenth of a test's CPU time, so only benchmarks prefer it. */
 const TMPDIR = isTest && hasLargeRamDisk() ? RAM_DISK : tmpdir();
 
 /** How long a click or a wait may take: a bound for what hangs, on a machine that is busy with other tests. */
