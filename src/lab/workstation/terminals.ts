@@ -100,7 +100,8 @@ export function createTerminals(power: WorkstationPower): Terminals {
   const terminals = new Set<OpenTerminal>();
   let isHeld = false;
   const flush = (terminal: OpenTerminal): void => {
-    if (isHeld || terminal.isDetached || terminal.keys.length === 0) return;
+    // A closed terminal sends nothing, because the next cluster may be using the same worker and the same terminal ID.
+    if (isHeld || terminal.isDetached || !terminals.has(terminal) || terminal.keys.length === 0) return;
     const keys = terminal.keys.splice(0);
     const isTyped = keys.every((each) => each.isTyped);
     fireAndForget(terminal.machine.terminalInput(terminal.id, keys.map(({ data }) => data).join(''), isTyped));

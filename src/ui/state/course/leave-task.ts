@@ -51,6 +51,7 @@ export async function mayStop(tasks: readonly number[], reasons: readonly string
  * Resolves to whether the open task may be left, asking first if needed. Lessons need no such check, because their steps can be replayed.
  */
 export async function mayLeaveTask(views: Views): Promise<boolean> {
+  await views.terminals.front?.untilLineStarts();
   const { task, course } = views.learning;
   return !task || (task.isExam ? mayStop(await course!.exam.clusters.busyTasks()) : mayLeaveByHistory(views));
 }

@@ -10,6 +10,8 @@ export interface Shell {
   readonly isFullScreen: boolean;
   /** Whether a line is on its way to the shell, so that the tracker's status is about to change. */
   readonly hasPendingLine: boolean;
+  /** Resolves once the line that was just entered is running. Await it before leaving the cluster. */
+  untilLineStarts(): Promise<void>;
   run(line: string, isFromHost?: boolean): ShellCommand | undefined;
   /** Scrolls to a mark, and returns whether its line is still there. `isChosen` means that the learner has asked for it. */
   revealMark(mark: TerminalMark, isChosen: boolean): boolean;

@@ -9,6 +9,8 @@ import type { Action } from './history.svelte.ts';
 import { STARTS_JOB } from '../terminals/command-tracker.svelte.ts';
 
 const LABEL_LENGTH_MAX = 120;
+/** The longest that `untilStarted` waits, in real time. A frozen machine never answers. */
+const START_WAIT_MS = 5_000;
 /** Matches pasted text, in which a line break doesn't run anything. */
 // eslint-disable-next-line no-control-regex -- a terminal brackets a paste with escape sequences
 const PASTE = /\x1b\[200~.*?\x1b\[201~/gs;
@@ -37,6 +39,9 @@ export class TypedCommands {
   #commands: Commands | undefined;
   /** The keys that are held back while a snapshot is being taken or restored. */
   #waiting: Input[] | undefined;
+  /** Resolves when the shell has started the line that was entered last. */
+  #started: Promise<void> | undefined;
+  #markStarted: (() => void) | undefined;
 
   constructor(undo: Pick<LazyUndo, 'begin' | 'restoring'>, send: (...input: Input) => void) {
     this.#undo = undo;
@@ -53,8 +58,20 @@ export class TypedCommands {
     else this.#send(keys, isTyped);
   }
 
+  /** Resolves once no line is on its way to the shell. Until then the cluster looks idle, and leaving it would lose the command. */
+  untilStarted(): Promise<void> {
+    // eslint-disable-next-line no-restricted-globals -- the user's clock
+    return Promise.race([this.#started, new Promise<void>((resolve) => setTimeout(resolve, START_WAIT_MS))]);
+  }
+
+  /** Call it when a shell starts a command. */
+  onStart(): void {
+    this.#markStarted?.();
+  }
+
   /** Call it when a shell shows its prompt. */
   onPrompt(): void {
+    if (!this.#waiting) this.#markStarted?.();
     this.#isAtPrompt = true;
     if (!this.#commands?.startsJob) this.#commands?.action?.end();
   }
@@ -74,6 +91,7 @@ export class TypedCommands {
 
   /** Call it when the shell has ended, or a restore has interrupted it. */
   interrupt(): void {
+    this.#markStarted?.();
     this.#commands?.action?.end();
     this.#commands = undefined;
     this.#isAtPrompt = true;
@@ -92,6 +110,7 @@ export class TypedCommands {
 
   async #sendAfterSnapshot(...input: Input): Promise<void> {
     const waiting: Input[] = (this.#waiting = []);
+    this.#started = new Promise((resolve) => (this.#markStarted = resolve));
     const commands = new Commands();
     commands.action = await this.#undo.begin(() => commands.text || undoTexts().command);
     this.#commands = commands;

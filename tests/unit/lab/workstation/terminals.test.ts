@@ -21,3 +21,14 @@ test('the old shell can neither draw on the screen nor end the terminal after a 
   expect(onOutput.mock.calls).toEqual([['\r\n'], ['shell 1']]);
   expect(onExit.mock.calls).toEqual([[1]]);
 });
+
+test('a closed terminal sends no more keys', async () => {
+  const [openTerminal, closeTerminal, terminalInput] = Array.from({ length: 3 }, () => vi.fn(async () => undefined));
+  const machine = { openTerminal, closeTerminal, terminalInput } as unknown as workstation.WorkstationManagement;
+  const terminals = createTerminals({ workstation: () => machine, running: new Map([['workstation', machine]]) });
+  const terminal = await terminals.open({ columns: 80, rows: 24 }, vi.fn(), vi.fn());
+  terminal.write('before');
+  terminal.close();
+  terminal.write('after');
+  expect(terminalInput!.mock.calls).toEqual([['script-1', 'before', false]]);
+});

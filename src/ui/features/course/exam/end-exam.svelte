@@ -38,7 +38,7 @@
   });
 
   async function askToEnd(): Promise<void> {
-    busy = await view.exam.clusters.busyTasks();
+    busy = await view.busyTasks();
     isAsking = true;
   }
 

@@ -69,13 +69,20 @@ export class ExamView {
     await this.exam.resume();
   }
 
+  /** Resolves to the indexes of the tasks in which a command is running, including one that was just entered. */
+  async busyTasks(): Promise<number[]> {
+    await this.#views.terminals.front?.untilLineStarts();
+    return this.exam.clusters.busyTasks();
+  }
+
   async go(at: number): Promise<void> {
+    await this.#views.terminals.front?.untilLineStarts();
     const displaced = await this.exam.clusters.displacedBy(at);
     if (displaced === undefined || (await mayStop([displaced], [examTexts().sitting.stopForRoom(PARKED_MAX)]))) await this.exam.go(at);
   }
 
   async leave(): Promise<void> {
-    if (await mayStop(await this.exam.clusters.busyTasks())) await this.exam.leave();
+    if (await mayStop(await this.busyTasks())) await this.exam.leave();
   }
 
   /** Goes to the exam screen if no exam task is open. Opening a task switches the view by itself. */

@@ -80,6 +80,7 @@ export class ShellSession implements Shell {
         import('../../../state/terminals/command-tracker.svelte.ts'),
       ]);
       const notify = (event: keyof CommandListener) => (command: ShellCommand) => {
+        if (event === 'onStart') this.#commands?.onStart();
         if (!this.#isClosed) this.marks?.[event](command);
         listener[event](command);
       };
@@ -217,6 +218,10 @@ export class ShellSession implements Shell {
 
   get hasPendingLine(): boolean {
     return !this.#terminal || this.#isEnterPending || this.#waitingLines.length > 0;
+  }
+
+  async untilLineStarts(): Promise<void> {
+    await this.#commands?.untilStarted();
   }
 
   async directory(): Promise<string | undefined> {

@@ -165,6 +165,14 @@ test('in an exam, commands, vim and drafts stay with their tasks', async () => {
   await part('[data-exam=short] button').click();
   await working();
   await draft('a.txt', 'first');
+  // As on a slow device, the keys are still waiting for the undo snapshot when the task changes.
+  await page.evaluate(() => {
+    const { take } = lab.snapshots;
+    lab.snapshots.take = (name) => {
+      lab.snapshots.take = take;
+      return take(name).then((snapshot) => new Promise((resolve) => setTimeout(resolve, 1_500, snapshot)));
+    };
+  });
   await type('vim v.txt');
   await page.keyboard.type('iin vim');
   await goToTask(2);
@@ -183,6 +191,7 @@ test('in an exam, commands, vim and drafts stay with their tasks', async () => {
   await part('.xterm').click();
   await page.keyboard.press('Escape');
   await page.keyboard.type(':wq\n');
+  await says('.xterm-rows').toContain('$ vim v.txt');
   await says('.cm-content').toBe('first');
   await part('.cm-content').press('ControlOrMeta+s');
   await says('.workspace').toContain('· saved');

@@ -26,6 +26,27 @@ describe('a terminal', () => {
     expect(sent.join('')).toBe('a\rb\x03');
   });
 
+  test.each(['onStart', 'onPrompt', 'interrupt'] as const)('counts an entered line as on its way until %s', async (event) => {
+    const { commands, run } = openTerminal(setUp().history);
+    const onStarted = vi.fn();
+    await run('vi notes');
+    void commands.untilStarted().then(onStarted);
+    await vi.advanceTimersByTimeAsync(1_000);
+    expect(onStarted).not.toHaveBeenCalled();
+    commands[event]();
+    await vi.advanceTimersByTimeAsync(0);
+    expect(onStarted).toHaveBeenCalled();
+  });
+
+  test('stops waiting for a shell that never answers', async () => {
+    const { commands, run } = openTerminal(setUp().history);
+    const onStarted = vi.fn();
+    await run('ls');
+    void commands.untilStarted().then(onStarted);
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect(onStarted).toHaveBeenCalled();
+  });
+
   test('takes no snapshot for an empty line, a paste, or Enter inside a program', async () => {
     const { history, kept, change, labels } = setUp();
     const { commands, run } = openTerminal(history);
