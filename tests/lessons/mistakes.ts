@@ -77,6 +77,13 @@ async function solve(learner: Visit, where: string, isOver = (): boolean => fals
   if (result.status === 'rejected') throw new Error(where, { cause: result.reason });
 }
 
+/** In a task that any fault may solve, a machine that is off is no mistake. The learner only has to switch it on again. */
+async function endFreeOutages(learner: Visit, lesson: Lesson, at: number): Promise<void> {
+  const { lab, settle } = learner;
+  if (intentOf(stepAt(lesson, at)!, sessionOf(learner).textOf).free !== 'all') return;
+  for (const { name, state } of await settle(lab.machines.list())) if (state === 'off') await settle(lab.machines.powerOn(name));
+}
+
 async function recover(learner: Visit, lesson: Lesson, at: number, mistake: string): Promise<void> {
   const { lab, settle, advance } = learner;
   const where = `${mistake} in step ${at + 1}`;
@@ -88,8 +95,10 @@ async function recover(learner: Visit, lesson: Lesson, at: number, mistake: stri
     await advance(500);
   }
   // Another machine can be a valid choice. It becomes a mistake only when the step's button takes down one more.
-  if (!hasSpoken() && !hasPassed(sessionOf(learner), at))
+  if (!hasSpoken() && !hasPassed(sessionOf(learner), at)) {
+    if (mistake === 'the wrong machine off') await endFreeOutages(learner, lesson, at);
     await solve(learner, `${where}: the coach is silent, so the step must still pass`, hasSpoken);
+  }
   await settle(lab.lessons.resetStep(at + 1));
   const { state } = sessionOf(learner);
   expect([state.step, state.advice, state.isDisturbed], `${where}: after the reset`).toEqual([at, undefined, false]);

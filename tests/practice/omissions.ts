@@ -8,7 +8,7 @@ import { withAttempt, withCopy, type Attempt } from './attempts.ts';
 const READ_ONLY: readonly RegExp[] = [
   /^kubectl (?:(?:-n|--kubeconfig)[ =]\S+ )*(?:get|describe|logs|events|explain|top|wait|kustomize|config view|rollout (?:status|history))\b/,
   /^(?:helm (?:list|get)|crictl (?:ps|logs)|kubeadm certs check-expiration|etcdutl snapshot status|ip link show|iptables -S|openssl x509 .*-noout)\b/,
-  /^(?:base64|cd|echo|free|grep|hostname|journalctl|sleep|tail|true)\b/,
+  /^(?:base64|cd|echo|free|grep|hostname|journalctl|pidstat|sleep|tail|true)\b/,
   /^sysctl [\w.]+$/,
 ];
 
