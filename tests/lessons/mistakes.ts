@@ -47,7 +47,9 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
     const listing = learner.lab.run('kubectl get services,deployments,configmaps,secrets,pods -o name --request-timeout=3s');
     const needed = tokensFrom(lesson, at);
     const objects = (await learner.settle(listing)).stdout.split('\n').filter((each) => needed.has(each.split('/')[1]!));
-    const object = objects.find((each) => each !== 'service/kubernetes') ?? 'deployment coredns -n kube-system';
+    const lines = linesOf(stepAt(lesson, at)!, sessionOf(learner).textOf);
+    const isInSolution = (each: string): boolean => lines.includes(`kubectl delete ${each.replace('/', ' ')}`);
+    const object = objects.find((each) => each !== 'service/kubernetes' && !isInSolution(each)) ?? 'deployment coredns -n kube-system';
     return typeCommand(learner, `kubectl delete ${object} --wait=false --request-timeout=5s`);
   },
   async 'the wrong machine off'(learner, lesson, at) {
