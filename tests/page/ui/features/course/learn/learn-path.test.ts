@@ -89,8 +89,10 @@ describe('the path, played in the page', () => {
     await expect.poll(() => open.page.evaluate(() => lab.lessons.state().then((now) => now.id, String))).toBe(id);
     const lesson = (await lessonOf(id, 'en', await course.evaluate(({ present }) => present!.seed)))!;
     for (const [at, step] of lesson.steps.entries()) await play(step, at);
-    await shown.part('[data-open=true]').waitFor();
-    await shown.button('skip').click();
+    if (lesson.yourTurn) {
+      await shown.part('[data-open=true]').waitFor();
+      await shown.button('skip').click();
+    }
     await open.page.locator('.lesson-summary').waitFor();
     if (!deeper) expect(await open.page.locator('[data-does=quiz]').count()).toBe(core[place + 1]?.part === lesson.part ? 0 : 1);
     done = place;
