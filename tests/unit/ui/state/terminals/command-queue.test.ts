@@ -20,6 +20,7 @@ async function openQueue() {
     tracker,
     isFullScreen: false,
     hasPendingLine: false,
+    untilLineStarts: () => Promise.resolve(),
     send,
     run(line) {
       const command = tracker.expect(line);
