@@ -32,7 +32,7 @@ export const SMOKE = Object.values({
   endToEnd: END_TO_END,
   etcd: [
     ...named('simulation/control-plane/raft', 'raft-cluster'),
-    ...named('simulation/control-plane/etcd', 'linearizability auth member-loss restore'),
+    ...named('simulation/control-plane/etcd', 'linearizability auth member-loss'),
     ...named('simulation/cluster', 'quorum-loss'),
   ],
   availability: [
@@ -71,12 +71,8 @@ export const SMOKE = Object.values({
   kubectl: [
     ...named('simulation/tools/kubectl', 'describe/real-describe commands/get commands/apply-set'),
     ...named('simulation', 'tools/minikube/minikube'),
-    ...named('scenarios', 'scenarios'),
   ],
-  kubeadm: named(
-    'simulation',
-    'tools/kubeadm/commands/phases tools/node-tools/administrator tools/node-tools/guards tools/node-tools/systemctl/systemctl',
-  ),
+  kubeadm: named('simulation', 'tools/kubeadm/commands/phases tools/node-tools/guards tools/node-tools/systemctl/systemctl'),
   helm: named('simulation/tools/helm', 'real-template-and-lint releases'),
   terminal: [
     ...named('simulation/os/shell', 'terminal/real-bash vim/real-vim real-errors real-bytes expand builtins/real-builtins'),
