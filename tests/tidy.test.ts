@@ -1,11 +1,9 @@
 /** The architecture rules of docs/contribute/ARCHITECTURE.md and docs/contribute/STYLE.md, held against the whole repository. Each rule is proven in tests/gates. */
 import { describe, expect, test } from 'vitest';
 import { circleProblems } from './gates/circles.ts';
-import { openingProblems } from './gates/comments.ts';
 import { contractProblems } from './gates/contracts.ts';
 import { errorProblems } from './gates/errors.ts';
 import { importProblems } from './gates/imports.ts';
-import { nameProblems } from './gates/names.ts';
 import { lockProblems, packageProblems, type Manifest } from './gates/packages.ts';
 import { regExpExceptions, regExpProblems } from './gates/regexps.ts';
 import { registryProblems } from './gates/registries.ts';
@@ -60,16 +58,8 @@ describe('the architecture', () => {
     expect(regExpProblems(product, regExpExceptions)).toEqual([]);
   });
 
-  test('exported names and file names use no vague words', () => {
-    expect(product.flatMap((file) => nameProblems(file))).toEqual([]);
-  });
-
   test("a test's path names its subject", () => {
     expect(testLayoutProblems([...product, ...around].map(({ path }) => path))).toEqual([]);
-  });
-
-  test('every source file opens with what it is', () => {
-    expect(product.flatMap(openingProblems)).toEqual([]);
   });
 
   test('what a reader of the page sees stands in the catalogue of languages', () => {

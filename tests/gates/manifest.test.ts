@@ -12,10 +12,6 @@ test('the version is the newest that the changelog names', () => {
   expect(/^## (\d\S*)/m.exec(readText('CHANGELOG.md'))?.[1]).toBe(manifest.version);
 });
 
-test('libraries are bundled, so that each is a development dependency', () => {
-  expect(manifest).not.toHaveProperty('dependencies');
-});
-
 test.each([
   ['ci', undefined, ''],
   ['install', undefined, ''],

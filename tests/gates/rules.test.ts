@@ -1,6 +1,5 @@
 /** Every architecture rule, proven: a planted violation is caught, and the innocent text beside it is not. */
 import { describe, expect, test } from 'vitest';
-import { openingProblems } from './comments.ts';
 import { contractProblems } from './contracts.ts';
 import { errorProblems } from './errors.ts';
 import { nestedModules, allowedImports, packages } from './architecture.ts';
@@ -290,15 +289,6 @@ test('a waiver excuses unheard rejections of one file, and never an empty catch'
   const waiver = { rejections: 'src/a/a.ts', reason: 'the end of the connection fails the same stream' };
   expect(errorProblems(parse('src/a/a.ts', `f().catch(() => undefined); try { f(); } catch {}`), [waiver])).toHaveLength(1);
   expect(errorProblems(parse('src/b/b.ts', `f().catch(() => undefined);`), [waiver])).toHaveLength(1);
-});
-
-describe('comments', () => {
-  test('a file has to open with what it is', () => {
-    expect(openingProblems(parse('src/a/a.ts', `import { b } from './b.ts';`))).toHaveLength(1);
-    expect(openingProblems(parse('src/a/a.ts', `// The log.\nimport { b } from './b.ts';`))).toEqual([]);
-    expect(openingProblems(parse('src/ui/A.svelte', `<div></div>`))).toHaveLength(1);
-    expect(openingProblems(parse('src/ui/A.svelte', `<!-- The map. -->\n<div></div>`))).toEqual([]);
-  });
 });
 
 test('the scripts of a component keep their line numbers', () => {

@@ -16,7 +16,7 @@ test.each([
   'tests/unit/workers/clock.test.ts',
   'tests/unit/node/fixtures.ts',
   'tests/simulation/node/kubelet/restarts.test.ts',
-  'tests/gates/names.test.ts',
+  'tests/gates/links.test.ts',
 ])('%s is accepted', (path) => {
   expect(problems(path)).toEqual([]);
 });

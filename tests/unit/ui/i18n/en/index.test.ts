@@ -1,4 +1,4 @@
-/** The English catalogs. `tests/gates/voice.test.ts` checks their wording. */
+/** The English catalogs. */
 import { expect, test } from 'vitest';
 import { checkTexts, englishTexts } from '#ui/texts';
 import { de } from '../../../../../src/ui/i18n/de/index.ts';
