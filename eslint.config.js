@@ -43,6 +43,7 @@ const closedSyntax = [
 ];
 
 const always = [
+  { selector: "Identifier[name='webdriver']", message: 'The product must behave the same under test. Stub the API in the test instead.' },
   {
     selector: "CallExpression[callee.property.name='catch'] > ArrowFunctionExpression.arguments > BlockStatement[body.length=0]",
     message: 'A swallowed rejection. Handle it, or let it go up.',

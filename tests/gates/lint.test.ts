@@ -65,6 +65,7 @@ describe('lint refuses', () => {
     ['no-restricted-globals', 'tests/unit/etcd/planted.test.ts', 'setTimeout(() => 1, 5);'],
     ['no-restricted-syntax', 'tests/unit/etcd/planted.test.ts', 'fc.configureGlobal({ seed: 1 });'],
     ['no-restricted-syntax', 'tests/unit/etcd/planted.test.ts', 'fc.assert(property);'],
+    ['no-restricted-syntax', 'src/ui/planted.ts', 'export const isTest = navigator.webdriver;'],
     ['svelte/require-each-key', 'src/ui/Planted.svelte', '<script lang="ts">\n  const a = [1];\n</script>\n{#each a as b}{b}{/each}'],
     ['svelte/no-at-html-tags', 'src/ui/Planted.svelte', '<script lang="ts">\n  const a = "";\n</script>\n{@html a}'],
     ['no-restricted-syntax', 'src/ui/Planted.svelte', '<script lang="ts">\n  const a = Date.now();\n</script>\n{a}'],

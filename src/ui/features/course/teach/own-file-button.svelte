@@ -22,16 +22,16 @@
   }
 
   const { kind, label, id = '', task, onRead }: Props = $props();
-  const { showOpenFilePicker } = window as { showOpenFilePicker?: (options: object) => Promise<FileSystemFileHandle[]> };
-  /** Whether to use `showOpenFilePicker`. A frame may not open it, and browser automation can only fill a file input. */
-  const hasPicker = showOpenFilePicker !== undefined && parent === window && !navigator.webdriver;
+  const browser = window as { showOpenFilePicker?: (options: object) => Promise<FileSystemFileHandle[]> };
+  /** Whether to use `showOpenFilePicker`. A frame may not open it. */
+  const hasPicker = browser.showOpenFilePicker !== undefined && parent === window;
 
   const keep = (file: File): Promise<string> => keepFile(file, kind === 'task' ? readTask : readLesson);
 
   async function readByHandle(): Promise<void> {
     try {
       const handle =
-        handles.get(id) ?? (await showOpenFilePicker!({ types: [{ accept: { 'text/markdown': OWN_FILE_TYPES.split(',') } }] }))[0]!;
+        handles.get(id) ?? (await browser.showOpenFilePicker!({ types: [{ accept: { 'text/markdown': OWN_FILE_TYPES.split(',') } }] }))[0]!;
       const kept = await keep(await handle.getFile());
       handles.set(kept, handle);
       await onRead(kept);

@@ -21,6 +21,7 @@ import { lessonHeads, trackOf, TRACKS } from '#lessons';
 import { english as questions } from '../../../../../../src/ui/i18n/en/quiz-questions.ts';
 import { QUESTIONS } from '../../../../../../src/ui/features/course/quiz/questions.ts';
 import { seriousViolations } from '../../../../axe.ts';
+import { pickFile } from '../../../../file-picker.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
 
@@ -173,7 +174,7 @@ describe('learning without a lesson', () => {
     onTestFinished(() => open.page.evaluate(() => lab.lessons.close()));
     await go('learn');
     await open.page.getByText('For teachers').click();
-    await part('.path input[type=file]').setInputFiles({ name: 'terms.md', mimeType: 'text/markdown', buffer: Buffer.from(OWN_LESSON) });
+    await pickFile(open.page, 'Open a file', 'terms.md', OWN_LESSON);
     await part('.lesson-pane [data-term]').waitFor();
     expect(await part('[data-term]').allInnerTexts()).toEqual(['EndpointSlice']);
     await open.page.getByRole('radio', { name: 'kube-proxy', exact: true }).and(part('.lesson-pane :enabled')).waitFor();

@@ -12,6 +12,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { DOMAINS, solutionText, taskHeads, taskOf } from '#lessons';
 import { seriousViolations } from '../../../../axe.ts';
 import { openCourseSite, type CourseSite } from '../../../../course-site.ts';
+import { pickFile } from '../../../../file-picker.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage, storedText } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { openTab, showTab } from '../../../../dock.ts';
@@ -33,8 +34,7 @@ describe('Practice', () => {
   const button = (name: string | RegExp) => open.page.getByRole('button', { name, exact: true }).first();
   const query = () => Object.fromEntries(new URL(open.page.url()).searchParams);
   const working = () => part('.task-column[data-phase=working]').waitFor();
-  const choose = (text: string) =>
-    open.page.locator('.practice input[type=file]').setInputFiles({ name: 'own.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
+  const choose = (text: string) => pickFile(open.page, 'Open your own task file', 'own.md', text);
 
   beforeAll(async () => {
     open = await openLab(`${SMALL}#learn`, { viewport: { width: 1280, height: 720 } });

@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { seriousViolations } from '../../../../axe.ts';
+import { pickFile, saveFile } from '../../../../file-picker.ts';
 import { openLab, SMALL, until, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 import { step, STORY } from '../../../../story.ts';
@@ -19,11 +20,7 @@ const seen = (text: string) => tab.page.getByText(text).filter({ visible: true }
 const press = (name: string) => tab.page.getByRole('button', { name }).click();
 const phase = (name: string) => tab.page.locator(`[data-phase=${name}]`).waitFor();
 const menu = (name: string) => new LessonPage(tab.page).choose(name);
-
-async function choose(button: string, text: string): Promise<void> {
-  const [chooser] = await Promise.all([tab.page.waitForEvent('filechooser'), press(button)]);
-  await chooser.setFiles({ name: 'mine.md', mimeType: 'text/markdown', buffer: Buffer.from(text) });
-}
+const choose = (button: string, text: string) => pickFile(tab.page, button, 'mine.md', text);
 
 async function paper(kind: string): Promise<string> {
   await press(kind);
@@ -54,6 +51,13 @@ test('a teacher opens a lesson from a file and from the site, prints it, and get
   await step('the example opens from a file, outlives a reload, shows what its check sees, and can be passed', async () => {
     await choose('Open a file', EXAMPLE);
     await tab.page.waitForURL(/lesson=file/);
+    await phase('working');
+    await menu('For teachers');
+    // The page has kept the file's handle, so it doesn't ask for the file again.
+    await saveFile(tab.page, 'mine.md', EXAMPLE.replace('Who brings it back?', 'Saved in an editor'));
+    await press('Reload the file');
+    await seen('Saved in an editor').waitFor();
+    await phase('working');
     await tab.reload();
     await phase('working');
     await menu('For teachers');
