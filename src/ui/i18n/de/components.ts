@@ -13,6 +13,7 @@ export const components: Catalogue['components'] = {
   rightAnswer: 'Richtige Antwort',
   yourAnswer: 'Deine Antwort',
   answers: 'Antworten',
+  more: { choices: 'Weitere Antworten', lines: 'Weitere Zeilen' },
   retry: 'Erneut versuchen',
   copyDetails: 'Details kopieren',
 };

@@ -13,6 +13,7 @@ export const english = {
   rightAnswer: 'Correct answer',
   yourAnswer: 'Your answer',
   answers: 'Answers',
+  more: { choices: 'More choices', lines: 'More lines' },
   retry: 'Retry',
   copyDetails: 'Copy details',
 };

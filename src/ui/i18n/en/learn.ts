@@ -17,7 +17,7 @@ export const english = {
     menu: 'Lesson options',
     place: (place: number, count: number) => `Lesson ${place} of ${count}`,
     deeper: 'Advanced lesson',
-    objectives: 'You’ll learn to',
+    objectives: 'What you’ll learn',
     preparing: 'The lesson’s cluster is starting. You can begin reading.',
     replaying: (step: number, count: number) => `Restoring your progress: replaying step ${step} of ${count}…`,
     failed: (reason: string) => `The lesson’s cluster couldn’t start: ${reason}`,

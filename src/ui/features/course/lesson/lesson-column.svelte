@@ -103,9 +103,9 @@
     {/if}
     {#key at}
       <div lang={textLanguage(lesson)} data-step={at + 1} data-open={view.isOpen} data-passed={view.isPassed}>
-        {#if at === 0 && layout.isShort && lesson.introduction.length + lesson.objectives.length > 0}
+        {#if at === 0 && layout.isShort && lesson.introduction.length > 0}
           <details class="lesson-more lesson-about"><summary>{texts.lesson.introduction}</summary><LessonIntro {lesson} /></details>
-        {:else if at === 0}<LessonIntro {lesson} />{/if}
+        {:else if at === 0}<LessonIntro {lesson} foldsObjectives />{/if}
         <h3 class="lesson-title" tabindex="-1" data-pane-focus {@attach focusHeading}>{step?.title ?? texts.end.title}</h3>
         {#if step}{#key now.restores}<LessonStep {step} {scene} />{/key}{/if}
         {#if view.isAtEnd && !view.hasSummary}

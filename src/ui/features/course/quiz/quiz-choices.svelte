@@ -2,6 +2,7 @@
 <script lang="ts">
   import Marked from '../../../i18n/marked.svelte';
   import ChoiceCards from '../../../components/choice-cards.svelte';
+  import MoreCue from '../../../components/more-cue.svelte';
 
   interface Props {
     ask: string;
@@ -19,6 +20,7 @@
   <ChoiceCards choices={choices.map(([id, text]) => ({ id, text }))} chosen={choice} {answer} onChoose={(id) => (choice = id)}>
     {#snippet children({ text })}<Marked {text} />{/snippet}
   </ChoiceCards>
+  <MoreCue of="choices" />
 </fieldset>
 
 <style>

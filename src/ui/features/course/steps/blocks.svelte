@@ -2,6 +2,7 @@
 <script lang="ts">
   import { lineText, type Block } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
+  import MoreCue from '../../../components/more-cue.svelte';
   import Command from './command.svelte';
   import Line from './line.svelte';
   import ManifestButton from './manifest-button.svelte';
@@ -56,14 +57,14 @@
         </table>
       </div>
     {:else if block.kind === 'commands' && paper}
-      <pre class="lesson-code">{paper.text(block.text, at)}</pre>
+      <pre class="lesson-code">{paper.text(block.text, at)}<MoreCue of="lines" /></pre>
       {#if paper.isKey()}<MarkNotes {block} {at} />{/if}
     {:else if block.kind === 'commands'}
       <Command {block} {at} />
     {:else if block.kind === 'sample' && block.shownAs}
       {@render text(block.shownAs)}
     {:else if block.kind === 'sample'}
-      <pre class="lesson-code">{block.text}</pre>
+      <pre class="lesson-code">{block.text}<MoreCue of="lines" /></pre>
       {#if block.fileName && hasCluster}<ManifestButton name={block.fileName} text={block.text} />{/if}
     {/if}
   {/each}

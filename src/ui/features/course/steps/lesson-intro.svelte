@@ -1,35 +1,34 @@
-<!-- A lesson's introduction and objectives, above its first step and in print. -->
+<!-- A lesson's objectives and introduction, above its first step and in print. -->
 <script lang="ts">
   import type { Lesson } from '#lessons';
   import { learnTexts } from '../../../i18n/en/learn.ts';
   import Blocks from './blocks.svelte';
   import Line from './line.svelte';
 
-  const { lesson }: { lesson: Lesson } = $props();
+  /** Folded objectives leave room for the first question. */
+  const { lesson, foldsObjectives = false }: { lesson: Lesson; foldsObjectives?: boolean } = $props();
 </script>
 
-{#if lesson.introduction.length + lesson.objectives.length > 0}
-  <div class="intro well" data-intro>
-    <Blocks blocks={lesson.introduction} at={0} />
-    {#if lesson.objectives.length > 0}
-      <h3>{learnTexts().lesson.objectives}</h3>
+<div class="intro" data-intro>
+  {#if lesson.objectives.length > 0}
+    <details class="lesson-more" class:lesson-about={foldsObjectives} open={!foldsObjectives}>
+      <summary>{learnTexts().lesson.objectives}</summary>
       <ul>
         {#each lesson.objectives as parts, index (index)}<li><Line {parts} at={0} /></li>{/each}
       </ul>
-    {/if}
-  </div>
-{/if}
+    </details>
+  {/if}
+  {#if lesson.introduction.length > 0}<div class="well"><Blocks blocks={lesson.introduction} at={0} /></div>{/if}
+</div>
 
 <style>
   .intro {
     --text-read: var(--text);
+  }
+  .well {
     display: flow-root;
     margin-bottom: var(--s3);
     padding: 0 var(--s3);
-  }
-  .intro h3 {
-    margin-top: var(--s2);
-    font-size: inherit;
   }
   ul {
     margin: 0 0 var(--s2);

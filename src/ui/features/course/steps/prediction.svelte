@@ -4,6 +4,7 @@
   import type { Answer, Guess, Step } from '#lessons';
   import { getViews } from '../../../state/context.ts';
   import { learnTexts } from '../../../i18n/en/learn.ts';
+  import MoreCue from '../../../components/more-cue.svelte';
   import GuessChoices from './guess-choices.svelte';
   import GuessField from './guess-field.svelte';
   import { getLesson } from './lesson-view.svelte.ts';
@@ -64,7 +65,12 @@
     <legend class="ask" class:visually-hidden={guess.ask.length === 0}
       ><span class="fine-print kind">{view.isPrediction ? texts.predict : label}</span> <Line parts={guess.ask} {at} /></legend
     >
-    {#if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} />{:else}<GuessField {label} {guess} {answer} {give} />{/if}
+    {#if 'choices' in guess}<GuessChoices {guess} {at} {answer} {give} /><MoreCue of="choices" />{:else}<GuessField
+        {label}
+        {guess}
+        {answer}
+        {give}
+      />{/if}
   </fieldset>
 {/if}
 

@@ -1,6 +1,7 @@
 <!-- A task's model solution and why it works, after an incident's timeline. Lines that would fix a failed check are highlighted. -->
 <script lang="ts">
   import { shownTimeline, solutionText, type Grade, type Task } from '#lessons';
+  import MoreCue from '../../../components/more-cue.svelte';
   import { practiceTexts } from '../../../i18n/en/practice.ts';
   import Blocks from '../steps/blocks.svelte';
   import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
@@ -35,7 +36,7 @@
 <h3 class:later={timeline} tabindex="-1" data-solution>{texts.solution}</h3>
 <pre class="lesson-code">{#each lines as { text, isMarked }, at (at)}<svelte:element this={isMarked ? 'mark' : 'span'}
       >{text}</svelte:element
-    >{/each}</pre>
+    >{/each}<MoreCue of="lines" /></pre>
 {#if lines.some(({ isMarked }) => isMarked)}<p class="fine-print">{texts.marked}</p>{/if}
 {#if !timeline}{@render why()}{/if}
 

@@ -45,7 +45,8 @@ describe('the lesson view', () => {
 
   test('takes a learner from the introduction to the summary', STORY, async () => {
     await step('begins with the objectives, and renders quotes, nested lists, rules and images', async () => {
-      await textOf(lesson.part('[data-intro]')).toMatch(/This is the introduction.*Try every part of the view/);
+      await lesson.part('[data-intro] summary').click();
+      await textOf(lesson.part('[data-intro]')).toMatch(/Try every part of the view.*This is the introduction/);
       await textOf(lesson.part('blockquote, li li')).toBe('A quote A nested item');
       expect(await lesson.part('hr').count()).toBe(1);
       await expect.poll(() => lesson.part('img[alt="A dot"]').evaluate((image: HTMLImageElement) => image.naturalWidth)).toBe(1);
