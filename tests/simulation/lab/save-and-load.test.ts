@@ -1,6 +1,7 @@
 /** A saved cluster goes on in another lab, whose clock is behind and whose machines are others. */
 import { expect, test } from 'vitest';
 import { simulatedLab } from '../simulated-lab.ts';
+import { resumedCluster } from '../student.ts';
 
 test('objects, and files that a full disk never took, arrive in another lab', async () => {
   const first = await simulatedLab('saved', { workers: 1, seed: 7 });
@@ -18,3 +19,15 @@ test('objects, and files that a full disk never took, arrive in another lab', as
   );
   expect(Number((await second.run('date +%s')).stdout) * 1_000).toBeGreaterThan(first.lab.time.now);
 }, 120_000);
+
+test('a machine that was off when its cluster was saved is off after loading', async () => {
+  const { lab, settle, powerOff, powerOn } = await resumedCluster('saved while off', { workers: 1 });
+  await powerOff('worker-1');
+  const file = await lab.save();
+  await powerOn('worker-1');
+  await lab.time.setRate(0);
+  await lab.load(file);
+  await settle(lab.ready);
+  expect((await lab.machines.list()).filter(({ power }) => power === 'off').map(({ name }) => name)).toEqual(['worker-1']);
+  lab.close();
+});

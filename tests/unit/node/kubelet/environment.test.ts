@@ -53,6 +53,15 @@ describe('expansion of $(VAR)', () => {
 });
 
 describe('the environment of a container', () => {
+  it('lets env override envFrom, and a later variable an earlier one', async () => {
+    const env = [
+      { name: 'COLOR', value: 'red' },
+      { name: 'SHAPE', value: 'round' },
+      { name: 'SHAPE', value: 'square' },
+    ];
+    expect(await make({ envFrom: [{ configMapRef: { name: 'settings' } }], env })).toEqual({ COLOR: 'red', SIZE: 'big', SHAPE: 'square' });
+  });
+
   it('takes values, fields, resources, ConfigMaps and Secrets in order', async () => {
     expect(
       await make({
