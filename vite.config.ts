@@ -24,7 +24,7 @@ import { PROJECTS } from './scripts/testing/selection.mjs';
 import { workersInOneBuild } from './scripts/workers.mjs';
 
 /** Test files share their modules, which hold no state. Loading them again for each file would triple the unit tests' time. */
-const IN_NODE = { environment: 'node', isolate: false, execArgv: STARTUP_FLAGS } as const;
+const IN_NODE = { environment: 'node', isolate: false, execArgv: STARTUP_FLAGS, setupFiles: 'tests/cpu-time.ts' } as const;
 
 /** These only catch a test that hangs, even on a slow and busy computer. */
 const LONG_TIMEOUTS = { testTimeout: 360_000, hookTimeout: 360_000 } as const;
@@ -33,7 +33,7 @@ const filesOf = (name: keyof typeof PROJECTS): string[] => PROJECTS[name].map((f
 
 /** Short files that run long. Vitest begins with the largest, and would leave one of these running alone at the end. */
 const LONG =
-  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|marks-in-view|random-user|package|build-single|failover|old-data|terminal-journey|links-and-hosting)\.test\.ts$/;
+  /\/((lessons|practice)\/[\w-]+|seeds|scenarios|recipes|every-step|random-user|package|build-single|failover|old-data|terminal-journey|links-and-hosting)\.test\.ts$/;
 
 class LongFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

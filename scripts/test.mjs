@@ -6,9 +6,10 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { CORES } from './testing/cores.mjs';
 import { CHROMIUM, installMissing, resultOfMissing } from './testing/programs.mjs';
-import { countsOf, durationText, indented, sumOf, summaryOf } from './testing/results.mjs';
+import { countsOf, cpuReport, durationText, indented, sumOf, summaryOf } from './testing/results.mjs';
 import { RESULTS_FOLDER, StepRun } from './testing/run-step.mjs';
-import { chooseSteps } from './testing/steps.mjs';
+import { readSample } from './testing/sample.mjs';
+import { chooseSteps, FORMER_STEPS } from './testing/steps.mjs';
 
 /** @import { Result } from './testing/results.mjs' */
 /** @import { Step } from './testing/steps.mjs' */
@@ -21,18 +22,21 @@ A file or folder in src stands for its tests.
   -t PATTERN    Runs only the tests whose names match.
   --only A,B    Runs only these steps.
   --quick       Runs the steps of npm run test:quick.
-  --full        Runs every fixed case.
-  --long        Runs many more seeds, and more checks of every lesson.
-  --all         Runs --full, --long and the benchmarks.
+  --full        Runs every test file.
+  --long        Runs --full with SAMPLE=all, many more seeds, and earlier releases' builds.
+  --all         Runs --long and the benchmarks.
   --shard 2/4   Runs one part of the selection.
-  --continue    Adds to the last plain npm test, without repeating its steps.`;
+  --continue    Adds to the last plain npm test, without repeating its steps.
+
+The environment variable SAMPLE chooses the sampled cases. It's a number, by default
+that of the commit, or "all", which is the default with -t, --long and --all.`;
 
 const LAST_RUN = join(RESULTS_FOLDER, 'last-run.json');
 const { isTTY } = process.stdout;
 const ERASE_LINE = isTTY ? '\r\x1b[K' : '';
 const isCI = !['', '0', 'false'].includes(process.env['CI'] ?? '');
 
-/** @returns {{ steps: Step[], namePattern?: string, results: Record<string, Result>, earlierSeconds: number }} */
+/** @returns {{ steps: Step[], namePattern?: string, sample: number | 'all', results: Record<string, Result>, earlierSeconds: number }} */
 function readOptions() {
   const [flag, text] = /** @type {const} */ ([{ type: 'boolean' }, { type: 'string' }]);
   const options = { only: text, shard: text, t: text, quick: flag, full: flag, long: flag, all: flag, continue: flag, list: flag };
@@ -49,14 +53,17 @@ function readOptions() {
       console.log(steps.flatMap(({ files = [] }) => files).join('\n'));
       process.exit(0);
     }
-    return { steps, namePattern: values.t, results, earlierSeconds: seconds };
+    const takesAll = values.t || values.long || values.all || values.only?.split(',').some((name) => name in FORMER_STEPS);
+    const sample = readSample(process.env['SAMPLE'] || (takesAll ? 'all' : undefined));
+    return { steps, namePattern: values.t, sample, results, earlierSeconds: seconds };
   } catch (error) {
     console.error(`${/** @type {Error} */ (error).message}\n\n${USAGE}`);
     process.exit(2);
   }
 }
 
-const { steps, namePattern, results, earlierSeconds } = readOptions();
+const { steps, namePattern, sample, results, earlierSeconds } = readOptions();
+process.env['SAMPLE'] = String(sample);
 mkdirSync(RESULTS_FOLDER, { recursive: true });
 // tests/simulation/student.ts keeps its prepared clusters here. The next run may have other sources.
 const clusters = (process.env['SHARED_CLUSTERS'] = mkdtempSync(join(tmpdir(), 'tabernetes-clusters-')));
@@ -83,7 +90,7 @@ async function runStep(step) {
   const hasFailed = result.failed.length > 0;
   const verdict = isSkipped ? 'skip' : hasFailed ? 'FAIL' : 'ok  ';
   console.log(`${ERASE_LINE}${verdict} ${step.name}: ${countsOf(result)} (${durationText(process.uptime() - started)})`);
-  if (run.slowFiles.length > 0) console.log(indented(run.slowFiles.join('\n')));
+  if (!isSkipped && existsSync(run.cpuLog)) console.log(indented(cpuReport(readFileSync(run.cpuLog, 'utf8'))));
   if (hasFailed || step.showsOutput) console.log(indented(run.output.replace(/^ +✓ .*\n/gm, '').trim()));
 }
 
@@ -104,7 +111,7 @@ function showProgress() {
   process.stdout.write(isTTY ? ERASE_LINE + line.slice(0, process.stdout.columns - 1) : `${line}\n`);
 }
 
-console.log(`Running ${steps.map(({ name }) => name).join(', ')}. The logs are in test-results.`);
+console.log(`Running ${steps.map(({ name }) => name).join(', ')} with SAMPLE=${sample}. The logs are in test-results.`);
 const progress = setInterval(showProgress, isTTY ? 1_000 : 20_000);
 for (const suite of new Set(steps.map((step) => step.suite))) {
   const queue = steps.filter((step) => step.suite === suite && !step.runsAlone);
@@ -119,5 +126,5 @@ if (namePattern !== undefined && !hasRunTest && total.failed.length + total.skip
   total.failed.push({ name: `-t ${namePattern}`, message: 'No test has such a name.', command: 'npm test -- FILE' });
 const seconds = earlierSeconds + process.uptime();
 if (process.argv.length === 2) writeFileSync(LAST_RUN, JSON.stringify({ results, seconds }));
-console.log(`\n${summaryOf(total, seconds)}`);
+console.log(`\n${summaryOf(total, seconds, sample)}`);
 process.exitCode = total.failed.length === 0 ? 0 : 1;

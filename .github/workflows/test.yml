@@ -1,4 +1,4 @@
-# Runs the full suite in shards on Debian, and the README's test command on Windows and macOS.
+# Runs the full suite in shards on Debian, and the README's test command on Windows and macOS. Once a week, it's the long run.
 name: Test
 
 on:
@@ -6,12 +6,14 @@ on:
     branches: [main]
   pull_request:
   workflow_dispatch:
+  schedule:
+    - cron: '17 2 * * 0'
 
 permissions:
   contents: read
 
 concurrency:
-  group: test-${{ github.ref }}
+  group: test-${{ github.event_name }}-${{ github.ref }}
   cancel-in-progress: true
 
 jobs:
@@ -21,7 +23,7 @@ jobs:
     container:
       image: node:20-bookworm
       options: --init --shm-size=2g
-    timeout-minutes: 45
+    timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 45 }}
     strategy:
       fail-fast: false
       matrix:
@@ -30,10 +32,12 @@ jobs:
       - uses: actions/checkout@v7
         with:
           persist-credentials: false
+          # The number of commits chooses the sample, and the long run builds earlier releases.
+          fetch-depth: 0
       # The checkout and the home directory belong to another user, which git and Firefox refuse.
       - run: chown -R root . "$HOME"
       - run: npm ci
-      - run: npm run test:full -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
+      - run: npm run ${{ github.event_name == 'schedule' && 'test:long' || 'test:full' }} -- --shard ${{ matrix.shard }}/${{ strategy.job-total }}
 
   test:
     runs-on: ${{ matrix.system }}

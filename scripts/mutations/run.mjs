@@ -65,7 +65,7 @@ function runVitest(args, env, limitMs) {
     env: {
       ...process.env,
       NO_COLOR: '1',
-      SAMPLED: '1',
+      SAMPLE: '0',
       COMPILED_SOURCES: sources,
       SHARED_CLUSTERS: mkdtempSync(join(work, 'clusters-')),
       ...env,

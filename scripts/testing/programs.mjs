@@ -30,6 +30,12 @@ export const FULL_SUITE_PROGRAMS = [
     find: () => process.env['CHROME_PATH'] || findHeadlessShell(),
     packages: ['chromium-headless-shell'],
   },
+  // A bare Debian has none of the page's fonts. Its fallback is much wider than what any phone shows.
+  {
+    name: 'the font Noto Sans',
+    find: () => spawnSync('fc-list', ['-q', 'Noto Sans']).status === 0,
+    packages: ['fonts-noto-core', 'fontconfig'],
+  },
   { name: 'Firefox', find: findFirefox, packages: ['firefox-esr'], advice: 'install Firefox, or set FIREFOX_PATH' },
   { name: 'WebKitGTK', find: findWebKit, packages: ['webkit2gtk-driver', 'xvfb'], advice: 'install webkit2gtk-driver and xvfb on Linux' },
   { name: 'Python', find: () => canRun('python3'), packages: ['python3'], advice: 'put python3 on the PATH' },

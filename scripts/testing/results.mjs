@@ -16,7 +16,7 @@ export const NOTHING = { passed: 0, failed: [], skipped: [] };
 /** Only so many failures come with their message. All of them are named. */
 const EXPLAINED_FAILURES = 20;
 
-const SLOW_FILE_MS = 45_000;
+const COSTLY_FILES_SHOWN = 8;
 
 /** @type {(file: string) => string} */
 const shortPath = (file) => relative(root, file).replaceAll('\\', '/');
@@ -76,23 +76,27 @@ export const countsOf = ({ passed, failed, skipped }) =>
 export const durationText = (seconds) => `${seconds < 60 ? '' : `${Math.floor(seconds / 60)} min `}${Math.floor(seconds % 60)} s`;
 
 /**
- * Lists the slowest first. Vitest measures from a file's first test to its last.
+ * Sums up the log of tests/cpu-time.ts, and names the files that cost the most.
  *
- * @type {(files: { name: string, startTime: number, endTime: number }[]) => string[]}
+ * @type {(log: string) => string}
  */
-export const slowFilesOf = (files) =>
-  files
-    .map(({ name, startTime, endTime }) => ({ name, ms: endTime - startTime }))
-    .filter(({ ms }) => ms >= SLOW_FILE_MS)
-    .sort((one, other) => other.ms - one.ms)
-    .map(({ name, ms }) => `${shortPath(name)} took ${durationText(ms / 1_000)}`);
+export function cpuReport(log) {
+  const files = [...log.matchAll(/(.*)\t(.*)/g)].map(([, seconds, path]) => ({ path, seconds: Number(seconds) }));
+  const costly = files.toSorted((one, other) => other.seconds - one.seconds).slice(0, COSTLY_FILES_SHOWN);
+  const total = files.reduce((sum, { seconds }) => sum + seconds, 0);
+  return [`CPU time: ${durationText(total)}`, ...costly.map(({ path, seconds }) => `${seconds.toFixed().padStart(5)} s  ${path}`)].join(
+    '\n',
+  );
+}
 
-/** @type {(total: Required<Result>, seconds: number) => string} */
-export function summaryOf(total, seconds) {
+/** @type {(total: Required<Result>, seconds: number, sample: number | 'all') => string} */
+export function summaryOf(total, seconds, sample) {
   const failures = total.failed.map(({ name, message, command }, at) => {
     const excerpt = at < EXPLAINED_FAILURES ? `${message.split('\n').slice(0, 8).join('\n').slice(0, 1500)}\n` : '';
-    return `FAIL ${name}\n${indented(`${excerpt}Repeat it with: ${command}`)}`;
+    return `FAIL ${name}\n${indented(`${excerpt}Repeat it with: SAMPLE=${sample} ${command}`)}`;
   });
   const skipped = total.skipped.length > 0 ? [`Skipped:\n${indented(total.skipped.join('\n'))}`] : [];
-  return [...skipped, ...total.advice, ...failures, `Total time: ${durationText(seconds)}\n${countsOf(total)}`].join('\n\n');
+  return [...skipped, ...total.advice, ...failures, `Total time: ${durationText(seconds)}, with SAMPLE=${sample}\n${countsOf(total)}`].join(
+    '\n\n',
+  );
 }

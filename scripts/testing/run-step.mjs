@@ -5,19 +5,18 @@ import { appendFileSync, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { STARTUP_FLAGS } from '../engine-flags.mjs';
 import { root } from '../paths.mjs';
-import { NOTHING, resultOfReport, slowFilesOf } from './results.mjs';
+import { NOTHING, resultOfReport } from './results.mjs';
 
 /** @import { Result } from './results.mjs' */
 /** @import { Step } from './steps.mjs' */
 
 export const RESULTS_FOLDER = join(root, 'test-results');
-const DEADLINE_MINUTES = 75;
+/** It only ends a step that hangs, so it counts from the step's last output. */
+const SILENT_MINUTES_MAX = 75;
 const FINISHED_FILE = /^ [✓❯↓] \|/gm;
 
 export class StepRun {
   output = '';
-  /** @type {string[]} */
-  slowFiles = [];
 
   /**
    * @param {Step} step
@@ -28,6 +27,7 @@ export class StepRun {
     this.namePattern = namePattern;
     this.command = `npm test -- --only ${step.name}`;
     this.log = join(RESULTS_FOLDER, `${step.name}.log`);
+    this.cpuLog = join(RESULTS_FOLDER, `${step.name}.cpu.tsv`);
   }
 
   /** @returns {string} */
@@ -39,7 +39,7 @@ export class StepRun {
   /** @returns {Promise<Result>} */
   async run() {
     const { commands, deletes } = this.step;
-    rmSync(this.log, { force: true });
+    for (const log of [this.log, this.cpuLog]) rmSync(log, { force: true });
     if (deletes) rmSync(join(root, deletes), { recursive: true, force: true });
     if (!commands) return this.#vitest();
     for (const args of commands()) if (!(await this.#node(args))) return { ...NOTHING, failed: [this.#failure(this.output.trim())] };
@@ -56,7 +56,7 @@ export class StepRun {
 
   /** @returns {Promise<Result>} */
   async #vitest() {
-    const { name, project, files = [], env } = this.step;
+    const { name, project, files = [] } = this.step;
     const file = join(RESULTS_FOLDER, `${name}.json`);
     rmSync(file, { force: true });
     const hasSucceeded = await this.#node([
@@ -66,13 +66,11 @@ export class StepRun {
       ...(this.namePattern === undefined ? [] : ['-t', this.namePattern]),
     ]);
     const report = existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : undefined;
-    this.slowFiles = slowFilesOf(report?.testResults ?? []);
     const reason = this.output.split(/⎯+ (?:Unhandled|Uncaught|Startup) \w+ ⎯+/).at(-1) ?? '';
     const { passed, failed, skipped } = resultOfReport(report, hasSucceeded, this.#failure(reason.trim()));
     return {
       passed,
-      // The file alone would run without the step's variables.
-      failed: env ? failed.map((failure) => ({ ...failure, command: this.command })) : failed,
+      failed,
       // Vitest reports the tests with other names as skipped.
       skipped: this.namePattern === undefined ? skipped : [],
     };
@@ -83,8 +81,7 @@ export class StepRun {
    * @returns {Promise<boolean>} Whether the program has succeeded.
    */
   #node(args) {
-    const { workers, isSampled } = this.step;
-    const env = { VITEST_MAX_WORKERS: workers?.toString(), ...process.env, NO_COLOR: '1', SAMPLED: isSampled ? '1' : '', ...this.step.env };
+    const env = { VITEST_MAX_WORKERS: this.step.workers?.toString(), ...process.env, NO_COLOR: '1', CPU_LOG: this.cpuLog };
     const child = spawn(process.execPath, [...STARTUP_FLAGS, ...args], { cwd: root, env });
     /** @type {(text: string) => void} */
     const collect = (text) => {
@@ -94,9 +91,10 @@ export class StepRun {
     for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', collect);
     return new Promise((resolve, reject) => {
       const deadline = setTimeout(() => {
-        this.output = `The step was stopped after ${DEADLINE_MINUTES} minutes.\n${this.output}`;
+        this.output = `The step was stopped after ${SILENT_MINUTES_MAX} minutes without output.\n${this.output}`;
         child.kill('SIGKILL');
-      }, DEADLINE_MINUTES * 60_000).unref();
+      }, SILENT_MINUTES_MAX * 60_000).unref();
+      child.stdout.on('data', () => deadline.refresh());
       child.on('error', reject).on('close', (code) => {
         clearTimeout(deadline);
         resolve(code === 0);

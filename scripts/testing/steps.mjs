@@ -6,7 +6,7 @@ import { changedFiles } from '../changed-files.mjs';
 import { root } from '../paths.mjs';
 import { CORES } from './cores.mjs';
 import { CHROMIUM, FULL_SUITE_PROGRAMS } from './programs.mjs';
-import { END_TO_END, EVERY_LESSON, filesIn, JOURNEY, PROJECTS, REAL_TIME, SEEDED, SMOKE } from './selection.mjs';
+import { filesIn, JOURNEY, PROJECTS, REAL_TIME, SMOKE } from './selection.mjs';
 import { testsOf } from './tests-of.mjs';
 
 /**
@@ -14,15 +14,13 @@ import { testsOf } from './tests-of.mjs';
  *
  * @typedef {object} Step
  * @property {string} name
- * @property {'test' | 'full' | 'long' | 'bench' | 'quick'} suite
+ * @property {'test' | 'full' | 'long' | 'bench'} suite
  * @property {() => string[][]} [commands] Each is a list of Node's arguments.
  * @property {keyof typeof PROJECTS} [project]
  * @property {string[]} [files]
  * @property {string} [partOf] `--only` with that name selects this step too.
  * @property {import('./programs.mjs').Program[]} [needs]
- * @property {Record<string, string>} [env]
  * @property {string} [deletes] This folder is deleted first.
- * @property {boolean} [isSampled] Its generators run only a few of their cases.
  * @property {number} [workers] How many files run at once, if not the project's number.
  * @property {boolean} [runsAlone]
  * @property {boolean} [showsOutput]
@@ -37,7 +35,18 @@ const SVELTE = ['node_modules/svelte-check/bin/svelte-check', '--tsconfig', 'con
 /** Above this number, the command line could get too long for Windows, so the whole tree is checked. */
 const MAX_CHANGED_FILES = 200;
 const LONG_SEEDS = { etcd: 20_000, stacked: 120, external: 120 };
-const QUICK = ['types', 'svelte', 'changed', 'tidy', 'vectors', 'node'];
+const QUICK = ['types', 'svelte', 'changed', 'tidy', 'vectors', 'node', 'smoke'];
+
+/** @type {Record<string, string>} Release 0.4.0 had these steps. Each is now part of another, and ran all of its cases. */
+export const FORMER_STEPS = {
+  'end-to-end': 'smoke',
+  lessons: 'simulation',
+  seeds: 'simulation',
+  'node-seeds': 'node',
+  'raft-seeds': 'node',
+  'page-seeds': 'page',
+  'page-lessons': 'page',
+};
 
 /** @type {(...tools: string[][]) => string[][]} */
 function checkChangedFiles(...tools) {
@@ -62,21 +71,19 @@ const STEPS = [
   { name: 'promises', suite: 'test', commands: () => [[...TYPED_LINT, '--ignore-pattern', 'src/ui', 'src']] },
   // A file's format and lint findings depend on no other file, and checking them all takes minutes.
   { name: 'changed', suite: 'test', commands: () => checkChangedFiles(FORMAT, LINT) },
-  { name: 'end-to-end', suite: 'quick', project: 'simulation', files: END_TO_END },
   { name: 'journey', suite: 'test', project: 'page', files: JOURNEY, partOf: 'page', needs: [CHROMIUM] },
   { name: 'tidy', suite: 'test', project: 'node', files: ['tests/tidy.test.ts', ...filesIn('gates')], partOf: 'node' },
   { name: 'vectors', suite: 'test', ...restOf('vectors') },
-  { name: 'node', suite: 'test', project: 'node', files: filesIn('unit'), isSampled: true },
-  { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation', isSampled: true },
+  { name: 'node', suite: 'test', project: 'node', files: filesIn('unit') },
+  { name: 'smoke', suite: 'test', project: 'simulation', files: SMOKE, partOf: 'simulation' },
   { name: 'lint', suite: 'full', commands: () => [[...LINT, '.']] },
   { name: 'format', suite: 'full', commands: () => [[...FORMAT, '.']] },
-  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE), isSampled: true },
+  { name: 'simulation', suite: 'full', ...restOf('simulation', ...SMOKE) },
   {
     name: 'page',
     suite: 'full',
     ...restOf('page', ...JOURNEY, ...REAL_TIME),
     needs: FULL_SUITE_PROGRAMS,
-    isSampled: true,
     // A simulation needs a third more CPU time while browsers keep interrupting it.
     runsAlone: true,
     // Page tests often wait, so two of them wouldn't keep two cores busy.
@@ -97,12 +104,6 @@ const STEPS = [
         `${seeds}`,
       ]),
   },
-  { name: 'lessons', suite: 'long', project: 'simulation', files: EVERY_LESSON.simulation, env: { EVERY_LESSON: '1' } },
-  { name: 'seeds', suite: 'long', project: 'simulation', files: SEEDED.simulation },
-  { name: 'node-seeds', suite: 'long', project: 'node', files: SEEDED.node },
-  { name: 'raft-seeds', suite: 'long', project: 'node', files: SEEDED.raft, env: { RAFT_SEEDS: '2000' } },
-  { name: 'page-seeds', suite: 'long', project: 'page', files: SEEDED.page, needs: [CHROMIUM] },
-  { name: 'page-lessons', suite: 'long', project: 'page', files: EVERY_LESSON.page, env: { DEEPER: '1' }, needs: [CHROMIUM] },
   {
     name: 'older-builds',
     suite: 'long',
@@ -137,7 +138,6 @@ function stepsWithFiles(paths) {
   });
   return stepsOf('test', 'full').map((step) => ({
     ...step,
-    isSampled: false,
     files: step.files?.filter((file) => wanted.includes(file)) ?? [],
   }));
 }
@@ -164,10 +164,10 @@ function shardOf(steps, shard) {
  */
 export function chooseSteps({ only, quick, full, long, all, shard = '1/1' }, paths = []) {
   const choices = [
-    only !== undefined && namedSteps(only.split(',')),
+    only !== undefined && namedSteps(only.split(',').map((name) => FORMER_STEPS[name] ?? name)),
     paths.length > 0 && stepsWithFiles(paths),
-    quick && STEPS.filter(({ name, suite }) => suite === 'quick' || QUICK.includes(name)),
-    long && stepsOf('long'),
+    quick && namedSteps(QUICK),
+    long && stepsOf('test', 'full', 'long'),
   ].filter((choice) => Array.isArray(choice));
   if (choices.length > 1) throw new Error('Give only one of --only, --quick, --long and a list of files.');
   if ((quick || long) && (full || all)) throw new Error("--quick and --long can't be combined with --full or --all.");

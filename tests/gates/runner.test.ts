@@ -1,9 +1,8 @@
 /** The test runner runs every file once, and whatever goes wrong reaches its last lines. */
-import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { installMissing, resultOfMissing } from '../../scripts/testing/programs.mjs';
-import { countsOf, resultOfReport, slowFilesOf, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
+import { countsOf, cpuReport, resultOfReport, sumOf, summaryOf } from '../../scripts/testing/results.mjs';
 import { StepRun } from '../../scripts/testing/run-step.mjs';
 import { filesIn } from '../../scripts/testing/selection.mjs';
 import { chooseSteps } from '../../scripts/testing/steps.mjs';
@@ -20,11 +19,9 @@ describe('the selection', () => {
     expect(new Set(shards.flatMap((shard) => namesOf(shard)))).toEqual(new Set(namesOf({ full: true })));
   });
 
-  test('samples generated cases, except in named files and in the long run, which has every file that samples', () => {
-    const isSampled = (...choice: Choice) => chooseSteps(...choice).some((step) => step.isSampled);
-    expect([isSampled({ full: true }), isSampled({ long: true }), isSampled({}, ['tests/lessons'])]).toEqual([true, false, false]);
-    const sampling = filesIn('.').filter((file) => /^import .*\b(isSampled|isInSample)\b/m.test(readFileSync(file, 'utf8')));
-    expect(filesOf({ long: true })).toEqual(expect.arrayContaining(sampling));
+  test('of the long run has every test file, and its former steps still work', () => {
+    expect(filesOf({ long: true }).sort()).toEqual(filesIn('.'));
+    expect(filesOf({ only: 'lessons' })).toEqual(expect.arrayContaining(filesIn('lessons')));
   });
 
   test('of npm test needs one browser', () => {
@@ -62,9 +59,8 @@ describe('a report', () => {
     expect(countsOf({ ...result, skipped: [] })).toBe('1 passed, 0 failed');
   });
 
-  test('names its slow files, the slowest first', () => {
-    const files = [50, 2, 70].map((seconds) => ({ name: resolve(`${seconds}.ts`), startTime: 0, endTime: seconds * 1_000 }));
-    expect(slowFilesOf(files)).toEqual(['70.ts took 1 min 10 s', '50.ts took 50 s']);
+  test('has the CPU time of its files, the most costly first', () => {
+    expect(cpuReport('9.6\ta.ts\n70.5\tb.ts\n')).toBe('CPU time: 1 min 20 s\n   71 s  b.ts\n   10 s  a.ts');
   });
 
   test('is a failure if it was never written, or if Vitest failed outside of any test', () => {
@@ -74,18 +70,18 @@ describe('a report', () => {
 
   test('ends with each failed test or file, and the command that repeats it', () => {
     const testResults = [file('tests/lessons/a.ts', 'failed', 'passed', 'failed'), file('b.ts', 'failed', 'skipped')];
-    expect(summaryOf(sumOf([resultOfReport({ testResults }, false, crash)]), 61)).toBe(`Skipped:
+    expect(summaryOf(sumOf([resultOfReport({ testResults }, false, crash)]), 61, 7)).toBe(`Skipped:
     b.ts > a-pod > boots
 
 FAIL tests/lessons/a.ts > a-pod > boots
     no answer
-    Repeat it with: npm test -- tests/lessons/a.ts -t a-pod
+    Repeat it with: SAMPLE=7 npm test -- tests/lessons/a.ts -t a-pod
 
 FAIL b.ts
     no such module
-    Repeat it with: npm test -- b.ts
+    Repeat it with: SAMPLE=7 npm test -- b.ts
 
-Total time: 1 min 1 s
+Total time: 1 min 1 s, with SAMPLE=7
 1 passed, 2 failed, 1 skipped`);
   });
 });

@@ -1,14 +1,15 @@
-/** The other tests play lessons on clusters that are a day old. `EVERY_LESSON=1` plays each one on a new and on an old cluster too. */
+/** The other tests play lessons on clusters that are a day old. This plays them on a new and on an old one. */
 // @covers src/lessons
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
+import { sampleOf } from '../sample.ts';
 import { beginLesson, failOnFinding, closeLearner } from './player.ts';
 import { playThrough } from '../../src/authoring/check/lessons/lesson-trials.ts';
 
 /** The certificates of the prepared clusters have expired by then. */
 const YEARS_LATER_MS = Date.UTC(2028, 2, 1);
 
-const ids = process.env['EVERY_LESSON'] ? (await lessonHeads()).map(({ id }) => id) : ['who-is-who'];
+const ids = sampleOf(await lessonHeads()).map(({ id }) => id);
 
 /** Resolves to the age of the cluster that the lesson got. Its setup may reset Kubernetes, so the lab is asked. */
 async function play(lesson: Lesson, wallMs?: number): Promise<number> {

@@ -2,7 +2,7 @@
 // @covers src/lessons
 import { lessonOf, LessonSession } from '#lessons';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
-import { isSampled } from '../simulation/sample.ts';
+import { sampleOf } from '../sample.ts';
 import { resumedCluster, type Student } from '../simulation/student.ts';
 import { undoAfterTest } from '../simulation/undo.ts';
 
@@ -21,9 +21,6 @@ const QUIET_FAULTS = `expired-certificate ip-forward forward-drop bridge-netfilt
 
 const { cluster, variant } = (await lessonOf(ID))!;
 const { ids } = variant!;
-const components = await Promise.all(ids.map(async (_id, at) => (await lessonOf(ID, 'de', at))!.variant!.values['component']));
-/** The full suite plays the first fault of each component. */
-const playedIds = ids.filter((_id, at) => !isSampled || components.indexOf(components[at]) === at);
 let student: Student;
 
 beforeAll(async () => {
@@ -60,7 +57,7 @@ async function beginAt(id: string, step: number): Promise<LessonSession> {
 
 it('has as many faults as its text says', () => expect(ids).toHaveLength(40));
 
-it.for(playedIds)(`${ID}: %s shows, wants evidence and the right answers, and can be repaired`, async (id) => {
+it.for(sampleOf(ids, 4))(`${ID}: %s shows, wants evidence and the right answers, and can be repaired`, async (id) => {
   const session = await beginAt(id, 0);
   const value = (name: string): string => String(session.lesson.variant!.values[name]);
 

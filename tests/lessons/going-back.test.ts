@@ -1,9 +1,9 @@
-/** A session follows its cluster back to a snapshot, and forward again. `EVERY_LESSON=1` undoes each step of every lesson. */
+/** A session follows its cluster back to a snapshot, and forward again. */
 // @covers src/lessons
 // @covers src/lessons/engine/history.ts
 import { lessonHeads, lessonOf, readLesson, type Lesson } from '#lessons';
 import { expect, it, onTestFinished } from 'vitest';
-import { isSampled } from '../simulation/sample.ts';
+import { sampleOf } from '../sample.ts';
 import { beginLesson, closeLearner, passedChecks, type Learner } from './player.ts';
 
 /** Lab time in which a check that a restore has disturbed would tick. */
@@ -15,8 +15,7 @@ async function learnerIn(lesson: Lesson): Promise<Learner> {
   return learner;
 }
 
-const SAMPLE = isSampled ? ['kill-the-etcd-leader'] : ['kill-the-etcd-leader', 'lose-quorum', 'service-is-a-rule'];
-const ids = process.env['EVERY_LESSON'] ? (await lessonHeads()).map(({ id }) => id) : SAMPLE;
+const ids = sampleOf(await lessonHeads()).map(({ id }) => id);
 
 it.for(ids)('each step of %s can be undone, and then has to be passed again', async (id) => {
   const learner = await learnerIn((await lessonOf(id))!);

@@ -7,7 +7,7 @@ import { expect, it } from 'vitest';
 import { linesOf, tokensFrom } from '../../src/lessons/engine/coach/footprint.ts';
 import { intentOf } from '../../src/lessons/engine/coach/machines.ts';
 import { allSteps } from '../../src/lessons/engine/file/lesson.ts';
-import { isInSample } from '../simulation/sample.ts';
+import { isInSample, isSampled } from '../sample.ts';
 import { visit, type Visit } from './visit.ts';
 
 /** Lab time in which the coach must notice a mistake, and after which the learner interrupts a command. */
@@ -62,7 +62,7 @@ const MISTAKES: Readonly<Record<string, (learner: Visit, lesson: Lesson, at: num
 
 /** The steps take turns with the kinds of mistake. The long run makes every kind in every step. */
 const mistakesIn = ({ number }: Lesson, step: number): string[] =>
-  Object.keys(MISTAKES).filter((_, at, all) => process.env['EVERY_LESSON'] || at === (number + step) % all.length);
+  Object.keys(MISTAKES).filter((_, at, all) => !isSampled || at === (number + step) % all.length);
 
 const hasPassed = ({ state }: LessonSession, at: number): boolean => state.step > at || state.yourTurn === 'passed';
 

@@ -1,9 +1,10 @@
-/** `upgrade-a-cluster` was released as a patch upgrade on 1.33. Its attempts resume at one point here, and at more in the long run. */
+/** `upgrade-a-cluster` was released as a patch upgrade on 1.33. Its attempts still resume. */
 // @covers src/lessons
 import { expect, test } from 'vitest';
 import { commandsIn } from '#lessons';
 import type { AttemptHead } from '../../src/lessons/engine/attempts/attempt-store.ts';
 import released from '../unit/lessons/content/released-fingerprints.json';
+import { sampleOf } from '../sample.ts';
 import { FakeDevice } from './fake-device.ts';
 import { visit, type Visit } from './visit.ts';
 
@@ -55,9 +56,9 @@ const POINTS = [
   { passed: 3, begun: 2 },
   { passed: 3, begun: 5 },
   { passed: 4, begun: 0 },
-].slice(0, process.env['EVERY_LESSON'] ? undefined : 1);
+];
 
-test.each(POINTS)("today's text finishes an attempt after $passed steps and $begun commands", async ({ passed, begun }) => {
+test.each(sampleOf(POINTS))("today's text finishes an attempt after $passed steps and $begun commands", async ({ passed, begun }) => {
   const storage = new FakeDevice();
   await storeReleasedAttempt(storage, passed, begun);
   const tab = await visit({ storage, keepsAttempts: true }, undefined, false);

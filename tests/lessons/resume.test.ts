@@ -1,12 +1,12 @@
-/** A learner who reloads the page can pass a lesson. The full suite reloads twice in every 36th lesson, and the long run everywhere. */
+/** A learner who reloads the page can pass a lesson. A sample reloads twice in a lesson, and the long run in every step. */
 // @covers src/lessons
 import { expect, test } from 'vitest';
 import { lessonHeads } from '#lessons';
-import { isSampled } from '../simulation/sample.ts';
+import { isSampled, sampleOf } from '../sample.ts';
 import { FakeDevice } from './fake-device.ts';
 import { visit } from './visit.ts';
 
-const lessons = (await lessonHeads()).filter((_, at) => process.env['EVERY_LESSON'] || at % (isSampled ? 36 : 3) === 0);
+const lessons = sampleOf(await lessonHeads(), 32);
 
 test.each(lessons.map(({ id }) => id))('%s continues on its stored cluster', async (id) => {
   const device = { storage: new FakeDevice(), keepsAttempts: true };
@@ -29,7 +29,7 @@ test.each(lessons.map(({ id }) => id))('%s continues on its stored cluster', asy
 
   const { steps, yourTurn } = session().lesson;
   for (const at of steps.keys()) {
-    if (process.env['EVERY_LESSON'] || at === steps.length >> 1) await reload();
+    if (!isSampled || at === steps.length >> 1) await reload();
     await tab.settle(session().solve());
   }
   await tab.settle(session().beginYourTurn());

@@ -1,22 +1,26 @@
 /**
  * Mutates the commands of "Your turn". If a command succeeds and a check stays open, the lesson should name the wrong value or
- * what is missing. The full suite makes two slips in each Basics lesson, and `EVERY_LESSON=1` makes all. `SEED` chooses others.
+ * what is missing. A sample makes two slips in a lesson, and the long run all. `SEED` chooses others.
  */
 // @covers src/lessons
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { lessonHeads, lessonOf, type Lesson } from '#lessons';
 import { expect, onTestFinished, test } from 'vitest';
+import { isSampled, sampleOf } from '../sample.ts';
 import { typeCommand } from './mistakes.ts';
 import { mutationsOf, type Mutation } from './mutations.ts';
 import { visit, type Visit } from './visit.ts';
 
-const { SEED = 'suite', EVERY_LESSON } = process.env;
+const { SEED = 'suite' } = process.env;
 const SETTLE_MS = 40_000;
 
-interface Result {
-  readonly isNamed: boolean;
-  readonly report: string;
-}
+/** The slips that their lessons don't name yet. */
+const UNNAMED = [
+  'slow-disk, port: 2379 → 2378',
+  'build-a-cluster, flag:  --print-join-command → ',
+  'replace-an-etcd-member, flag:  --upload-certs → ',
+  'replace-an-etcd-member, flag:  --print-join-command → ',
+  'helm-and-kustomize, name: nginx → nnginx',
+];
 
 const sessionOf = ({ course }: Visit) => course().present!.session;
 const wordsOf = (text: string): string[] => text.toLowerCase().match(/[a-z]{2,}|\d+(?:\.\d+)*/g) ?? [];
@@ -80,8 +84,7 @@ async function tryFix(learner: Visit): Promise<void> {
   expect(['mismatch', 'deleted', advice.kind], JSON.stringify(advice)).not.toContain(session.state.advice?.kind);
 }
 
-async function slipIn({ id, steps, yourTurn }: Lesson): Promise<Result[]> {
-  const results: Result[] = [];
+async function slipIn({ id, steps, yourTurn }: Lesson): Promise<void> {
   const learner = await visit({ nowMs: 0 }, undefined, false);
   const { lab, settle, advance } = learner;
   onTestFinished(() => lab.close());
@@ -90,7 +93,7 @@ async function slipIn({ id, steps, yourTurn }: Lesson): Promise<Result[]> {
   await settle(lab.lessons.yourTurn());
   const lines = yourTurn!.solutions[0]!.map((action) => (action.do === 'run' ? (sessionOf(learner).textOf(action.line) ?? '') : ''));
   const isOpen = () => sessionOf(learner).state.yourTurn === 'open';
-  for (const mutation of mutationsOf(lines, SEED).slice(0, EVERY_LESSON ? Infinity : 2)) {
+  for (const mutation of mutationsOf(lines, SEED).slice(0, isSampled ? 2 : Infinity)) {
     await advance(3_000);
     expect(
       (await lab.lessons.state()).yourTurn!.checks.filter(({ found }) => found),
@@ -101,32 +104,17 @@ async function slipIn({ id, steps, yourTurn }: Lesson): Promise<Result[]> {
     if (hasSucceeded && isOpen()) {
       const { isNamed, shown } = judge(learner, mutation);
       const { kind, right, wrong } = mutation;
-      results.push({ isNamed, report: `${isNamed ? 'ok  ' : 'MISS'} ${id}, ${kind}: ${right} → ${wrong} ${JSON.stringify(shown)}` });
+      const slip = `${id}, ${kind}: ${right} → ${wrong}`;
+      expect.soft(isNamed, `${slip} ${JSON.stringify(shown)}`).toBe(!UNNAMED.includes(slip));
     }
     await tryFix(learner);
     await settle(lab.lessons.resetStep());
     expect(sessionOf(learner).state.advice).toBeUndefined();
   }
-  return results;
 }
 
-/** Each lesson is played once, by the first test that asks for its results. */
-const plays: (() => Promise<Result[]>)[] = [];
-for (const { id } of (await lessonHeads()).filter(({ part }) => EVERY_LESSON || part === 'basics')) {
+for (const { id } of sampleOf(await lessonHeads(), 12)) {
   const lesson = (await lessonOf(id))!;
   const lines = lesson.yourTurn?.solutions[0]!.map((action) => (action.do === 'run' ? action.line.join('') : '')) ?? [];
-  if (mutationsOf(lines, SEED).length === 0) continue;
-  let played: Promise<Result[]> | undefined;
-  const results = () => (played ??= slipIn(lesson));
-  plays.push(results);
-  test(`in ${id}, the coach's fixes work after a slip`, async () => void (await results()));
+  if (mutationsOf(lines, SEED).length > 0) test(`${id} names each slip, and the coach's fixes work`, () => slipIn(lesson));
 }
-
-test('at least 90 % of the slips are named', { timeout: plays.length * 120_000 }, async () => {
-  const results: Result[] = [];
-  for (const resultsOfLesson of plays) results.push(...(await resultsOfLesson()));
-  const report = results.map((each) => each.report).join('\n');
-  mkdirSync('test-results', { recursive: true });
-  writeFileSync('test-results/slips.txt', `${report}\n`);
-  expect(results.filter(({ isNamed }) => isNamed).length / results.length, 'see test-results/slips.txt').toBeGreaterThanOrEqual(0.9);
-});

@@ -29,18 +29,27 @@ const allPids = (): number[] =>
     .filter((name) => /^\d+$/.test(name))
     .map(Number);
 
+function withDescendants(pids: readonly number[]): number[] {
+  const parentOf = new Map(allPids().map((pid) => [pid, Number(statOf(pid)[1])]));
+  const found = new Set(pids);
+  for (const pid of found) for (const [child, parent] of parentOf) if (parent === pid) found.add(child);
+  return [...found];
+}
+
 /** Process ids of the browser that runs on the profile in `folder`, the first being the browser itself, and of everything it started. */
 export function processesOf(folder: string): number[] {
-  const pids = allPids();
   const isBrowser = (pid: number): boolean => {
     const words = read(pid, 'cmdline')?.split('\0') ?? [];
     return words.includes(`--user-data-dir=${folder}`) && !words.some((word) => word.startsWith('--type='));
   };
-  const parentOf = new Map(pids.map((pid) => [pid, Number(statOf(pid)[1])]));
-  const found = pids.filter(isBrowser);
-  for (const pid of found) for (const [child, parent] of parentOf) if (parent === pid && !found.includes(child)) found.push(child);
-  return found;
+  return withDescendants(allPids().filter(isBrowser));
 }
+
+/** The CPU time of a process and its descendants, including those that have ended and were waited for. */
+export const familySeconds = (pid: number): number =>
+  withDescendants([pid])
+    .flatMap((each) => statOf(each).slice(11, 15))
+    .reduce((sum, ticks) => sum + Number(ticks), 0) / TICKS_PER_SECOND;
 
 /** Processor time those processes have used so far, in seconds. */
 export function processorSeconds(pids: readonly number[]): number {

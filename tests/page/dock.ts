@@ -15,7 +15,8 @@ export async function openView(root: Root, name: string): Promise<void> {
 }
 
 /** Uses free play's switcher. */
-export const openScene = (root: Root, name: string): Promise<void> => root.locator('.switcher').getByRole('radio', { name }).click();
+export const openScene = (root: Root, name: string): Promise<void> =>
+  root.locator('.switcher').getByRole('radio', { name, exact: true }).click();
 
 export async function terminalMenu(root: Root, item: string): Promise<void> {
   await root.getByRole('button', { name: 'More terminal options' }).click();

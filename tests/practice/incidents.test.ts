@@ -1,6 +1,6 @@
 /**
- * Every incident follows from its cause, doesn't heal by itself, and ends with its cure, on ten seeds or as many as `INCIDENT_SEEDS` says.
- * The full suite has one seed for a sample of the incidents, and leaves the start and the cure to `plays.ts`.
+ * Every incident follows from its cause, doesn't heal by itself, and ends with its cure. The long run tries ten seeds. A sample has one,
+ * and leaves the start and the cure to `plays.ts`.
  */
 // @covers src/lessons
 import { taskHeads, taskOf, TaskSession, type Task } from '#lessons';
@@ -8,11 +8,11 @@ import { describe, expect, test } from 'vitest';
 import { failuresOf, gradeSolution, gradeUntouched } from '../../src/authoring/check/lessons/task-trials.ts';
 import { timelineOf } from '../../src/lessons/engine/incident/timeline.ts';
 import { failOnFinding } from '../lessons/player.ts';
-import { isInSample, isSampled } from '../simulation/sample.ts';
+import { isSampled, sampleOf } from '../sample.ts';
 import { resumedCluster } from '../simulation/student.ts';
 import { withSession, type Attempt } from './attempts.ts';
 
-const SEEDS = Number(process.env['INCIDENT_SEEDS'] ?? (isSampled ? 1 : 10));
+const SEEDS = isSampled ? 1 : 10;
 /** In ten minutes, a crashing container reaches its longest back-off. */
 const LEFT_ALONE_MS = (isSampled ? 2 : 10) * 60_000;
 
@@ -27,7 +27,7 @@ const withoutCause = ({ incident, ...task }: Task): Task => ({
   incident: { ...incident!, cause: incident!.cause.filter((play) => play.do === 'wait') },
 });
 
-for (const { id } of (await taskHeads()).filter(({ id, isIncident }) => isIncident && isInSample(id, 6)))
+for (const { id } of sampleOf((await taskHeads()).filter(({ isIncident }) => isIncident)))
   describe.each([...Array(SEEDS).keys()])(`${id}, seed %i`, async (seed) => {
     const task = (await taskOf(id, 'en', seed))!;
 

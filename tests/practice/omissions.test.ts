@@ -1,8 +1,8 @@
-/** Each change in a model solution must matter to the grade. `EVERY_LESSON=1` adds the other faults of the troubleshooting tasks. */
+/** Each change in a model solution must matter to the grade. The long run adds the other faults of the troubleshooting tasks. */
 // @covers src/lessons
 import { taskHeads, taskOf } from '#lessons';
 import { expect, test } from 'vitest';
-import { isInSample } from '../simulation/sample.ts';
+import { isInSample, isSampled } from '../sample.ts';
 import { changesIn, unnoticedOmissions, without } from './omissions.ts';
 
 const RESTARTS_ITSELF = 'The kubelet keeps exiting, so systemd restarts it anyway.';
@@ -47,7 +47,7 @@ const OPTIONAL: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   },
 };
 
-/** Each omission replays three upgrades, so only `EVERY_LESSON=1` runs this task. */
+/** Each omission replays three upgrades, so only the long run has this task. */
 const SLOW_TASK = 'upgrade-to-the-next-minor';
 const UPGRADE_OPTIONS = { timeout: 900_000 };
 
@@ -55,8 +55,8 @@ const known: string[] = [];
 for (const { id, domain } of await taskHeads()) {
   const variants = (await taskOf(id))!.variant!.ids;
   known.push(id, ...variants.map((variant) => `${id}/${variant}`));
-  if ((id === SLOW_TASK && !process.env['EVERY_LESSON']) || !isInSample(id, 30)) continue;
-  for (const seed of process.env['EVERY_LESSON'] && domain === 'troubleshooting' ? variants.keys() : [0]) {
+  if ((id === SLOW_TASK && isSampled) || !isInSample(id, 30)) continue;
+  for (const seed of !isSampled && domain === 'troubleshooting' ? variants.keys() : [0]) {
     const task = (await taskOf(id, 'en', seed))!;
     const name = `${id}/${task.variant!.id}`;
     test(

@@ -1,14 +1,14 @@
-/** `SEEDS=a,b` and `ACTIONS=500` choose other runs, and `REPLAY=FILE` repeats one that failed. */
+/** `SEEDS=a,b` chooses other runs, and `REPLAY=FILE` repeats one that failed. */
 import { readFileSync } from 'node:fs';
 import { expect, test, onTestFinished } from 'vitest';
-import { isSampled } from '../../simulation/sample.ts';
+import { isSampled } from '../../sample.ts';
 import { useAtRandom, type Action } from './random-user/random-user.ts';
 import { pageProblem } from './random-user/in-page.ts';
 import { openLab } from '../lab-page.ts';
 
-const { SEEDS = 'suite', ACTIONS = isSampled ? '40' : '150', REPLAY } = process.env;
+const { SEEDS = 'suite', REPLAY } = process.env;
 const script = REPLAY ? (JSON.parse(readFileSync(REPLAY, 'utf8')) as Action[]) : undefined;
-const count = script?.length ?? Number(ACTIONS);
+const count = script?.length ?? (isSampled ? 25 : 150);
 
 test.each(SEEDS.split(','))('the page survives a random user with the seed %s', { timeout: 120_000 + count * 5_000 }, async (seed) => {
   expect((await useAtRandom(seed, count, script)).seen.size).toBeGreaterThan(1);

@@ -1,7 +1,7 @@
 /** Nothing happens for ten minutes: nobody stands for election, no Lease changes hands, nothing is started again. */
 import { describe, expect, it } from 'vitest';
 import { etcdLeaders, holderOf } from '../control-plane.ts';
-import { isSampled } from '../sample.ts';
+import { isSampled } from '../../sample.ts';
 import { bootedCluster, type Student } from '../student.ts';
 
 /** Real time that ten idle minutes may take on a busy machine. */

@@ -1,9 +1,9 @@
-/** A few seeds of whole clusters on every run of the tests; `npm run sim` runs as many as one likes. */
+/** One seed of whole clusters on every run of the tests; `npm run sim` runs as many as one likes. */
 // The seeds of etcd's core are in tests/simulation/control-plane/etcd/seeds.test.ts.
 import { describe, expect, it } from 'vitest';
 import { runCluster } from './cluster-run.ts';
 import { runEtcd } from '../control-plane/etcd/etcd-run.ts';
-import { isSampled } from '../sample.ts';
+import { sampleOf } from '../../sample.ts';
 
 /** Real time that one seed may take on a busy machine. */
 const SEED_LIMIT_MS = 300_000;
@@ -14,7 +14,7 @@ describe('whole clusters under faults keep their promises and converge', () => {
     external: { topology: 'external', controlPlanes: 2, etcdMembers: 3, workers: 2 },
   } as const;
 
-  it.each(isSampled ? [1, 2] : [1, 2, 3, 4, 5, 6])(
+  it.each(sampleOf([1, 2, 3, 4, 5, 6]))(
     'seed %i',
     async (seed) => {
       const topology = seed % 2 === 1 ? 'stacked' : 'external';
@@ -26,7 +26,7 @@ describe('whole clusters under faults keep their promises and converge', () => {
 });
 
 describe('etcd as a program, on machines with real wires', () => {
-  it.each(isSampled ? [1, 10] : [1, 2, 3, 10])(
+  it.each(sampleOf([1, 2, 3, 10]))(
     'keeps its promises under faults, seed %i',
     async (seed) => {
       const report = await runEtcd(`etcd ${seed}`);

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import type { LabEvents } from '#lab';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { BOOT_LIMIT_MS, resumedCluster, hereDocument, isRunningAndReady, type ApiObject, type Student } from '../student.ts';
-import { isSampled } from '../sample.ts';
+import { isSampled } from '../../sample.ts';
 import { step } from '../step.ts';
 
 /** Who calls whom in the real applications. */

@@ -2,13 +2,13 @@
 // @covers src/cluster/images
 import { expect, it } from 'vitest';
 import { seededRandom } from '#host';
-import { isSampled } from '../sample.ts';
+import { isSampled, sampleOf } from '../../sample.ts';
 import type { Student } from '../student.ts';
 import { FRONTS, handBuiltCluster, VIRTUAL_IP } from './hand-built.ts';
 
 const RECOVERY_LIMIT_MS = 15_000;
 const SETTLE_MS = 30_000;
-const SEEDS = isSampled ? [1] : [1, 2, 3];
+const SEEDS = sampleOf([1, 2, 3]);
 
 const holdersOf = async ({ lab, settle }: Student): Promise<string[]> =>
   (await settle(lab.machines.list()))

@@ -1,5 +1,5 @@
 /** Plays a lesson as a learner who follows its text, clicking the Run buttons and each step's own button in page order. */
-import { commandsIn, findMark, lineText, marksOf, stepAt, type Command, type MarkRange, type Step } from '#lessons';
+import { commandsIn, findMark, lineText, marksOf, stepAt, type Command, type Step } from '#lessons';
 import { errorMessage } from '#stdlib';
 import { waitFor } from '../cluster.ts';
 import { Failure, type OnFinding } from '../finding.ts';
@@ -19,17 +19,19 @@ const CLICK_MS = 200;
 /** How long to wait after a command for the `{{ }}` values in its marks, which are the patterns that highlight parts of its output. */
 const MARK_VALUES_MS = 1_500;
 
-export interface CommandRun {
+interface CommandRun {
   readonly command: Command;
   readonly line: string;
   readonly output: string;
-  /** The output ranges that each of the command's marks matched. */
-  readonly marked: readonly (readonly MarkRange[])[];
+  readonly exitCode: number;
 }
 
 interface Options {
   readonly onFinding: OnFinding;
   readonly onRan?: (ran: CommandRun) => void;
+  readonly onStepEnd?: () => Promise<void>;
+  /** Also clicks the Run buttons in a step's hints, after its own. An author's hint may be an alternative to those, so it's off by default. */
+  readonly followsHints?: boolean;
   /** Runs the commands in a terminal, at a human's pace. Without a reader, each command's `output` block decides how long to wait. */
   readonly reader?: Reader;
 }
@@ -69,12 +71,11 @@ async function start(
     session.noteCommand({ line, exitCode, output });
     const marks = marksOf(expected);
     await cluster.simulation.run(marks.some(({ text }) => text.some((part) => typeof part !== 'string')) ? MARK_VALUES_MS : 0);
-    const marked = marks.map((mark) => findMark(mark, output.split(/\r?\n/), textOf));
-    const missing = marks.find((_, index) => marked[index]!.length === 0);
+    const missing = marks.find((mark) => findMark(mark, output.split(/\r?\n/), textOf).length === 0);
     const fail = (reason: string): void => onFinding({ level: 'error', at: command.line, message: `${reason}: ${line}\n${output}` });
     if (!expected?.runsUntilStopped && (exitCode !== 0) !== fails) fail(fails ? 'marked "fails", but succeeds' : `exit code ${exitCode}`);
     else if (missing) fail(`no line of the output has the mark${marks.length > 1 ? ` "${lineText(missing.says)}"` : ''}`);
-    onRan?.({ command, line, output, marked });
+    onRan?.({ command, line, output, exitCode });
   };
 }
 
@@ -102,7 +103,8 @@ export async function followStep(learner: Learner, at: number, options: Options)
   const { session, cluster, settle } = learner;
   const step = stepAt(session.lesson, at)!;
   const before = [...(at === 0 ? session.lesson.introduction : []), ...step.text.slice(0, step.before.act)];
-  const parts = [...commandsIn(before), step.act && 'act', ...commandsIn(step.text.slice(step.before.act))] as const;
+  const after = [...step.text.slice(step.before.act), ...(options.followsHints ? step.hints.flatMap(({ text }) => text) : [])];
+  const parts = [...commandsIn(before), step.act && 'act', ...commandsIn(after)] as const;
   // Send the solution's dashboard requests first, because the text may ask for clicks in the dashboard before its commands.
   const clicks = step.solutions[0]?.filter((play) => play.do === 'request' && play.agent === 'dashboard') ?? [];
   if (clicks.length > 0) await settle(session.play(clicks), `the dashboard in "${step.title}"`);
@@ -146,6 +148,7 @@ export async function followText(learner: Learner, options: Options): Promise<vo
   for (const at of lesson.steps.keys()) {
     await followStep(learner, at, { ...options, onRan });
     reportAdvice();
+    await options.onStepEnd?.();
   }
   reportDisturbed(learner, onFinding);
   if (lesson.yourTurn) await playStep(learner, lesson.steps.length, onFinding);

@@ -1,10 +1,10 @@
-/** A page is reloaded, left or crashed at seeded moments while kubectl and pods write. RESUME_RUNS and RESUME_SEED choose other runs. */
+/** A page is reloaded, left or crashed at seeded moments while kubectl and pods write. `SEED` chooses other moments. */
 import { expect, it, onTestFinished } from 'vitest';
 import { seededRandom } from '#host';
-import { isSampled } from '../../../simulation/sample.ts';
+import { isSampled } from '../../../sample.ts';
 import { CURRENT_VERSION, openLab, until } from '../../lab-page.ts';
 
-const RUNS = Number(process.env['RESUME_RUNS'] ?? (isSampled ? 3 : 200));
+const RUNS = isSampled ? 3 : 200;
 const POD = `---
 {apiVersion: v1, kind: Pod, metadata: {name: box}, spec: {restartPolicy: Never, volumes: [{name: data, hostPath: {path: /data}}],
   containers: [{name: main, image: "busybox:1.36", command: [sleep, "999999"], volumeMounts: [{name: data, mountPath: /data}]}]}}`;
@@ -25,7 +25,7 @@ it(`loses no acknowledged write and restarts no container in ${RUNS} returns`, {
   await tab.sh('kubectl apply -f -', POD);
   await tab.sh('kubectl run redis --image=redis --port=6379 --expose; kubectl wait --for=condition=Ready pod --all; sleep 1');
   const containers = await tab.sh(CONTAINERS);
-  const random = seededRandom(process.env['RESUME_SEED'] ?? 'resume');
+  const random = seededRandom(process.env['SEED'] ?? 'resume');
   const ways = [() => tab.reload(), () => tab.page.goto('about:blank').then(() => tab.open()), () => tab.crash().then(() => tab.open())];
   for (let run = 0; run < RUNS; run++) {
     const counts = acknowledged.map(({ length }) => length);

@@ -1,4 +1,4 @@
-/** The page over a fake lab. Served by the tests and for looking at it; never built into the lab. `fake-ready`, `fake-off`, `fake-pods` and `fake-states` say how it begins. */
+/** The page over a fake lab. Served by the tests and for looking at it; never built into the lab. `fake-ready`, `fake-off`, `fake-pods` and `fake-states` say how it begins. With `recorded`, it waits for a recording instead. */
 import { mountPage, readParameters, loadFirstLanguage } from '#ui';
 import { createFakeLab, type FakeOptions } from './fake-lab.ts';
 
@@ -30,5 +30,9 @@ const lab = createFakeLab({
   off: query.get('fake-off')?.split(','),
   states: Object.fromEntries((query.get('fake-states') ?? '').split(',').map((each) => each.split('=') as [string, string])),
 });
-Object.assign(globalThis, { lab });
-page.attach(lab);
+if (query.has('recorded'))
+  void import('./recordings.ts').then(async ({ connectRecordings }) => (globalThis.recordings = await connectRecordings(page)));
+else {
+  Object.assign(globalThis, { lab });
+  page.attach(lab);
+}

@@ -6,6 +6,7 @@ import { svelte } from '@sveltejs/vite-plugin-svelte';
 import { build } from 'vite';
 import { inject } from 'vitest';
 import { serveFolder } from '../../../../scripts/static-server.mjs';
+import { stillHeads } from '../../../../scripts/still-heads.ts';
 import { additions } from './additions.ts';
 
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
@@ -24,7 +25,7 @@ async function builtFolder(): Promise<string> {
     root,
     configFile: false,
     base: './',
-    plugins: [...additions, svelte()],
+    plugins: [...additions, svelte(), stillHeads()],
     logLevel: 'error',
     build: {
       outDir: folder,

@@ -9,7 +9,7 @@ import { seededRandom } from '#host';
 import { memoryStore, type LabFact } from '#lab';
 import type { ClusterSpec } from '#spec';
 import { simulatedLab, type SimulatedLab } from '../../simulated-lab.ts';
-import { isSampled } from '../../sample.ts';
+import { isSampled } from '../../../sample.ts';
 import { prepared } from '../../student.ts';
 import { busybox, travelerAt, versionsOf, type Traveler } from '../snapshots/resumed.ts';
 

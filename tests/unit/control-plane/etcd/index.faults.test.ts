@@ -7,7 +7,7 @@ import {
   type RegisterAction,
 } from '../../../simulation/control-plane/etcd/linearizability.ts';
 import { createEtcdCluster, memberName, type EtcdCluster } from './etcd-cluster.ts';
-import { isSampled } from '../../../simulation/sample.ts';
+import { sampleOf } from '../../../sample.ts';
 
 interface Write {
   readonly key: string;
@@ -175,7 +175,7 @@ async function ordeal(seed: string, rounds: number): Promise<{ acknowledged: num
 
 describe('a cluster whose members lose power, freeze and are cut off', () => {
   it('keeps every acknowledged write at its revision, all members agree, and histories are linearizable', async () => {
-    for (const seed of isSampled ? ['ordeal 1'] : ['ordeal 1', 'ordeal 2', 'ordeal 3']) {
+    for (const seed of sampleOf(['ordeal 1', 'ordeal 2', 'ordeal 3'])) {
       const { acknowledged } = await ordeal(seed, 20);
       expect(acknowledged).toBeGreaterThan(10);
     }

@@ -2,10 +2,11 @@
 import { expect, test } from 'vitest';
 import { seededRandom, type Random } from '#host';
 import type { Entry, Message } from '#raft';
+import { isSampled } from '../../../sample.ts';
 import { change, Host } from './cluster.ts';
 import { hasUnappliedChange, must, startMonitor, type Call } from './monitor/index.ts';
 
-const SEEDS = Number(process.env['RAFT_SEEDS'] ?? 50);
+const SEEDS = isSampled ? 50 : 2_000;
 const PHASES = 40;
 const STEPS_PER_PHASE = 200;
 const MAX_INBOX_LENGTH = 12;

@@ -18,7 +18,7 @@ import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import basesText from '../../../real/bases.yaml?raw';
 import { edited, formatPath, type Edit, type Path } from '../../../real/json.ts';
-import { isInSample } from '../../../simulation/sample.ts';
+import { isInSample } from '../../../sample.ts';
 
 const context = {
   release: releaseNamed(CURRENT),

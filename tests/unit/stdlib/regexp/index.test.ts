@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PatternError, type Dialect, type PatternOptions } from '#stdlib';
 import { compilePattern, createRegexps } from '#stdlib/regexp';
-import { isSampled } from '../../../simulation/sample.ts';
+import { isSampled } from '../../../sample.ts';
 
 const marked = (source: string, text: string, options: PatternOptions): string =>
   compilePattern(source, options).replace(text, ({ groups }) => `<${groups.join('|')}>`);

@@ -6,7 +6,7 @@ import { readYaml, readYamlDocuments, readYamlStrict, writeYaml, YamlError } fro
 import { parseYamlBody } from '../../../../src/control-plane/apiserver/yaml-body.ts';
 import { parseKubeconfig } from '../../../../src/kubernetes/client/kubeconfig.ts';
 import { parseManifest } from '../../../../src/tools/kubectl/documents.ts';
-import { isSampled } from '../../../simulation/sample.ts';
+import { isSampled } from '../../../sample.ts';
 
 const HEAD = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\n';
 const FENCE = '```';

@@ -5,7 +5,7 @@ import type { Lab } from '#lab';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { DIALOGUES } from '../../../../real/bash-dialogues.ts';
 import { readBashRecording, RECORDED_EDITS, ROUTES, startShellLab, typeInLab } from '../../../../real/bash.ts';
-import { isInSample } from '../../../sample.ts';
+import { isInSample } from '../../../../sample.ts';
 
 const recorded = readBashRecording();
 let lab: Lab;

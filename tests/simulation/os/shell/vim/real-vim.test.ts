@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test } from 'vitest';
 import { RARE_CASES } from '../../../../real/vim-cases.ts';
 import { editInLab, openLab, readRecording } from '../../../../real/vim.ts';
-import { isInSample } from '../../../sample.ts';
+import { isInSample } from '../../../../sample.ts';
 
 test('vim saves the files that the real Vim saved', async () => {
   const lab = await openLab();

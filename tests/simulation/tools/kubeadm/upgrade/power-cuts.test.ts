@@ -1,19 +1,19 @@
-/** Machines lose power while three control plane nodes are upgraded and a client writes. `UPGRADE_SEEDS=20` runs more seeds. */
+/** Machines lose power while three control plane nodes are upgraded and a client writes. `SEED=2` chooses other moments. */
 import { expect, test } from 'vitest';
 import { randomFrom } from '../../../../../src/lessons/engine/exam/draw.ts';
-import { isSampled } from '../../../sample.ts';
+import { isSampled } from '../../../../sample.ts';
 import { BOOT_LIMIT_MS, resumedCluster } from '../../../student.ts';
 import { IMAGES_OF_1_34, IMAGES_OF_1_35, install, newest, on, SYSTEM_IMAGES, UPGRADE_LIMIT_MS, upgradeNode } from './upgrade-steps.ts';
 
 const NODES = ['control-plane-1', 'control-plane-2', 'control-plane-3'];
 const COMPONENTS = ['etcd', 'kube-apiserver', 'kube-controller-manager'];
-const SEEDS = Array.from({ length: Number(process.env['UPGRADE_SEEDS'] ?? 1) }, (_, at) => at + 1);
+const seed = Number(process.env['SEED'] ?? 1);
 /** The first upgrade is the one that changes etcd's minor version. */
 const MINORS = isSampled ? (['1.34'] as const) : (['1.34', '1.35'] as const);
 const WRITER =
   'n=0; until test -e stop; do n=$((n+1)); kubectl create configmap w$n --request-timeout=3s -o name 2>/dev/null; sleep 1; done';
 
-test.each(SEEDS)(`no acknowledged write is lost up to ${MINORS.at(-1)}, seed %i`, { timeout: 3 * BOOT_LIMIT_MS }, async (seed) => {
+test(`no acknowledged write is lost up to ${MINORS.at(-1)}, seed ${seed}`, { timeout: 3 * BOOT_LIMIT_MS }, async () => {
   const student = await resumedCluster(`upgrade ${seed}`, { kubernetesVersion: '1.33', controlPlanes: 3, workers: 0 });
   const { lab, sh, settle, simulation } = student;
   const random = randomFrom(seed);

@@ -2,7 +2,6 @@
 // @covers src/ui/i18n/de/map.ts
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { isSampled } from '../../../../../simulation/sample.ts';
 import { createProfile, type Profile } from '../../../../chromium.ts';
 import { serveFakeLab } from '../../../fake-lab/serve.ts';
 
@@ -14,9 +13,6 @@ const SIZES = [
   [1440, 900],
   [3840, 2160],
 ] as const;
-
-/** The full suite shows each cluster at three widths, and each width with at least one cluster. */
-const sizesOf = (sampledWidths: readonly number[]) => SIZES.filter(([width]) => !isSampled || sampledWidths.includes(width));
 
 /** In the page: how far the map scrolls each way, and the things that arrow keys do not lead to from its first. */
 async function flawsOf(frame: HTMLElement) {
@@ -52,13 +48,13 @@ describe('a small cluster fits, a large one scrolls down, and arrow keys reach a
   });
 
   test.each([
-    ['?lang=de&fake-off=worker-2', 6, { downPx: 0 }, [360, 1024, 3840]],
-    ['?topology=external&embed', 6, { downPx: 0 }, [360, 800, 1280]],
-    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=9', 14, {}, [360, 1280, 1440]],
-  ])('%s', async (query, nodes, fit, sampledWidths) => {
+    ['?lang=de&fake-off=worker-2', 6, { downPx: 0 }],
+    ['?topology=external&embed', 6, { downPx: 0 }],
+    ['?topology=external&controlPlanes=5&etcdMembers=5&workers=9', 14, {}],
+  ])('%s', async (query, nodes, fit) => {
     await page.goto(served.url + query);
     await page.locator('[data-link]').first().waitFor({ state: 'attached' });
-    for (const [width, height] of sizesOf(sampledWidths)) {
+    for (const [width, height] of SIZES) {
       await page.setViewportSize({ width, height });
       await expect
         .poll(() => page.locator('.map .frame').evaluate(flawsOf), { message: `${width}×${height}` })

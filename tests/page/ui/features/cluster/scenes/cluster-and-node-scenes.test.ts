@@ -1,4 +1,4 @@
-/** The Cluster and Node scenes over a real cluster, at the sizes that a learner meets. */
+/** The Cluster and Node scenes over a real cluster. */
 // @covers src/ui/features/cluster/map/cluster-headline.svelte
 // @covers src/ui/features/cluster/map/scene-headline.svelte
 // @covers src/ui/i18n/en/node-scene.ts
@@ -16,13 +16,6 @@ describe('the scenes', () => {
   const poll = <T>(look: () => Promise<T>) => expect.poll(look, { timeout: PATIENCE_MS });
   const headline = () => poll(() => page.locator('.scene-headline').textContent());
   const focused = () => page.evaluate(() => document.activeElement?.textContent ?? '');
-  /** Counts the matching elements that are completely inside the map's frame. */
-  const inSight = (selector: string) =>
-    page.locator(`.map ${selector}`).evaluateAll((elements) => {
-      const frame = document.querySelector('.map .frame')!.getBoundingClientRect();
-      const boxes = elements.map((element) => element.getBoundingClientRect());
-      return boxes.filter(({ width, bottom, right }) => width > 0 && bottom <= frame.bottom && right <= frame.right).length;
-    });
 
   beforeAll(async () => {
     tab = await openLab(`?controlPlanes=3&workers=3&${CURRENT_VERSION}`, { viewport: { width: 1280, height: 720 } });
@@ -33,21 +26,7 @@ describe('the scenes', () => {
   afterEach(() => expect(tab.errors).toEqual([]));
   afterAll(() => tab?.close());
 
-  test('show a healthy cluster at every size, and then each of its faults', STORY, async () => {
-    for (const [place, width, height] of [
-      ['a phone', 360, 740],
-      ['a window that leaves as little room as a taller terminal', 1280, 550],
-      ['a window that leaves as little room as a lesson', 1150, 670],
-      ['free play', 1280, 720],
-    ] as const)
-      await step(`keeps every node's agents and the learner's pods in ${place}`, async () => {
-        await page.setViewportSize({ width, height });
-        for (const name of ['kubelet', 'containerd', 'kube-proxy']) await poll(() => inSight(`[data-component="${name}"]`)).toBe(6);
-        await poll(() => inSight('[data-pod^="default/web-"]:not(.square)')).toBe(3);
-        await poll(() => page.locator('.map .frame').evaluate((frame) => frame.scrollHeight - frame.clientHeight)).toBe(0);
-        await headline().toBe('Your 3 pods are running on 3 nodes');
-      });
-
+  test('show each fault of a cluster', STORY, async () => {
     await step('marks a frozen kube-proxy', async () => {
       await page.locator('[data-machine="worker-2"][data-component="kube-proxy"]').click({ button: 'right' });
       await page.getByRole('menuitem', { name: /^Freeze/ }).click();
@@ -94,7 +73,7 @@ describe('the scenes', () => {
       await page.getByText('worker-3 is powered off, so no containers are running on it.').waitFor();
       await page.locator('header').getByText('worker-2 and worker-3 are off').waitFor();
       await page.getByRole('radiogroup', { name: 'Scene' }).getByRole('radio', { name: 'Cluster' }).click();
-      await poll(() => inSight('[data-component="kubelet"]')).toBe(6);
+      await poll(() => page.locator('.map [data-component="kubelet"]:visible').count()).toBe(6);
       expect(await seriousViolations(page)).toEqual([]);
     });
   });

@@ -6,7 +6,7 @@ import type { JSHandle, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { lessonHeads, lessonOf, trackOf, type Course, type Step } from '#lessons';
 import { PARTS } from '../../../../../../src/lessons/engine/file/lesson.ts';
-import { isSampled } from '../../../../../simulation/sample.ts';
+import { isSampled } from '../../../../../sample.ts';
 import { openLab, PATIENCE_MS, SMALL, type LabPage } from '../../../../lab-page.ts';
 import { LessonPage } from '../../../../lesson-page.ts';
 
@@ -18,11 +18,9 @@ const core = (await lessonHeads())
   .filter((head) => head.core && trackOf(head.part) === 'architecture')
   .sort((a, b) => PARTS.indexOf(a.part) - PARTS.indexOf(b.part) || a.core! - b.core!);
 
-/** The full suite plays only the start of the track. */
-const chosen = isSampled ? core.slice(0, 3) : core;
-
-/** `DEEPER=1` plays the other lessons instead, which takes too long for every run. */
-const deeper = process.env['DEEPER'] ? (await lessonHeads()).filter(({ id }) => !core.some((head) => head.id === id)) : undefined;
+/** The full suite has the start of the track as a journey, and plays all lessons in the simulator and on recordings. */
+const chosen = isSampled ? core.slice(0, 2) : core;
+const others = isSampled ? [] : (await lessonHeads()).filter(({ id }) => !core.some((head) => head.id === id));
 
 /** Solutions hold values that only the session knows, and `lab` plays none: the page's course is caught as it answers a call. */
 function courseOf(page: Page): Promise<JSHandle<Course>> {
@@ -81,10 +79,10 @@ describe('the path, played in the page', () => {
   afterAll(() => open?.close());
 
   let done = -1;
-  async function playLesson(id: string, place: number): Promise<void> {
+  async function playLesson(id: string, place?: number): Promise<void> {
     const offer = place === 0 ? open.page.getByRole('button', { name: 'Start lesson 1' }) : open.page.locator('[data-does=next-lesson]');
     // A lesson that fails does not take the others with it.
-    if (!deeper && done === place - 1) await offer.click();
+    if (place === done + 1) await offer.click();
     else await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
     await expect.poll(() => open.page.evaluate(() => lab.lessons.state().then((now) => now.id, String))).toBe(id);
     const lesson = (await lessonOf(id, 'en', await course.evaluate(({ present }) => present!.seed)))!;
@@ -94,8 +92,9 @@ describe('the path, played in the page', () => {
       await shown.button('skip').click();
     }
     await open.page.locator('.lesson-summary').waitFor();
-    if (!deeper) expect(await open.page.locator('[data-does=quiz]').count()).toBe(core[place + 1]?.part === lesson.part ? 0 : 1);
-    done = place;
+    if (place !== undefined)
+      expect(await open.page.locator('[data-does=quiz]').count()).toBe(core[place + 1]?.part === lesson.part ? 0 : 1);
+    done = place ?? NaN;
     const passed = await course.evaluate(({ present }) => present!.session.state.passed);
     expect(passed.flatMap(({ outcomes }) => outcomes).filter(({ said, truth }) => said === '' || truth === '')).toEqual([]);
     expect(passed.flatMap(({ shown }) => Object.entries(shown)).filter(([, value]) => value === '…')).toEqual([]);
@@ -105,24 +104,22 @@ describe('the path, played in the page', () => {
   /** A finished lesson opens at its end, so each is played only once, for the first test that needs it. */
   const played = (id: string, place: number): Promise<void> => (plays[place] ??= playLesson(id, place));
 
-  test.each((deeper ?? chosen).map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
+  test.each(chosen.map(({ id }, place) => [id, place] as const))('%s is played to its end', played, LESSON_LIMIT_MS);
 
-  test.skipIf(deeper)(
-    'all are ticked and keep their results, and the own cluster gets ready',
-    { timeout: core.length * LESSON_LIMIT_MS },
-    async () => {
-      for (const [place, head] of chosen.entries()) await played(head.id, place);
+  test('all are ticked and keep their results, and the own cluster gets ready', { timeout: core.length * LESSON_LIMIT_MS }, async () => {
+    for (const [place, head] of chosen.entries()) await played(head.id, place);
 
-      // A lesson that is done keeps its results when it's only opened again.
-      const { id } = core[0]!;
-      await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
-      expect(await course.evaluate(({ progress }, wanted) => progress.all.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
+    // A lesson that is done keeps its results when it's only opened again.
+    const { id } = core[0]!;
+    await open.page.evaluate((wanted) => lab.lessons.open(wanted), id);
+    expect(await course.evaluate(({ progress }, wanted) => progress.all.lessons.get(wanted)?.passed.length, id)).toBeGreaterThan(0);
 
-      // The learner's own cluster was left while it booted.
-      await shown.choose('Leave the lesson');
-      await open.ready();
-      expect(open.errors).toEqual([]);
-      await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${chosen.length} of ${core.length} core lessons done`);
-    },
-  );
+    // The learner's own cluster was left while it booted.
+    await shown.choose('Leave the lesson');
+    await open.ready();
+    expect(open.errors).toEqual([]);
+    await expect.poll(() => open.page.locator('.path').innerText()).toContain(`${chosen.length} of ${core.length} core lessons done`);
+  });
+
+  test.each(others.map(({ id }) => id))('%s is played to its end', (id) => playLesson(id), LESSON_LIMIT_MS);
 });

@@ -1,0 +1,60 @@
+/** Records what the page reads from a cluster at one moment. tests/page/ui/fake-lab/recorded-lab.ts shows it without any workers. */
+import type { Lab, LabEvents, LabFault, MachineInfo } from '#lab';
+import type { ClusterSpec } from '#spec';
+import { ignoreFailure } from '#stdlib';
+import { WORKLOAD_PATHS } from '../../src/ui/features/cluster/scenes/workloads/owner-tree.ts';
+import { KIND_PATHS } from '../../src/ui/model/failures/diagnosis.ts';
+import { isBackground } from '../../src/ui/model/trace/span-fields.ts';
+
+export interface ClusterState {
+  readonly spec: ClusterSpec;
+  readonly nowMs: number;
+  readonly machines: readonly MachineInfo[];
+  readonly faults: readonly LabFault[];
+  /** The latest spans since the previous state. */
+  readonly spans: readonly LabEvents['span'][];
+  /** The keys are API paths, `MACHINE COMPONENT` and `file PATH`. What didn't answer is missing. */
+  readonly answers: Record<string, unknown>;
+}
+
+const SPANS_MAX = 400;
+const { Pod, Node, Deployment, ReplicaSet, Service, Event, ServiceAccount, Role, ClusterRole, RoleBinding, ClusterRoleBinding } =
+  KIND_PATHS;
+const ALWAYS = [Pod, Node, Deployment, ReplicaSet, '/apis/coordination.k8s.io/v1/leases'];
+const READ_BY_SCENE: Record<string, { lists?: string[]; components?: string[] }> = {
+  access: { lists: [ServiceAccount, Role, ClusterRole, RoleBinding, ClusterRoleBinding] },
+  scheduling: { lists: [Event] },
+  workloads: {
+    lists: [...Object.values(WORKLOAD_PATHS), Event, KIND_PATHS.PersistentVolumeClaim, '/api/v1/configmaps', '/api/v1/secrets'],
+  },
+  service: { lists: [Service, '/apis/discovery.k8s.io/v1/endpointslices'], components: ['kernel'] },
+  node: { components: ['containerd/detached', 'containerd', 'kubelet', 'lifecycles'] },
+  load: { components: ['load'] },
+  etcd: { components: ['etcd'] },
+};
+
+export const SCENES = Object.keys(READ_BY_SCENE);
+
+/** Recording takes no lab time, so it doesn't hold up a lesson. The answers arrive while the simulation continues. */
+export function stateRecorder(lab: Lab): (scenes: readonly string[], file?: string) => Promise<ClusterState> {
+  const spans: LabEvents['span'][] = [];
+  lab.on('span', (span) => void (isBackground(span) || spans.push(span)));
+
+  async function list(path: string): Promise<unknown> {
+    const response = await lab.fetch(path, { headers: { 'x-user-agent': 'tabernetes-page' } });
+    return response.ok ? response.json() : undefined;
+  }
+
+  return async (scenes, file) => {
+    const answers: ClusterState['answers'] = {};
+    const record = (key: string, answer: Promise<unknown>): void =>
+      void ignoreFailure(answer, 'lessons break their clusters on purpose').then((value) => (answers[key] = value));
+    const machines = await lab.machines.list();
+    for (const path of new Set([...ALWAYS, ...scenes.flatMap((scene) => READ_BY_SCENE[scene]?.lists ?? [])])) record(path, list(path));
+    for (const component of scenes.flatMap((scene) => READ_BY_SCENE[scene]?.components ?? []))
+      for (const { name } of machines)
+        record(`${name} ${component}`, component === 'lifecycles' ? lab.machines.lifecycles(name) : lab.machines.inspect(name, component));
+    if (file) record(`file ${file}`, lab.files.readText(file));
+    return { spec: lab.spec, nowMs: lab.time.now, machines, faults: lab.faults.list(), spans: spans.splice(0).slice(-SPANS_MAX), answers };
+  };
+}
