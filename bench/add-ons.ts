@@ -3,7 +3,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../tests/page/lab-page.ts';
 import { corePercent } from './load.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
-import type { Benchmark, Figures } from './simulation.ts';
+import type { Benchmark, Figures } from './benchmark.ts';
 
 /** Two rounds of scrapes. */
 const IDLE_SECONDS = 30;

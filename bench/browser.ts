@@ -25,7 +25,7 @@ import {
 } from '../tests/page/os/host/browser/write-load.ts';
 import { corePercent, untilQuiet } from './load.ts';
 import { pageTasksMs } from './page-tasks.ts';
-import type { Benchmark, Figures } from './simulation.ts';
+import type { Benchmark, Figures } from './benchmark.ts';
 import { withLab } from './with-lab.ts';
 
 const SMALL = { name: '1 control plane node, 1 worker', query: UNVERSIONED_SMALL };

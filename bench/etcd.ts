@@ -5,7 +5,7 @@
 import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
 import { until, type LabPage } from '../tests/page/lab-page.ts';
 import { untilQuiet } from './load.ts';
-import type { Benchmark, Figures } from './simulation.ts';
+import type { Benchmark, Figures } from './benchmark.ts';
 import { withLab } from './with-lab.ts';
 
 const MEMBERS = 3;

@@ -1,6 +1,6 @@
 /** When a first visit has its whole map, and when its terminal shows a typed key. It looks only at the screen, so it works on any build. */
 import type { Page } from 'puppeteer-core';
-import type { Figures } from './simulation.ts';
+import type { Figures } from './benchmark.ts';
 
 declare global {
   var firstScreen: Promise<[mapSeconds: number, keySeconds: number]>;

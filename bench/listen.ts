@@ -1,15 +1,14 @@
 /** Times the start of a test fixture until a real kubectl gets an answer: `lab.listen()`, and a real etcd with kube-apiserver. */
 import { execFile, fork } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync, writeFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { memoize } from '../src/stdlib/index.ts';
 import { processorSeconds } from '../tests/page/browser-processes.ts';
 import { API_SERVER_PROGRAMS, startRealServer } from '../tests/real/real-server.ts';
 import { createSandbox, findProgram } from '../tests/real/sandbox.ts';
-import type { Benchmark } from './simulation.ts';
+import type { Benchmark } from './benchmark.ts';
+import { todaysBuild } from './build-of.ts';
 
 interface Cost {
   readonly seconds: number;
@@ -17,15 +16,6 @@ interface Cost {
 }
 
 const run = promisify(execFile);
-
-/** Bundles the library as the package does, and returns its URL. */
-const library = memoize<void, Promise<string>>(async () => {
-  const folder = resolve('node_modules/.cache/tabernetes/bench-listen');
-  const bundle = `(it) => it.bundleForNode(it.NODE_ENTRIES, ${JSON.stringify(folder)}, [], 'mjs')`;
-  rmSync(folder, { recursive: true, force: true });
-  await run(process.execPath, ['-e', `import('./scripts/package/build.mjs').then(${bundle})`]);
-  return pathToFileURL(join(folder, 'simulated.mjs')).href;
-});
 
 async function askKubectl(folder: string): Promise<void> {
   const flags = ['--kubeconfig=kubeconfig', '--cache-dir=cache'];
@@ -49,7 +39,7 @@ async function realCost(): Promise<Cost> {
 
 /** The first lab boots in a new process. The last one resumes a cluster that the same process has prepared, as a suite's second test does. */
 async function labCosts(): Promise<{ cold: Cost; prepared: Cost }> {
-  const args = [await library()];
+  const args = [todaysBuild.simulator()];
   const sandbox = createSandbox();
   const child = fork('bench/listen-process.mjs', args, { execArgv: [] });
   const exited = once(child, 'exit');

@@ -1,10 +1,11 @@
 /** A build in a quiet browser of its own. Driven by Puppeteer, under which a tab can be hidden and a worker's heap be asked for. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import puppeteer, { type Page } from 'puppeteer-core';
 import { chromiumArgs } from '../scripts/chromium.mjs';
-import type { ServedFile } from '../scripts/static-server.mjs';
+import { serveFolder, type ServedFile } from '../scripts/static-server.mjs';
 import { processesOf, processorSeconds } from '../tests/page/browser-processes.ts';
 import { browserPath, createProfile } from '../tests/page/chromium.ts';
-import { serveLab } from '../tests/page/serve.ts';
+import { until } from '../tests/page/lab-page.ts';
 import { untilQuiet } from './load.ts';
 
 /** Flags by which drivers of browsers switch off that hidden tabs are held back. */
@@ -15,6 +16,9 @@ const UNTHROTTLED = [
 ];
 /** A bound for what hangs. */
 const LIMIT_MS = 600_000;
+/** What GitHub Pages sends for every file. */
+const CACHE_CONTROL = 'max-age=600';
+const SHELL = '.shell:not(.hidden)';
 
 /** Seconds of real time, and of processor time in all of the browser's processes. */
 interface Cost {
@@ -34,6 +38,14 @@ export interface PlainTab {
   boot(query?: string, line?: string): Promise<Cost & { readonly answer: number }>;
   /** Runs a line that must succeed. */
   sh(line: string): Promise<Cost>;
+  /** Waits until the terminal shows an empty prompt, and `output` somewhere above it. */
+  prompt(output?: string): Promise<void>;
+  /** Types a line into the terminal, without Enter. */
+  type(line: string): Promise<void>;
+  /** Presses Enter, and waits for `output` and the next prompt. */
+  enter(output: string): Promise<void>;
+  /** Waits until the offline copy is complete. */
+  offlineCopy(): Promise<void>;
 }
 
 /** In the page: seconds since its navigation. */
@@ -56,14 +68,30 @@ async function bootSeconds(line?: string): Promise<{ real: number; answer: numbe
   return { real, answer };
 }
 
+/** In the page. */
+function showsPrompt(shell: string, output: string): boolean {
+  const text = document.querySelector(`${shell} .xterm-rows`)?.textContent.trimEnd() ?? '';
+  return text.endsWith('$') && text.includes(output);
+}
+
+/** In the page. The service worker stores index.html last. */
+const hasOfflineCopy = async (): Promise<boolean> => (await caches.match('index.html')) !== undefined;
+
 function tabOf(page: Page, profile: string, url: string, served: readonly ServedFile[]): PlainTab {
   const used = (): number => processorSeconds(processesOf(profile));
+  const prompt = async (output = ''): Promise<void> => {
+    await page.waitForFunction(showsPrompt, { polling: 'raf', timeout: LIMIT_MS }, SHELL, output);
+  };
   return {
     page,
     profile,
     url,
     served,
     cpuSeconds: used,
+    prompt,
+    type: (line) => page.type(`${SHELL} .xterm-helper-textarea`, line),
+    enter: (output) => page.keyboard.press('Enter').then(() => prompt(output)),
+    offlineCopy: () => until('the offline copy', () => sleep(1_000).then(() => page.evaluate(hasOfflineCopy))),
     async boot(query, line) {
       const before = used();
       await (query === undefined ? page.reload() : page.goto(new URL(query, url).href));
@@ -78,25 +106,24 @@ function tabOf(page: Page, profile: string, url: string, served: readonly Served
   };
 }
 
-/** Serves the build in `folder` (undefined: today's) for as long as `use` takes, and closes all whatever happens. */
-export async function withPlainTab<T>(folder: string | undefined, use: (tab: PlainTab) => Promise<T>): Promise<T> {
-  const server = await serveLab(undefined, folder);
+/** Serves the build in `folder` for as long as `use` takes, and closes all whatever happens. */
+export async function withPlainTab<T>(folder: string, use: (tab: PlainTab) => Promise<T>): Promise<T> {
+  const served: ServedFile[] = [];
+  const server = await serveFolder({ folder, cacheControl: CACHE_CONTROL, onServed: (file) => served.push(file) });
   const profile = await createProfile();
   const browser = await puppeteer.launch({
     executablePath: browserPath,
     userDataDir: profile.folder,
     args: [...chromiumArgs, '--no-sandbox'],
     ignoreDefaultArgs: UNTHROTTLED,
-    defaultViewport: { width: 1280, height: 800 },
+    defaultViewport: { width: 1280, height: 720 },
     networkEnabled: false,
     protocolTimeout: LIMIT_MS,
   });
   try {
     const page = (await browser.pages())[0]!;
-    // A service worker would fetch the whole build into whatever is measured after the boot.
-    await page.evaluateOnNewDocument(() => void (navigator.serviceWorker.register = () => new Promise(() => undefined)));
     await untilQuiet(profile.folder);
-    return await use(tabOf(page, profile.folder, server.url, server.served));
+    return await use(tabOf(page, profile.folder, server.url, served));
   } finally {
     await browser.close();
     await server.close();

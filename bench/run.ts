@@ -2,11 +2,13 @@
 import { parseArgs } from 'node:util';
 import { addonsBenchmark } from './add-ons.ts';
 import { applicationsBenchmark } from './applications.ts';
+import type { Benchmark, Build, Figures } from './benchmark.ts';
 import { browserBenchmarks } from './browser.ts';
-import { buildOf } from './build-of.ts';
+import { commitBuild, hashOf, todaysBuild } from './build-of.ts';
 import { etcdBenchmarks } from './etcd.ts';
 import { listenBenchmark } from './listen.ts';
-import { simulationBenchmarks, type Figures } from './simulation.ts';
+import { alone, runPair } from './pairs.ts';
+import { simulationBenchmarks } from './simulation.ts';
 import { targetBenchmarks } from './targets.ts';
 import { terminalBenchmarks } from './terminal.ts';
 
@@ -14,8 +16,10 @@ const USAGE = `Usage: npm run bench -- [FILTER …] [options]
   FILTER            run the benchmarks whose names contain this text
   --runs N          how often to run each (default 5); one run is enough for applications and add-ons
   --seconds N       how long to measure an idle, flooded or fast-forwarded cluster
-  --against COMMIT  alternate with that commit's build, and print the ratios (only for the targets)
+  --against COMMIT  compare with that commit's build in pairs of runs, and print the ratios (only for the targets)
+  --noise           compare this build with itself in the same way, which shows how far ratios stray by chance
 
+In a pair, CPU time and memory are measured at the same time, and waits one after the other.
 listen needs the real kubectl, etcd and kube-apiserver on the PATH. The comparison with webernetes needs npm ci --prefix bench.`;
 
 function median(values: readonly number[]): number {
@@ -59,19 +63,34 @@ function countOf(option: string, text: string): number {
   return Number.isInteger(count) && count >= 1 ? count : refuse(`--${option} takes a number of ${option}, not «${text}»`);
 }
 
-function otherBuild(commit: string): string {
+function otherBuild({ against, noise }: { against?: string; noise?: boolean }): Build | undefined {
+  if (against === undefined) return noise ? todaysBuild : undefined;
+  if (noise) refuse("--against and --noise can't be used together.");
   try {
-    return buildOf(commit);
+    return commitBuild(hashOf(against));
   } catch (error) {
-    return refuse(`There is no build of «${commit}»: ${error instanceof Error ? error.message : String(error)}`);
+    return refuse(`There is no commit "${against}": ${error instanceof Error ? error.message : String(error)}`);
   }
 }
 
+/** Returns today's figures, and then those of `other` if there is one. */
+async function runOnce(benchmark: Benchmark, other: Build | undefined, at: number): Promise<Figures[]> {
+  if ('run' in benchmark) return [await benchmark.run(at)];
+  if (other) return runPair(benchmark, [todaysBuild, other], at);
+  return [await benchmark.runBuild(todaysBuild, alone)];
+}
+
 const { values: options, positionals } = parseArgs({
-  options: { runs: { type: 'string', default: '5' }, against: { type: 'string' }, seconds: { type: 'string' }, help: { type: 'boolean' } },
+  options: {
+    runs: { type: 'string', default: '5' },
+    against: { type: 'string' },
+    noise: { type: 'boolean' },
+    seconds: { type: 'string' },
+    help: { type: 'boolean' },
+  },
   allowPositionals: true,
 });
-const { against } = options;
+const other = otherBuild(options);
 const runs = countOf('runs', options.runs);
 const seconds = options.seconds === undefined ? undefined : countOf('seconds', options.seconds);
 const benchmarks = [
@@ -83,7 +102,7 @@ const benchmarks = [
   ...targetBenchmarks(seconds),
   addonsBenchmark(seconds),
   applicationsBenchmark(seconds),
-].filter(({ runBuild }) => against === undefined || runBuild);
+].filter((benchmark) => !other || 'runBuild' in benchmark);
 if (options.help) {
   console.log([USAGE, '', 'Benchmarks:', ...benchmarks.map(({ name }) => `  ${name}`)].join('\n'));
   process.exit(0);
@@ -92,27 +111,22 @@ const filters = positionals.length > 0 ? positionals : [''];
 for (const filter of filters)
   if (!benchmarks.some(({ name }) => name.includes(filter)))
     refuse(`No benchmark has «${filter}» in its name. There are: ${benchmarks.map(({ name }) => name).join('; ')}`);
-const other = against === undefined ? undefined : otherBuild(against);
 
 console.log(`Node ${process.version}, ${process.platform} ${process.arch}; medians of ${runs} (least to most)`);
-if (other) console.log(`Columns: today, ${against}, the first divided by the second in each pair of runs`);
-for (const { name, run, runBuild, skipReason } of benchmarks) {
+if (other) console.log(`Columns: today, ${options.against ?? 'today again'}, the first divided by the second in each pair of runs`);
+for (const benchmark of benchmarks) {
+  const { name, skipReason } = benchmark;
   if (!filters.some((filter) => name.includes(filter))) continue;
   if (skipReason) {
     console.log(`${name}\n  Skipped: ${skipReason}`);
     continue;
   }
-  const [todays, others]: [Figures[], Figures[]] = [[], []];
+  const todays: Figures[] = [];
+  const others: Figures[] = [];
   for (let at = 0; at < runs; at++) {
-    const turns = [async () => todays.push(await run(at))];
-    // A fault of the other build costs it a run, and not today's its figures.
-    const failed = (error: unknown): Figures => {
-      console.log(`${name}: run ${at + 1} of ${against} failed and is left out: ${String(error)}`);
-      return {};
-    };
-    if (other && runBuild) turns.push(async () => others.push(await runBuild(other).catch(failed)));
-    // Neither always has the warmer machine.
-    for (const turn of at % 2 === 0 ? turns : turns.toReversed()) await turn();
+    const [today = {}, then = {}] = await runOnce(benchmark, other, at);
+    todays.push(today);
+    others.push(then);
   }
   console.log(name);
   print(todays, others);

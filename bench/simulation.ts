@@ -5,19 +5,7 @@ import { runEtcdCore } from '../tests/simulation/control-plane/etcd/core/etcd-si
 import { runEtcd } from '../tests/simulation/control-plane/etcd/etcd-run.ts';
 import { RaftClusterSimulation } from '../tests/simulation/control-plane/raft/raft-cluster.ts';
 import { atTheKeyboard, hereDocument, READY_LIMIT_MS, type Student } from '../tests/simulation/student.ts';
-
-/** Figures by their name, which ends in the unit. */
-export type Figures = Readonly<Record<string, number>>;
-
-/** A benchmark: one run of it; `at` counts the runs and seeds them. */
-export interface Benchmark {
-  readonly name: string;
-  /** If this is set, it's printed and the benchmark doesn't run. */
-  readonly skipReason?: string;
-  run(at: number): Promise<Figures> | Figures;
-  /** The same of the build in another folder, where that can be measured. */
-  readonly runBuild?: (folder: string) => Promise<Figures>;
-}
+import type { Benchmark, Figures } from './benchmark.ts';
 
 const IDLE_MS = 60_000;
 const LOAD_MS = 30_000;

@@ -2,12 +2,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { pageMiB } from './load.ts';
 import type { PlainTab } from './plain-tab.ts';
-import type { Figures } from './simulation.ts';
+import type { Figures } from './benchmark.ts';
 
 const PODS = 20;
 const UNDO_BUTTON = 'button[aria-label=Undo][title*=configmap]';
 const TAKES = 9;
-const SNAPSHOTS_FOR_MEMORY = 100;
 
 type Wait = readonly ['open', string, number?] | readonly ['reset'] | readonly ['restore' | 'undo', string];
 
@@ -32,9 +31,10 @@ async function costOf({ page, cpuSeconds }: PlainTab, name: string, afterSeconds
   return { [`${name}, s`]: await page.evaluate(secondsOf, wait), [`${name}, CPU s`]: cpuSeconds() - before };
 }
 
-async function typeChange({ page }: PlainTab): Promise<void> {
-  await page.waitForFunction(() => document.querySelector('.shell:not(.hidden) .xterm-rows')?.textContent.includes('$'));
-  await page.type('.shell:not(.hidden) .xterm-helper-textarea', 'kubectl create configmap bench\n');
+async function typeChange({ page, prompt, type, enter }: PlainTab): Promise<void> {
+  await prompt();
+  await type('kubectl create configmap bench');
+  await enter('created');
   await page.waitForSelector(UNDO_BUTTON);
 }
 
@@ -64,13 +64,6 @@ async function takeOnce(): Promise<{ pausedMs: number; tookMs: number }> {
 
 const median = (values: readonly number[]): number => values.toSorted((one, other) => one - other)[Math.floor(values.length / 2)]!;
 
-/** The page's memory after a garbage collection in every thread. */
-async function retainedMiB({ page, profile }: PlainTab): Promise<number> {
-  for (const client of [await page.createCDPSession(), ...page.workers().map((worker) => worker.client)])
-    await client.send('HeapProfiler.collectGarbage');
-  return pageMiB(profile);
-}
-
 async function withPods({ boot, sh }: PlainTab, query: string): Promise<void> {
   await boot(`?controlPlanes=3&workers=3${query}`);
   await sh(`kubectl create deployment web --image=nginx:1.27 --replicas=${PODS} && kubectl rollout status deployment/web && sleep 2`);
@@ -89,12 +82,6 @@ export async function snapshotFigures(tab: PlainTab): Promise<Figures> {
   const fromMemory = await restore('stored cluster', id);
   const reloaded = await reload();
   const stored = await restore('stored cluster and stored snapshot', id);
-  const before = await retainedMiB(tab);
-  for (let count = 0; count < SNAPSHOTS_FOR_MEMORY; count++) {
-    await sh(`kubectl annotate deployment web --overwrite count=${count}`);
-    await page.evaluate(takeOnce);
-  }
-  const added = (await retainedMiB(tab)) - before;
   await withPods(tab, '&ephemeral');
   return {
     ...reloaded,
@@ -104,6 +91,5 @@ export async function snapshotFigures(tab: PlainTab): Promise<Figures> {
     ...(await restore('cluster in memory', (await page.evaluate(() => lab.snapshots.take())).id)),
     ...fromMemory,
     ...stored,
-    [`memory that ${SNAPSHOTS_FOR_MEMORY} commands with snapshots add, MiB`]: added,
   };
 }

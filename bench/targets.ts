@@ -1,11 +1,17 @@
 /** What a student waits for and what the laptop pays, of today's build or another; and how both grow with machines and pods. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until } from '../tests/page/lab-page.ts';
+import type { Benchmark, Figures, Together } from './benchmark.ts';
+import { todaysBuild } from './build-of.ts';
+import { deploy, FIRST_COMMAND, withWorkers } from './commands.ts';
 import { electionFigures, putFigures } from './etcd.ts';
+import { firstMinuteFigures } from './first-minute.ts';
 import { withFirstScreen } from './first-screen.ts';
 import { corePercent, pageMiB, untilQuiet } from './load.ts';
+import { podMemoryFigures, undoMemoryFigures } from './memory.ts';
+import { pageCpuFigures } from './page-cpu.ts';
 import { withPlainTab, type PlainTab } from './plain-tab.ts';
-import type { Benchmark, Figures } from './simulation.ts';
+import { simulatorCpuBenchmark } from './simulator-cpu.ts';
 import { lessonFigures, snapshotFigures } from './snapshots.ts';
 import { behindSlowLink } from './slow-link.ts';
 import { echoDuring } from './terminal.ts';
@@ -16,25 +22,22 @@ const REQUESTS = 3_000;
 const IDLE_SECONDS = 30;
 /** After a boot or a switch of tabs, the browser compiles code and collects garbage for a while. */
 const SETTLE_MS = 20_000;
-/** The downloads that a page begins once it's idle would otherwise count toward the reload. */
-const BEFORE_RELOAD = 'sleep 6';
-const FIRST_COMMAND = 'kubectl get nodes';
+const BETWEEN_RELOADS_MS = 6_000;
 const FLOOD_SECONDS = 30;
 const FAST_SECONDS = 120;
 /** Three control plane nodes, load balancer and workstation. */
 const BESIDE_WORKERS = 5;
 const MIB = 2 ** 20;
 
-const withWorkers = (workers: number): string => `?controlPlanes=3&workers=${workers}`;
-
 const largeFirstVisit = (tab: PlainTab, site: string): Promise<Figures> =>
   withFirstScreen(tab.page, 6, () => firstVisit(tab, site + withWorkers(3)));
 
 async function largeBoot(tab: PlainTab): Promise<Figures> {
   const fresh = await largeFirstVisit(tab, '');
-  await tab.sh(BEFORE_RELOAD);
+  // The copy would otherwise count toward the reload.
+  await tab.offlineCopy();
   const again = await tab.boot(undefined, FIRST_COMMAND);
-  await tab.sh(BEFORE_RELOAD);
+  await sleep(BETWEEN_RELOADS_MS);
   // From the third load on, the browser has the code compiled.
   const third = await tab.boot();
   return {
@@ -101,9 +104,6 @@ async function fast(tab: PlainTab, seconds = FAST_SECONDS): Promise<Figures> {
   };
 }
 
-const deploy = (count: number): string =>
-  `kubectl create deployment bench --image=nginx:1.27 --replicas=${count} && kubectl rollout status deployment/bench`;
-
 async function pods(tab: PlainTab, count: number, workers: number): Promise<Figures> {
   await tab.boot(withWorkers(workers));
   const { real, processor } = await tab.sh(deploy(count));
@@ -146,20 +146,29 @@ async function machines(tab: PlainTab, count: number): Promise<Figures> {
   return { 'ready, s': real, 'ready, CPU s': processor, 'memory of the page, MiB': pageMiB(tab.profile) };
 }
 
-const ofAnyBuild = (name: string, runBuild: (folder?: string) => Promise<Figures>): Benchmark => ({
+const ofAnyBuild = (name: string, measure: (site: string) => Promise<Figures>): Benchmark => ({
   name: `targets ${name}`,
-  run: () => runBuild(),
-  runBuild,
+  runBuild: (build) => measure(build.site()),
 });
 const target = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Benchmark =>
-  ofAnyBuild(name, (folder) => withPlainTab(folder, measure));
+  ofAnyBuild(name, (site) => withPlainTab(site, measure));
+const simultaneous = (name: string, measure: (tab: PlainTab, together: Together) => Promise<Figures>): Benchmark => ({
+  name: `targets ${name}`,
+  isSimultaneous: true,
+  runBuild: (build, together) => withPlainTab(build.site(), (tab) => measure(tab, together)),
+});
 const growth = (name: string, measure: (tab: PlainTab) => Promise<Figures>): Benchmark => ({
   name: `growth ${name}`,
-  run: () => withPlainTab(undefined, measure),
+  run: () => withPlainTab(todaysBuild.site(), measure),
 });
 
 /** `seconds`: how long an idle, flooded or fast cluster is watched, if not as usual. */
 export const targetBenchmarks = (seconds?: number): readonly Benchmark[] => [
+  simulatorCpuBenchmark,
+  simultaneous('CPU in the browser, 3+3', pageCpuFigures),
+  simultaneous('memory of 500 pods, 3+5', podMemoryFigures),
+  simultaneous('memory of 100 commands with Undo, 3+3', undoMemoryFigures),
+  target('first minute', firstMinuteFigures),
   target('boot 3+3', largeBoot),
   target('boot 3+3 at 5 Mbit/s and 100 ms', async (tab) => largeFirstVisit(tab, await behindSlowLink(tab.url))),
   target('boot 1+2', (tab) => firstVisit(tab, '?controlPlanes=1&workers=2')),

@@ -5,7 +5,7 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { until, type LabPage } from '../tests/page/lab-page.ts';
-import type { Benchmark, Figures } from './simulation.ts';
+import type { Benchmark, Figures } from './benchmark.ts';
 import { withLab } from './with-lab.ts';
 import type { PlainTab } from './plain-tab.ts';
 

@@ -14,6 +14,7 @@ export declare function serveFolder(options: {
   port?: number;
   orNext?: boolean;
   basePath?: string;
+  cacheControl?: string;
   onServed?: (file: ServedFile) => void;
   whenWritten?: (path: string) => Promise<unknown>;
   bridge?: import('../src/lab/bridge/server.ts').BridgeServer;

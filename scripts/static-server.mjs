@@ -55,7 +55,7 @@ function contentOf(file, zip, onError) {
   return stream;
 }
 
-async function answer(request, response, { folder, basePath, onServed, whenWritten }) {
+async function answer(request, response, { folder, basePath, onServed, whenWritten, cacheControl }) {
   let file;
   try {
     file = await fileFor(folder, basePath, request.url, whenWritten);
@@ -69,7 +69,7 @@ async function answer(request, response, { folder, basePath, onServed, whenWritt
   }
   const extension = extname(file);
   const keep = hashed.test(file) ? 'public, max-age=31536000, immutable' : 'no-cache';
-  const headers = { 'content-type': types[extension] ?? 'application/octet-stream', 'cache-control': keep };
+  const headers = { 'content-type': types[extension] ?? 'application/octet-stream', 'cache-control': cacheControl ?? keep };
   const zip = compressed.has(extension) && /\bgzip\b/.test(request.headers['accept-encoding'] ?? '');
   response.writeHead(200, zip ? { ...headers, 'content-encoding': 'gzip' } : headers);
   if (request.method === 'HEAD') return response.end();
@@ -94,10 +94,21 @@ function listen(server, host, port) {
  * Serves `folder` on `host`. `port` 0 takes any free one; when `orNext` is true and the port is taken, the next free of twenty is used.
  * Resolves to `{ url, port, close() }`, where `url` ends with the base path. `onServed({ path, bytes })` is told of each file sent.
  * A `bridge` (src/lab/bridge/server.ts) answers before the files do. A request waits for `whenWritten(path)`, if a build is under way.
+ * `cacheControl` replaces that header for all files.
  */
-export async function serveFolder({ folder, host = '127.0.0.1', port = 0, orNext = false, basePath = '/', onServed, bridge, whenWritten }) {
+export async function serveFolder({
+  folder,
+  host = '127.0.0.1',
+  port = 0,
+  orNext = false,
+  basePath = '/',
+  onServed,
+  bridge,
+  whenWritten,
+  cacheControl,
+}) {
   const server = createServer((request, response) => {
-    if (!bridge?.handle(request, response)) void answer(request, response, { folder, basePath, onServed, whenWritten });
+    if (!bridge?.handle(request, response)) void answer(request, response, { folder, basePath, onServed, whenWritten, cacheControl });
   });
   if (bridge)
     server.on('upgrade', (request, socket, head) => {

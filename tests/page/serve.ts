@@ -7,6 +7,12 @@ import type { BridgeServer } from '../../src/lab/bridge/server.ts';
 /** The built lab; another build of it than the one in dist where LAB_DIST names its folder. */
 const built = resolve(process.env['LAB_DIST'] ?? 'dist');
 
+/** Returns `folder`, and throws if it holds no finished build. */
+export function builtSite(folder = built): string {
+  if (!isWholeBuild(folder)) throw new Error('Nothing is built: run "npm run build" first.');
+  return folder;
+}
+
 /** A `handle` for browsers whose driver can't block the service worker, which would fetch the whole build. */
 export const refuseOfflineCopy: BridgeServer['handle'] = ({ url = '' }, response) =>
   url.includes('/service-worker.js') && response.writeHead(404).end().writableEnded;
@@ -17,10 +23,9 @@ export async function serveLab(
   folder = built,
   handle?: BridgeServer['handle'],
 ): Promise<FileServer & { served: ServedFile[] }> {
-  if (!isWholeBuild(folder)) throw new Error('Nothing is built: run "npm run build" before the page tests.');
   const served: ServedFile[] = [];
   const server = await serveFolder({
-    folder,
+    folder: builtSite(folder),
     basePath,
     bridge: handle && ({ handle } as BridgeServer),
     onServed: (file) => served.push(file),
