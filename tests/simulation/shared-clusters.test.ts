@@ -14,10 +14,11 @@ test('a cluster from the shared folder has the same history as the original, wit
   async function traceWith(source: PreparedClusterCache): Promise<string> {
     const spec = { controlPlanes: 1, workers: 0, kubernetesVersion: '1.35' };
     const { lab, settle, simulation } = await simulatedLab('shared', spec, undefined, { prepared: sharedThrough(folder, source) });
+    const trace = simulation.startTrace();
     await settle(lab.ready);
     await simulation.run(15_000);
     lab.close();
-    return simulation.trace.value;
+    return trace.value;
   }
   const original = await traceWith(createPreparedClusters());
   expect(await traceWith({ get: () => expect.fail('It booted again.') })).toBe(original);

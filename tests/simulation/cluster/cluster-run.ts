@@ -185,6 +185,7 @@ export async function runCluster(
 ): Promise<ClusterReport> {
   const site = await simulatedLab(seed, { extraArgs: SMALL_ETCD_SNAPSHOTS, ...options.spec });
   const { simulation, lab } = site;
+  const trace = simulation.startTrace();
   await site.settle(lab.ready, READY_LIMIT_MS, 'the cluster is ready');
   const student = atTheKeyboard(site);
   const names = (await lab.machines.list()).map(({ name }) => name);
@@ -230,6 +231,6 @@ export async function runCluster(
     acknowledged: writer.acknowledged.size,
     unknown: writer.unknown,
     faults: schedule.counts,
-    trace: simulation.trace.value,
+    trace: trace.value,
   };
 }

@@ -6,7 +6,7 @@ import { DiskError, type Disk, type Log, type LogBatch, type Records } from '../
 import { imageOf, type DiskImage, withoutSet } from '../storage/disk-image.ts';
 import { withoutJournal, FILES } from '../storage/stored-files.ts';
 import type { Random } from '../machine/random.ts';
-import type { TraceHash } from './plain-clone.ts';
+import type { TraceHash } from './trace.ts';
 
 export type SimulatedDiskFault = 'none' | 'full' | 'read-only' | 'failing' | 'corrupt-tail';
 
@@ -51,7 +51,7 @@ function fill({ logs, records }: DurableContents, image: DiskImage): void {
 export function createSimulatedDisk(
   name: string,
   random: Random,
-  trace: TraceHash,
+  trace: Pick<TraceHash, 'addText'>,
   after: (ms: number, run: () => void) => void,
 ): SimulatedDisk {
   const durable: DurableContents = { logs: new Map(), records: new Map() };

@@ -3,6 +3,6 @@
  * Start reading at simulation.ts.
  */
 export * from './disk.ts';
-export * from './plain-clone.ts';
 export * from './simulation.ts';
+export { createTraceHash, type TraceHash } from './trace.ts';
 export { diskImageOf, withoutOutageParts } from '../snapshot/machine-image.ts';

@@ -1,6 +1,6 @@
 /**
  * Simulates machines, links and disks in one thread on a virtual clock. Every machine finishes its work before time advances, so the same
- * seed always gives the same history and trace hash.
+ * seed always gives the same history.
  */
 import { createMachine, type Machine } from '../machine/machine.ts';
 import type { MachineOptions } from '../machine/machine-parts.ts';
@@ -12,7 +12,7 @@ import type { Turn } from '../machine/run-queue.ts';
 import { createTimerHeap } from '../machine/timers.ts';
 import { findStart, type StartRequest } from '../snapshot/memory-journal.ts';
 import { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
-import { clonePlain, createTraceHash, type TraceHash } from './plain-clone.ts';
+import { createTraceHash, traceAndFreeze, type TraceHash } from './trace.ts';
 
 export interface SimulationOptions {
   readonly seed: string;
@@ -48,8 +48,9 @@ export interface SimulationCounts {
 export interface Simulation {
   readonly nowMs: number;
   readonly random: Random;
-  readonly trace: TraceHash;
   readonly counts: SimulationCounts;
+  /** Hashes all later frames, disk writes and time steps, and checks that frames are plain data that no machine changes. */
+  startTrace(): TraceHash;
   /** Powers a machine on with its existing disk, and loads its files. */
   powerOn(options: SimulatedMachineOptions): Promise<Machine>;
   /** Cuts the power without flushing writes or closing connections. */
@@ -99,7 +100,8 @@ const START_WALL_MS = Date.UTC(2026, 0, 5, 9, 0, 0);
 
 export function createSimulation(options: SimulationOptions): Simulation {
   const random = seededRandom(`simulation/${options.seed}`);
-  const trace = createTraceHash();
+  let trace: TraceHash | undefined;
+  const diskTrace = { addText: (text: string): void => trace?.addText(text) };
   const slots = new Map<string, MachineSlot>();
   const disks = new Map<string, SimulatedDisk>();
   const byAddress = new Map<Address, MachineSlot>();
@@ -124,11 +126,10 @@ export function createSimulation(options: SimulationOptions): Simulation {
   const transmit = (from: MachineSlot, to: Address, frame: LinkFrame): boolean => {
     frames++;
     const target = byAddress.get(to);
-    trace.addText(`${from.options.name}>${to}`);
-    const copy = clonePlain(frame, trace);
-    frameListener(from.options.name, to, copy);
+    if (trace) traceAndFreeze([from.options.name, to, frame], trace);
+    frameListener(from.options.name, to, frame);
     if (!target?.machine) lostFrames++;
-    target?.machine?.card.arrive(from.options.address, copy);
+    target?.machine?.card.arrive(from.options.address, frame);
     return true;
   };
   const link = (a: MachineSlot, b: MachineSlot): void => {
@@ -175,7 +176,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       return;
     }
     instants++;
-    trace.addNumber(next);
+    trace?.addNumber(next);
     for (const run of events.takeDue(next) ?? []) run();
     events.moveTo(next);
     for (const slot of [...slots.values()]) {
@@ -222,7 +223,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       return events.nowMs;
     },
     random,
-    trace,
+    startTrace: () => (trace ??= createTraceHash()),
     get counts() {
       let lost = lostFrames;
       for (const slot of slots.values()) lost += slot.machine?.card.lost ?? 0;
@@ -302,7 +303,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       workListener = listener;
     },
     disk(name) {
-      if (!disks.has(name)) disks.set(name, createSimulatedDisk(name, random.fork(`disk/${name}`), trace, after));
+      if (!disks.has(name)) disks.set(name, createSimulatedDisk(name, random.fork(`disk/${name}`), diskTrace, after));
       return disks.get(name)!;
     },
     setLink(from, to, fault) {

@@ -274,6 +274,7 @@ export async function runEtcd(seed: string, rounds = 12): Promise<EtcdReport> {
   const size = seed.length % 4 === 0 ? 5 : 3;
   const cluster = await createEtcdCluster(size, seed, ['--snapshot-count=40', '--experimental-snapshot-catchup-entries=10']);
   const { simulation } = cluster;
+  const trace = simulation.startTrace();
   const members = Array.from({ length: size }, (_, at) => at + 1);
   const observed = observe(cluster, members);
   observed.listen();
@@ -314,6 +315,6 @@ export async function runEtcd(seed: string, rounds = 12): Promise<EtcdReport> {
     snapshots: observed.snapshots,
     operations: clients.history.length,
     watched,
-    trace: simulation.trace.value,
+    trace: trace.value,
   };
 }

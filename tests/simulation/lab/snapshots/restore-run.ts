@@ -130,6 +130,7 @@ async function restore({ student }: Run, taken: Taken): Promise<void> {
 export async function runRestores(seed: number, onLog: (line: string) => unknown = () => undefined): Promise<RestoreReport> {
   const student = await preparedCluster(`snapshots ${seed}`, { extraArgs: SMALL_ETCD_SNAPSHOTS, ...SPECS[seed % SPECS.length] });
   const { lab, simulation } = student;
+  const trace = simulation.startTrace();
   const machines = await lab.machines.list();
   const members = machines.filter(({ components }) => components.some(({ name }) => name === 'etcd')).map(({ name }) => name);
   const invariants = clusterInvariants(
@@ -181,5 +182,5 @@ export async function runRestores(seed: number, onLog: (line: string) => unknown
   await student.settle(run.writer.stop(), 60_000, 'the writer ends');
   if (student.errors.length > 0) throw new BrokenPromise(student.errors.join('\n'));
   const acknowledged = run.writer.acknowledged.size;
-  return { restored, acknowledged, labMs: simulation.nowMs, frames: simulation.counts.frames, trace: simulation.trace.value };
+  return { restored, acknowledged, labMs: simulation.nowMs, frames: simulation.counts.frames, trace: trace.value };
 }

@@ -1,7 +1,7 @@
 /** The simulation's faults, and that a seed makes it repeatable. */
 // @covers src/os/host/network/network-card.ts
 import { describe, expect, it } from 'vitest';
-import { DiskError, NetworkError } from '#host';
+import { DiskError, NetworkError, type Message } from '#host';
 import { boot, captive, newSimulation } from '../machines.ts';
 
 describe('a partition', () => {
@@ -51,6 +51,7 @@ describe('a full disk', () => {
 it('gives the same trace hash for the same seed', async () => {
   const run = async (): Promise<string> => {
     const simulation = newSimulation('trace');
+    const trace = simulation.startTrace();
     const a = await boot(simulation, 'a', 1);
     await boot(simulation, 'b', 2);
     a.spawn(
@@ -62,7 +63,19 @@ it('gives the same trace hash for the same seed', async () => {
       { name: 'x' },
     );
     await simulation.run(500);
-    return simulation.trace.value;
+    return trace.value;
   };
   expect(await run()).toBe(await run());
+});
+
+it('refuses, while it traces, a frame that is not plain data or is changed after sending', async () => {
+  const simulation = newSimulation();
+  simulation.startTrace();
+  const { card } = await boot(simulation, 'a', 1);
+  await boot(simulation, 'b', 2);
+  const send = (message: Message): void => card.transmit('10.0.0.2', { t: 'data', to: 1, from: 2, message });
+  const entries = [{ index: 1 }];
+  send({ entries });
+  expect(() => entries[0]!.index++).toThrow(TypeError);
+  expect(() => send({ entries: [() => 1] })).toThrow('a function cannot cross a wire');
 });
