@@ -14,6 +14,7 @@ import { completeSpec, whySpecInvalid, type ClusterSpec } from '#spec';
 import { labFetch } from '#lab/fetch';
 import { labFile } from '#lab/file';
 import { simulatedDataCentre } from './data-centre.ts';
+import { createNodeTurns } from './node-turns.ts';
 import { SimulatedTime } from './simulated-time.ts';
 
 /** Wall clock at the beginning of every simulation. */
@@ -40,9 +41,6 @@ function asset(name: string): Promise<string> {
   const [text] = Object.values(assets[name] ?? {});
   return text === undefined ? Promise.reject(new Error(`no asset ${name}`)) : Promise.resolve(text);
 }
-
-// eslint-disable-next-line no-restricted-globals -- the simulated host is handed its turn of Node's thread here
-const nodeTurn = (callback: () => void): void => void setImmediate(callback);
 
 /** A simulated lab, together with the simulation that advances its time. */
 export interface SimulatedLab {
@@ -74,7 +72,7 @@ export async function simulatedLab(
   store: LabStore = memoryStore(),
   { simulation: earlier, resume, prepared, from, downloads, requestFile, course, clock, wallMs = SIMULATED_START_MS }: SimulatedStart = {},
 ): Promise<SimulatedLab> {
-  const simulation = earlier ?? createSimulation({ seed, turn: nodeTurn, startWallMs: wallMs, asset });
+  const simulation = earlier ?? createSimulation({ seed, turn: createNodeTurns(), startWallMs: wallMs, asset });
   // Get the prepared snapshot before creating the lab, or this lab's time would advance while another simulation boots that cluster.
   const shape = completeSpec(spec);
   const snapshot = spec.seed === undefined && whySpecInvalid(shape).length === 0 ? await prepared?.get(shape) : undefined;

@@ -16,7 +16,7 @@ import { createTraceHash, traceAndFreeze, type TraceHash } from './trace.ts';
 
 export interface SimulationOptions {
   readonly seed: string;
-  /** Schedules a macrotask, for example with Node's setImmediate or a browser's MessageChannel. */
+  /** Runs callbacks in order, each after all pending microtasks, as Node's setImmediate does. */
   readonly turn: Turn;
   /** Wall clock at lab time 0. */
   readonly startWallMs?: number;
