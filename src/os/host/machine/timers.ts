@@ -9,8 +9,8 @@ interface Timer {
   readonly latestMs: number;
   readonly order: number;
   run: (() => void) | undefined;
-  cancelled: boolean;
-  inHeap: boolean;
+  /** The timer's position in the heap, or -1 once it has left it. */
+  index: number;
 }
 
 /** Timers and the machine's monotonic time. */
@@ -40,111 +40,87 @@ export interface TimerHeap {
 function deadlineBelow(heap: readonly Timer[], index: number, boundMs: number): number {
   const timer = heap[index];
   if (!timer || timer.atMs >= boundMs) return boundMs;
-  const ownMs = timer.cancelled ? boundMs : Math.min(boundMs, timer.latestMs);
+  const ownMs = Math.min(boundMs, timer.latestMs);
   return deadlineBelow(heap, 2 * index + 2, deadlineBelow(heap, 2 * index + 1, ownMs));
 }
 
-/** Creates a timer heap at time 0. It calls `onSet` for each new timer that may have the earliest due time or deadline. */
-export function createTimerHeap(onSet: () => void = () => undefined): TimerHeap {
-  const heap: Timer[] = [];
-  let nextOrder = 0;
-  let cancelledCount = 0;
-  const before = (a: Timer, b: Timer): boolean => a.atMs < b.atMs || (a.atMs === b.atMs && a.order < b.order);
-  const up = (start: number): void => {
-    let at = start;
-    const timer = heap[at]!;
-    while (at > 0) {
-      const parent = (at - 1) >> 1;
-      if (!before(timer, heap[parent]!)) break;
-      heap[at] = heap[parent]!;
-      at = parent;
-    }
-    heap[at] = timer;
-  };
-  const down = (): void => {
-    const timer = heap[0]!;
-    let at = 0;
-    for (;;) {
-      let child = at * 2 + 1;
-      if (child >= heap.length) break;
-      if (child + 1 < heap.length && before(heap[child + 1]!, heap[child]!)) child++;
-      if (!before(heap[child]!, timer)) break;
-      heap[at] = heap[child]!;
-      at = child;
-    }
-    heap[at] = timer;
-  };
-  const pop = (): Timer => {
-    const top = heap[0]!;
-    const last = heap.pop()!;
-    if (heap.length > 0) {
-      heap[0] = last;
-      down();
-    }
-    return top;
-  };
-  const skipCancelled = (): void => {
-    while (heap.length > 0 && heap[0]!.cancelled) {
-      pop();
-      cancelledCount--;
-    }
-  };
-  /** Removes the canceled timers once they fill half of the heap. They would otherwise stay in it until they're due. */
-  const maybeSweep = (): void => {
-    if (cancelledCount < 256 || cancelledCount * 2 < heap.length) return;
-    const live = heap.filter((timer) => !timer.cancelled).sort((a, b) => (before(a, b) ? -1 : 1));
-    heap.length = 0;
-    heap.push(...live);
-    cancelledCount = 0;
-  };
-  const timers: TimerHeap & { nowMs: number } = {
-    nowMs: 0,
-    count: () => heap.length - cancelledCount,
-    set(delayMs, run, slackMs = 0) {
-      const atMs = timers.nowMs + Math.max(0, delayMs);
-      const timer: Timer = { atMs, latestMs: atMs + slackMs, order: nextOrder++, run, cancelled: false, inHeap: true };
-      heap.push(timer);
-      up(heap.length - 1);
-      if (heap[0] === timer || heap[0]!.cancelled || atMs < heap[0]!.latestMs) onSet();
-      return () => {
-        if (timer.cancelled) return;
-        timer.cancelled = true;
-        // Release the closure now. It may hold a whole request, and the timer can stay in the heap for a long time.
-        timer.run = undefined;
-        if (!timer.inHeap) return;
-        cancelledCount++;
-        maybeSweep();
-      };
-    },
-    nextAtMs() {
-      skipCancelled();
-      return heap[0]?.atMs;
-    },
-    deadlineMs() {
-      skipCancelled();
-      return deadlineBelow(heap, 0, Infinity);
-    },
-    moveTo(ms) {
-      if (ms > timers.nowMs) timers.nowMs = ms;
-    },
-    takeDue(untilMs) {
-      skipCancelled();
-      const dueMs = heap[0]?.atMs;
-      if (dueMs === undefined || dueMs > untilMs) return undefined;
-      if (dueMs > timers.nowMs) timers.nowMs = dueMs;
-      const due: (() => void)[] = [];
-      while (heap.length > 0 && heap[0]!.atMs <= timers.nowMs) {
-        const timer = pop();
-        if (timer.cancelled) {
-          cancelledCount--;
-          continue;
-        }
-        timer.inHeap = false;
-        // Read `run` late, because an earlier timer in this batch may cancel this one.
-        due.push(() => timer.run?.());
-      }
-      return due;
-    },
-  };
-  return timers;
+const isBefore = (a: Timer, b: Timer): boolean => a.atMs < b.atMs || (a.atMs === b.atMs && a.order < b.order);
+
+/** Puts `timer` into the heap's gap at `gap`, or as far above or below it as the order requires. */
+function fillGap(heap: Timer[], gap: number, timer: Timer): void {
+  let at = gap;
+  while (at > 0 && isBefore(timer, heap[(at - 1) >> 1]!)) at = moveInto(heap, at, heap[(at - 1) >> 1]!);
+  for (let child = 2 * at + 1; child < heap.length; child = 2 * at + 1) {
+    if (child + 1 < heap.length && isBefore(heap[child + 1]!, heap[child]!)) child++;
+    if (!isBefore(heap[child]!, timer)) break;
+    at = moveInto(heap, at, heap[child]!);
+  }
+  moveInto(heap, at, timer);
 }
+
+/** Moves a timer into a gap, and returns the position that it has left. */
+function moveInto(heap: Timer[], gap: number, timer: Timer): number {
+  const left = timer.index;
+  heap[gap] = timer;
+  timer.index = gap;
+  return left;
+}
+
+function remove(heap: Timer[], timer: Timer): void {
+  const last = heap.pop()!;
+  if (last !== timer) fillGap(heap, timer.index, last);
+  timer.index = -1;
+}
+
+class Timers implements TimerHeap {
+  nowMs = 0;
+  readonly #heap: Timer[] = [];
+  #nextOrder = 0;
+
+  constructor(private readonly onSet: () => void) {}
+
+  count(): number {
+    return this.#heap.length;
+  }
+
+  set(delayMs: number, run: () => void, slackMs = 0): Stop {
+    const heap = this.#heap;
+    const atMs = this.nowMs + Math.max(0, delayMs);
+    const timer: Timer = { atMs, latestMs: atMs + slackMs, order: this.#nextOrder++, run, index: -1 };
+    fillGap(heap, heap.length, timer);
+    if (timer.index === 0 || atMs < heap[0]!.latestMs) this.onSet();
+    return () => {
+      timer.run = undefined;
+      if (timer.index >= 0) remove(heap, timer);
+    };
+  }
+
+  nextAtMs(): number | undefined {
+    return this.#heap[0]?.atMs;
+  }
+
+  deadlineMs(): number {
+    return deadlineBelow(this.#heap, 0, Infinity);
+  }
+
+  moveTo(ms: number): void {
+    if (ms > this.nowMs) this.nowMs = ms;
+  }
+
+  takeDue(untilMs: number): readonly (() => void)[] | undefined {
+    const heap = this.#heap;
+    if (heap.length === 0 || heap[0]!.atMs > untilMs) return undefined;
+    this.moveTo(heap[0]!.atMs);
+    const due: (() => void)[] = [];
+    while (heap.length > 0 && heap[0]!.atMs <= this.nowMs) {
+      const timer = heap[0]!;
+      remove(heap, timer);
+      // Read `run` late, because an earlier timer in this batch may cancel this one.
+      due.push(() => timer.run?.());
+    }
+    return due;
+  }
+}
+
+/** Creates a timer heap at time 0. It calls `onSet` for each new timer that may have the earliest due time or deadline. */
+export const createTimerHeap = (onSet: () => void = () => undefined): TimerHeap => new Timers(onSet);
