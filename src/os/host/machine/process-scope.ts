@@ -10,7 +10,6 @@
  * write that finishes after a restart, goes to the old, dead scope, so it can never reach the new process. A machine's disk applies the
  * same idea to power cycles: it numbers each boot and refuses writes from an earlier one.
  */
-import { IntegerMap } from './integer-map.ts';
 import type { RunQueue } from './run-queue.ts';
 import type { Stop } from './clock.ts';
 
@@ -25,6 +24,14 @@ export interface ScopeOwner {
   readonly name: string;
 }
 
+/** An entry in a scope's doubly linked list. Every timer is one, so adding and removing it must be cheap. */
+interface Resource {
+  readonly kind: ResourceKind;
+  readonly release: () => void;
+  older: Resource | undefined;
+  newer: Resource | undefined;
+}
+
 /** A scope covers one run of a process. Exceptions from its callbacks go to `onCrash`. `onResult` is called whenever a promise of its program settles. */
 export class ProcessScope {
   state: 'running' | 'stopped' | 'dead' = 'running';
@@ -32,8 +39,7 @@ export class ProcessScope {
   pendingCount = 0;
   private sinceTurn = 0;
   private held: (() => void)[] = [];
-  private resources = new IntegerMap<{ readonly kind: ResourceKind; readonly release: () => void }>();
-  private holds = 0;
+  private newestResource: Resource | undefined;
   private freezeListeners: ((isStopped: boolean) => void)[] | undefined;
 
   constructor(
@@ -44,9 +50,14 @@ export class ProcessScope {
   ) {}
 
   resourceCount(kind: ResourceKind): number {
-    let count = 0;
-    for (const held of this.resources.values()) if (held.kind === kind) count++;
-    return count;
+    return this.resources().filter((resource) => resource.kind === kind).length;
+  }
+
+  /** Lists the resources, oldest first. */
+  private resources(): Resource[] {
+    const list: Resource[] = [];
+    for (let resource = this.newestResource; resource; resource = resource.older) list.push(resource);
+    return list.reverse();
   }
 
   /** Wraps a promise for the program. The wrapper settles only while the process is running. */
@@ -92,10 +103,20 @@ export class ProcessScope {
 
   /** Calls `release` when the scope ends. The returned function unregisters the resource without releasing it. */
   hold(kind: ResourceKind, release: () => void): Stop {
-    const number = this.holds++;
+    const resource: Resource = { kind, release, older: this.newestResource, newer: undefined };
+    if (resource.older) resource.older.newer = resource;
     if (this.state === 'dead') release();
-    else this.resources.set(number, { kind, release });
-    return () => void this.resources.delete(number);
+    else this.newestResource = resource;
+    return () => this.unlink(resource);
+  }
+
+  private unlink(resource: Resource): void {
+    const { older, newer } = resource;
+    if (older) older.newer = newer;
+    if (newer) newer.older = older;
+    if (this.newestResource === resource) this.newestResource = older;
+    resource.older = undefined;
+    resource.newer = undefined;
   }
 
   /** For the kernel: calls `listener` at each SIGSTOP and SIGCONT that takes effect. */
@@ -122,8 +143,8 @@ export class ProcessScope {
     this.state = 'dead';
     this.pendingCount = 0;
     this.held = [];
-    const releases = this.resources.values();
-    this.resources = new IntegerMap();
-    for (const { release } of releases) release();
+    const resources = this.resources();
+    for (const resource of resources) this.unlink(resource);
+    for (const { release } of resources) release();
   }
 }
