@@ -36,38 +36,28 @@ const TASKS_PER_TURN = 128;
 interface Task {
   readonly run: () => void;
   readonly barrier: boolean;
-}
-
-interface Link<T> {
-  readonly item: T;
-  next: Link<T> | undefined;
+  next: Task | undefined;
 }
 
 /** A linked-list queue with constant-time removal. */
-class Fifo<T> {
-  size = 0;
-  private first: Link<T> | undefined;
-  private last: Link<T> | undefined;
+class TaskList {
+  first: Task | undefined;
+  private last: Task | undefined;
 
-  push(item: T): void {
-    const link = { item, next: undefined };
-    if (this.last) this.last.next = link;
-    else this.first = link;
-    this.last = link;
-    this.size++;
+  push(run: () => void, barrier: boolean): void {
+    const task = { run, barrier, next: undefined };
+    if (this.last) this.last.next = task;
+    else this.first = task;
+    this.last = task;
   }
 
-  shift(): T | undefined {
+  shift(): Task | undefined {
     const { first } = this;
     if (!first) return undefined;
     this.first = first.next;
     first.next = undefined;
-    if (--this.size === 0) this.last = undefined;
-    return first.item;
-  }
-
-  peek(): T | undefined {
-    return this.first?.item;
+    if (!this.first) this.last = undefined;
+    return first;
   }
 }
 
@@ -99,13 +89,13 @@ export function createRunQueue(
   onFault: (error: unknown) => void,
   watch = ALWAYS,
 ): RunQueue {
-  const urgent = new Fifo<Task>();
-  const normal = new Fifo<Task>();
+  const urgent = new TaskList();
+  const normal = new TaskList();
   /** Whether `run` is scheduled, as a microtask or for the next turn. */
   let scheduled = false;
   /** Whether a turn is scheduled. By the time it starts, all earlier microtasks have run. */
   let awaitsTurn = false;
-  let forNextTurn: Task[] = [];
+  const forNextTurn: (() => void)[] = [];
   /** Tasks that may still run in this turn. */
   let left = TASKS_PER_TURN;
   let paused = false;
@@ -114,18 +104,17 @@ export function createRunQueue(
   const runOne = (): void => {
     left--;
     try {
-      (urgent.size > 0 ? urgent : normal).shift()?.run();
+      (urgent.shift() ?? normal.shift())?.run();
     } catch (error) {
       onFault(error);
     }
   };
-  const head = (): Task | undefined => (urgent.size > 0 ? urgent : normal).peek();
+  const head = (): Task | undefined => urgent.first ?? normal.first;
   const mustYield = (): boolean => left <= 0 || forNextTurn.length > 0;
   const beginTurn = (): void => {
     awaitsTurn = false;
     left = TASKS_PER_TURN;
-    for (const task of forNextTurn) normal.push(task);
-    forNextTurn = [];
+    while (forNextTurn.length > 0) normal.push(forNextTurn.shift()!, false);
     run(true);
   };
   const takeTurn = (): void => {
@@ -140,9 +129,13 @@ export function createRunQueue(
     if (!head()) return takeTurn();
     scheduled = true;
     if (left <= 0 || head()!.barrier) takeTurn();
-    else soon(() => scheduled && run(false));
+    else soon(runIfScheduled);
+  };
+  const runIfScheduled = (): void => {
+    if (scheduled) run(false);
   };
   const notifyDrained = (): void => {
+    if (drainers.length === 0) return;
     const waiting = drainers;
     drainers = [];
     for (const resolve of waiting) resolve();
@@ -177,11 +170,11 @@ export function createRunQueue(
 
   return {
     enqueue(task, options) {
-      (options?.urgent ? urgent : normal).push({ run: task, barrier: options?.barrier ?? false });
+      (options?.urgent ? urgent : normal).push(task, options?.barrier ?? false);
       schedule();
     },
     enqueueForNextTurn(task) {
-      forNextTurn.push({ run: task, barrier: false });
+      forNextTurn.push(task);
       if (!paused) takeTurn();
     },
     inTurn(act) {
