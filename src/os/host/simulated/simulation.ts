@@ -146,7 +146,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
     for (let isQuiet = false; !isQuiet;) {
       isQuiet = true;
       // Disk completions and the caller's promises bypass the run queues, so yield once to let their continuations run.
-      await new Promise<void>((resolve) => options.turn(resolve));
+      await new Promise<void>(options.turn);
       for (const slot of slots.values()) {
         if (!slot.machine || slot.machine.queue.isIdle) continue;
         isQuiet = false;
@@ -167,8 +167,6 @@ export function createSimulation(options: SimulationOptions): Simulation {
   };
   /** Advances to the next timer, but not past `limitMs`, and runs everything that is due then. */
   const step = async (limitMs: number): Promise<void> => {
-    // Give waiters that were just resolved a chance to wait again.
-    await drainAll();
     const next = nextAtMs();
     if (next === undefined || next > limitMs) {
       events.moveTo(limitMs);
@@ -189,22 +187,34 @@ export function createSimulation(options: SimulationOptions): Simulation {
   };
   const waiters = new Set<Waiter>();
   let isPumping = false;
-  const answerWaiters = (): void => {
+  /** Settles the waiters that are done, and returns whether there were any. */
+  const answerWaiters = (): boolean => {
+    let hasAnswered = false;
     for (const waiter of [...waiters]) {
       const isOverdue = events.nowMs >= waiter.deadlineMs;
       if (!waiter.predicate() && !isOverdue) continue;
       waiters.delete(waiter);
+      hasAnswered = true;
       if (isOverdue && waiter.timeoutError && !waiter.predicate()) waiter.reject(waiter.timeoutError());
       else waiter.resolve();
     }
+    return hasAnswered;
+  };
+  const earliestDeadlineMs = (): number => {
+    let earliest = Infinity;
+    for (const { deadlineMs } of waiters) earliest = Math.min(earliest, deadlineMs);
+    return earliest;
   };
   /** Runs the simulation until no caller is waiting. All callers share this one loop, so that two never advance the clock concurrently. */
   const pump = async (): Promise<void> => {
     if (isPumping) return;
     isPumping = true;
     await drainAll();
-    for (answerWaiters(); waiters.size > 0; answerWaiters()) {
-      await step(Math.min(...[...waiters].map(({ deadlineMs }) => deadlineMs)));
+    for (let hasAnswered = answerWaiters(); waiters.size > 0; hasAnswered = answerWaiters()) {
+      const limitMs = earliestDeadlineMs();
+      // Give waiters that were just resolved a chance to wait again.
+      if (hasAnswered) await drainAll();
+      await step(limitMs);
       await drainAll();
     }
     isPumping = false;
