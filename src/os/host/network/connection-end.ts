@@ -47,8 +47,8 @@ interface Waiting<T> {
 
 export function createConnectionEnd(options: EndOptions): ConnectionEnd {
   const { scope, transmit, remoteId } = options;
+  /** The unread messages. Flow control limits them to `CONNECTION_CREDIT_MESSAGES`. */
   const inbox: Message[] = [];
-  let inboxHead = 0;
   let takenSinceCredit = 0;
   let sendCredit = CONNECTION_CREDIT_MESSAGES;
   let finSent = false;
@@ -75,22 +75,21 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
     over(failure);
   };
   const maybeClosed = (): void => {
-    if (finSent && finReceived && inboxHead >= inbox.length) over(undefined);
+    if (finSent && finReceived && inbox.length === 0) over(undefined);
+  };
+  const sendNow = (message: Message): void => {
+    sendCredit--;
+    transmit({ t: 'data', to: remoteId, from: options.id, message });
   };
   const pump = (): void => {
     while (sendCredit > 0 && senders.length > 0) {
       const sender = senders.shift()!;
-      sendCredit--;
-      transmit({ t: 'data', to: remoteId, from: options.id, message: sender.message });
+      sendNow(sender.message);
       sender.resolve?.();
     }
   };
   const take = (): Message => {
-    const message = inbox[inboxHead++]!;
-    if (inboxHead === inbox.length) {
-      inbox.length = 0;
-      inboxHead = 0;
-    }
+    const message = inbox.shift()!;
     if (++takenSinceCredit >= CONNECTION_CREDIT_MESSAGES / 2 && !finReceived) {
       transmit({ t: 'credit', to: remoteId, count: takenSinceCredit });
       takenSinceCredit = 0;
@@ -99,7 +98,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
     return message;
   };
   const feed = (): void => {
-    while (consumer && inboxHead < inbox.length) consumer(take());
+    while (consumer && inbox.length > 0) consumer(take());
     if (finReceived) maybeClosed();
   };
   const connection: Connection = {
@@ -110,23 +109,22 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
       if (failure) return scope.guard(Promise.reject(failure));
       if (finSent || isOver) return scope.guard(Promise.reject(new NetworkError('EPIPE', 'broken pipe')));
       if (sendCredit > 0 && senders.length === 0) {
-        sendCredit--;
-        transmit({ t: 'data', to: remoteId, from: options.id, message });
+        sendNow(message);
         return Promise.resolve();
       }
       return scope.guard(new Promise((resolve, reject) => senders.push({ message, resolve, reject })));
     },
     post(message) {
       if (finSent || isOver) return;
-      senders.push({ message });
-      pump();
+      if (sendCredit > 0 && senders.length === 0) sendNow(message);
+      else senders.push({ message });
     },
     consume(next) {
       consumer = next;
       if (next) scope.deliver(feed);
     },
     receive() {
-      if (inboxHead < inbox.length) return scope.guard(Promise.resolve(take()));
+      if (inbox.length > 0) return scope.guard(Promise.resolve(take()));
       if (failure) return scope.guard(Promise.reject(failure));
       if (finReceived || isOver) return Promise.resolve(undefined);
       if (receiver) return Promise.reject(new Error('a connection has one receiver at a time'));
@@ -156,7 +154,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
     pingedMs: undefined,
     unansweredSinceMs: undefined,
     onMessage(message) {
-      if (receiver && inboxHead >= inbox.length) {
+      if (receiver && inbox.length === 0) {
         const waiting = receiver;
         receiver = undefined;
         inbox.push(message);
@@ -174,7 +172,7 @@ export function createConnectionEnd(options: EndOptions): ConnectionEnd {
       receiver = undefined;
       waiting?.resolve(undefined);
       // The lab's protocols don't use half-open connections, so a FIN ends the connection once the inbox has been read.
-      if (inboxHead >= inbox.length) {
+      if (inbox.length === 0) {
         finSent = true;
         over(undefined);
       } else finSent = true;

@@ -98,7 +98,7 @@ interface TrackedConnection {
   readonly path: Path;
 }
 
-function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: ConnectionPacket) => void): void {
+function feed(end: ConnectionEnd, packet: ConnectionPacket): void {
   switch (packet.t) {
     case 'data':
       return end.onMessage(packet.message);
@@ -109,7 +109,6 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: Con
     case 'reset':
       return end.fail(connectionReset());
     case 'ping':
-      return answer({ t: 'pong', to: packet.from });
     case 'pong':
   }
 }
@@ -196,7 +195,8 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     tracked.end.lastReceivedMs = timers.nowMs;
     tracked.end.pingedMs = undefined;
     tracked.end.unansweredSinceMs = undefined;
-    feed(tracked.end, packet, (answer) => send(tracked, answer));
+    if (packet.t === 'ping') send(tracked, { t: 'pong', to: packet.from });
+    else feed(tracked.end, packet);
     return true;
   };
   return {
