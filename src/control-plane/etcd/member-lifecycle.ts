@@ -28,7 +28,7 @@ export class MemberLifecycle implements RoleMachine {
   readonly #actor: LifecycleActor<typeof etcdMemberMachine>;
   readonly #telemetry: Telemetry;
   #joinsAs: Role = 'follower';
-  #published = '';
+  #published: MemberFacts['raft'] | undefined;
 
   constructor(clock: Clock, telemetry: Telemetry, hasPreVote: boolean) {
     this.#telemetry = telemetry;
@@ -81,9 +81,9 @@ export class MemberLifecycle implements RoleMachine {
     this.#join(term);
     if (isOutOfSpace !== (this.#actor.state === 'no-space'))
       this.#actor.send(isOutOfSpace ? { type: 'NO_SPACE' } : { type: 'ALARM_DISARMED', detail: { term } });
-    const position = `${role} ${term} ${commit} ${applied}`;
-    if (position === this.#published) return;
-    this.#published = position;
+    const last = this.#published;
+    if (last?.role === role && last.term === term && last.commit === commit && last.applied === applied) return;
+    this.#published = facts.raft;
     this.#telemetry.facts(facts);
   }
 

@@ -209,14 +209,13 @@ export class PeerTransport {
 
   /** Sends the messages in order, as one batch per peer. */
   send(messages: readonly Message[]): void {
-    if (messages.length === 0) return;
-    const byPeer = new Map<RaftId, Message[]>();
+    const batches: Message[][] = [];
     for (const message of messages) {
-      const batch = byPeer.get(message.to);
+      const batch = batches.find((each) => each[0]!.to === message.to);
       if (batch) batch.push(message);
-      else byPeer.set(message.to, [message]);
+      else batches.push([message]);
     }
-    for (const [raftId, batch] of byPeer) this.#peers.get(raftId)?.send(batch);
+    for (const batch of batches) this.#peers.get(batch[0]!.to)?.send(batch);
   }
 
   /** Call this whenever a message arrives from the peer. */

@@ -101,8 +101,9 @@ export class RaftLoop {
     if (this.#isStopped || disk.isStalled) return;
     // Send and write before applying, so that the peers and the disk don't wait while this member applies entries.
     this.#sendAndWrite();
+    const { applied, role } = raft;
     if (!disk.committing) raft.applyCommitted(this.#apply);
-    this.#sendAndWrite();
+    if (raft.applied !== applied || raft.role !== role) this.#sendAndWrite();
     this.#parts.applied(raft.takeReads());
     this.#snapshotIfDue();
   }
