@@ -74,6 +74,13 @@ export function decodeRequest(data: string): LogRequest {
   return request;
 }
 
+const TRACED = '{"trace":';
+
+/** Reads an encoded request's `trace` without decoding the rest, which starts with its `id`. */
+export function traceOf(data: string): string | undefined {
+  return data.startsWith(TRACED) ? (JSON.parse(data.slice(TRACED.length, data.indexOf(',"id":'))) as string) : undefined;
+}
+
 /**
  * Encodes a membership change for the log. This version of the lab only reads `context`, but earlier versions need the other fields to open
  * the same log.

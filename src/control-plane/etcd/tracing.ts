@@ -2,19 +2,20 @@
  * Records spans when a traced request's entry is written and applied on each member. The entry carries the traceparent, which is how
  * followers join the trace.
  */
+import type { Span } from '#host';
 import type { Entry } from '#raft';
 import type { EtcdMember, MemberListener } from './member.ts';
-import { decodeRequest } from './requests.ts';
-
-const TRACED = '{"trace":';
+import { traceOf } from './requests.ts';
 
 /** Starts a span for each traced entry, and returns a function that ends them. */
 export function traceAppend(member: EtcdMember, entries: readonly Entry[]): () => void {
-  const followed = entries.filter(({ data }) => data.startsWith(TRACED));
-  const spans = followed.map(({ index, term, data }) => {
+  const spans: Span[] = [];
+  for (const { index, term, data } of entries) {
+    const trace = traceOf(data);
+    if (trace === undefined) continue;
     const attributes = { 'raft.index': index, 'raft.term': term, 'raft.role': member.isLeader ? 'leader' : 'follower' };
-    return member.telemetry.span('raft.append', attributes, decodeRequest(data).trace);
-  });
+    spans.push(member.telemetry.span('raft.append', attributes, trace));
+  }
   return () => spans.forEach((span) => span.end());
 }
 
