@@ -8,6 +8,8 @@ import type { LabEvents } from './lab.ts';
 export interface Events {
   on<E extends keyof LabEvents>(type: E, listener: (event: LabEvents[E]) => void): () => void;
   emit<E extends keyof LabEvents>(type: E, event: LabEvents[E]): void;
+  /** Lets a sender skip building a frequent event that nobody would get. */
+  hasListeners(type: keyof LabEvents): boolean;
 }
 
 export function createEvents(): Events {
@@ -19,6 +21,7 @@ export function createEvents(): Events {
       set.add(listener as (event: never) => void);
       return () => void set.delete(listener as (event: never) => void);
     },
+    hasListeners: (type) => Boolean(listeners.get(type)?.size),
     emit(type, event) {
       for (const listener of [...(listeners.get(type) ?? [])]) {
         try {
@@ -50,12 +53,14 @@ export function emitTelemetry(
   events: Events,
   { machine, bootedMs, spans, logs, traffic }: management.TelemetryBatch,
   wallBaseMs: number,
-  machines: readonly { readonly name: string; readonly address: string }[],
+  nameAt: (address: string) => string | undefined,
 ): void {
-  for (const span of spans) events.emit('span', { ...span, machine, wallMs: wallBaseMs + bootedMs + span.startMs });
+  if (events.hasListeners('span'))
+    for (const span of spans) events.emit('span', { ...span, machine, wallMs: wallBaseMs + bootedMs + span.startMs });
   for (const log of logs) events.emit('log', { ...log, machine, wallMs: wallBaseMs + bootedMs + log.atMs });
+  if (!events.hasListeners('traffic')) return;
   for (const { address, sent, received } of traffic) {
-    const peer = machines.find((each) => each.address === address)?.name;
+    const peer = nameAt(address);
     if (peer !== undefined) events.emit('traffic', { machine, peer, sent, received });
   }
 }

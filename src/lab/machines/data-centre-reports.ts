@@ -10,15 +10,16 @@ export function subscribeToReports(parts: MachineParts, switches: Pick<Lab['mach
   const { events, state, time, bootStatus } = parts;
   const { dataCentre } = parts.options;
   const { machines } = parts.roster;
+  const nameAt = (address: string): string | undefined =>
+    [...machines.values()].find(({ planned }) => planned.address === address)?.planned.name;
   dataCentre.onTelemetry((batch) => {
     // Drop telemetry from the machine's earlier boots.
     if (state.stored.machines[batch.machine]?.incarnation !== batch.incarnation) return;
     const changes = machines.get(batch.machine)?.receive(batch) ?? [];
     // Don't emit Raft events during a resume, because that etcd election is an artifact of the lab.
     if (!bootStatus.isResuming) for (const raft of changes) events.emit('raft', raft);
-    const plan = [...machines.values()].map(({ planned }) => planned);
-    const spans = bootStatus.isResuming ? batch.spans.filter(({ name }) => !name.startsWith('election.')) : batch.spans;
-    emitTelemetry(events, { ...batch, spans }, time.baseMs, plan);
+    const shown = bootStatus.isResuming ? { ...batch, spans: batch.spans.filter(({ name }) => !name.startsWith('election.')) } : batch;
+    emitTelemetry(events, shown, time.baseMs, nameAt);
     const { machine, powerRequest } = batch;
     if (!powerRequest || machines.get(machine)?.power !== 'on') return;
     const switching = powerRequest === 'reboot' ? switches.restart(machine) : switches.powerOff(machine);

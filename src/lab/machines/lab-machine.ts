@@ -69,7 +69,8 @@ export class LabMachine {
   }
 
   get power(): MachineInfo['power'] {
-    return this.state === 'off' || this.state === 'down' ? 'off' : 'on';
+    const { state } = this;
+    return state === 'off' || state === 'down' ? 'off' : 'on';
   }
 
   /** The management API of the machine's worker, or undefined unless the machine has booted. */
@@ -156,7 +157,7 @@ export class LabMachine {
   publish(): void {
     const { events, onPowerCut } = this.#environment;
     if (!this.management) onPowerCut.notify(this.planned.name);
-    events.emit('machine', this.info);
+    if (events.hasListeners('machine')) events.emit('machine', this.info);
   }
 
   /** Returns the worker's management API. Throws a LabError if the machine is off or still booting. */
