@@ -8,7 +8,7 @@ import type { LinkFaultState } from '../network/network-card.ts';
 import type { Address } from '../network/network.ts';
 import type { LinkFrame } from '../network/packets.ts';
 import { seededRandom, type Random } from '../machine/random.ts';
-import type { Turn } from '../machine/run-queue.ts';
+import type { RunQueue, Turn } from '../machine/run-queue.ts';
 import { createTimerHeap } from '../machine/timers.ts';
 import { findStart, type StartRequest } from '../snapshot/memory-journal.ts';
 import { createSimulatedDisk, type SimulatedDisk } from './disk.ts';
@@ -98,11 +98,24 @@ interface Waiter {
 
 const START_WALL_MS = Date.UTC(2026, 0, 5, 9, 0, 0);
 
+const isBusy = ({ machine }: MachineSlot): boolean => machine !== undefined && !machine.queue.isIdle;
+
+/** Moves a machine's clock to the lab time `labMs`. Returns a promise only if the machine has timers to run. */
+function advance({ machine, bootedMs }: MachineSlot, labMs: number): Promise<void> | undefined {
+  const dueMs = machine?.nextTimerAtMs();
+  // `Math.max` keeps a floating-point error from stopping just short of the timer.
+  if (machine && dueMs !== undefined && dueMs + bootedMs <= labMs) return machine.advanceTo(Math.max(dueMs, labMs - bootedMs));
+  machine?.timers.moveTo(labMs - bootedMs);
+  return undefined;
+}
+
 export function createSimulation(options: SimulationOptions): Simulation {
   const random = seededRandom(`simulation/${options.seed}`);
   let trace: TraceHash | undefined;
   const diskTrace = { addText: (text: string): void => trace?.addText(text) };
   const slots = new Map<string, MachineSlot>();
+  /** The same slots as an array, for the loops of each instant. */
+  const slotList: MachineSlot[] = [];
   const disks = new Map<string, SimulatedDisk>();
   const byAddress = new Map<Address, MachineSlot>();
   const events = createTimerHeap();
@@ -142,24 +155,20 @@ export function createSimulation(options: SimulationOptions): Simulation {
    */
   const loads: (() => Promise<void>)[] = [];
 
+  const findBusyQueue = (): RunQueue | undefined => slotList.find(isBusy)?.machine?.queue;
   const drainAll = async (): Promise<void> => {
-    for (let isQuiet = false; !isQuiet;) {
-      isQuiet = true;
+    for (;;) {
       // Disk completions and the caller's promises bypass the run queues, so yield once to let their continuations run.
       await new Promise<void>(options.turn);
-      for (const slot of slots.values()) {
-        if (!slot.machine || slot.machine.queue.isIdle) continue;
-        isQuiet = false;
-        await slot.machine.queue.drained();
-      }
-      if (!isQuiet || loads.length === 0) continue;
-      isQuiet = false;
-      await loads.shift()!();
+      let queue = findBusyQueue();
+      if (!queue && loads.length === 0) return;
+      if (!queue) await loads.shift()!();
+      for (; queue; queue = findBusyQueue()) await queue.drained();
     }
   };
   const nextAtMs = (): number | undefined => {
     let earliest = events.nextAtMs();
-    for (const slot of slots.values()) {
+    for (const slot of slotList) {
       const next = slot.machine?.nextTimerAtMs();
       if (next !== undefined && (earliest === undefined || next + slot.bootedMs < earliest)) earliest = next + slot.bootedMs;
     }
@@ -170,19 +179,16 @@ export function createSimulation(options: SimulationOptions): Simulation {
     const next = nextAtMs();
     if (next === undefined || next > limitMs) {
       events.moveTo(limitMs);
-      for (const slot of slots.values()) slot.machine?.timers.moveTo(limitMs - slot.bootedMs);
+      for (const slot of slotList) slot.machine?.timers.moveTo(limitMs - slot.bootedMs);
       return;
     }
     instants++;
     trace?.addNumber(next);
     for (const run of events.takeDue(next) ?? []) run();
     events.moveTo(next);
-    for (const slot of [...slots.values()]) {
-      const due = slot.machine?.nextTimerAtMs();
-      // `Math.max` keeps a floating-point error from stopping just short of the timer.
-      if (slot.machine && due !== undefined && due + slot.bootedMs <= next)
-        await slot.machine.advanceTo(Math.max(due, next - slot.bootedMs));
-      else slot.machine?.timers.moveTo(next - slot.bootedMs);
+    for (let at = 0, { length } = slotList; at < length; at++) {
+      const running = advance(slotList[at]!, next);
+      if (running) await running;
     }
   };
   const waiters = new Set<Waiter>();
@@ -236,7 +242,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
     startTrace: () => (trace ??= createTraceHash()),
     get counts() {
       let lost = lostFrames;
-      for (const slot of slots.values()) lost += slot.machine?.card.lost ?? 0;
+      for (const slot of slotList) lost += slot.machine?.card.lost ?? 0;
       return { frames, lostFrames: lost, instants, powerCuts, cutWrites };
     },
     async powerOn(given) {
@@ -254,6 +260,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
           faults: new Map(),
         };
         slots.set(machineOptions.name, slot);
+        slotList.push(slot);
       }
       if (slot.machine) throw new Error(`${machineOptions.name} is already on`);
       if (byAddress.get(slot.options.address) === slot) byAddress.delete(slot.options.address);
@@ -288,7 +295,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       slot.machine = machine;
       for (const [from, fault] of slot.faults) machine.card.setFault(slotOf(from).options.address, fault);
       // Link to every running peer, which delivers the packets that they queued while this machine was off.
-      for (const other of slots.values()) if (other !== slot && other.machine) link(powered, other);
+      for (const other of slotList) if (other !== slot && other.machine) link(powered, other);
       await simulation.settle(machine.load(), 60_000, `${machineOptions.name} loads its files`);
       return machine;
     },
@@ -302,7 +309,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       slot.machine = undefined;
       slot.disk.cutPower();
       // Unlink the machine from its peers. Their packets then wait for its next boot, as if TCP kept retransmitting them.
-      for (const other of slots.values()) other.machine?.card.unlink(slot.options.address);
+      for (const other of slotList) other.machine?.card.unlink(slot.options.address);
     },
     machine: (name) => slots.get(name)?.machine,
     onFrame(listener) {
@@ -331,7 +338,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
             }
     },
     heal() {
-      for (const slot of slots.values()) for (const from of [...slot.faults.keys()]) simulation.setLink(from, slot.options.name, {});
+      for (const slot of slotList) for (const from of [...slot.faults.keys()]) simulation.setLink(from, slot.options.name, {});
     },
     until: (predicate, limitMs, what) =>
       waitFor({
