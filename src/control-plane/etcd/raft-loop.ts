@@ -32,6 +32,8 @@ interface RaftLoopParts {
   fatal(message: string, error: unknown): void;
 }
 
+const RESOLVED = Promise.resolve();
+
 export class RaftLoop {
   readonly #parts: RaftLoopParts;
   /**
@@ -63,7 +65,7 @@ export class RaftLoop {
 
   /** Schedules a round of the loop. Call it after each input to the Raft core. */
   wake(): void {
-    if (!this.#isScheduled) this.#runAfter(Promise.resolve());
+    if (!this.#isScheduled) this.#runAfter(RESOLVED);
   }
 
   /** Like `wake`, but for new entries: it runs the loop a little later, so that entries that arrive together share one disk write. */
@@ -88,13 +90,17 @@ export class RaftLoop {
 
   #runAfter(pause: Promise<void>): void {
     this.#isScheduled = true;
-    pause
-      .then(() => {
-        this.#isScheduled = false;
-        this.#run();
-      })
-      .catch(this.#fail);
+    pause.then(this.#runScheduled, this.#fail);
   }
+
+  readonly #runScheduled = (): void => {
+    this.#isScheduled = false;
+    try {
+      this.#run();
+    } catch (error) {
+      this.#fail(error);
+    }
+  };
 
   #run(): void {
     const { raft, disk } = this.#parts;

@@ -81,7 +81,8 @@ export interface Turns {
   readonly settled?: Turn;
 }
 
-const microtask: Turn = (callback) => void Promise.resolve().then(callback);
+const RESOLVED = Promise.resolve();
+const microtask: Turn = (callback) => void RESOLVED.then(callback);
 
 /** Creates a run queue. `onFault` receives exceptions thrown by tasks, which are bugs in the machine itself. */
 export function createRunQueue(

@@ -35,6 +35,8 @@ export interface Multiplexer {
 /** The number of unacknowledged messages at which a stream's sender has to wait. */
 const STREAM_CREDIT_MESSAGES = 64;
 
+const SENT = Promise.resolve();
+
 type Frame = {
   readonly stream: number;
   readonly seq: number;
@@ -81,7 +83,7 @@ class Stream implements WireStream {
     if (this.sendCredit === 0) return new Promise((resolve, reject) => this.waitingSends.push({ message, isLast, resolve, reject }));
     this.sendCredit--;
     this.put({ stream: this.id, seq: this.sendSeq++, data: message }, isLast);
-    return Promise.resolve();
+    return SENT;
   }
 
   end(): void {

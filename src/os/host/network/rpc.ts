@@ -90,22 +90,20 @@ const toRpcError = (error: unknown): RpcError => {
   return new RpcError('Unknown', errorMessage(error));
 };
 
+function throwRpcError(error: unknown): never {
+  throw toRpcError(error);
+}
+
+function messageOf(received: unknown): unknown {
+  const reply = received as Reply | undefined;
+  if (reply?.error) throw new RpcError(reply.error.code, reply.error.message);
+  return reply?.message;
+}
+
 function streamOver(wire: WireStream): RpcStream {
   return {
-    send: (message) =>
-      wire.send({ message }).catch((error: unknown) => {
-        throw toRpcError(error);
-      }),
-    async receive() {
-      let reply: Reply | undefined;
-      try {
-        reply = (await wire.receive()) as Reply | undefined;
-      } catch (error) {
-        throw toRpcError(error);
-      }
-      if (reply?.error) throw new RpcError(reply.error.code, reply.error.message);
-      return reply?.message;
-    },
+    send: (message) => wire.send({ message }).catch(throwRpcError),
+    receive: () => wire.receive().then(messageOf, throwRpcError),
     end: () => wire.end(),
     cancel: () => wire.cancel('cancelled'),
   };
@@ -266,13 +264,7 @@ export function createRpcClient(network: Network, clock: Clock, address: string,
         return streamOver(wire) as RpcStream<In, Out>;
       });
     },
-    connect: () =>
-      connect().then(
-        () => undefined,
-        (error: unknown) => {
-          throw toRpcError(error);
-        },
-      ),
+    connect: () => connect().then(() => undefined, throwRpcError),
     close() {
       const closing = kept;
       kept = undefined;
