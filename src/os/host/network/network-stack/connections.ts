@@ -121,8 +121,10 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
   let sweeping = false;
   /** Blocked packets that are waiting to be retransmitted, by connection and direction. Flow control limits their number. */
   const stalled = new Map<TrackedConnection, Record<Direction, ConnectionPacket[]>>();
-  const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean => {
-    if (stalled.size === 0 && tracked.path.holder === undefined && !filter.isActive() && !routing.isEdited()) return true;
+  const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean =>
+    (stalled.size === 0 && tracked.path.holder === undefined && !filter.isActive() && !routing.isEdited()) ||
+    passesRules(tracked, direction, packet);
+  const passesRules = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean => {
     const fate = packetOutcome(routing, filter, tracked.path, direction, packet.t === 'data' ? packet.message : '');
     if (fate === 'pass' && !stalled.get(tracked)?.[direction].length) return true;
     if (fate === 'reset') queue.enqueue(() => resetSender(tracked, direction));
