@@ -17,6 +17,12 @@ export function hasMajority({ voters }: Configuration, condition: (id: RaftId) =
 
 /** Returns the highest value that more than half of the voters have reached, or 0 if there are no voters. */
 export function reachedByMajority({ voters }: Configuration, valueOf: (id: RaftId) => number): number {
-  const descending = voters.map(valueOf).sort((a, b) => b - a);
-  return descending[Math.floor(voters.length / 2)] ?? 0;
+  const values = voters.map(valueOf);
+  let highest = 0;
+  for (const value of values) {
+    let reachedBy = 0;
+    for (const other of values) if (other >= value) reachedBy++;
+    if (2 * reachedBy > values.length) highest = Math.max(highest, value);
+  }
+  return highest;
 }

@@ -53,8 +53,8 @@ export const PLANTED_FAULTS: readonly PlantedFault[] = [
   {
     what: 'what one member holds counts as committed',
     file: `${RAFT}/majority.ts`,
-    find: 'descending[Math.floor(voters.length / 2)]',
-    replace: 'descending[0]',
+    find: '2 * reachedBy > values.length',
+    replace: 'reachedBy > 0',
   },
   {
     what: 'no read index: a leader answers reads without asking a quorum',
