@@ -1,6 +1,6 @@
 /** The text of a request in etcd's log. */
 import { expect, it } from 'vitest';
-import { decodeRequest, encodeChange, encodeRequest, type LogRequest } from '../../../../src/control-plane/etcd/requests.ts';
+import { decodeRequest, encodeChange, encodeRequest, traceOf, type LogRequest } from '../../../../src/control-plane/etcd/requests.ts';
 
 const OBJECT = '{"kind":"Pod",\n"note":"ü \\" \u0000"}\n';
 const put = (value: string) => ({ put: { key: 'a\nb', value, lease: '7' } });
@@ -14,6 +14,10 @@ it.each<[string, LogRequest]>([
 ])('decodes %s, also from the plain JSON that earlier builds stored', (_name, request) => {
   expect(decodeRequest(encodeRequest(request))).toEqual(request);
   expect(decodeRequest(JSON.stringify(request))).toEqual(request);
+});
+
+it.each([undefined, '00-ab-cd-01', '00-","id":"x,-cd-01'])('reads the trace %s without decoding the request', (trace) => {
+  expect(traceOf(encodeRequest({ trace, ...txn(put(OBJECT)) }))).toBe(trace);
 });
 
 it("doesn't escape the object that an API server writes, and leaves the request as it was", () => {
