@@ -7,14 +7,7 @@ interface Family {
   readonly type: 'counter' | 'gauge' | 'histogram';
   readonly labelNames: readonly string[];
   readonly buckets: readonly number[];
-  /** The series in the order of their first sample. */
-  readonly series: Series[];
-  readonly index: SeriesIndex;
-}
-/** A tree with one level per label, which finds a series without building a key from its label values. */
-interface SeriesIndex {
-  series: Series | undefined;
-  byNextLabel: Map<string, SeriesIndex> | undefined;
+  readonly series: Map<string, Series>;
 }
 interface Series {
   readonly labelValues: readonly string[];
@@ -51,28 +44,6 @@ function record({ buckets }: Family, series: Series, value: number, count: numbe
   if (at >= 0) series.bucketCounts[at]! += count;
 }
 
-const emptyIndex = (): SeriesIndex => ({ series: undefined, byNextLabel: undefined });
-
-function seriesOf(family: Family, labelValues: readonly string[]): Series {
-  let index: SeriesIndex | undefined = family.index;
-  for (const value of labelValues) index = index?.byNextLabel?.get(value);
-  return index?.series ?? addSeries(family, labelValues);
-}
-
-function addSeries(family: Family, labelValues: readonly string[]): Series {
-  const series = { labelValues, value: 0, count: 0, bucketCounts: family.buckets.map(() => 0) };
-  if (family.series.length >= SERIES_BOUND) return series;
-  let { index } = family;
-  for (const value of labelValues) {
-    index.byNextLabel ??= new Map();
-    if (!index.byNextLabel.has(value)) index.byNextLabel.set(value, emptyIndex());
-    index = index.byNextLabel.get(value)!;
-  }
-  index.series = series;
-  family.series.push(series);
-  return series;
-}
-
 export function createMetrics(): Metrics {
   const families = new Map<string, Family>();
   const collectors: (() => string)[] = [];
@@ -85,10 +56,19 @@ export function createMetrics(): Metrics {
   ): Family => {
     const known = families.get(name);
     if (known) return known;
-    const made: Family = { name, help, type, labelNames, buckets, series: [], index: emptyIndex() };
+    const made: Family = { name, help, type, labelNames, buckets, series: new Map() };
     families.set(name, made);
     if (labelNames.length === 0) seriesOf(made, []);
     return made;
+  };
+  const seriesOf = (of: Family, labelValues: readonly string[]): Series => {
+    const key = labelValues.join('\u0000');
+    let series = of.series.get(key);
+    if (!series) {
+      series = { labelValues, value: 0, count: 0, bucketCounts: of.buckets.map(() => 0) };
+      if (of.series.size < SERIES_BOUND) of.series.set(key, series);
+    }
+    return series;
   };
   const labels = (of: Family, series: Series, extra = ''): string => {
     series.pairs ??= of.labelNames.map((name, at) => `${name}="${escapeLabel(series.labelValues[at] ?? '')}"`).join(',');
@@ -97,7 +77,7 @@ export function createMetrics(): Metrics {
   };
   const expose = (of: Family): string => {
     let text = `# HELP ${of.name} ${of.help}\n# TYPE ${of.name} ${of.type}\n`;
-    for (const series of of.series) {
+    for (const series of of.series.values()) {
       if (of.type !== 'histogram') {
         text += `${of.name}${labels(of, series)} ${series.value}\n`;
         continue;
