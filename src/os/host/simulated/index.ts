@@ -4,5 +4,4 @@
  */
 export * from './disk.ts';
 export * from './simulation.ts';
-export { createTraceHash, type TraceHash } from './trace.ts';
 export { diskImageOf, withoutOutageParts } from '../snapshot/machine-image.ts';

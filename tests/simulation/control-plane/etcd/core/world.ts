@@ -2,7 +2,7 @@
 // from it, so that one seed gives one history. Links lose, repeat, delay and reorder what they carry.
 
 import { seededRandom, type Random } from '#host';
-import { createTraceHash } from '#host/simulated';
+import { createTraceHash } from '../../../../../src/os/host/simulated/trace.ts';
 import { EventQueue } from '../../raft/event-queue.ts';
 import { noMarks } from './marks.ts';
 
