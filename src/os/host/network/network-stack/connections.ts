@@ -98,7 +98,7 @@ interface TrackedConnection {
   readonly path: Path;
 }
 
-function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: ConnectionPacket) => void): void {
+function feed(end: ConnectionEnd, packet: ConnectionPacket): void {
   switch (packet.t) {
     case 'data':
       return end.onMessage(packet.message);
@@ -109,7 +109,6 @@ function feed(end: ConnectionEnd, packet: ConnectionPacket, answer: (packet: Con
     case 'reset':
       return end.fail(connectionReset());
     case 'ping':
-      return answer({ t: 'pong', to: packet.from });
     case 'pong':
   }
 }
@@ -122,8 +121,10 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
   let sweeping = false;
   /** Blocked packets that are waiting to be retransmitted, by connection and direction. Flow control limits their number. */
   const stalled = new Map<TrackedConnection, Record<Direction, ConnectionPacket[]>>();
-  const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean => {
-    if (stalled.size === 0 && tracked.path.holder === undefined && !filter.isActive() && !routing.isEdited()) return true;
+  const passes = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean =>
+    (stalled.size === 0 && tracked.path.holder === undefined && !filter.isActive() && !routing.isEdited()) ||
+    passesRules(tracked, direction, packet);
+  const passesRules = (tracked: TrackedConnection, direction: Direction, packet: ConnectionPacket): boolean => {
     const fate = packetOutcome(routing, filter, tracked.path, direction, packet.t === 'data' ? packet.message : '');
     if (fate === 'pass' && !stalled.get(tracked)?.[direction].length) return true;
     if (fate === 'reset') queue.enqueue(() => resetSender(tracked, direction));
@@ -196,7 +197,8 @@ export function createConnections({ queue, timers, random, transmit, routing, fi
     tracked.end.lastReceivedMs = timers.nowMs;
     tracked.end.pingedMs = undefined;
     tracked.end.unansweredSinceMs = undefined;
-    feed(tracked.end, packet, (answer) => send(tracked, answer));
+    if (packet.t === 'ping') send(tracked, { t: 'pong', to: packet.from });
+    else feed(tracked.end, packet);
     return true;
   };
   return {
