@@ -57,7 +57,7 @@ export function execute(core: Core, exchange: Exchange, receivedMs: number): Pro
   const [startMs, wallMs] = [clock.monotonicMs(), clock.wallMs()];
   const graceMs = info.query.has('timeout') ? CLIENT_TIMEOUT_GRACE_MS : 0;
   const leftMs = Math.max(0, requestTimeoutMs(core.config, info) - Math.max(0, wallMs - receivedMs));
-  const own: Core = { ...core, work, store: core.store.forRequest(work, trace), ...(trace && { trace }) };
+  const own: Core = { ...core, work, store: core.store.forRequest(work, trace), trace };
   const answer = withTimeout(clock, leftMs + graceMs, dispatchAndPay(own, exchange, work), abort);
   if (!steps) return answer;
   return answer.finally(() => {

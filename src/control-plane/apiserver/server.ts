@@ -156,6 +156,9 @@ function createCore(options: ApiServerOptions, priorityLevels: Core['priorityLev
     strategyContext,
     remoteResources: new Map(),
     loopbackUser: { name: 'system:apiserver', groups: ['system:masters'] },
+    // Each request's copy sets these. Replacing a field in a copy is much faster than adding one.
+    work: undefined,
+    trace: undefined,
   };
 }
 
@@ -209,7 +212,8 @@ async function runChain(
       user,
       nowMs: admission?.waiting ? core.clock.wallMs() : nowMs,
       warnings,
-      ...(trace && { trace }),
+      trace,
+      work: undefined,
       wrote: (object) => (spanDetails.written = object),
       watchExpired: () => (spanDetails.isWatchExpired = true),
       load: core.load,
