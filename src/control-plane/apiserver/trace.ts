@@ -51,11 +51,11 @@ export function stagedSync<T>(trace: Trace | undefined, stage: string, work: () 
 
 /** Span attributes that link later work on an object to the write that caused it. */
 export function objectAttributes({ metadata }: KubeObject): Record<string, string> {
+  const attributes: Record<string, string> = {};
   const owner = metadata?.ownerReferences?.find(({ controller }) => controller);
-  return {
-    ...(metadata?.uid && { 'k8s.object.uid': metadata.uid }),
-    ...(metadata?.uid && metadata.name && { 'k8s.object.name': metadata.name }),
-    ...(metadata?.resourceVersion && { 'k8s.object.resource_version': metadata.resourceVersion }),
-    ...(owner && { 'k8s.object.owner.uid': owner.uid }),
-  };
+  if (metadata?.uid) attributes['k8s.object.uid'] = metadata.uid;
+  if (metadata?.uid && metadata.name) attributes['k8s.object.name'] = metadata.name;
+  if (metadata?.resourceVersion) attributes['k8s.object.resource_version'] = metadata.resourceVersion;
+  if (owner) attributes['k8s.object.owner.uid'] = owner.uid;
+  return attributes;
 }

@@ -51,7 +51,7 @@ export function decodeObject<T extends KubeObject>(kind: Kind<T>, body: unknown,
     throw badRequest(`the API version in the data (${String(apiVersion)}) does not match the expected API version (${wanted})`);
   // kind, apiVersion and metadata come first, as the API server writes objects.
   const first = { kind: kind.kind, apiVersion: wanted, metadata: (decoded.value as KubeObject).metadata ?? { name: '' } };
-  return { object: Object.assign({ ...first }, decoded.value, first) as T, unknownFields: decoded.unknownFields };
+  return { object: Object.assign({}, first, decoded.value, first) as T, unknownFields: decoded.unknownFields };
 }
 
 function wrongKind(kind: Pick<Kind, 'group' | 'kind'>, apiVersion: string, name: string): Error {

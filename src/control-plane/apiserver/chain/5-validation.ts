@@ -14,6 +14,7 @@ import {
 import { forbiddenField, formatFieldError, invalidObject, path, type FieldError, type KubeObject } from '#apimachinery';
 import { mistakeWarning } from '#releases';
 import type { Regexps } from '#stdlib';
+import type { User } from '../authentication/user.ts';
 import { forbidEscalation } from '../authorization/escalation.ts';
 import type { Core } from '../core.ts';
 import type { WriteContext } from '../registry/write-context.ts';
@@ -21,9 +22,12 @@ import { stagedSync } from '../trace.ts';
 
 const namespaces = kindOf('v1', 'Namespace')!;
 
-const contextOf = (core: Core, { metadata }: KubeObject): StrategyContext => ({
-  ...core.strategyContext(),
+const contextOf = (core: Core, { metadata }: KubeObject, warnings: Set<string>, regexps?: Regexps, user?: User): StrategyContext => ({
+  regexps,
+  user,
+  warn: (text) => warnings.add(text),
   namespaceLabels: () => core.caches.of(namespaces).get(storageKey(namespaces, metadata.namespace ?? ''))?.object.metadata.labels,
+  ...core.strategyContext(),
 });
 
 /** Drops owner references that repeat an earlier one, with a warning. */
@@ -70,7 +74,7 @@ export function validateNew(
   stagedSync(core.trace, 'validation', () => {
     forbidEscalation(core, user, kind, object, undefined);
     dropRepeatedOwners(object, warnings);
-    const errors = beforeCreate(kind, object, { ...contextOf(core, object), regexps, user, warn: (text) => warnings.add(text) }).concat(
+    const errors = beforeCreate(kind, object, contextOf(core, object, warnings, regexps, user)).concat(
       validatePrivileged(core, kind, object, warnings),
     );
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, object.metadata.name ?? '', errors);
@@ -96,7 +100,7 @@ export function validateChange(
       kind,
       object,
       old,
-      { ...contextOf(core, object), regexps, warn: (text) => warnings.add(text) },
+      contextOf(core, object, warnings, regexps),
       subresource,
     ).concat(setsContainers ? validatePrivileged(core, kind, object, warnings) : []);
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);

@@ -71,8 +71,8 @@ export class ClientTable {
 
   list(nowMs: number): load.ClientLoad[] {
     return [...this.clients.values()].map(({ stats, pods }) => ({
-      ...stats,
       pods: [...pods].filter(([, { seenMs }]) => nowMs - seenMs < POD_MEMORY_MS).map(([pod]) => pod),
+      ...stats,
     }));
   }
 }

@@ -3,7 +3,7 @@ import { invalid, notSupported } from '#apimachinery';
 import { header } from '#host';
 import type { Exchange } from '../core.ts';
 import { dryRunErrors, refuseOptions } from './options.ts';
-import { requestContext, type WriteContext } from './write-context.ts';
+import type { WriteContext } from './write-context.ts';
 
 export interface WriteOptions {
   readonly dryRun: boolean;
@@ -50,7 +50,9 @@ export function readWriteOptions(exchange: Exchange, optionsKind: OptionsKind): 
 
 /** Returns the context of a client's write. Throws 422 for invalid options. */
 export function readWriteContext(exchange: Exchange, optionsKind: OptionsKind): WriteContext & WriteOptions {
-  const { query } = exchange.info;
+  const { info, user, nowMs, warnings } = exchange;
+  const { query } = info;
+  const { dryRun, fieldValidation, manager } = readWriteOptions(exchange, optionsKind);
   const options = { fieldManager: query.get('fieldManager') || undefined, fieldValidation: query.get('fieldValidation') || undefined };
-  return { ...requestContext(exchange), ...readWriteOptions(exchange, optionsKind), options };
+  return { user, manager, dryRun, nowMs, warnings, fieldValidation, options };
 }

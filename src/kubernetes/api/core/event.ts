@@ -81,6 +81,8 @@ export const event = defineKind<Event>({
 /** Converts an events.k8s.io/v1 Event to core v1, which has older names for the same fields. */
 function toCore(object: EventsV1Event): Event {
   const {
+    kind,
+    apiVersion,
     regarding,
     note,
     reportingController,
@@ -91,9 +93,9 @@ function toCore(object: EventsV1Event): Event {
     ...rest
   } = object;
   return {
-    ...(rest as unknown as KubeObject),
     kind: 'Event',
     apiVersion: 'v1',
+    ...rest,
     involvedObject: regarding ?? {},
     ...(note !== undefined && { message: note }),
     source: deprecatedSource ?? {},
