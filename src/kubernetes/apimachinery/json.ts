@@ -6,24 +6,15 @@ import { parseJsonStrict } from './strict.ts';
 /** An integer with this many digits or more may lose precision as a JavaScript number. */
 const UNSAFE_DIGIT_COUNT = 16;
 
-const isDigit = (code: number): boolean => code >= 48 && code <= 57;
-
-/** Whether the text may contain a number of 16 or more digits. Checking every 16th character is enough to hit such a run. */
-function mayHoldLongNumber(text: string): boolean {
-  for (let at = UNSAFE_DIGIT_COUNT - 1; at < text.length; at += UNSAFE_DIGIT_COUNT) {
-    if (!isDigit(text.charCodeAt(at))) continue;
-    let start = at;
-    while (isDigit(text.charCodeAt(start - 1))) start--;
-    while (isDigit(text.charCodeAt(at + 1))) at++;
-    // Skip digits that are clearly inside a string, such as a hash.
-    if (at - start + 1 >= UNSAFE_DIGIT_COUNT && !/["/a-z]/.test(text.charAt(start - 1))) return true;
-  }
-  return false;
-}
+/**
+ * Matches such a run of digits, unless it's clearly inside a string, as in a hash. The digits are spelled out because that lets the search
+ * skip ahead, which makes it several times faster than with a count.
+ */
+const LONG_NUMBER = new RegExp(`${'\\d'.repeat(UNSAFE_DIGIT_COUNT)}(?<!["/a-z\\d]\\d{${UNSAFE_DIGIT_COUNT}})`);
 
 /** Parses JSON without losing 64-bit integers. Throws a SyntaxError with Go's message. */
 export function parseJson(text: string): unknown {
-  if (mayHoldLongNumber(text)) return parseJsonStrict(text).value;
+  if (LONG_NUMBER.test(text)) return parseJsonStrict(text).value;
   try {
     return JSON.parse(text) as unknown;
   } catch {
