@@ -34,7 +34,8 @@ export function checkNesting(value: unknown, depth = 0): void {
 /** Like JSON.stringify, but supports bigints. `indent` is the number of spaces per level, or 0 for a single line. */
 export function formatJson(value: unknown, indent = 0): string {
   try {
-    return JSON.stringify(value, null, indent);
+    // V8 has a faster serializer for calls with a single argument.
+    return indent ? JSON.stringify(value, null, indent) : JSON.stringify(value);
   } catch (error) {
     if (!(error instanceof TypeError)) throw error;
     // JSON.stringify refuses bigints.
