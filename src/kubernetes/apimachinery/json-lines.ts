@@ -23,13 +23,19 @@ export async function* jsonLines(chunks: AsyncIterable<string | Uint8Array>, par
   if (rest.trim() !== '') yield parse(rest);
 }
 
+const MANAGED_FIELDS_KEY = ',"managedFields":';
+
 /**
- * Parses an object or a watch event, but first cuts `managedFields` out of the text if `spec` directly follows the metadata. They make up
- * half of a pod's JSON, and an update that omits them leaves them unchanged on the server. The two search strings can't match inside a
- * JSON string, where their quotes would be escaped.
+ * Splits the JSON of an object or a watch event into `managedFields` and the rest. They make up half of a pod's JSON. Returns undefined
+ * unless `spec` directly follows them. The search strings can't match inside a JSON string, where their quotes would be escaped.
  */
-export function parseWithoutManagedFields(text: string): unknown {
-  const start = text.indexOf(',"managedFields":[{');
+export function splitManagedFields(text: string): { readonly managedFields: string; readonly rest: string } | undefined {
+  const start = text.indexOf(`${MANAGED_FIELDS_KEY}[{`);
+  if (start < 0) return undefined;
   const end = text.indexOf('},"spec":');
-  return parseJson(start >= 0 && end > start && text.indexOf('}]},"', start) === end - 2 ? text.slice(0, start) + text.slice(end) : text);
+  if (end < start || text.indexOf('}]},"', start) !== end - 2) return undefined;
+  return { managedFields: text.slice(start + MANAGED_FIELDS_KEY.length, end), rest: text.slice(0, start) + text.slice(end) };
 }
+
+/** Parses an object or a watch event, if possible without `managedFields`. An update that omits them leaves them unchanged on the server. */
+export const parseWithoutManagedFields = (text: string): unknown => parseJson(splitManagedFields(text)?.rest ?? text);

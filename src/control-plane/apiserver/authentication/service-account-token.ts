@@ -72,7 +72,7 @@ export interface TokenContext {
 function isAlive(caches: WatchCaches, kindName: string, namespace: string, reference: BoundReference): boolean {
   const kind = kindByGroupKind('', kindName);
   const version = kind && caches.of(kind).get(storageKey(kind, reference.name, namespace));
-  return version !== undefined && version.object.metadata.uid === reference.uid;
+  return version !== undefined && version.trimmed.metadata.uid === reference.uid;
 }
 
 /** Returns the claims if the token is currently valid for one of the audiences. */

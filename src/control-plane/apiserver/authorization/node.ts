@@ -92,7 +92,7 @@ export function createNodeAuthorizer(caches: WatchCaches, release: Release): (at
       ? caches
           .of(podKind)
           .list({ nodeName: node })
-          .map((version) => version.object as unknown as Pod)
+          .map((version) => version.trimmed as unknown as Pod)
       : [];
 
   const authorizeNamed = (node: string, attributes: Attributes): Decision => {

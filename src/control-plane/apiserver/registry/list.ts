@@ -43,7 +43,7 @@ async function listFromCache(core: Core, kind: Kind, selection: Selection, minRe
   const { revision } = cache;
   const candidates = cache.list(selection.scope);
   core.work?.scanned(candidates.length);
-  const items = candidates.filter((version) => selection.matches(version.object));
+  const items = candidates.filter((version) => selection.matches(version.trimmed));
   return { kind, metadata: { resourceVersion: String(revision) }, items };
 }
 
@@ -73,7 +73,7 @@ async function listFromEtcd(
       if (options.limit > 0 && items.length >= options.limit) break;
       taken++;
       from = `${stored.key}\0`;
-      if (selection.matches(stored.object)) items.push(stored);
+      if (selection.matches(stored.trimmed)) items.push(stored);
     }
     if (!page.more || options.limit === 0 || items.length >= options.limit) break;
   }

@@ -23,8 +23,8 @@ export type EventRenderer = (type: WatchEventType, object: Readonly<KubeObject>,
 
 /** Derives the event type from whether the object matched before and after, so that a watch agrees with its list. */
 function eventTypeFor(change: Change, selection: Selection): WatchEventType | undefined {
-  const was = change.before !== undefined && selection.matches(change.before.object);
-  const is = change.after !== undefined && selection.matches(change.after.object);
+  const was = change.before !== undefined && selection.matches(change.before.trimmed);
+  const is = change.after !== undefined && selection.matches(change.after.trimmed);
   if (is) return was ? 'MODIFIED' : 'ADDED';
   return was ? 'DELETED' : undefined;
 }
@@ -74,7 +74,7 @@ class WatchStream implements Watcher {
 
   /** Sends an existing object as ADDED. It doesn't update `lastRevision`, because initial objects aren't in revision order. */
   onInitial(change: Change): void {
-    if (change.after && this.selection.matches(change.after.object)) this.push(this.lineOf('ADDED', change));
+    if (change.after && this.selection.matches(change.after.trimmed)) this.push(this.lineOf('ADDED', change));
   }
 
   onProgress(revision: number): void {

@@ -1,9 +1,9 @@
 /**
  * The object versions and changes in a watch cache. A version keeps etcd's JSON, which is sent to watchers with the resourceVersion spliced
- * in. Superseded versions keep only that text.
+ * in. Superseded versions keep only that text, and a pod's managed fields are only parsed once something needs the whole object.
  */
 import { dropFieldsOfOtherReleases, type Kind } from '#api';
-import { formatJson, type KubeObject, type WatchEventType } from '#apimachinery';
+import { formatJson, type KubeObject, type ManagedFieldsEntry, parseJson, splitManagedFields, type WatchEventType } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Release } from '#releases';
 import { decodeStored, namespaceOfStored, servedText, withResourceVersion } from '../store/codec.ts';
@@ -12,6 +12,8 @@ import { decodeStored, namespaceOfStored, servedText, withResourceVersion } from
 export interface Version {
   readonly key: string;
   readonly object: Readonly<KubeObject>;
+  /** The object, possibly without `managedFields`. It's cheaper, so use it to select and look up pods. */
+  readonly trimmed: Readonly<KubeObject>;
   readonly revision: number;
   /** The size of its JSON, which is known without encoding it. */
   readonly bytes: number;
@@ -20,7 +22,7 @@ export interface Version {
 
 export function versionOf(key: string, object: KubeObject, revision: number): Version {
   const json = formatJson(object);
-  return { key, object, revision, bytes: json.length, json: () => json };
+  return { key, object, trimmed: object, revision, bytes: json.length, json: () => json };
 }
 
 /** Returns a pod's `spec.nodeName`, or '' if there is none. The cache indexes pods by it. */
@@ -44,6 +46,8 @@ export class StoredVersion implements Version {
   readonly namespace: string;
   readonly nodeName: string;
   private decoded: KubeObject | undefined;
+  /** The JSON of the managed fields that `decoded` still lacks. */
+  private unparsedFields: string | undefined;
   private encoded: string | undefined;
   /** Whether clients can be sent the stored JSON: it has been parsed, and has no fields that exist only in other Kubernetes releases. */
   private isServable = false;
@@ -58,7 +62,7 @@ export class StoredVersion implements Version {
     this.key = kv.key;
     this.revision = kv.modRevision;
     this.text = kv.value;
-    this.namespace = (isLazy ? namespaceOfStored(kv.value) : undefined) ?? this.object.metadata.namespace ?? '';
+    this.namespace = (isLazy ? namespaceOfStored(kv.value) : undefined) ?? this.trimmed.metadata.namespace ?? '';
     this.nodeName = nodeNameOf(this.decoded);
   }
 
@@ -67,8 +71,18 @@ export class StoredVersion implements Version {
   }
 
   get object(): Readonly<KubeObject> {
+    const object = this.trimmed;
+    if (this.unparsedFields === undefined) return object;
+    object.metadata.managedFields = parseJson(this.unparsedFields) as ManagedFieldsEntry[];
+    this.unparsedFields = undefined;
+    return object;
+  }
+
+  get trimmed(): Readonly<KubeObject> {
     if (this.decoded) return this.decoded;
-    this.decoded = decodeStored(this.kind, this.text, this.revision);
+    const parts = this.kind.kind === 'Pod' && !this.kind.ownSchema ? splitManagedFields(this.text) : undefined;
+    this.decoded = decodeStored(this.kind, parts?.rest ?? this.text, this.revision);
+    this.unparsedFields = parts?.managedFields;
     this.isServable = this.kind.ownSchema !== undefined || !dropFieldsOfOtherReleases(this.kind.schema, this.decoded, this.release);
     return this.decoded;
   }
@@ -85,6 +99,7 @@ export class StoredVersion implements Version {
   /** Frees the decoded and encoded forms, which can be rebuilt from the text. */
   shrink(): void {
     this.decoded = undefined;
+    this.unparsedFields = undefined;
     this.encoded = undefined;
   }
 }

@@ -62,14 +62,14 @@ export function createWatcherIndex(): WatcherIndex {
     },
     dispatch(change) {
       if (size === 0) return;
-      const { metadata } = (change.after ?? change.before)!.object;
+      const { metadata } = (change.after ?? change.before)!.trimmed;
       const namespace = metadata.namespace ?? '';
       notify('all', change);
       if (namespace) notify(`namespace/${namespace}`, change);
       notify(`name/${namespace}/${metadata.name}`, change);
       if (namespace) notify(`name//${metadata.name}`, change);
-      const nodeAfter = nodeNameOf(change.after?.object);
-      const nodeBefore = nodeNameOf(change.before?.object);
+      const nodeAfter = nodeNameOf(change.after?.trimmed);
+      const nodeBefore = nodeNameOf(change.before?.trimmed);
       if (nodeAfter) notify(`node/${nodeAfter}`, change);
       if (nodeBefore && nodeBefore !== nodeAfter) notify(`node/${nodeBefore}`, change);
     },

@@ -53,3 +53,17 @@ it('hides the fields of a later release', () => {
     new StoredVersion(kindOf('v1', 'Pod')!, { key: 'k', value, modRevision: 7 }, false, releaseNamed(release)).json();
   expect([jsonIn('1.33'), jsonIn('1.35')].map((json) => json.includes('workloadRef'))).toEqual([false, true]);
 });
+
+it("parses a pod's managed fields only for the whole object", () => {
+  const pods = kindOf('v1', 'Pod')!;
+  const managedFields = [{ manager: 'kubelet', fieldsV1: { 'f:status': {} } }];
+  const pod = { kind: 'Pod', apiVersion: 'v1', metadata: { ...metadata, managedFields }, spec: { nodeName: 'worker-1' } };
+  const value = encodeStored(pods, pod);
+  const json = JSON.stringify(decodeStored(pods, value, 7));
+  const stored = new StoredVersion(pods, { key: 'k', value, modRevision: 7 }, false, releaseNamed(CURRENT));
+  expect([stored.nodeName, stored.json()]).toEqual(['worker-1', json]);
+  expect(stored.trimmed.metadata.managedFields).toBeUndefined();
+  expect(JSON.stringify(stored.object)).toBe(json);
+  stored.shrink();
+  expect(JSON.stringify(stored.object)).toBe(json);
+});
