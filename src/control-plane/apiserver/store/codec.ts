@@ -55,12 +55,15 @@ export function namespaceOfStored(text: string): string | undefined {
   return head ? (head[1] ?? '') : undefined;
 }
 
-/** A fast path that splices resourceVersion into the stored JSON. Returns undefined if the object has to be encoded again. */
-export function servedText(kind: Kind, text: string, modRevision: number): string | undefined {
+/** A fast path that splices resourceVersion into the result of `encodeStored`. Returns undefined if the object has to be encoded again. */
+export function splicedText(kind: Kind, text: string, modRevision: number): string | undefined {
   const head = kind.storedForm ? undefined : storedHead.exec(text)?.[0];
-  // Skip the fast path for a value with line breaks or its own resourceVersion, which can happen if it was written directly to etcd.
-  if (head === undefined || text.includes('\n') || text.includes('"resourceVersion"')) return undefined;
-  return `${head}"resourceVersion":"${modRevision}",${text.slice(head.length)}`;
+  return head && `${head}"resourceVersion":"${modRevision}",${text.slice(head.length)}`;
+}
+
+/** Like `splicedText`, for any value. One that was written directly to etcd may have line breaks or its own resourceVersion. */
+export function servedText(kind: Kind, text: string, modRevision: number): string | undefined {
+  return text.includes('\n') || text.includes('"resourceVersion"') ? undefined : splicedText(kind, text, modRevision);
 }
 
 /** Returns a copy of an object that a request may mutate. `managedFields` isn't copied, because it's only ever replaced as a whole. */

@@ -6,7 +6,7 @@ import type { Kind } from '#api';
 import type { KubeObject } from '#apimachinery';
 import type { etcd } from '#contracts';
 import type { Clock } from '#host';
-import { encodeStored, servedText, withResourceVersion } from './codec.ts';
+import { encodeStored, splicedText, withResourceVersion } from './codec.ts';
 import { storageError } from './errors.ts';
 import type { RequestWork } from '../costs/request-work.ts';
 import type { Trace } from '../trace.ts';
@@ -235,7 +235,7 @@ class EtcdObjectStore implements ObjectStore {
     );
     if (!answer.succeeded) return undefined;
     const { revision } = answer.header;
-    this.last = { object: withResourceVersion(object, String(revision)), json: () => servedText(kind, value, revision) };
+    this.last = { object: withResourceVersion(object, String(revision)), json: () => splicedText(kind, value, revision) };
     return this.last.object;
   }
 
