@@ -44,6 +44,7 @@ export function withEncryption(inner: Etcd, configured: () => readonly Encrypted
   const read = (kv: etcd.KeyValue): etcd.KeyValue => {
     if (!kv.value) return kv;
     const providers = providersFor(kv.key);
+    if (providers === plain && !kv.value.startsWith(MARK)) return kv;
     const decrypted = { ...kv, value: decryptValue(providers, kv.key, kv.value) };
     const writes = providers[0]?.prefix ?? '';
     if (writes === '' ? kv.value.startsWith(MARK) : !kv.value.startsWith(writes)) outdated.add(decrypted);
@@ -67,6 +68,7 @@ export function withEncryption(inner: Etcd, configured: () => readonly Encrypted
     watch(request, listener) {
       const watch = inner.watch(request, {
         onResponse(response) {
+          if (response.events.length === 0) return listener.onResponse(response);
           let events: etcd.WatchEvent[];
           try {
             events = response.events.map((event) => ({
