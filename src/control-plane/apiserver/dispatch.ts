@@ -50,7 +50,7 @@ async function servePath(core: Core, exchange: Exchange): Promise<HttpAnswer> {
 export async function dispatch(core: Core, exchange: Exchange): Promise<HttpAnswer> {
   const { info } = exchange;
   if (!info.isResource) return servePath(core, exchange);
+  if (core.served.at(info.group, info.version, info.resource)) return serveResource(core, exchange);
   if (!isServedGroupVersion(core, info.group, info.version)) return (await serveRemotely(core, exchange)) ?? pageNotFound;
-  if (!info.resource) throw resourceNotServed();
-  return serveResource(core, exchange);
+  throw resourceNotServed();
 }

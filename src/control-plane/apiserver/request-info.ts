@@ -20,6 +20,7 @@ export interface RequestInfo {
 
 /** Decodes percent escapes, and leaves a malformed text as it is. */
 export function decodeSegment(segment: string): string {
+  if (!segment.includes('%')) return segment;
   try {
     return decodeURIComponent(segment);
   } catch {

@@ -40,6 +40,7 @@ function identitiesOf(
  * user.
  */
 export function impersonatedUser(headers: HeaderPairs, caller: User, authorizer: Authorizer): User {
+  if (!headers.some(([key]) => key.startsWith('impersonate-'))) return caller;
   const all = (name: string): string[] => headers.filter(([key]) => key === name).map(([, value]) => value);
   const name = all('impersonate-user')[0] ?? '';
   const uid = all('impersonate-uid')[0] ?? '';
