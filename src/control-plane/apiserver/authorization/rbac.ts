@@ -36,7 +36,7 @@ export interface RbacRules {
 
 interface IndexedBinding {
   readonly binding: Binding;
-  readonly subject: string;
+  readonly origin: string;
 }
 type BindingIndex = Map<string, IndexedBinding[]>;
 
@@ -58,11 +58,13 @@ function indexBindings(cache: WatchCache): BindingIndex {
   const index: BindingIndex = new Map();
   for (const version of cache.list()) {
     const binding = version.object as Binding;
-    const namespace = binding.metadata.namespace ?? '';
+    const { kind, metadata, roleRef } = binding;
+    const namespace = metadata.namespace ?? '';
+    const name = namespace ? `${metadata.name}/${namespace}` : metadata.name;
     for (const subject of binding.subjects ?? []) {
       const key = namespace ? `${namespace}|${subjectKey(subject, namespace)}` : subjectKey(subject, namespace);
       const entries = index.get(key) ?? [];
-      entries.push({ binding, subject: subjectText(subject) });
+      entries.push({ binding, origin: `${kind} "${name}" of ${roleRef.kind} "${roleRef.name}" to ${subjectText(subject)}` });
       index.set(key, entries);
     }
   }
@@ -108,12 +110,8 @@ export function createRbac(caches: WatchCaches): RbacRules {
     return found?.object as Role | undefined;
   };
   const visitBindings = (entries: readonly IndexedBinding[] | undefined, visit: (bound: BoundRule) => boolean): boolean => {
-    for (const { binding, subject } of entries ?? []) {
-      const { kind, metadata, roleRef } = binding;
-      const namespace = metadata.namespace ?? '';
-      const name = namespace ? `${metadata.name}/${namespace}` : metadata.name;
-      const origin = `${kind} "${name}" of ${roleRef.kind} "${roleRef.name}" to ${subject}`;
-      const found = roleOf(roleRef, namespace);
+    for (const { binding, origin } of entries ?? []) {
+      const found = roleOf(binding.roleRef, binding.metadata.namespace ?? '');
       if (found?.rules?.some((rule) => visit({ rule, origin, binding, role: found }))) return true;
     }
     return false;
