@@ -75,9 +75,9 @@ export function createInformer<T extends KubeObject>(resource: Resource<T>, opti
       for (const handler of handlers) handler.deleted?.(object);
       return;
     }
-    if (options.trimsManagedFields) {
+    if (options.trimsManagedFields && object.metadata.managedFields) {
       const { managedFields, ...metadata } = object.metadata;
-      if (managedFields) object.metadata = metadata;
+      object.metadata = metadata;
     }
     const old = store.put(object);
     for (const handler of handlers) {
