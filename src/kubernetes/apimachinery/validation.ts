@@ -7,7 +7,14 @@
 type Rule = (text: string) => string | false;
 
 function format(...rules: Rule[]): (text: string) => string[] {
-  return (text) => rules.map((rule) => rule(text)).filter((message) => message !== false);
+  return (text) => {
+    const messages: string[] = [];
+    for (const rule of rules) {
+      const message = rule(text);
+      if (message !== false) messages.push(message);
+    }
+    return messages;
+  };
 }
 
 const mustMatch =
