@@ -57,7 +57,7 @@ export function leaderElect(options: LeaderElectionOptions, signal: AbortSignal)
   const { clock, random, telemetry, component, name, identity, namespace = 'kube-system' } = options;
   const { leaseDurationMs = 15_000, renewDeadlineMs = RENEW_DEADLINE_MS, retryPeriodMs = 2_000 } = options;
   const requests = new AbortController();
-  const requestLimits = { signal: requests.signal, timeoutMs: renewDeadlineMs / 2 };
+  const requestLimits = { signal: requests.signal, timeoutMs: renewDeadlineMs / 2, isTrimmed: true };
   const lock = new LeaseLock({ ...options, namespace, leaseDurationMs, requestLimits });
   return new Promise((resolve, reject) => {
     const finish = (result: 'lost' | 'released'): void => {

@@ -1,10 +1,10 @@
 /** Reads and writes the Lease of a leader election, as client-go's `resourcelock.LeaseLock` does. */
 import type { Lease } from '#api';
-import { formatMicroTime, isNotFound } from '#apimachinery';
+import { deepEqual, formatMicroTime, isNotFound } from '#apimachinery';
 import type { Clock, Telemetry, Checkpoint } from '#host';
 import { errorMessage } from '#stdlib';
 import { resources } from './resource.ts';
-import type { RestClient } from './rest-client.ts';
+import type { RequestOptions, RestClient } from './rest-client.ts';
 
 interface LeaseLockOptions {
   readonly client: RestClient;
@@ -15,7 +15,7 @@ interface LeaseLockOptions {
   readonly namespace: string;
   readonly identity: string;
   readonly leaseDurationMs: number;
-  readonly requestLimits: { readonly signal: AbortSignal; readonly timeoutMs: number };
+  readonly requestLimits: RequestOptions & { readonly signal: AbortSignal; readonly timeoutMs: number };
   onNewLeader?(identity: string): void;
 }
 
@@ -27,15 +27,14 @@ export function planLease(
   observedAgeMs: number,
   nowWallMs: number,
 ): Lease['spec'] | undefined {
-  const now = formatMicroTime(nowWallMs);
   const old = current?.spec;
   const seconds = Math.max(1, Math.round(leaseDurationMs / 1000));
+  const isOwn = old?.holderIdentity === identity;
+  if (old?.holderIdentity && !isOwn && observedAgeMs < (old.leaseDurationSeconds ?? seconds) * 1000) return undefined;
+  const now = formatMicroTime(nowWallMs);
   const fresh = { holderIdentity: identity, leaseDurationSeconds: seconds, acquireTime: now, renewTime: now, leaseTransitions: 0 };
   if (!old) return fresh;
-  if (old.holderIdentity === identity)
-    return { ...fresh, acquireTime: old.acquireTime ?? now, leaseTransitions: old.leaseTransitions ?? 0 };
-  const heldMs = (old.leaseDurationSeconds ?? seconds) * 1000;
-  if (old.holderIdentity && observedAgeMs < heldMs) return undefined;
+  if (isOwn) return { ...fresh, acquireTime: old.acquireTime ?? now, leaseTransitions: old.leaseTransitions ?? 0 };
   return { ...fresh, leaseTransitions: (old.leaseTransitions ?? 0) + 1 };
 }
 
@@ -111,7 +110,7 @@ export class LeaseLock {
   }
 
   #observe(lease: Lease | undefined): void {
-    if (JSON.stringify(lease?.spec) !== JSON.stringify(this.lease?.spec)) this.#changedMs = this.options.clock.monotonicMs();
+    if (!deepEqual(lease?.spec, this.lease?.spec)) this.#changedMs = this.options.clock.monotonicMs();
     this.lease = lease;
     this.#isObserved = true;
     const holder = lease?.spec?.holderIdentity;
