@@ -184,7 +184,6 @@ class Controllers {
     cache.addWatcher({
       scope: {},
       onChange: ({ before, after }) => this.enqueueGroup(asDefinition((after ?? before)!.object).spec.group),
-      onProgress: () => undefined,
       onEnd: all,
     });
     all();

@@ -112,7 +112,7 @@ class Registry implements ServedKinds {
   async start(): Promise<void> {
     const cache = this.caches.of(definitionKind);
     const follow = (): void => this.follow();
-    cache.addWatcher({ scope: {}, onChange: follow, onProgress: () => undefined, onEnd: follow });
+    cache.addWatcher({ scope: {}, onChange: follow, onEnd: follow });
     await cache.start();
     follow();
   }

@@ -59,7 +59,7 @@ export function startStatusLoop(core: Core, name: string, kinds: readonly Kind[]
     cancelSettling = core.clock.after(SETTLE_MS, () => void run());
   };
   // A cache keeps its watchers when it relists, and the next poll picks up what changed meanwhile.
-  const watcher = { scope: {}, onChange, onProgress: () => undefined, onEnd: () => undefined };
+  const watcher = { scope: {}, onChange, onEnd: () => undefined };
   const stopChecks = core.clock.every(CHECK_INTERVAL_MS, () => {
     if (!watched) {
       watched = kinds.map((kind) => core.caches.of(kind));

@@ -109,7 +109,7 @@ class WatchStream implements Watcher {
   }
 
   bookmark(annotations?: Record<string, string>): void {
-    // Use the cache's revision if it's newer: `lastRevision` doesn't advance for changes outside this watcher's scope.
+    // Use the cache's revision if it's newer: `lastRevision` only advances with changes in this watcher's scope.
     const revision = Math.max(this.lastRevision, this.cache.revision);
     const object = {
       kind: this.kind.kind,

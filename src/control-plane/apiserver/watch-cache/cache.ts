@@ -161,7 +161,6 @@ class Cache implements WatchCache {
     // Don't advance the cache's revision for a fragment, because more events of the same revision may follow.
     if (response.fragment) return;
     this.advanceTo(response.events.length > 0 ? last : response.header.revision);
-    if (response.events.length === 0) this.watchers.progress(this.revision);
   }
 
   private apply(event: etcd.WatchEvent): void {

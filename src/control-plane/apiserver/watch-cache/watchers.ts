@@ -15,8 +15,6 @@ export interface Watcher {
   readonly scope: WatchScope;
   /** Called for each change in the watcher's scope. It must not throw. */
   onChange(change: Change): void;
-  /** Called when there are no further changes up to this revision. */
-  onProgress(revision: number): void;
   /** Called when the cache has relisted or is shutting down. The watcher stays registered until it's removed. */
   onEnd(): void;
 }
@@ -25,7 +23,6 @@ export interface WatcherIndex {
   add(watcher: Watcher): void;
   remove(watcher: Watcher): void;
   dispatch(change: Change): void;
-  progress(revision: number): void;
   endAll(): void;
   readonly size: number;
 }
@@ -42,9 +39,6 @@ export function createWatcherIndex(): WatcherIndex {
   const notify = (key: string, change: Change): void => {
     const bucket = buckets.get(key);
     if (bucket) for (const watcher of bucket) watcher.onChange(change);
-  };
-  const each = (act: (watcher: Watcher) => void): void => {
-    for (const bucket of buckets.values()) for (const watcher of [...bucket]) act(watcher);
   };
   return {
     add(watcher) {
@@ -73,8 +67,9 @@ export function createWatcherIndex(): WatcherIndex {
       if (nodeAfter) notify(`node/${nodeAfter}`, change);
       if (nodeBefore && nodeBefore !== nodeAfter) notify(`node/${nodeBefore}`, change);
     },
-    progress: (revision) => each((watcher) => watcher.onProgress(revision)),
-    endAll: () => each((watcher) => watcher.onEnd()),
+    endAll() {
+      for (const bucket of buckets.values()) for (const watcher of [...bucket]) watcher.onEnd();
+    },
     get size() {
       return size;
     },

@@ -19,7 +19,6 @@ function setUp(checkpoint: Checkpoint = NO_CHECKPOINT, kind = podKind) {
   cache.addWatcher({
     scope: {},
     onChange: ({ revision }) => seen.push(`change ${revision}`),
-    onProgress: (revision) => seen.push(`progress ${revision}`),
     onEnd: () => seen.push('end'),
   });
   const write = (path: string, key = `${kind.storagePrefix}/${path}`) =>
@@ -46,7 +45,7 @@ it('asks etcd for progress to reach a revision of another kind', async () => {
   const reached: number[] = [];
   for (const revision of [2, 3]) void cache.waitFor(revision).then(() => reached.push(revision));
   await settle();
-  expect([reached, seen[0]]).toEqual([[2], 'progress 2']);
+  expect([reached, cache.revision, seen]).toEqual([[2], 2, []]);
   await write('x/a');
   await settle();
   expect([reached, seen.at(-1), cache.generation]).toEqual([[2, 3], 'change 3', 2]);

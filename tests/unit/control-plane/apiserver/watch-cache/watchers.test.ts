@@ -8,7 +8,6 @@ function watcherOf(scope: WatchScope) {
     scope,
     calls,
     onChange: () => calls.push('change'),
-    onProgress: (revision: number) => calls.push(revision),
     onEnd: () => calls.push('end'),
   };
 }
@@ -29,13 +28,12 @@ it.each([
   expect(watcher.calls).toHaveLength(count);
 });
 
-it('tells the remaining watchers about progress and the end', () => {
+it('tells the remaining watchers about the end', () => {
   const [index, gone, left] = [createWatcherIndex(), watcherOf({}), watcherOf({})];
   index.add(gone);
   index.add(left);
   index.remove(gone);
   index.remove(gone);
-  index.progress(5);
   index.endAll();
-  expect([index.size, gone.calls, left.calls]).toEqual([1, [], [5, 'end']]);
+  expect([index.size, gone.calls, left.calls]).toEqual([1, [], ['end']]);
 });
