@@ -26,9 +26,12 @@ export function resourcePath(
   let path = collectionPath(resource, resource.scope === 'Namespaced' && namespace ? pathSegment('namespace', namespace) : undefined);
   if (name !== undefined) path += `/${pathSegment('resource name', name)}`;
   if (subresource) path += `/${subresource}`;
-  const parameters = Object.entries(query).filter(
-    (entry): entry is [string, string | number | boolean] => entry[1] !== undefined && entry[1] !== '' && entry[1] !== false,
-  );
-  if (!parameters.length) return path;
-  return `${path}?${parameters.map(([key, value]) => `${key}=${encodePercent(String(value))}`).join('&')}`;
+  let separator = '?';
+  for (const key in query) {
+    const value = query[key];
+    if (value === undefined || value === '' || value === false) continue;
+    path += `${separator}${key}=${encodePercent(String(value))}`;
+    separator = '&';
+  }
+  return path;
 }

@@ -261,10 +261,10 @@ function transport(options: RestClientOptions): { request: (request: RawRequest)
 const required = (name: string | undefined): string => name ?? '';
 const nameOf = (object: KubeObject): string => required(object.metadata.name);
 const limitsOf = ({ signal, timeoutMs, traceparent, isTrimmed }: RequestOptions = {}): RequestOptions => ({
-  ...(signal && { signal }),
-  ...(timeoutMs !== undefined && { timeoutMs }),
-  ...(traceparent && { traceparent }),
-  ...(isTrimmed && { isTrimmed }),
+  signal,
+  timeoutMs,
+  traceparent,
+  isTrimmed,
 });
 const listQuery = (options: ListOptions): Record<string, string | number | boolean | undefined> => ({
   labelSelector: options.labelSelector,
@@ -335,10 +335,10 @@ function readVerbs(wire: Transport, json: Json, server: string): Pick<RestClient
 }
 
 function writeVerbs(json: Json): Pick<RestClient, 'create' | 'update' | 'updateStatus' | 'patch' | 'delete' | 'deleteCollection'> {
-  const put = async <T extends KubeObject>(resource: Resource<T>, object: T, write: WriteOptions): Promise<T> =>
+  const put = async <T extends KubeObject>(resource: Resource<T>, object: T, write: WriteOptions, subresource?: string): Promise<T> =>
     json<T>({
       method: 'PUT',
-      path: resourcePath(resource, object.metadata.namespace, nameOf(object), write.subresource, writeQuery(write)),
+      path: resourcePath(resource, object.metadata.namespace, nameOf(object), subresource, writeQuery(write)),
       body: object,
       ...limitsOf(write),
     });
@@ -352,8 +352,8 @@ function writeVerbs(json: Json): Pick<RestClient, 'create' | 'update' | 'updateS
         ...limitsOf(write),
       });
     },
-    update: (resource, object, write = {}) => put(resource, object, write),
-    updateStatus: (resource, object, write = {}) => put(resource, object, { ...write, subresource: 'status' }),
+    update: (resource, object, write = {}) => put(resource, object, write, write.subresource),
+    updateStatus: (resource, object, write = {}) => put(resource, object, write, 'status'),
     patch: async (resource, name, namespace, type, body, write = {}) =>
       json({
         method: 'PATCH',
