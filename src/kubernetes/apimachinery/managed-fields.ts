@@ -87,20 +87,18 @@ function encoded(owners: readonly Owner[]): ManagedFieldsEntry[] {
   return sorted(holding.map(({ entry, set, changed }) => (changed ? entryWith(entry, encodeFieldsV1(set)) : entry)));
 }
 
-function sorted(entries: ManagedFieldsEntry[]): ManagedFieldsEntry[] {
-  const order = (entry: ManagedFieldsEntry): string[] => [
-    entry.operation ?? '',
-    entry.time ?? '',
-    entry.manager ?? '',
-    entry.apiVersion ?? '',
-    entry.subresource ?? '',
-  ];
-  return entries.sort((a, b) => {
-    const [left, right] = [order(a), order(b)];
-    const at = left.findIndex((text, index) => text !== right[index]);
-    return at < 0 ? 0 : (left[at] ?? '') < (right[at] ?? '') ? -1 : 1;
-  });
+const ENTRY_ORDER = ['operation', 'time', 'manager', 'apiVersion', 'subresource'] as const;
+
+function compareEntries(a: ManagedFieldsEntry, b: ManagedFieldsEntry): number {
+  for (const key of ENTRY_ORDER) {
+    const left = a[key] ?? '';
+    const right = b[key] ?? '';
+    if (left !== right) return left < right ? -1 : 1;
+  }
+  return 0;
 }
+
+const sorted = (entries: ManagedFieldsEntry[]): ManagedFieldsEntry[] => entries.sort(compareEntries);
 
 function isEntryOf(entry: ManagedFieldsEntry, write: FieldWrite, operation: 'Apply' | 'Update'): boolean {
   return (
@@ -111,10 +109,9 @@ function isEntryOf(entry: ManagedFieldsEntry, write: FieldWrite, operation: 'App
   );
 }
 
-function newOwner(write: FieldWrite, operation: 'Apply' | 'Update'): Owner {
-  const entry: ManagedFieldsEntry = { manager: write.manager, operation, apiVersion: write.apiVersion, time: formatTime(write.nowMs) };
-  if (write.subresource) entry.subresource = write.subresource;
-  return { entry, set: emptySet(), changed: true };
+/** Creates a manager's entry, which has no fields yet. */
+function newEntry({ manager, apiVersion, subresource }: FieldWrite, operation: 'Apply' | 'Update', time = ''): ManagedFieldsEntry {
+  return { manager, operation, apiVersion, time, ...(subresource && { subresource }) };
 }
 
 function withoutManagedFields(object: KubeObject): KubeObject {
@@ -167,7 +164,7 @@ export function recordUpdate(live: KubeObject | undefined, updated: KubeObject, 
   let mine: ManagedFieldsEntry | undefined;
   if (!isEmptySet(touched)) {
     mine = known.find((entry) => isEntryOf(entry, write, 'Update'));
-    if (!mine) known.push((mine = newOwner(write, 'Update').entry));
+    if (!mine) known.push((mine = newEntry(write, 'Update')));
   }
   const left: ManagedFieldsEntry[] = [];
   for (const entry of known) {
@@ -227,7 +224,7 @@ export function applyConfiguration(
   let mine = owners.find(({ entry }) => isEntryOf(entry, write, 'Apply'));
   const last = mine?.set ?? emptySet();
   const wanted = recursiveDifferenceOf(differenceOf(touchedSet(applied, schema), systemOwned), ignoredSet(write));
-  if (!mine) owners.push((mine = newOwner(write, 'Apply')));
+  if (!mine) owners.push((mine = { entry: newEntry(write, 'Apply', formatTime(write.nowMs)), set: emptySet(), changed: true }));
   const hadSameSet = equalSets(mine.set, wanted);
   changeSet(mine, wanted);
   const ownedByAnyManager = owners.map((owner) => owner.set).reduce(unionOf, emptySet());
