@@ -5,6 +5,7 @@
 import type { Event, EventsV1Event, ObjectReference } from '#api';
 import { formatMicroTime, formatTime, isNotFound, type KubeObject } from '#apimachinery';
 import type { Clock, Telemetry, Checkpoint } from '#host';
+import { byteLength } from '#stdlib';
 import { eventCorrelator, type Correlation, RESUME_QUIET_MS } from './event-correlator.ts';
 import { eventSender } from './event-sender.ts';
 import { resources } from './resource.ts';
@@ -143,8 +144,8 @@ async function createSeriesEvent(client: RestClient, event: EventsV1Event): Prom
 const NOTE_BYTES_MAX = 1024;
 
 function truncatedNote(note: string): string {
+  if (byteLength(note) <= NOTE_BYTES_MAX) return note;
   const bytes = new TextEncoder().encode(note);
-  if (bytes.length <= NOTE_BYTES_MAX) return note;
   const suffix = ' ...';
   // Drop a trailing replacement character, which appears if the cut splits a multibyte character.
   return new TextDecoder().decode(bytes.subarray(0, NOTE_BYTES_MAX - suffix.length)).replace(/\uFFFD$/, '') + suffix;
