@@ -1,4 +1,5 @@
 /** A tree of abort signals, like Go's contexts. Any number of short-lived children share one listener on the long-lived parent. */
+import { Cancellation } from '#host';
 
 export interface SignalTree {
   /** Creates a child signal. Call `release` when it's no longer needed. */
@@ -25,9 +26,9 @@ export function signalTree(parent: AbortSignal): SignalTree {
   };
 }
 
-/** Returns a signal that follows `parent` until `release`, so that a request leaves no listeners on a long-lived signal. */
+/** Returns a signal for the HTTP client that follows `parent` until `release`, so that a request leaves no listeners on `parent`. */
 export function followSignal(parent: AbortSignal): { readonly signal: AbortSignal; readonly release: () => void } {
-  const own = new AbortController();
+  const own = new Cancellation();
   const onAbort = (): void => own.abort(parent.reason);
   if (parent.aborted) onAbort();
   else parent.addEventListener('abort', onAbort, { once: true });

@@ -71,6 +71,7 @@ export { createPseudoTerminal, type PseudoTerminal } from './terminal/pseudo-ter
 export { forwardInput } from './terminal/remote.ts';
 export { BackgroundUsage, type Capacity } from './machine/background-usage.ts';
 export { LazyBody } from './network/lazy-body.ts';
+export { Cancellation } from './network/cancellation.ts';
 export { exposeProcessMetrics } from './machine/process-metrics.ts';
 export { createVerifyCache, whyUntrusted, type VerifyCache } from './network/handshake.ts';
 export { withUmask } from './storage/umask.ts';

@@ -1,5 +1,5 @@
 /**
- * A lightweight abort signal for requests being served. A native AbortSignal costs more than a whole call inside a machine, and retains its
+ * A lightweight abort signal for a single request. A native AbortSignal costs more than a whole call inside a machine, and retains its
  * listeners until the next full garbage collection.
  */
 
