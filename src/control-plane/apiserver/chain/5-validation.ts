@@ -96,13 +96,9 @@ export function validateChange(
     forbidEscalation(core, user, kind, object, old);
     dropRepeatedOwners(object, warnings);
     const setsContainers = !subresource || subresource.name === 'ephemeralcontainers';
-    const errors = beforeUpdate(
-      kind,
-      object,
-      old,
-      contextOf(core, object, warnings, regexps),
-      subresource,
-    ).concat(setsContainers ? validatePrivileged(core, kind, object, warnings) : []);
+    const errors = beforeUpdate(kind, object, old, contextOf(core, object, warnings, regexps), subresource).concat(
+      setsContainers ? validatePrivileged(core, kind, object, warnings) : [],
+    );
     if (errors.length > 0) throw invalidObject(kind.storedForm ?? kind, old.metadata.name, errors);
     for (const warning of warningsFor(kind, object, core.config.release, old, subresource)) warnings.add(warning);
   });
