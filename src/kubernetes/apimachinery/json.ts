@@ -3,14 +3,11 @@
 import { NESTING_MAX } from '#stdlib';
 import { parseJsonStrict } from './strict.ts';
 
-/** An integer with this many digits or more may lose precision as a JavaScript number. */
-const UNSAFE_DIGIT_COUNT = 16;
-
 /**
- * Matches such a run of digits, unless it's clearly inside a string, as in a hash. The digits are spelled out because that lets the search
- * skip ahead, which makes it several times faster than with a count.
+ * Matches a run of 16 digits, which may lose precision as a JavaScript number, unless it's clearly inside a string, as in a hash. The digits
+ * are spelled out because that lets the search skip ahead, which makes it several times faster than with a count.
  */
-const LONG_NUMBER = new RegExp(`${'\\d'.repeat(UNSAFE_DIGIT_COUNT)}(?<!["/a-z\\d]\\d{${UNSAFE_DIGIT_COUNT}})`);
+const LONG_NUMBER = /\d\d\d\d\d\d\d\d\d\d\d\d\d\d\d\d(?<!["/a-z\d]\d{16})/;
 
 /** Parses JSON without losing 64-bit integers. Throws a SyntaxError with Go's message. */
 export function parseJson(text: string): unknown {

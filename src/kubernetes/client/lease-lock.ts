@@ -30,7 +30,10 @@ export function planLease(
   const old = current?.spec;
   const seconds = Math.max(1, Math.round(leaseDurationMs / 1000));
   const isOwn = old?.holderIdentity === identity;
-  if (old?.holderIdentity && !isOwn && observedAgeMs < (old.leaseDurationSeconds ?? seconds) * 1000) return undefined;
+  if (old && !isOwn) {
+    const heldMs = (old.leaseDurationSeconds ?? seconds) * 1000;
+    if (old.holderIdentity && observedAgeMs < heldMs) return undefined;
+  }
   const now = formatMicroTime(nowWallMs);
   const fresh = { holderIdentity: identity, leaseDurationSeconds: seconds, acquireTime: now, renewTime: now, leaseTransitions: 0 };
   if (!old) return fresh;
