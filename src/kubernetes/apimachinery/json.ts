@@ -4,8 +4,8 @@ import { NESTING_MAX } from '#stdlib';
 import { parseJsonStrict } from './strict.ts';
 
 /**
- * Matches a run of 16 digits, which may lose precision as a JavaScript number, unless it's clearly inside a string, as in a hash. The digits
- * are spelled out because that lets the search skip ahead, which makes it several times faster than with a count.
+ * Matches a run of 16 digits, which may lose precision as a JavaScript number, unless it's clearly inside a string, as in a hash. The
+ * digits are spelled out because that lets the search skip ahead, which makes it several times faster than with a count.
  */
 const LONG_NUMBER = /\d\d\d\d\d\d\d\d\d\d\d\d\d\d\d\d(?<!["/a-z\d]\d{16})/;
 
