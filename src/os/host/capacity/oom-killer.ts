@@ -14,10 +14,10 @@ export interface OomHost {
 }
 
 const adjustmentOf = ({ leaf }: ProcessAccount): number => leaf.parent!.settings.oomScoreAdj ?? 0;
-const nameOf = ({ owner }: ProcessAccount): string => owner.identity().name.slice(0, NAME_LENGTH_MAX);
+const nameOf = ({ owner }: ProcessAccount): string => owner.info().name.slice(0, NAME_LENGTH_MAX);
 
 function logKill(host: OomHost, full: ControlGroup, allocating: ProcessAccount, victim: ProcessAccount, bytes: number): void {
-  const { pid, uid } = victim.owner.identity();
+  const { pid, uid } = victim.owner.info();
   const [name, kib] = [nameOf(victim), Math.floor(bytes / 1024)];
   const [constraint, scope, title, mask] = full.parent
     ? ['MEMCG', `oom_memcg=${full.path}`, 'Memory cgroup out of memory', '0xcc0(GFP_KERNEL)']
@@ -57,7 +57,7 @@ function killOne(host: OomHost, full: ControlGroup, allocating: ProcessAccount, 
   const group = victim.leaf.parent!;
   group.settings.onOutOfMemory?.(neededBytes);
   for (const account of group.settings.onOutOfMemory ? host.accountsIn(group) : [victim]) {
-    account.owner.kill();
+    account.owner.kill('KILL');
     account.close();
   }
 }

@@ -19,8 +19,8 @@ const wholeAmount = (amount: number): number => (amount > 0 ? Math.min(AMOUNT_MA
 export interface AccountOwner {
   readonly scope: ProcessScope;
   readonly baseUsage: ResourceUsage | undefined;
-  identity(): { readonly pid: number; readonly name: string; readonly uid: number };
-  kill(): void;
+  info(): { readonly pid: number; readonly name: string; readonly uid: number };
+  kill(signal: 'KILL'): void;
 }
 
 export interface AccountHost {

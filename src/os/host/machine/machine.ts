@@ -163,7 +163,7 @@ export function createMachine(options: MachineOptions, platform: MachinePlatform
         return true;
       }
       const targets = ofComponent(component);
-      for (const running of targets) running.signal(signal);
+      for (const running of targets) running.kill(signal);
       return targets.length > 0;
     },
     componentState: (component) => ofComponent(component)[0]?.info().state,

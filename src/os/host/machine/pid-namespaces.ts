@@ -14,7 +14,7 @@ export const MACHINE_PROCESSES = 'machine';
 interface Member {
   readonly options: SpawnOptions;
   info(): ProcessInfo;
-  signal(signal: Signal): void;
+  kill(signal: Signal): void;
   handles(signal: CatchableSignal): boolean;
 }
 
@@ -47,7 +47,7 @@ export function createPidNamespaces(processes: IntegerMap<Member>): PidNamespace
   const ofMachine: ProcessView = {
     processes: () => processes.values().map((member) => member.info()),
     signal(pid, signal) {
-      processes.get(pid)?.signal(signal);
+      processes.get(pid)?.kill(signal);
       return processes.has(pid);
     },
   };
@@ -84,7 +84,7 @@ export function createPidNamespaces(processes: IntegerMap<Member>): PidNamespace
               if (!member) return false;
               // From inside the namespace, PID 1 receives only the signals that it handles, so not even KILL.
               const isHandled = signal !== 'KILL' && signal !== 'STOP' && signal !== 'CONT' && member.handles(signal);
-              if (wanted !== 1 || isHandled) member.signal(signal);
+              if (wanted !== 1 || isHandled) member.kill(signal);
               return true;
             },
           },

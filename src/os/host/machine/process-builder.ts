@@ -9,7 +9,6 @@ import type { Disk } from '../storage/disk.ts';
 import { withSpaceLimit, type SpaceLedger } from '../storage/file-space.ts';
 import type { Files } from '../storage/files.ts';
 import type { Kernel, CatchableSignal, Child, ExitStatus, Process, Program, SpawnOptions } from './process.ts';
-import type { ProcessGroup } from './process-group.ts';
 import type { Capacity } from '../capacity/capacity.ts';
 import type { ProcessAccount } from '../capacity/process-account.ts';
 import type { MachineFacts } from './kernel.ts';
@@ -35,8 +34,8 @@ import { reportingFiles, reportingKernel, reportingPeers } from '../snapshot/use
 import { guardReader, guardWriter, guardFiles, guardUplink, guardKernel, guardChild } from './process-guards.ts';
 import { DEFAULT_UMASK, withUmask } from '../storage/umask.ts';
 
-/** The inputs for creating a process. The writable fields change when it becomes a daemon. */
-export interface ProcessParts {
+/** The parts of a machine that all its processes share. */
+export interface SharedParts {
   readonly platform: MachinePlatform;
   readonly queue: RunQueue;
   readonly timers: TimerHeap;
@@ -55,6 +54,15 @@ export interface ProcessParts {
   readonly kernel: Kernel;
   readonly capacity: Capacity;
   readonly pidNamespaces: PidNamespaces;
+  readonly space: SpaceLedger;
+  readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
+  readonly load: Process['load'];
+  readonly machineProgram: Process['machineProgram'];
+}
+
+/** The inputs for creating a process. The writable fields change when it becomes a daemon. */
+export interface ProcessParts {
+  readonly machine: SharedParts;
   readonly pid: number;
   readonly parentPid: number;
   readonly parentScope: ProcessScope | undefined;
@@ -62,28 +70,21 @@ export interface ProcessParts {
   isSystem: boolean;
   /** How long the process waits before its program starts. */
   readonly delayMs: number;
-  readonly space: SpaceLedger;
   /** Where the process saves state for snapshots: a group of its own if it has a `checkpointKey`, and otherwise its parent's. */
   checkpoints: CheckpointGroup | undefined;
   readonly program: Program;
   spawnOptions: SpawnOptions;
-  readonly spawnAs: (parentPid: number, program: Program, options: SpawnOptions) => Child;
-  readonly load: Process['load'];
   /** Called when the process becomes a daemon. Returns a new checkpoint group for it, if it needs one. */
   readonly onDaemon: () => CheckpointGroup | undefined;
   readonly onEnd: () => void;
-  readonly machineProgram: Process['machineProgram'];
 }
 
 const isPlainRoot = ({ uid, gid, capabilities }: Credentials): boolean => uid === 0 && gid === 0 && capabilities === undefined;
 
 /** Returns the file tree as a process with these credentials sees it. */
-function filesFor(
-  parts: ProcessParts,
-  credentials: Credentials,
-  { scope, place: { pid }, exit }: Pick<ProcessControl, 'scope' | 'place' | 'exit'>,
-): Files {
-  const { autosave, durable, spawnOptions, kernel, isSystem, space, pidNamespaces, distribution } = parts;
+function filesFor({ machine, spawnOptions, isSystem }: ProcessParts, credentials: Credentials, control: ProcessControl): Files {
+  const { autosave, durable, kernel, space, pidNamespaces, distribution } = machine;
+  const { scope, localPid: pid, exit } = control;
   const given = spawnOptions.files ?? kernel.root;
   const viewer: Viewer = {
     pid,
@@ -105,52 +106,25 @@ function filesFor(
   return spawnOptions.umask === undefined ? files : withUmask(files, spawnOptions.umask);
 }
 
-/** Enters the process's PID namespace. Returns its local PID, its view of other processes, and a mapper for its children's PIDs. */
-export function enterPidNamespace({ pid, pidNamespaces, spawnOptions: { pidNamespace, progress } }: ProcessParts) {
-  if (pidNamespace === undefined) return { pid, peers: undefined, pidOf: (child: Child) => child.pid, leave: () => undefined };
-  return {
-    pid: pidNamespaces.enter(pidNamespace, pid, progress),
-    peers: pidNamespaces.view(pidNamespace),
-    pidOf: (child: Child) => pidNamespaces.localPid(pidNamespace, child.pid) ?? child.pid,
-    leave: () => pidNamespaces.leave(pidNamespace, pid),
-  };
-}
-
-/** Returns the options that a child inherits, apart from the environment and working directory. */
-const inheritedOptionsOf = ({
-  kernel,
-  isSystem,
-  spawnOptions: {
-    unit,
-    files,
-    namespace,
-    hostname,
-    controlGroup,
-    pidNamespace,
-    credentials,
-    umask,
-    boundingCapabilities,
-    confinement,
-    isUser,
-    uplink,
-    userProcesses,
-    loopbackFallback,
-  },
-}: ProcessParts) => ({
-  ...(unit !== undefined && !isSystem && { unit }),
-  ...(isUser && { isUser }),
-  ...(uplink && { uplink }),
-  ...(userProcesses && { userProcesses }),
-  ...(loopbackFallback && { loopbackFallback }),
-  files: files ?? kernel.root,
-  namespace: namespace ?? 'host',
-  ...(hostname && { hostname }),
-  ...(credentials && { credentials }),
-  ...(umask !== undefined && { umask }),
-  ...(boundingCapabilities && { boundingCapabilities }),
-  ...(confinement && { confinement }),
-  ...(controlGroup && { controlGroup }),
-  ...(pidNamespace !== undefined && { pidNamespace }),
+/** Adds the options that a child inherits, unless it has its own. */
+const withInherited = ({ machine, isSystem, spawnOptions: parent }: ProcessParts, own: SpawnOptions): SpawnOptions => ({
+  env: parent.env,
+  cwd: parent.cwd,
+  unit: isSystem ? undefined : parent.unit,
+  isUser: parent.isUser,
+  uplink: parent.uplink,
+  userProcesses: parent.userProcesses,
+  loopbackFallback: parent.loopbackFallback,
+  files: parent.files ?? machine.kernel.root,
+  namespace: parent.namespace,
+  hostname: parent.hostname || undefined,
+  credentials: parent.credentials,
+  umask: parent.umask,
+  boundingCapabilities: parent.boundingCapabilities,
+  confinement: parent.confinement,
+  controlGroup: parent.controlGroup,
+  pidNamespace: parent.pidNamespace,
+  ...own,
 });
 
 /** A process's name and arguments, as `ps` shows them. */
@@ -161,34 +135,37 @@ export interface Title {
 }
 
 /** The kernel's side of a process. */
-interface ProcessControl {
+export interface ProcessControl {
   readonly scope: ProcessScope;
-  readonly place: ReturnType<typeof enterPidNamespace>;
-  readonly group: ProcessGroup;
+  /** The PID in the process's own PID namespace. */
+  readonly localPid: number;
   readonly writes: ProcessWrites;
   readonly usage: ProcessAccount;
-  readonly handlers: Map<CatchableSignal, () => void>;
   readonly source: ComponentProcess;
   readonly exit: Promise<ExitStatus>;
-  readonly setTitle: (title: Title) => void;
-  readonly setDaemon: (component: string | undefined) => void;
+  title: Title;
+  setHandler(signal: CatchableSignal, handler: (() => void) | undefined): void;
+  setDaemon(component: string | undefined): void;
+  addToGroup(child: Child): void;
 }
 
-/** Creates the `Process` object. Only the program holds it, so a process that just waits, like nginx's workers, takes little memory. */
+/** Creates the `Process` object. Only the program holds it, so a process that just waits, like a sandbox's pause, takes little memory. */
 export function processFor(parts: ProcessParts, control: ProcessControl): Process {
-  const { scope, place, group, handlers, source, exit, setTitle } = control;
-  const { queue, timers, recorder, pid, spawnOptions: options } = parts;
-  const random = parts.random.fork(`process-${pid}-${options.name}`);
-  const clock = processClock(timers, queue, scope, parts.wallMs);
+  const { scope, source, exit } = control;
+  const { machine, pid, spawnOptions: options } = parts;
+  const { queue, timers, recorder, pidNamespaces } = machine;
+  const random = machine.random.fork(`process-${pid}-${options.name}`);
+  const clock = processClock(timers, queue, scope, machine.wallMs);
   const credentials = options.credentials ?? ROOT_CREDENTIALS;
-  const { loopbackFallback } = options;
-  const network = parts.stack.networkFor(scope, options.namespace ?? 'host');
+  const { loopbackFallback, pidNamespace } = options;
+  const peers = pidNamespace === undefined ? undefined : pidNamespaces.view(pidNamespace);
+  const network = machine.stack.networkFor(scope, options.namespace ?? 'host');
   const baseProcess: Process = {
-    pid: place.pid,
+    pid: control.localPid,
     name: options.name,
-    installation: parts.facts.installation,
-    distribution: parts.distribution,
-    hostname: options.hostname ?? parts.facts.hostname,
+    installation: machine.facts.installation,
+    distribution: machine.distribution,
+    hostname: options.hostname ?? machine.facts.hostname,
     argv: options.argv ?? [],
     env: options.env ?? {},
     cwd: options.cwd ?? '/',
@@ -198,64 +175,64 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     terminal: options.terminal?.forProcess(scope),
     credentials,
     umask: options.umask ?? DEFAULT_UMASK,
-    files: guardFiles(scope, filesFor(parts, credentials, { scope, place, exit }), control.writes),
-    fileSpace: parts.space.measure,
-    disk: guardDisk(scope, parts.disk, parts.stores, control.writes),
+    files: guardFiles(scope, filesFor(parts, credentials, control), control.writes),
+    fileSpace: machine.space.measure,
+    disk: guardDisk(scope, machine.disk, machine.stores, control.writes),
     diskDevice: control.writes,
     network: loopbackFallback ? withLoopbackFallback(network, (port) => scope.guard(loopbackFallback(port))) : network,
-    uplink: options.uplink && !place.peers ? guardUplink(scope, queue, options.uplink) : undefined,
+    uplink: options.uplink && !peers ? guardUplink(scope, queue, options.uplink) : undefined,
     clock,
     random,
-    crypto: parts.crypto,
+    crypto: machine.crypto,
     telemetry: createTelemetry(source, random.fork('spans'), recorder, clock, exit, () => control.usage.read()),
     checkpoint: parts.checkpoints
-      ? new ProcessCheckpoint(parts.checkpoints, scope, '', parts.autosave?.noteWrite, parts.autosave?.noteChange)
+      ? new ProcessCheckpoint(parts.checkpoints, scope, '', machine.autosave?.noteWrite, machine.autosave?.noteChange)
       : NO_CHECKPOINT,
     progress: options.progress,
-    kernel: options.privileged ? guardKernel(scope, parts.kernel) : undefined,
+    kernel: options.privileged ? guardKernel(scope, machine.kernel) : undefined,
     declareUsage: (usage) => control.usage.declare(usage),
     spendCpu: (ms) => control.usage.spend(ms),
     holdMemory: (bytes) => control.usage.hold(bytes),
     usage: () => control.usage.read(),
-    machineUsage: () => parts.capacity.read(),
-    onSignal: (name, handler) => void (handler ? handlers.set(name, handler) : handlers.delete(name)),
+    machineUsage: () => machine.capacity.read(),
+    onSignal: (name, handler) => control.setHandler(name, handler),
     spawn(program, childOptions) {
-      const inherited = { env: process.env, cwd: process.cwd, ...inheritedOptionsOf(parts) };
-      const child = parts.spawnAs(pid, program, { ...inherited, ...childOptions });
-      group.add(child);
-      return guardChild(scope, child, place.pidOf(child));
+      const child = machine.spawnAs(pid, program, withInherited(parts, childOptions));
+      control.addToGroup(child);
+      return guardChild(scope, child, pidNamespace === undefined ? undefined : pidNamespaces.localPid(pidNamespace, child.pid));
     },
     exec(program, as) {
-      setTitle(as);
+      control.title = as;
       return program({ ...process, ...as });
     },
     becomeDaemon: (component) => becomeDaemon(parts, control, component),
     unit: options.unit,
-    peers: place.peers,
+    peers,
     userProcesses: options.userProcesses,
     yield: () => scope.guard(new Promise((resolve) => queue.enqueueForNextTurn(() => resolve()))),
-    machineProgram: parts.machineProgram,
-    load: (importer) => scope.guard(parts.load(importer)),
-    asset: (name) => scope.guard(parts.platform.asset(name)),
+    machineProgram: machine.machineProgram,
+    load: (importer) => scope.guard(machine.load(importer)),
+    asset: (name) => scope.guard(machine.platform.asset(name)),
   };
   const process = options.isUser ? asUser(baseProcess, recorder.noteChange) : baseProcess;
   return process;
 }
 
 function becomeDaemon(parts: ProcessParts, control: ProcessControl, component: string | undefined): ReturnType<Process['becomeDaemon']> {
-  const first = component && parts.kernel.processes().find((info) => info.component === component && info.pid < parts.pid);
+  const { machine } = parts;
+  const first = component && machine.kernel.processes().find((info) => info.component === component && info.pid < parts.pid);
   // Count starting the daemon as a change that the user made, but not the daemon's later activity.
-  if (parts.spawnOptions.isUser) parts.recorder.noteChange();
+  if (parts.spawnOptions.isUser) machine.recorder.noteChange();
   parts.spawnOptions = { ...parts.spawnOptions, isUser: false, uplink: undefined };
   parts.isSystem = true;
   const own = parts.onDaemon();
-  own?.own(control.scope, parts.timers.nowMs);
+  own?.own(control.scope, machine.timers.nowMs);
   parts.checkpoints = own ?? parts.checkpoints;
   control.setDaemon(component);
   const { files, network, kernel, telemetry, checkpoint, uplink } = processFor(parts, control);
   // If an older process of the same component is still running, ignore this one's telemetry so that it doesn't overwrite the older one's.
   // A second instance usually exits soon anyway, because its port is in use.
-  const isFirst = (): boolean => !first || !parts.kernel.process(first.pid);
+  const isFirst = (): boolean => !first || !machine.kernel.process(first.pid);
   const facts: typeof telemetry.facts = (reported) => void (isFirst() && telemetry.facts(reported));
   const onInspect: typeof telemetry.onInspect = (answer) => void (isFirst() && telemetry.onInspect(answer));
   const onLoad: typeof telemetry.onLoad = (read) => void (isFirst() && telemetry.onLoad(read));

@@ -1,6 +1,6 @@
 /** These wrappers tie resources to a process's scope, so their results wait while it's stopped and never arrive once it has ended. */
 import type { Files } from '../storage/files.ts';
-import type { Kernel, Child, Process } from './process.ts';
+import type { Kernel, Child, Process, Signal } from './process.ts';
 import { type ProcessScope } from './process-scope.ts';
 import type { ProcessWrites } from './process-writes.ts';
 import type { RunQueue } from './run-queue.ts';
@@ -89,20 +89,31 @@ export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
  * A parent's handle on a child process. It's a class, because an object literal with its own getter would keep the whole process alive
  * through minor garbage collections.
  */
-export class ChildProcess implements Child {
+class GuardedChild implements Child {
+  readonly name: string;
+  readonly #child: Child;
+
   constructor(
+    child: Child,
     readonly pid: number,
-    readonly name: string,
-    readonly kill: Child['kill'],
-    readonly killGroup: Child['killGroup'],
     readonly exit: Child['exit'],
-    private readonly scope: Pick<Child, 'state'>,
-  ) {}
+  ) {
+    this.name = child.name;
+    this.#child = child;
+  }
 
   get state(): Child['state'] {
-    return this.scope.state;
+    return this.#child.state;
+  }
+
+  kill(signal: Signal): void {
+    this.#child.kill(signal);
+  }
+
+  killGroup(signal: Signal): void {
+    this.#child.killGroup(signal);
   }
 }
 
 export const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child =>
-  new ChildProcess(pid, child.name, child.kill, child.killGroup, scope.guard(child.exit), child);
+  new GuardedChild(child, pid, scope.guard(child.exit));

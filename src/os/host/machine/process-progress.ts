@@ -26,20 +26,21 @@ export const failedToResume = (code: number, beforeMs: number, afterMs: number):
 
 /** Keeps a process in its progress. Returns the function to call when it ends. */
 export function trackProgress(progress: Progress, parts: ProcessParts, scope: ProcessScope, startedMs: number): (exit: ExitStatus) => void {
-  const { pid, parentScope, timers } = parts;
-  const { name, argv = [], env = {}, cwd = '/', credentials = ROOT_CREDENTIALS, stdout, stderr } = parts.spawnOptions;
+  const { pid, parentScope } = parts;
+  const { timers } = parts.machine;
   const resumedMs = timers.nowMs + parts.delayMs;
   const isResumed = progress.keep('process', (): CheckpointOwner => ({ pid, startedMs, isStopped: scope.state === 'stopped' }));
   const describe = (): Orphan | undefined => {
     const path = progress.get<string>('path');
     if (path === undefined || (parentScope?.state !== 'dead' && !progress.has('orphan'))) return undefined;
+    const { argv = [], env = {}, cwd = '/', credentials = ROOT_CREDENTIALS, stdout, stderr } = parts.spawnOptions;
     return { words: [path, ...argv], env, cwd, credentials, outputPaths: [stdout?.path ?? '', stderr?.path ?? ''], progress };
   };
   progress.family.running.add(describe);
   return (exit) => {
     progress.family.running.delete(describe);
     if (isResumed && !progress.has('continuous') && failedToResume(exit.code, resumedMs - startedMs, timers.nowMs - resumedMs))
-      progress.report(`${name} had to start again, which failed with exit code ${exit.code}`);
+      progress.report(`${parts.spawnOptions.name} had to start again, which failed with exit code ${exit.code}`);
     progress.reset({ exit, continuous: true });
   };
 }

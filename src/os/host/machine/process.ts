@@ -84,40 +84,40 @@ export interface SpawnOptions {
   /** The name that `ps` and the cluster map show, such as `kube-apiserver`. */
   readonly name: string;
   readonly argv?: readonly string[];
-  readonly env?: Readonly<Record<string, string>>;
-  readonly cwd?: string;
+  readonly env?: Readonly<Record<string, string>> | undefined;
+  readonly cwd?: string | undefined;
   readonly stdin?: ByteReader;
   readonly stdout?: ByteWriter;
   readonly stderr?: ByteWriter;
   readonly terminal?: Terminal;
   readonly files?: Files;
   /** Network namespace; default: the parent's. Obtained from `kernel.namespaces`. */
-  readonly namespace?: string;
+  readonly namespace?: string | undefined;
   /** Host name the process and its children see; default the parent's. */
-  readonly hostname?: string;
+  readonly hostname?: string | undefined;
   /**
    * Marks the process as a component of its machine, such as `etcd` or `kubelet`. The page's cluster map shows components, and faults can
    * target them.
    */
   readonly component?: string;
   /** The systemd unit that the child belongs to. Children inherit it, except from a system process. */
-  readonly unit?: string;
+  readonly unit?: string | undefined;
   /** The container's ID, if this component is the main process of a container. */
   readonly containerId?: string;
   /** The PID namespace, identified by a container ID. The default is the parent's. */
-  readonly pidNamespace?: string;
+  readonly pidNamespace?: string | undefined;
   /** The control group the child and its children are accounted to; default the parent's. */
-  readonly controlGroup?: GroupSettings;
+  readonly controlGroup?: GroupSettings | undefined;
   /** The child's baseline usage, added to what it declares. It isn't inherited. */
   readonly baseUsage?: ResourceUsage;
   /** The user and groups to run as. The default is the parent's. */
-  readonly credentials?: Credentials;
+  readonly credentials?: Credentials | undefined;
   /** The permission bits to clear on new files. The default is the parent's. */
-  readonly umask?: number;
+  readonly umask?: number | undefined;
   /** The capabilities of its container, which /proc shows. Children inherit them. The default is all. */
-  readonly boundingCapabilities?: readonly string[];
+  readonly boundingCapabilities?: readonly string[] | undefined;
   /** The container's security restrictions. Children inherit them. */
-  readonly confinement?: Confinement;
+  readonly confinement?: Confinement | undefined;
   /** argv[0], if it's a path and not just `name`. */
   readonly command?: string;
   /** Whether the child gets `process.kernel`, as containerd, the kubelet, kube-proxy and root shells do. The default is false. */
@@ -138,14 +138,14 @@ export interface SpawnOptions {
   /** Where the child keeps how far it has come. With saved progress, it also gets its PID and start time back. It isn't inherited. */
   readonly progress?: Progress | undefined;
   /** Whether a user started the child. Changes made by it or its children then count as the user's changes. */
-  readonly isUser?: boolean;
+  readonly isUser?: boolean | undefined;
   /**
    * The channel for downloads from outside the lab. The workstation's shells have one, and sshd passes on its client's. Children inherit
    * it.
    */
   readonly uplink?: downloads.Uplink | undefined;
   /** The processes that the workstation's unprivileged shells can see and signal. Children inherit it. */
-  readonly userProcesses?: ProcessView;
+  readonly userProcesses?: ProcessView | undefined;
   /**
    * Where to send connections to `localhost` if nothing listens on the port. The workstation uses it to make Services reachable there.
    * Children inherit it.

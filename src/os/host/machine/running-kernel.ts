@@ -6,7 +6,8 @@ import { createOverlay } from '../storage/overlay.ts';
 import { createProcessLimits } from './process-limits.ts';
 import { createPidNamespaces } from './pid-namespaces.ts';
 import { savedIdentity } from './process-progress.ts';
-import { createProcess } from './running-process.ts';
+import type { SharedParts } from './process-builder.ts';
+import { RunningProcess } from './running-process.ts';
 import type { MachineOptions, Parts } from './machine-parts.ts';
 
 function createKernel(
@@ -28,7 +29,7 @@ function createKernel(
     process: (pid) => table.processes.get(pid)?.info(),
     signal(pid, signal) {
       const running = table.processes.get(pid);
-      running?.signal(signal);
+      running?.kill(signal);
       return running !== undefined;
     },
     async wait(pid): Promise<ExitStatus | undefined> {
@@ -75,7 +76,6 @@ function resumeAtMs({ startFirst, resume }: MachineOptions, { component, pidName
 export function startKernel(parts: Parts, facts: MachineFacts, options: MachineOptions) {
   const { table, checkpoints, timers } = parts;
   const limits = createProcessLimits(table.processes);
-  const pidNamespaces = createPidNamespaces(table.processes);
   const spawnAs = (parentPid: number, program: Program, spawnOptions: SpawnOptions): Child => {
     const isSystem = parentPid === 0 || spawnOptions.component !== undefined || spawnOptions.isSystem === true;
     const parent = table.processes.get(parentPid);
@@ -84,11 +84,8 @@ export function startKernel(parts: Parts, facts: MachineFacts, options: MachineO
     const pid = resumed?.pid ?? spawnOptions.resumedPid ?? table.nextPid;
     const admission = isSystem ? undefined : limits.admit(pid, parentPid, timers.nowMs, spawnOptions.unit !== undefined);
     if (!resumed) table.nextPid++;
-    const running = createProcess({
-      ...parts,
-      pidNamespaces,
-      facts,
-      kernel,
+    const running: RunningProcess = new RunningProcess({
+      machine,
       pid,
       parentPid,
       parentScope: parent?.scope,
@@ -97,8 +94,6 @@ export function startKernel(parts: Parts, facts: MachineFacts, options: MachineO
       delayMs: Math.max(admission?.delayMs ?? 0, own?.owner ? resumeAtMs(options, spawnOptions) - timers.nowMs : 0),
       checkpoints: own ?? (parent?.isSystem ? undefined : parent?.checkpoints),
       spawnOptions,
-      spawnAs,
-      machineProgram: (text) => table.ofFile(text),
       onDaemon() {
         admission?.detach();
         if (spawnOptions.unit !== undefined || own?.key.startsWith(DAEMON_CHECKPOINT)) return undefined;
@@ -114,8 +109,10 @@ export function startKernel(parts: Parts, facts: MachineFacts, options: MachineO
     });
     table.processes.set(pid, running);
     if (resumed?.isStopped) running.scope.stop();
-    return running.child;
+    return running;
   };
   const kernel: Kernel = createKernel(parts, facts, spawnAs);
+  const pidNamespaces = createPidNamespaces(table.processes);
+  const machine: SharedParts = { ...parts, pidNamespaces, facts, kernel, spawnAs, machineProgram: (text) => table.ofFile(text) };
   return { kernel, spawnAs };
 }

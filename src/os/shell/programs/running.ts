@@ -111,7 +111,7 @@ export const timeout = (programs: Programs): Program =>
       const launch = await launchOf(process, programs, words);
       if (typeof launch === 'number') return launch;
       const child = spawnChild(process, launch);
-      const kill = options.has('foreground') ? child.kill : child.killGroup;
+      const kill: typeof child.kill = (name) => (options.has('foreground') ? child.kill(name) : child.killGroup(name));
       const timer = process.progress?.remember('timer', { isOver: false }) ?? { isOver: false };
       const spentMs = process.clock.monotonicMs() - startMsOf(process);
       const at = (second: number, act: () => void): (() => void) => process.clock.after(Math.max(0, second * 1000 - spentMs), act);

@@ -1,6 +1,5 @@
 /** What is too large, too deep or too many gets one line of error, and the shell keeps working. */
 // @covers src/os/host/machine/exhaustion.ts
-// @covers src/os/host/machine/process-group.ts
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { FILE_SPACE_BYTES } from '#host';
