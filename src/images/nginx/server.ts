@@ -5,6 +5,7 @@
 import {
   withCpuCost,
   filesOf,
+  idleProgram,
   isCapable,
   listenHttp,
   NetworkError,
@@ -14,7 +15,6 @@ import {
   type Listener,
   type ListenOptions,
   type Process,
-  type Program,
 } from '#host';
 import { untilTerminated } from '../base/http-server.ts';
 import { loadConfiguration } from './configuration.ts';
@@ -83,9 +83,6 @@ async function bind({ process, configuration }: Instance, handlerOf: (port: Port
   return listeners;
 }
 
-const idle: Program = () => new Promise(() => undefined);
-const worker: Program = (process) => process.exec(idle, { name: 'nginx', argv: [], title: 'nginx: worker process' });
-
 /** If a root master lacks the capability to switch its workers' user or group, returns the system call that fails. */
 function deniedCall({ credentials }: Process, { uid, gid }: Credentials): string | undefined {
   if (credentials.uid !== 0) return undefined;
@@ -104,7 +101,12 @@ function startWorkers({ process, configuration, logs, workerCredentials: credent
   const wanted = main.value('worker_processes') ?? '1';
   const count = wanted === 'auto' ? (textOf(process.files, '/proc/cpuinfo').match(/^processor/gm)?.length ?? 1) : Number(wanted);
   return Array.from({ length: Math.min(count, WORKERS_MAX) }, (_, at) =>
-    process.spawn(worker, { name: 'nginx', argv: [], credentials, progress: process.progress?.child(`worker ${at}`) }),
+    process.spawn(idleProgram, {
+      name: 'nginx',
+      title: 'nginx: worker process',
+      credentials,
+      progress: process.progress?.child(`worker ${at}`),
+    }),
   );
 }
 

@@ -131,7 +131,7 @@ const withInherited = ({ machine, isSystem, spawnOptions: parent }: ProcessParts
 export interface Title {
   readonly name: string;
   readonly argv: readonly string[];
-  readonly title?: string;
+  readonly title?: string | undefined;
 }
 
 /** The kernel's side of a process. */

@@ -38,6 +38,9 @@ import type { Distribution } from './distribution.ts';
 /** A program resolves to its exit code, and does all I/O through `process`. */
 export type Program = (process: Process) => Promise<number>;
 
+/** The program of a process that exists only to be listed and signaled. The kernel doesn't build a `Process` for it. */
+export const idleProgram = (): Promise<number> => new Promise(() => undefined);
+
 /** An `() => import(…)` function. Keep it in a constant, because the machine caches modules by the function's identity. */
 export type Importer<Module> = () => Promise<Module>;
 
@@ -84,6 +87,8 @@ export interface SpawnOptions {
   /** The name that `ps` and the cluster map show, such as `kube-apiserver`. */
   readonly name: string;
   readonly argv?: readonly string[];
+  /** What `ps` shows instead of the name and arguments. */
+  readonly title?: string;
   readonly env?: Readonly<Record<string, string>> | undefined;
   readonly cwd?: string | undefined;
   readonly stdin?: ByteReader;

@@ -4,6 +4,7 @@ import { defaultGroup } from '../capacity/capacity.ts';
 import type { AccountOwner, ProcessAccount } from '../capacity/process-account.ts';
 import { FileError } from '../storage/files.ts';
 import {
+  idleProgram,
   SIGNAL_NUMBERS,
   type CatchableSignal,
   type Child,
@@ -68,7 +69,7 @@ export class RunningProcess implements Child, ProcessControl, AccountOwner {
     this.name = options.name;
     this.options = options;
     this.checkpoints = parts.checkpoints;
-    this.title = { name: options.name, argv: options.argv ?? [] };
+    this.title = { name: options.name, argv: options.argv ?? [], title: options.title };
     const resumed = (options.checkpointKey === undefined ? undefined : parts.checkpoints?.owner) ?? savedIdentity(progress);
     this.#startedMs = resumed?.startedMs ?? machine.timers.nowMs;
     this.source = { component: options.component ?? options.name, pid, containerId: options.containerId, unit: options.unit };
@@ -157,8 +158,8 @@ export class RunningProcess implements Child, ProcessControl, AccountOwner {
   }
 
   #schedule(isResumed: boolean): void {
-    const { machine, delayMs } = this.#parts;
-    const process = processFor(this.#parts, this);
+    const { machine, delayMs, program } = this.#parts;
+    const process = program === idleProgram ? undefined : processFor(this.#parts, this);
     const begin = (): void => {
       // A process that resumes frozen starts its program when it's thawed.
       if (isResumed && this.state === 'stopped') this.scope.deliver(begin);
@@ -168,10 +169,11 @@ export class RunningProcess implements Child, ProcessControl, AccountOwner {
     else machine.queue.enqueue(begin);
   }
 
-  #run(process: Process): void {
+  #run(process: Process | undefined): void {
     if (this.state === 'dead') return;
     const status = savedExit(this.options.progress);
     if (status) return this.#end(status);
+    if (!process) return;
     let outcome: Promise<number>;
     try {
       outcome = this.#parts.program(process);
