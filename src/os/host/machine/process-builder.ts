@@ -203,7 +203,7 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     },
     exec(program, as) {
       control.title = as;
-      return program({ ...process, ...as });
+      return program({ ...process, name: as.name, argv: as.argv });
     },
     becomeDaemon: (component) => becomeDaemon(parts, control, component),
     unit: options.unit,
