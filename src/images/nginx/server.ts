@@ -99,7 +99,7 @@ function startWorkers({ process, configuration, logs, workerCredentials: credent
     return [];
   }
   const wanted = main.value('worker_processes') ?? '1';
-  const count = wanted === 'auto' ? (textOf(process.files, '/proc/cpuinfo').match(/^processor/gm)?.length ?? 1) : Number(wanted);
+  const count = wanted === 'auto' ? process.cpus : Number(wanted);
   return Array.from({ length: Math.min(count, WORKERS_MAX) }, (_, at) =>
     process.spawn(idleProgram, {
       name: 'nginx',

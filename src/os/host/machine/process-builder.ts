@@ -165,6 +165,7 @@ export function processFor(parts: ProcessParts, control: ProcessControl): Proces
     name: options.name,
     installation: machine.facts.installation,
     distribution: machine.distribution,
+    cpus: machine.facts.cpus,
     hostname: options.hostname ?? machine.facts.hostname,
     argv: options.argv ?? [],
     env: options.env ?? {},

@@ -196,6 +196,8 @@ export interface Process {
   /** The machine's host name, such as `control-plane-1`, or the pod's host name inside a pod. */
   readonly hostname: string;
   readonly distribution: Distribution;
+  /** The number of the machine's CPUs. */
+  readonly cpus: number;
   /** Arguments, without the program's own name (that is `name`). */
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
