@@ -10,10 +10,13 @@ export const pause: CatalogImage = {
   uid: 65535,
   usage: { cpuMillis: 0, memoryBytes: 270_336 },
   programs: {
-    '/pause': (process) =>
-      new Promise((resolve) => {
-        process.onSignal('TERM', () => resolve(0));
-        process.onSignal('INT', () => resolve(0));
-      }),
+    // No closure refers to `process`, so that it can be freed while the program waits.
+    '/pause'(process) {
+      let exit!: () => void;
+      const exited = new Promise<number>((resolve) => (exit = () => resolve(0)));
+      process.onSignal('TERM', exit);
+      process.onSignal('INT', exit);
+      return exited;
+    },
   },
 };
