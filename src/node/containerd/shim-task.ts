@@ -35,7 +35,7 @@ import {
 } from './root-filesystem.ts';
 import { startRefusal } from './refused-start.ts';
 import { resuming, withOrphans } from './resumed-command.ts';
-import { createStreams, pump, takeInput } from './task-streams.ts';
+import { createStreams, NO_STREAMS, pump, takeInput } from './task-streams.ts';
 import type { CreateTaskRequest, TaskState, TaskExecRequest, UpdateTaskRequest } from './task.ts';
 import { confine } from './confinement.ts';
 
@@ -173,7 +173,7 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
   const listeners = new Set<Listener>();
   let child: Child | undefined;
   let wasKilled = false;
-  const main = createStreams(request, () => child);
+  const main = request.containerId === request.sandboxId ? NO_STREAMS : createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
   const report = (resumeProblem: string): void => {
     state = { ...state, resumeProblem };

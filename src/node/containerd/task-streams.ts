@@ -21,6 +21,9 @@ interface Streams {
   readonly outputs: readonly (readonly ['stdout' | 'stderr', Pipe])[];
 }
 
+/** The streams of a sandbox's pause container, which has neither a log nor clients. */
+export const NO_STREAMS: Streams = { stdio: {}, input: undefined, outputs: [] };
+
 export function createStreams(wanted: { readonly stdin: boolean; readonly tty: boolean }, child: () => Child | undefined): Streams {
   const stdout = createPipe();
   if (wanted.tty) {
