@@ -253,15 +253,17 @@ export function createContainerService(options: ContainerServiceOptions): Contai
   const statusOf = (record: ContainerRecord): ContainerStatus => {
     const { startedAt, finishedAt, exitCode, reason, message, config, user, resumeProblem } = record;
     const logPath = config.logPath ? `${logDirectoryOf(options.sandboxOf(record.podSandboxId).config)}/${config.logPath}` : '';
-    const ended = { startedAt, finishedAt, exitCode, reason, message };
-    return {
-      ...toContainer(record),
-      ...ended,
+    return Object.assign(toContainer(record), {
+      startedAt,
+      finishedAt,
+      exitCode,
+      reason,
+      message,
       mounts: config.mounts,
       logPath,
       ...(user && { user }),
       ...(resumeProblem && { resumeProblem }),
-    };
+    });
   };
   const stats = (record: ContainerRecord): ContainerStats => statsOf(process, record);
   const matching = (filter: ContainerFilter): ContainerRecord[] =>

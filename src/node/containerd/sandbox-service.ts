@@ -186,11 +186,8 @@ export function createSandboxService(options: SandboxServiceOptions): SandboxSer
     store.put({ ...record, state: 'SANDBOX_NOTREADY', ip: wasReady ? record.ip : '', shim: undefined });
     if (wasReady) options.emit('CONTAINER_STOPPED_EVENT', id, id);
   };
-  const statusOf = (record: SandboxRecord): PodSandboxStatus => ({
-    ...toSandbox(record),
-    ip: record.ip,
-    hostNetwork: record.config.hostNetwork,
-  });
+  const statusOf = (record: SandboxRecord): PodSandboxStatus =>
+    Object.assign(toSandbox(record), { ip: record.ip, hostNetwork: record.config.hostNetwork });
   return {
     require,
     statuses: (labels) =>

@@ -246,12 +246,12 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
     const isDaemon = request.argv[0] === networkDaemon;
     const component = networkDaemon && !isDaemon ? undefined : (resolved.image.component ?? mountedComponent(executable, namespace));
     child = process.spawn(mainProgram(executable), {
-      ...spawnOptions,
       controlGroup,
       baseUsage: { cpuMillis: usage.cpuMillis, memoryBytes: Math.min(usage.memoryBytes, controlGroup.memoryLimitBytes || Infinity) },
       command: executable.argv[0]!,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
+      ...spawnOptions,
       ...(setup && { env: { ...env, ...setup.mainEnv } }),
       ...main.stdio,
       ...(component && { component, containerId: request.containerId }),

@@ -322,7 +322,7 @@ export function podStatusOf(input: StatusInput, { inits, statuses, ephemerals }:
       ...resizeConditionOf(input, nowText),
       ...conditionsOf(pod, phase, inits, statuses, sandbox !== undefined, nowText, previous),
       ...simulatedConditionOf(runtime, previous, nowText),
-    ].map((condition) => ({ ...condition, ...input.observed })),
+    ].map((condition) => Object.assign({}, condition, input.observed)),
     ...input.observed,
     ...(!rejectedOnly && { containerStatuses: statuses }),
     ...(ephemerals.length && { ephemeralContainerStatuses: ephemerals }),

@@ -58,7 +58,7 @@ function createKernel(
     layerBytes: (name) => parts.space.layerBytes(name),
     overlay(base, mounts, overlayOptions) {
       const { onGrowth, discard } = parts.space.addLayer(overlayOptions?.name);
-      return { ...createOverlay(base, mounts, parts.wallMs, { ...overlayOptions, onGrowth }), discard };
+      return Object.assign(createOverlay(base, mounts, parts.wallMs, { onGrowth, ...overlayOptions }), { discard });
     },
   };
 }
