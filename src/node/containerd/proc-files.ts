@@ -1,6 +1,6 @@
 /** The commonly read files in a container's /proc and /sys: mounts, limits and sysctls. The kernel adds the process directories. */
-import { cleanPath, isWithin, networkMountAt, USAGE_FILES, type Files, type Kernel, type Mount } from '#host';
-import { LazyMount, textMount } from './root-filesystem.ts';
+import { cleanPath, isWithin, networkMountAt, USAGE_FILES, type Kernel, type Mount } from '#host';
+import { generatedFile, LazyMount, type GeneratedFiles } from './root-filesystem.ts';
 import type { CreateTaskRequest } from './task.ts';
 
 /** The default sysctl values in a new namespace. */
@@ -25,7 +25,7 @@ const DEFAULT_SYSCTLS: Readonly<Record<string, string>> = {
 const mountLine = (device: string, path: string, type: string, access: string): string =>
   `${device} ${path} ${type} ${access},relatime 0 0\n`;
 
-function mountsText(kernel: Kernel, { mounts, security }: CreateTaskRequest): string {
+function mountsText({ mounts, security }: CreateTaskRequest, kernel: Kernel): string {
   return [
     mountLine('overlay', '/', 'overlay', security?.readOnlyRootFilesystem ? 'ro' : 'rw'),
     mountLine('proc', '/proc', 'proc', 'rw,nosuid,nodev,noexec'),
@@ -56,27 +56,22 @@ const machineTexts = (kernel: Kernel): Texts => ({
   '/version': 'Linux version 6.8.0-60-generic (buildd@lcy02) (gcc 13.3.0) #63-Ubuntu SMP PREEMPT_DYNAMIC\n',
 });
 
-/** Mounts a file whose text is generated on each access. */
-const liveFile = (kernel: Kernel, name: string, text: () => string): Mount =>
-  new LazyMount(kernel, `/proc/${name}`, `/${name}`, (files) => files.write(`/${name}`, text(), { mode: 0o444 }), true);
+const cgroupTexts = (values: GroupFiles): Texts =>
+  Object.fromEntries(Object.entries(values()).map(([name, value]) => [`/${name}`, `${value}\n`]));
 
-function cgroupMount(kernel: Kernel, values: GroupFiles): Mount {
-  const fill = (files: Files): void => {
-    for (const [name, value] of Object.entries(values())) files.write(`/${name}`, `${value}\n`, { mode: 0o444 });
-  };
-  return Object.assign(new LazyMount(kernel, '/sys/fs/cgroup', '/', fill, true), { readOnly: true });
-}
+const PROC_FILES: readonly GeneratedFiles<CreateTaskRequest>[] = [
+  { path: '/proc', source: '/', mode: 0o444, texts: (_, kernel) => machineTexts(kernel) },
+  ...[...USAGE_FILES].map(([name, text]) => generatedFile(`/proc/${name}`, 0o444, (_, kernel) => text(kernel), true)),
+  generatedFile('/proc/mounts', 0o444, mountsText, true),
+];
+const SYSCTL_FILES: GeneratedFiles<CreateTaskRequest> = { path: '/proc/sys', source: '/', mode: 0o444, texts: sysctlTexts };
+const CGROUP_FILES: GeneratedFiles<GroupFiles> = { path: '/sys/fs/cgroup', source: '/', mode: 0o444, isLive: true, texts: cgroupTexts };
 
 /** The mounts that make up /proc and /sys. */
 export const procMounts = (kernel: Kernel, request: CreateTaskRequest, cgroupFiles: GroupFiles): Mount[] => [
-  textMount(kernel, '/proc', '/', 0o444, () => machineTexts(kernel)),
-  ...[...USAGE_FILES].map(([name, text]) => liveFile(kernel, name, () => text(kernel))),
-  liveFile(kernel, 'mounts', () => mountsText(kernel, request)),
-  Object.assign(
-    textMount(kernel, '/proc/sys', '/', 0o444, () => sysctlTexts(request)),
-    { readOnly: !request.privileged },
-  ),
-  ...(request.mounts.some(({ containerPath }) => isWithin('/sys/fs/cgroup', cleanPath(containerPath)))
+  ...PROC_FILES.map((files) => new LazyMount(kernel, files, request)),
+  new LazyMount(kernel, SYSCTL_FILES, request, !request.privileged),
+  ...(request.mounts.some(({ containerPath }) => isWithin(CGROUP_FILES.path, cleanPath(containerPath)))
     ? []
-    : [cgroupMount(kernel, cgroupFiles)]),
+    : [new LazyMount(kernel, CGROUP_FILES, cgroupFiles, true)]),
 ];

@@ -42,49 +42,70 @@ export function unpack(kernel: Kernel, entries: LayerEntries): Files {
   return files;
 }
 
+/** Files that the runtime generates from an `Input`, and where it mounts them. */
+export interface GeneratedFiles<Input> {
+  readonly path: string;
+  /** The path among the generated files that is mounted. */
+  readonly source: string;
+  readonly mode: number;
+  /** Whether the files are generated on every access, and not only on the first. */
+  readonly isLive?: boolean;
+  /** Returns the contents by path. */
+  texts(input: Input, kernel: Kernel): Readonly<Record<string, string>>;
+}
+
 /**
  * A mount that creates its files on first access, because most containers never read them. It's a class so that instances share the getter.
  */
-export class LazyMount implements Mount {
+export class LazyMount<Input> implements Mount {
+  readonly path: string;
+  readonly source: string;
   #files: Files | undefined;
 
-  /** `fill` writes the mount's files on first access or, with `isLive`, on every access. */
   constructor(
     private readonly kernel: Kernel,
-    readonly path: string,
-    readonly source: string,
-    private readonly fill: (files: Files) => void,
-    private readonly isLive = false,
-  ) {}
+    private readonly generated: GeneratedFiles<Input>,
+    private readonly input: Input,
+    readonly readOnly = false,
+  ) {
+    this.path = generated.path;
+    this.source = generated.source;
+  }
 
   get files(): Files {
-    if (this.isLive || !this.#files) this.fill((this.#files ??= this.kernel.createTmpfs()));
+    const { kernel, generated } = this;
+    if (this.#files && !generated.isLive) return this.#files;
+    this.#files ??= kernel.createTmpfs();
+    for (const [path, content] of Object.entries(generated.texts(this.input, kernel)))
+      put(this.#files, path, { content, mode: generated.mode });
     return this.#files;
   }
 }
 
-/** Returns a lazy mount of `source` from a tmpfs filled with `texts`, which maps paths to contents. */
-export const textMount = (
-  kernel: Kernel,
+/** Describes a single generated file at `path`. */
+export const generatedFile = <Input>(
   path: string,
-  source: string,
   mode: number,
-  texts: () => Readonly<Record<string, string>>,
-): Mount =>
-  new LazyMount(kernel, path, source, (files) => {
-    for (const [name, content] of Object.entries(texts())) put(files, name, { content, mode });
-  });
+  text: (input: Input, kernel: Kernel) => string,
+  isLive = false,
+): GeneratedFiles<Input> => ({
+  path,
+  source: '/file',
+  mode,
+  isLive,
+  texts: (input, kernel) => ({ '/file': text(input, kernel) }),
+});
+
+const SANDBOX_FILES: readonly GeneratedFiles<SandboxFiles>[] = [
+  generatedFile('/etc/hostname', 0o644, ({ hostname }) => `${hostname}\n`),
+  generatedFile('/etc/resolv.conf', 0o644, ({ resolvConf }) => resolvConf),
+  generatedFile('/etc/hosts', 0o644, () => '127.0.0.1\tlocalhost\n'),
+];
 
 /** The files that the runtime mounts into each container, unless the pod mounts its own there. */
-export function sandboxMounts(
-  kernel: Kernel,
-  { hostname, resolvConf }: SandboxFiles,
-  taken: readonly { readonly containerPath: string }[],
-): Mount[] {
-  const texts = { hostname: `${hostname}\n`, 'resolv.conf': resolvConf, hosts: '127.0.0.1\tlocalhost\n' };
-  return Object.entries(texts)
-    .filter(([name]) => !taken.some(({ containerPath }) => containerPath === `/etc/${name}`))
-    .map(([name, text]) => textMount(kernel, `/etc/${name}`, `/${name}`, 0o644, () => ({ [`/${name}`]: text })));
+export function sandboxMounts(kernel: Kernel, sandbox: SandboxFiles, taken: readonly { readonly containerPath: string }[]): Mount[] {
+  const free = SANDBOX_FILES.filter(({ path }) => !taken.some(({ containerPath }) => containerPath === path));
+  return free.map((file) => new LazyMount(kernel, file, sandbox));
 }
 
 /** Returns a writable mount for each of an image's `VOLUME` paths that no mount of the pod covers. It starts with the image's files. */

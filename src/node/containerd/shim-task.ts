@@ -25,11 +25,12 @@ import { idFrom } from './records.ts';
 import {
   ExecError,
   findExecutable,
+  generatedFile,
   hostMount,
   imageVolumes,
+  LazyMount,
   MissingCommandError,
   sandboxMounts,
-  textMount,
   unpack,
   type Executable,
 } from './root-filesystem.ts';
@@ -83,7 +84,7 @@ function pidNamespaceOf({ containerId, sandboxId, security }: CreateTaskRequest)
 }
 
 const setupMounts = (kernel: Kernel, setup: ContainerSetup | undefined): Mount[] =>
-  Object.entries(setup?.files ?? {}).map(([path, text]) => textMount(kernel, path, '/file', 0o444, () => ({ '/file': text() })));
+  Object.entries(setup?.files ?? {}).map(([path, text]) => new LazyMount(kernel, generatedFile(path, 0o444, text), undefined));
 
 function environmentFor(request: CreateTaskRequest, resolved: ResolvedImage, home: string): Record<string, string> {
   const ofImage: Record<string, string> = environmentOf(resolved);

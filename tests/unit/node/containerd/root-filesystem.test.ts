@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Kernel, Program } from '#host';
 import { executableText } from '#shell';
-import { findExecutable, LazyMount, sandboxMounts, unpack } from '../../../../src/node/containerd/root-filesystem.ts';
+import { findExecutable, generatedFile, LazyMount, sandboxMounts, unpack } from '../../../../src/node/containerd/root-filesystem.ts';
 import { app, rootProcess } from './app.ts';
 import { filesWith } from './files-with.ts';
 
@@ -66,7 +66,11 @@ it.each([
   [true, 2],
 ])('fills a lazy mount on access (live: %s)', async (isLive, expected) => {
   let fills = 0;
-  const mount = new LazyMount((await rootProcess()).kernel, '/a', '/', () => fills++, isLive);
+  const mount = new LazyMount(
+    (await rootProcess()).kernel,
+    generatedFile('/a', 0o444, () => String(fills++), isLive),
+    undefined,
+  );
   expect([fills, mount.files === mount.files, fills]).toEqual([0, true, expected]);
 });
 
