@@ -23,11 +23,13 @@ const DEFAULT_CAPABILITIES: readonly string[] = [
   'AUDIT_WRITE',
 ];
 
-const linesOf = (files: Files, path: string): string[][] =>
+/** Returns the fields of each line that contains `text`. */
+const linesWith = (files: Files, path: string, text: string): string[][] =>
   files.stat(path)?.kind === 'file'
     ? files
         .readText(path)
         .split('\n')
+        .filter((line) => line.includes(text))
         .map((line) => line.split(':'))
     : [];
 
@@ -35,6 +37,7 @@ const plainName = (name: string): string => name.toUpperCase().replace(/^CAP_/, 
 
 /** Applies the security context's added and dropped capabilities to the defaults. */
 function capabilitiesOf({ addCapabilities = [], dropCapabilities = [] }: ContainerSecurity): readonly string[] {
+  if (addCapabilities.length === 0 && dropCapabilities.length === 0) return DEFAULT_CAPABILITIES;
   const [add, drop] = [addCapabilities.map(plainName), dropCapabilities.map(plainName)];
   const kept = drop.includes('ALL') ? [] : add.includes('ALL') ? ALL_CAPABILITIES : DEFAULT_CAPABILITIES;
   return [...new Set([...kept, ...add])].filter((name) => name !== 'ALL' && !drop.includes(name));
@@ -50,13 +53,13 @@ export interface ContainerUser {
 /** Resolves the user, groups and capabilities of a container whose root file system is `root`. */
 export function userOf(root: Files, imageUid: number, security: ContainerSecurity, isPrivileged: boolean): ContainerUser {
   const uid = security.runAsUser ?? imageUid;
-  const entry = linesOf(root, '/etc/passwd').find(([, , id]) => Number(id) === uid);
+  const entry = linesWith(root, '/etc/passwd', `${uid}:`).find(([, , id]) => Number(id) === uid);
   const gid = security.runAsGroup ?? Number(entry?.[3] ?? 0);
   const name = entry?.[0];
   const ofImage =
     security.supplementalGroupsPolicy === 'Strict' || name === undefined
       ? []
-      : linesOf(root, '/etc/group')
+      : linesWith(root, '/etc/group', name)
           .filter(([, , , members = '']) => members.split(',').includes(name))
           .map(([, , id]) => Number(id));
   const groups = [...new Set([gid, ...(security.supplementalGroups ?? []), ...ofImage])];
