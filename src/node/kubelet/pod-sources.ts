@@ -1,5 +1,6 @@
 /** Collects this node's pods from the API, files and a URL, and handles the pods that no source lists anymore. */
 import type { Pod } from '#api';
+import { deepEqual } from '#apimachinery';
 import { createInformer, podKnownTo, resources, type Lister } from '#client';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from './context.ts';
@@ -48,16 +49,15 @@ function orphanOf(runtime: RuntimePod): Pod {
 /** Whether an update needs no sync. The kubelet writes the status itself, so only its readiness gate conditions matter. */
 function isStatusOnly(before: Pod, now: Pod): boolean {
   const gates = (now.spec?.readinessGates ?? []).map(({ conditionType }) => conditionType);
-  const relevantFields = ({ metadata, spec, status }: Pod): string =>
-    JSON.stringify([
-      spec,
-      metadata.labels,
-      metadata.annotations,
-      metadata.deletionTimestamp,
-      metadata.deletionGracePeriodSeconds,
-      (status?.conditions ?? []).flatMap((condition) => (gates.includes(condition.type) ? [condition.type, condition.status] : [])),
-    ]);
-  return relevantFields(before) === relevantFields(now);
+  const relevantFields = ({ metadata, spec, status }: Pod): unknown[] => [
+    spec,
+    metadata.labels,
+    metadata.annotations,
+    metadata.deletionTimestamp,
+    metadata.deletionGracePeriodSeconds,
+    (status?.conditions ?? []).flatMap((condition) => (gates.includes(condition.type) ? [condition.type, condition.status] : [])),
+  ];
+  return deepEqual(relevantFields(before), relevantFields(now));
 }
 
 export function createPodSources({ context, workers, statuses, nodeUid }: PodSourcesOptions): PodSources {
