@@ -78,20 +78,22 @@ const LIMITED_FIELDS: readonly LimitedField[] = [
   },
 ];
 
-/** Returns the non-empty values at a path. Empty ones don't count, because charts often write `seLinuxOptions: {}`. */
-function valuesAt(value: unknown, path: readonly string[]): unknown[] {
-  if (!value) return [];
-  if (Array.isArray(value)) return value.flatMap((item) => valuesAt(item, path));
-  if (path.length > 0) return valuesAt((value as Record<string, unknown>)[path[0]!], path.slice(1));
-  return typeof value === 'object' && !Object.values(value).some(Boolean) ? [] : [value];
+/** Each path of LIMITED_FIELDS, split into its names. */
+const LIMITED_PATHS = LIMITED_FIELDS.flatMap(({ paths, text, works }) =>
+  paths.map((path) => ({ path, names: path.split('.'), text, works })),
+);
+
+/** Whether a non-empty value at a path passes `test`. Empty ones don't count, because charts often write `seLinuxOptions: {}`. */
+function hasValueAt(value: unknown, names: readonly string[], depth: number, test: (value: unknown) => boolean): boolean {
+  if (!value) return false;
+  if (Array.isArray(value)) return value.some((item) => hasValueAt(item, names, depth, test));
+  if (depth < names.length) return hasValueAt((value as Record<string, unknown>)[names[depth]!], names, depth + 1, test);
+  return (typeof value !== 'object' || Object.values(value).some(Boolean)) && test(value);
 }
 
 /** Returns a warning for each field in LIMITED_FIELDS that the pod or the given container sets. */
 export function fieldLimitations({ spec }: Pod, container: Container): string[] {
-  const fields = { ...spec, container };
-  return LIMITED_FIELDS.flatMap(({ paths, text, works }) =>
-    paths
-      .filter((path) => valuesAt(fields, path.split('.')).some((value) => !works?.(value as never, container)))
-      .map((path) => `The field ${path.replace(/^container\.(.*)/, `$1 of the container "${container.name}"`)} ${text}`),
-  );
+  return LIMITED_PATHS.filter(({ names, works }) =>
+    hasValueAt(names[0] === 'container' ? { container } : spec, names, 0, (value) => !works?.(value as never, container)),
+  ).map(({ path, text }) => `The field ${path.replace(/^container\.(.*)/, `$1 of the container "${container.name}"`)} ${text}`);
 }
