@@ -6,14 +6,17 @@ import type { Container, PodSpec } from './types.ts';
 type Side = 'requests' | 'limits';
 type Amounts = Record<string, Quantity>;
 
-const parsed = (list: PodSpec['overhead']): Amounts =>
-  Object.fromEntries(Object.entries(list ?? {}).map(([name, amount]) => [name, parseQuantity(amount)]));
+function parsed(list: PodSpec['overhead']): Amounts {
+  const amounts: Amounts = {};
+  for (const name in list) amounts[name] = parseQuantity(list[name]!);
+  return amounts;
+}
 
 const amountsOf = ({ resources }: Pick<Container, 'resources'>, side: Side): Amounts => parsed(resources?.[side]);
 
 function combined(a: Amounts, b: Amounts, join = addQuantity): Amounts {
   const result = { ...a };
-  for (const [name, amount] of Object.entries(b)) result[name] = a[name] ? join(a[name], amount) : amount;
+  for (const name in b) result[name] = a[name] ? join(a[name], b[name]!) : b[name]!;
   return result;
 }
 
@@ -43,7 +46,8 @@ export function totalsWithoutOverhead(spec: PodSpec | undefined, side: Side): Am
 /** Returns what a pod takes from a node or a quota. Its overhead is added to every request, but doesn't limit an unlimited resource. */
 export function podTotals(spec: PodSpec | undefined, side: Side): Amounts {
   const totals = totalsWithoutOverhead(spec, side);
-  const overhead = Object.entries(parsed(spec?.overhead)).filter(([name]) => side === 'requests' || totals[name]?.nanos);
+  if (!spec?.overhead) return totals;
+  const overhead = Object.entries(parsed(spec.overhead)).filter(([name]) => side === 'requests' || totals[name]?.nanos);
   return combined(totals, Object.fromEntries(overhead));
 }
 
