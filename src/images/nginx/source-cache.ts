@@ -9,15 +9,16 @@ import type { SourceFiles } from './syntax.ts';
 export type SourceCache<T> = (key: string, files: SourceFiles, warn: Warn, parse: (files: SourceFiles, warn: Warn) => T) => T;
 
 type Read = (files: SourceFiles) => string;
+type Outcome = string | FileError;
+
+const outcomeOf = (read: Read, files: SourceFiles): Outcome => attempt(() => read(files));
+const isSame = (one: Outcome, other: Outcome): boolean =>
+  one instanceof FileError && other instanceof FileError ? one.code === other.code : one === other;
 
 export function createSourceCache<T>(): SourceCache<T> {
-  let last: { key: string; reads: (readonly [Read, string])[]; warnings: string[]; result: T } | undefined;
-  const outcomeOf = (read: Read, files: SourceFiles): string => {
-    const text = attempt(() => read(files));
-    return text instanceof FileError ? text.code : `:${text}`;
-  };
+  let last: { key: string; reads: (readonly [Read, Outcome])[]; warnings: string[]; result: T } | undefined;
   return (key, files, warn, parse) => {
-    if (last?.key === key && last.reads.every(([read, outcome]) => outcomeOf(read, files) === outcome)) {
+    if (last?.key === key && last.reads.every(([read, outcome]) => isSame(outcomeOf(read, files), outcome))) {
       last.warnings.forEach((warning) => warn(warning));
       return last.result;
     }
