@@ -2,7 +2,7 @@
 import { checkPassword, FileError, header } from '#host';
 import { cidrContains } from '#stdlib';
 import { attempt, systemError } from './errors.ts';
-import { statusReply, type Exchange, type Reply } from './exchange.ts';
+import { statusReply, workerFilesOf, type Exchange, type Reply } from './exchange.ts';
 import { logError } from './logs.ts';
 import { pathIn } from './syntax.ts';
 import { interpolate } from './variables.ts';
@@ -16,12 +16,12 @@ function addressRule({ scope, request: { peer } }: Exchange): string | undefined
 }
 
 function authenticate(exchange: Exchange, realm: string, fileName: string): Reply | undefined {
-  const { process, workerFiles, configuration } = exchange.instance;
+  const { process, configuration } = exchange.instance;
   const challenge = statusReply(401, [['www-authenticate', `Basic realm="${interpolate(exchange, realm)}"`]]);
   const authorization = header(exchange.request.headers, 'authorization');
   if (authorization === undefined) return challenge;
   const path = pathIn(configuration.directory, interpolate(exchange, fileName));
-  const text = attempt(() => workerFiles.readText(path));
+  const text = attempt(() => workerFilesOf(exchange.instance).readText(path));
   if (text instanceof FileError) {
     logError(exchange, `open() "${path}" failed ${systemError(text)}`);
     return statusReply(text.code === 'ENOENT' ? 403 : 500);

@@ -1,5 +1,5 @@
 /** The state of one request on its way through nginx's phases. */
-import type { Credentials, Files, HeaderPairs, HttpAnswer, IncomingRequest, Process } from '#host';
+import { filesOf, type Credentials, type Files, type HeaderPairs, type HttpAnswer, type IncomingRequest, type Process } from '#host';
 import type { Pattern } from '#stdlib';
 import type { Location, Server, Configuration, Port } from './model.ts';
 import type { Scope } from './scope.ts';
@@ -17,9 +17,15 @@ export interface Instance {
   readonly configuration: Configuration;
   readonly logs: Logs;
   readonly workerCredentials: Credentials;
-  /** The file system, as accessed with the worker processes' permissions. */
-  readonly workerFiles: Files;
+  /** Set by `workerFilesOf` on first use. */
+  workerFiles: Files | undefined;
   readonly counters: { requests: number; active: number };
+}
+
+/** Returns the file system, as accessed with the worker processes' permissions. */
+export function workerFilesOf(instance: Instance): Files {
+  const { process, workerCredentials } = instance;
+  return (instance.workerFiles ??= workerCredentials === process.credentials ? process.files : filesOf(process.files, workerCredentials));
 }
 
 export interface Exchange {

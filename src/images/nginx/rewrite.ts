@@ -3,7 +3,7 @@ import { cleanPath, FileError } from '#host';
 import { ABSOLUTE_URL, conditionOf } from './arguments.ts';
 import { conditionPattern } from './configuration.ts';
 import { attempt } from './errors.ts';
-import { capture, redirectReply, splitTarget, statusReply, type Exchange, type Reply } from './exchange.ts';
+import { capture, redirectReply, splitTarget, statusReply, workerFilesOf, type Exchange, type Reply } from './exchange.ts';
 import type { Scope } from './scope.ts';
 import { contentTypeOf } from './static-files.ts';
 import type { Directive } from './syntax.ts';
@@ -22,7 +22,7 @@ function isTrue(exchange: Exchange, directive: Directive): boolean {
   const [first = '', second = '', third = ''] = parts;
   if (parts.length === 1) return !/^0?$/.test(interpolate(exchange, first));
   if (parts.length === 2) {
-    const found = attempt(() => exchange.instance.workerFiles.stat(cleanPath(interpolate(exchange, second))));
+    const found = attempt(() => workerFilesOf(exchange.instance).stat(cleanPath(interpolate(exchange, second))));
     const stat = found instanceof FileError ? undefined : found;
     const tests = { f: stat?.kind === 'file', d: stat?.kind === 'directory', e: stat !== undefined, x: ((stat?.mode ?? 0) & 0o100) !== 0 };
     return tests[first.slice(-1) as keyof typeof tests] !== first.startsWith('!');

@@ -4,7 +4,6 @@
  */
 import {
   withCpuCost,
-  filesOf,
   idleProgram,
   isCapable,
   listenHttp,
@@ -35,14 +34,13 @@ export const versionOf = ({ env }: Process): string => env['NGINX_VERSION'] ?? '
 export function prepare(process: Process, configuration: Configuration, counters = { requests: 0, active: 0 }): Instance {
   const credentials = workerCredentials(process, configuration);
   createTemporaryPaths(process, configuration, credentials);
-  const workerFiles = credentials === process.credentials ? process.files : filesOf(process.files, credentials);
   return {
     process,
     version: versionOf(process),
     configuration,
     logs: openLogs(process, configuration),
     workerCredentials: credentials,
-    workerFiles,
+    workerFiles: undefined,
     counters,
   };
 }

@@ -2,7 +2,7 @@
 import { cleanPath, FileError, header, type FileStat } from '#host';
 import { escapeHtml } from '../base/http-server.ts';
 import { attempt, systemError } from './errors.ts';
-import { escapeUri, redirectReply, rootOf, statusReply, type Exchange, type Outcome, type Reply } from './exchange.ts';
+import { escapeUri, redirectReply, rootOf, statusReply, workerFilesOf, type Exchange, type Outcome, type Reply } from './exchange.ts';
 import { logError } from './logs.ts';
 import { fileOf, interpolate } from './variables.ts';
 
@@ -48,7 +48,7 @@ export function tryFiles(exchange: Exchange, names: readonly string[]): Outcome 
 }
 
 function listing(exchange: Exchange, directory: string): Reply {
-  const names = attempt(() => exchange.instance.workerFiles.list(cleanPath(directory)));
+  const names = attempt(() => workerFilesOf(exchange.instance).list(cleanPath(directory)));
   if (names instanceof FileError) return failure(exchange, `opendir() "${directory}" failed`, names);
   const [directories, files]: [string[], string[]] = [[], []];
   for (const name of names) {
@@ -89,7 +89,7 @@ export function serveFile(exchange: Exchange): Outcome {
   if (uri.endsWith('/')) return serveDirectory(exchange, path);
   const stat = statOf(exchange, path);
   if (stat?.kind === 'directory') return redirectReply(exchange, 301, `${escapeUri(uri)}/${args ? `?${args}` : ''}`);
-  const body = attempt(() => instance.workerFiles.readBytes(cleanPath(path)));
+  const body = attempt(() => workerFilesOf(instance).readBytes(cleanPath(path)));
   if (body instanceof FileError) return failure(exchange, `open() "${path}" failed`, body);
   if (method === 'POST') return statusReply(405);
   const modified = new Date(stat!.modifiedMs).toUTCString();
