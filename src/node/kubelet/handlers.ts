@@ -65,6 +65,7 @@ function probeHeaders({ settings }: KubeletContext, sender: Sender, { httpHeader
     ['accept', '*/*'],
     ['connection', 'close'],
   ];
+  if (httpHeaders.length === 0) return defaults;
   const own = httpHeaders.map(({ name, value }): [string, string] => [(name ?? '').toLowerCase(), value ?? '']);
   const headers = [...defaults.filter(([name]) => !own.some(([given]) => given === name)), ...own];
   return headers.filter(([name, value]) => value !== '' || (name !== 'user-agent' && name !== 'accept'));
