@@ -27,47 +27,63 @@ export const hashTexts = (texts: readonly string[], seed: number): number => has
 
 /** A stream seeded by `seed` (any text): xoshiro128** with splitmix32 seeding. */
 export function seededRandom(seed: string): Random {
-  return randomOfHash(hashText(seed));
+  return new SeededRandom(hashText(seed));
 }
 
-/**
- * Creates a stream from its seed's hash. A fork extends that hash with `/label`, which is the same as seeding with the concatenated text.
- */
-function randomOfHash(hash: number): Random {
-  let splitmix = hash;
-  const nextSeed = (): number => {
-    splitmix = (splitmix + 0x9e3779b9) >>> 0;
-    let mixed = splitmix;
-    mixed = Math.imul(mixed ^ (mixed >>> 16), 0x21f0aaad);
-    mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
-    return (mixed ^ (mixed >>> 15)) >>> 0;
-  };
-  let a = nextSeed();
-  let b = nextSeed();
-  let c = nextSeed();
-  let d = nextSeed();
-  const uint32 = (): number => {
-    const product = Math.imul(b, 5);
+/** Returns the `nth` number of the splitmix32 sequence that starts at `seed`. */
+function splitmix(seed: number, nth: number): number {
+  let mixed = (seed + Math.imul(nth, 0x9e3779b9)) | 0;
+  mixed = Math.imul(mixed ^ (mixed >>> 16), 0x21f0aaad);
+  mixed = Math.imul(mixed ^ (mixed >>> 15), 0x735a2d97);
+  return mixed ^ (mixed >>> 15);
+}
+
+/** A stream from its seed's hash. A fork extends that hash with `/label`, which is the same as seeding with the concatenated text. */
+class SeededRandom implements Random {
+  readonly #hash: number;
+  #a = 0;
+  #b = 0;
+  #c = 0;
+  #d = 0;
+
+  constructor(hash: number) {
+    this.#hash = hash;
+    this.#a = splitmix(hash, 1);
+    this.#b = splitmix(hash, 2);
+    this.#c = splitmix(hash, 3);
+    this.#d = splitmix(hash, 4);
+  }
+
+  next(): number {
+    return (this.#uint32() * 0x20_0000 + (this.#uint32() >>> 11)) / (UINT32 * 0x20_0000);
+  }
+
+  below(bound: number): number {
+    return Math.floor((this.#uint32() / UINT32) * bound);
+  }
+
+  bytes(length: number): Uint8Array {
+    const bytes = new Uint8Array(length);
+    for (let at = 0; at < length; at++) bytes[at] = this.#uint32() & 0xff;
+    return bytes;
+  }
+
+  fork(label: string): Random {
+    return new SeededRandom(hashText(`/${label}`, this.#hash));
+  }
+
+  #uint32(): number {
+    const product = Math.imul(this.#b, 5);
     const result = Math.imul((product << 7) | (product >>> 25), 9) >>> 0;
-    const shifted = b << 9;
-    c ^= a;
-    d ^= b;
-    b ^= c;
-    a ^= d;
-    c ^= shifted;
-    d = (d << 11) | (d >>> 21);
+    const shifted = this.#b << 9;
+    this.#c ^= this.#a;
+    this.#d ^= this.#b;
+    this.#b ^= this.#c;
+    this.#a ^= this.#d;
+    this.#c ^= shifted;
+    this.#d = (this.#d << 11) | (this.#d >>> 21);
     return result;
-  };
-  return {
-    next: () => (uint32() * 0x20_0000 + (uint32() >>> 11)) / (UINT32 * 0x20_0000),
-    below: (bound) => Math.floor((uint32() / UINT32) * bound),
-    bytes(length) {
-      const bytes = new Uint8Array(length);
-      for (let at = 0; at < length; at++) bytes[at] = uint32() & 0xff;
-      return bytes;
-    },
-    fork: (label) => randomOfHash(hashText(`/${label}`, hash)),
-  };
+  }
 }
 
 /** Returns a random hexadecimal string. `digits` must be a multiple of four. */

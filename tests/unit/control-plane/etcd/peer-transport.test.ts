@@ -16,7 +16,7 @@ async function setUp() {
   const host = await startHost();
   const events: string[] = [];
   const eventTimesMs: number[] = [];
-  const random = { ...host.process.random, next: () => 0.5 };
+  const random = Object.assign(host.process.random.fork('test'), { next: () => 0.5 });
   const transport = new PeerTransport(
     { ...host.process, random, dialOptions: {}, clusterId: 'c1', memberId: '1', peerUrls: ['http://own:2380'] },
     {

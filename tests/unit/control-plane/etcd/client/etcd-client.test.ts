@@ -11,7 +11,7 @@ const never = (): Promise<never> => new Promise(() => undefined);
 /** A client of the given ports, which tries them in that order. */
 async function setUp(ports = [1], options: Partial<EtcdClientOptions> = {}) {
   const host = await startHost();
-  const random = { ...host.process.random, below: () => 0, next: () => 0.5 };
+  const random = Object.assign(host.process.random.fork('test'), { below: () => 0, next: () => 0.5 });
   const client = host.client({ endpoints: ports.map((port) => `http://127.0.0.1:${port}`), random, ...options });
   /** Answers every unary method with `answer`. */
   const answerWith = (port: number, answer: (method: string, call: RpcCall) => unknown, streaming: RpcService['streaming'] = {}) => {
