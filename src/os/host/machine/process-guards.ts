@@ -92,14 +92,21 @@ export function guardKernel(scope: ProcessScope, kernel: Kernel): Kernel {
 class GuardedChild implements Child {
   readonly name: string;
   readonly #child: Child;
+  readonly #scope: ProcessScope;
+  #exit: Child['exit'] | undefined;
 
   constructor(
+    scope: ProcessScope,
     child: Child,
     readonly pid: number,
-    readonly exit: Child['exit'],
   ) {
     this.name = child.name;
     this.#child = child;
+    this.#scope = scope;
+  }
+
+  get exit(): Child['exit'] {
+    return (this.#exit ??= this.#scope.guard(this.#child.exit));
   }
 
   get state(): Child['state'] {
@@ -115,5 +122,4 @@ class GuardedChild implements Child {
   }
 }
 
-export const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child =>
-  new GuardedChild(child, pid, scope.guard(child.exit));
+export const guardChild = (scope: ProcessScope, child: Child, pid = child.pid): Child => new GuardedChild(scope, child, pid);
