@@ -15,10 +15,10 @@ const MACHINE_BURST_MS = 1_000;
 const RECENT_MS = 1_000;
 const SHARES = { min: 2, max: 262_144 } as const;
 const WEIGHT_MAX = 10_000;
+const NO_CHILDREN: ReadonlySet<ControlGroup> = new Set();
 
 /** One control group. Rates and demands are in millicores, and demands are whole numbers so that their sums don't drift. */
 export class ControlGroup {
-  readonly children = new Set<ControlGroup>();
   readonly times: CpuTimes = { cpuMs: 0, activeMs: 0, limitedMs: 0, throttledMs: 0 };
   memoryBytes = 0;
   /** The CPU demand before this group's own limit is applied. */
@@ -26,6 +26,7 @@ export class ControlGroup {
   rate = 0;
   /** Set only on a process's leaf group, and called before the rate changes. */
   onRateChange: (() => void) | undefined;
+  #children: Set<ControlGroup> | undefined;
   #limit = Infinity;
   #shares = 0;
   #childShares = 0;
@@ -44,8 +45,12 @@ export class ControlGroup {
     Object.assign(this.times, saved);
     this.#settledMs = nowMs;
     this.#mark = this.#previousMark = { atMs: nowMs, cpuMs: this.times.cpuMs };
-    parent?.children.add(this);
+    if (parent) (parent.#children ??= new Set()).add(this);
     this.configure(settings, nowMs);
+  }
+
+  get children(): ReadonlySet<ControlGroup> {
+    return this.#children ?? NO_CHILDREN;
   }
 
   get path(): string {
@@ -75,7 +80,7 @@ export class ControlGroup {
 
   /** Takes a group that no longer uses anything out of the tree. */
   remove(): void {
-    this.parent!.children.delete(this);
+    this.parent!.#children!.delete(this);
     this.parent!.#addShares(-this.#shares);
   }
 
