@@ -79,6 +79,15 @@ async function test(process: Process, options: Options, path: string, configurat
   return 0;
 }
 
+async function runTest(process: Process, options: Options, origin: Origin, report: Report): Promise<number> {
+  const code = await orFail(report, async () => {
+    const configuration = await loadConfiguration(process, origin, (message) => report('warn', message));
+    return test(process, options, origin.path, configuration);
+  });
+  if (code !== 0) await process.stderr.write(`nginx: configuration file ${origin.path} test failed\n`);
+  return code;
+}
+
 function signalMaster(process: Process, configuration: Configuration, signal: CatchableSignal, report: Report): number {
   report('notice', 'signal process started');
   const pid = readPidFile(process, configuration);
@@ -157,12 +166,10 @@ export async function runNginx(process: Process, cache: Origin['cache']): Promis
     cache,
   };
   const report = reporterOf(process, prefix, options.value('e') ?? DEFAULT_ERROR_LOG);
+  if (isTest) return runTest(process, options, origin, report);
   const signal = SIGNALS.get(options.value('s') ?? '');
-  const code = await orFail(report, async () => {
+  return orFail(report, async () => {
     const configuration = await loadConfiguration(process, origin, (message) => report('warn', message));
-    if (isTest) return test(process, options, origin.path, configuration);
     return signal ? signalMaster(process, configuration, signal, report) : serve(process, origin, configuration, report);
   });
-  if (isTest && code !== 0) await process.stderr.write(`nginx: configuration file ${origin.path} test failed\n`);
-  return code;
 }
