@@ -51,7 +51,7 @@ export const leaderElectionMachine = setup({
     stopLeading: ({ context }) => context.candidate.stopLeading(),
     recordRenewal: assign({ renewedMs: ({ context }) => context.candidate.monotonicMs() }),
     // The retry period starts when a request ends, so requests never overlap.
-    scheduleRetry: raise({ type: 'RETRY' }, { delay: 'retryPeriod' }),
+    scheduleRetry: raise({ type: 'RETRY' }, { id: 'retry', delay: 'retryPeriod' }),
   },
 }).createMachine({
   id: 'leader-election',
