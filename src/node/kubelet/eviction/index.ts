@@ -3,6 +3,7 @@
  * until enough is free.
  */
 import type { Pod } from '#api';
+import type { cri } from '#contracts';
 import { FILE_SPACE_BYTES, hasFreeSpace, SYSTEM_DISK_BYTES } from '#host';
 import { errorMessage } from '#stdlib';
 import type { KubeletContext } from '../context.ts';
@@ -43,6 +44,15 @@ export interface Eviction {
 
 const MONITORING_INTERVAL_MS = 10_000;
 
+const usageOf = (pod: Pod, stats: readonly cri.ContainerStats[]): ContainerUsage[] =>
+  stats
+    .filter(({ labels }) => labels[LABEL_POD_UID] === pod.metadata.uid)
+    .map((stat) => ({
+      name: stat.labels[LABEL_CONTAINER_NAME] ?? '',
+      memoryBytes: stat.memoryWorkingSetBytes,
+      diskBytes: stat.rootFsUsedBytes,
+    }));
+
 export function createEviction({ context, activePods, evict, onChange }: EvictionOptions): Eviction {
   const { process, cri, recorder, settings } = context;
   const { clock, telemetry, disk } = process;
@@ -53,24 +63,15 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
   let conditions: readonly string[] = [];
   const nodeSubject = { reference: { kind: 'Node', name: settings.nodeName, uid: settings.nodeName, apiVersion: 'v1' } };
 
-  const measureUsage = async (): Promise<{ available: Availability; usageOf: (pod: Pod) => ContainerUsage[] }> => {
-    const stats = await cri.listStats();
+  const measureAvailable = async (): Promise<Availability> => {
+    // As in the real kubelet, measuring fails without the runtime. The containers' statistics are read only for an eviction.
+    await cri.version();
     const used = process.kernel!.usage.read().memoryBytes;
     // The simulated file space is smaller than the disk that the node reports, so apply its free fraction (as `df` shows it) to the
     // reported size.
     const freeShare = (await hasFreeSpace(probe)) ? process.fileSpace().availableBytes / FILE_SPACE_BYTES : 0;
     const diskBytes = Math.floor((facts.storageBytes - SYSTEM_DISK_BYTES) * freeShare);
-    return {
-      available: { memoryBytes: facts.memoryBytes - used, diskBytes },
-      usageOf: (pod) =>
-        stats
-          .filter(({ labels }) => labels[LABEL_POD_UID] === pod.metadata.uid)
-          .map((stat) => ({
-            name: stat.labels[LABEL_CONTAINER_NAME] ?? '',
-            memoryBytes: stat.memoryWorkingSetBytes,
-            diskBytes: stat.rootFsUsedBytes,
-          })),
-    };
+    return { memoryBytes: facts.memoryBytes - used, diskBytes };
   };
   const setConditions = (shortages: readonly Shortage[]): void => {
     const now = clock.monotonicMs();
@@ -94,7 +95,7 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
   };
   const synchronize = async (): Promise<void> => {
     if (evictBeyondLimits()) return;
-    const { available, usageOf } = await measureUsage();
+    const available = await measureAvailable();
     const met = metThresholds(settings.thresholds, available);
     const now = clock.monotonicMs();
     metSinceMs = new Map(met.map((each) => [each, metSinceMs.get(each) ?? now]));
@@ -102,11 +103,12 @@ export function createEviction({ context, activePods, evict, onChange }: Evictio
     const threshold = met.find((each) => now - metSinceMs.get(each)! >= (each.graceMs ?? 0));
     if (!threshold) return;
     const { shortage } = threshold;
+    const stats = await cri.listStats();
     recorder.event(nodeSubject, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${shortage}`);
     const [first] = rankForEviction(
       activePods().map((pod) => ({
         pod,
-        usage: usageOf(pod),
+        usage: usageOf(pod, stats),
         volumeBytes: shortage === 'memory' ? 0 : storedBytes(pod, localUsageOf(process.files, pod)),
       })),
       shortage,

@@ -120,7 +120,7 @@ export async function createNodeBench(options: NodeBenchOptions = {}) {
   const recording = recordingClient(real);
   const client = options.isStandalone ? undefined : recording.client;
   /** Tests add the CRI methods that they need. */
-  const cri: Loose = { listStats: async () => [] };
+  const cri: Loose = { version: async () => ({}), listStats: async () => [] };
   const event = (subject: Loose, type: string, reason: string, message: string): void =>
     void events.push(`${(subject.reference ?? subject.metadata).name} ${type} ${reason}: ${message}`);
   const context = { process, settings, cri, client, heartbeatClient: client, recorder: { event } } as unknown as KubeletContext;

@@ -119,7 +119,7 @@ describe('a storage limit', () => {
 
 it('skips checks while one is still running, and logs its failure', async () => {
   const { cri, process, run, logs } = await setUp([]);
-  cri.listStats = () => process.clock.sleep(25_000).then(() => Promise.reject(new Error('timeout')));
+  cri.version = () => process.clock.sleep(25_000).then(() => Promise.reject(new Error('timeout')));
   await run(66_000);
   expect(logs).toEqual(Array(2).fill('error: Eviction manager: failed to get summary stats: timeout'));
 });
