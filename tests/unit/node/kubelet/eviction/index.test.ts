@@ -51,6 +51,17 @@ describe('memory pressure', () => {
     expect([evicted.map(({ name }) => name), changes]).toEqual([['b', 'a'], ['MemoryPressure']]);
   });
 
+  it("doesn't read the containers' statistics while there is none", async () => {
+    const { cri, run } = await setUp([podNamed('a')]);
+    let reads = 0;
+    cri.listStats = async () => {
+      reads++;
+      return [];
+    };
+    await run(30_500);
+    expect(reads).toBe(0);
+  });
+
   it('lasts for the transition period after the shortage', async () => {
     const { leaveMemory, run, changes, logs } = await setUp([], { evictionPressureTransitionPeriod: '30s' });
     await run(100_500);

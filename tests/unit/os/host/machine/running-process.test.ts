@@ -1,6 +1,6 @@
 /** A process's exit codes, signals and events. machine.test.ts covers what a kill or a freeze does to its resources. */
 import { expect, test } from 'vitest';
-import { createPipe, FileError, readAll } from '#host';
+import { createPipe, FileError, idleProgram, readAll } from '#host';
 import { oneMachine } from '../machines.ts';
 
 test('an exit code keeps its low eight bits', async () => {
@@ -32,6 +32,23 @@ test('a signal ends a process only while it has no handler', async () => {
   process.onSignal('INT', undefined);
   child.killGroup('INT');
   expect(await settle(child.exit)).toEqual({ code: 130, signal: 'INT' });
+});
+
+test('an idle process is listed under its title until its group is signaled', async () => {
+  const { machine, simulation, settle, start } = await oneMachine();
+  const { child, process } = await start();
+  const idle = process.spawn(idleProgram, { name: 'app', title: 'app: worker' });
+  await simulation.run(1);
+  expect(machine.kernel.process(idle.pid)).toMatchObject({ title: 'app: worker', state: 'running', parentPid: child.pid });
+  child.killGroup('TERM');
+  expect(await settle(machine.kernel.wait(idle.pid))).toEqual({ code: 143, signal: 'TERM' });
+});
+
+test("a child's exit can still be awaited after it has ended", async () => {
+  const { simulation, settle, start } = await oneMachine();
+  const child = (await start()).process.spawn(async () => 7, { name: 'child' });
+  await simulation.run(1);
+  expect([child.state, await settle(child.exit)]).toEqual(['dead', { code: 7 }]);
 });
 
 test('a component reports each change of its state', async () => {
