@@ -114,6 +114,8 @@ export interface TaskContext {
   readonly catalog: Catalog;
   /** Network namespace of the sandbox. */
   readonly namespace: string;
+  /** Whether the task belongs to a pod, whose sandbox is a pause container. One that `ctr run` starts is its own sandbox. */
+  readonly isInPod?: boolean;
   readonly onChange: (state: TaskState) => void;
 }
 
@@ -174,7 +176,7 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
   const listeners = new Set<Listener>();
   let child: Child | undefined;
   let wasKilled = false;
-  const main = request.containerId === request.sandboxId ? NO_STREAMS : createStreams(request, () => child);
+  const main = context.isInPod && request.containerId === request.sandboxId ? NO_STREAMS : createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
   const report = (resumeProblem: string): void => {
     state = { ...state, resumeProblem };

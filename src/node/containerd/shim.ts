@@ -81,6 +81,7 @@ async function shimService({ process, kernel, catalog, namespace, shutDown }: Sh
     kernel,
     catalog,
     namespace,
+    isInPod: true,
     onChange(state: TaskState) {
       for (const emit of watchers) emit(state);
     },
