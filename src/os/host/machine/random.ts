@@ -88,9 +88,9 @@ class SeededRandom implements Random {
 
 /** Returns a random hexadecimal string. `digits` must be a multiple of four. */
 export function randomHex(random: Random, digits: number): string {
-  const codes: number[] = [];
-  while (codes.length < digits)
-    for (let drawn = 0x1_0000 + random.below(0x1_0000); drawn > 1; drawn >>= 4) codes.push('0123456789abcdef'.charCodeAt(drawn & 0xf));
+  const codes = new Array<number>(digits);
+  for (let at = 0; at < digits;)
+    for (let drawn = 0x1_0000 + random.below(0x1_0000); drawn > 1; drawn >>= 4) codes[at++] = '0123456789abcdef'.charCodeAt(drawn & 0xf);
   return String.fromCharCode(...codes);
 }
 
