@@ -4,7 +4,7 @@
  */
 import {
   withCpuCost,
-  filesOf,
+  idleProgram,
   isCapable,
   listenHttp,
   NetworkError,
@@ -14,7 +14,6 @@ import {
   type Listener,
   type ListenOptions,
   type Process,
-  type Program,
 } from '#host';
 import { untilTerminated } from '../base/http-server.ts';
 import { loadConfiguration } from './configuration.ts';
@@ -35,14 +34,13 @@ export const versionOf = ({ env }: Process): string => env['NGINX_VERSION'] ?? '
 export function prepare(process: Process, configuration: Configuration, counters = { requests: 0, active: 0 }): Instance {
   const credentials = workerCredentials(process, configuration);
   createTemporaryPaths(process, configuration, credentials);
-  const workerFiles = credentials === process.credentials ? process.files : filesOf(process.files, credentials);
   return {
     process,
     version: versionOf(process),
     configuration,
     logs: openLogs(process, configuration),
     workerCredentials: credentials,
-    workerFiles,
+    workerFiles: undefined,
     counters,
   };
 }
@@ -83,9 +81,6 @@ async function bind({ process, configuration }: Instance, handlerOf: (port: Port
   return listeners;
 }
 
-const idle: Program = () => new Promise(() => undefined);
-const worker: Program = (process) => process.exec(idle, { name: 'nginx', argv: [], title: 'nginx: worker process' });
-
 /** If a root master lacks the capability to switch its workers' user or group, returns the system call that fails. */
 function deniedCall({ credentials }: Process, { uid, gid }: Credentials): string | undefined {
   if (credentials.uid !== 0) return undefined;
@@ -102,9 +97,14 @@ function startWorkers({ process, configuration, logs, workerCredentials: credent
     return [];
   }
   const wanted = main.value('worker_processes') ?? '1';
-  const count = wanted === 'auto' ? (textOf(process.files, '/proc/cpuinfo').match(/^processor/gm)?.length ?? 1) : Number(wanted);
+  const count = wanted === 'auto' ? process.cpus : Number(wanted);
   return Array.from({ length: Math.min(count, WORKERS_MAX) }, (_, at) =>
-    process.spawn(worker, { name: 'nginx', argv: [], credentials, progress: process.progress?.child(`worker ${at}`) }),
+    process.spawn(idleProgram, {
+      name: 'nginx',
+      title: 'nginx: worker process',
+      credentials,
+      progress: process.progress?.child(`worker ${at}`),
+    }),
   );
 }
 

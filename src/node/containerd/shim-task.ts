@@ -25,17 +25,18 @@ import { idFrom } from './records.ts';
 import {
   ExecError,
   findExecutable,
+  generatedFile,
   hostMount,
   imageVolumes,
+  LazyMount,
   MissingCommandError,
   sandboxMounts,
-  textMount,
   unpack,
   type Executable,
 } from './root-filesystem.ts';
 import { startRefusal } from './refused-start.ts';
 import { resuming, withOrphans } from './resumed-command.ts';
-import { createStreams, pump, takeInput } from './task-streams.ts';
+import { createStreams, NO_STREAMS, pump, takeInput } from './task-streams.ts';
 import type { CreateTaskRequest, TaskState, TaskExecRequest, UpdateTaskRequest } from './task.ts';
 import { confine } from './confinement.ts';
 
@@ -83,7 +84,7 @@ function pidNamespaceOf({ containerId, sandboxId, security }: CreateTaskRequest)
 }
 
 const setupMounts = (kernel: Kernel, setup: ContainerSetup | undefined): Mount[] =>
-  Object.entries(setup?.files ?? {}).map(([path, text]) => textMount(kernel, path, '/file', 0o444, () => ({ '/file': text() })));
+  Object.entries(setup?.files ?? {}).map(([path, text]) => new LazyMount(kernel, generatedFile(path, 0o444, text), undefined));
 
 function environmentFor(request: CreateTaskRequest, resolved: ResolvedImage, home: string): Record<string, string> {
   const ofImage: Record<string, string> = environmentOf(resolved);
@@ -113,6 +114,8 @@ export interface TaskContext {
   readonly catalog: Catalog;
   /** Network namespace of the sandbox. */
   readonly namespace: string;
+  /** Whether the task belongs to a pod, whose sandbox is a pause container. One that `ctr run` starts is its own sandbox. */
+  readonly isInPod?: boolean;
   readonly onChange: (state: TaskState) => void;
 }
 
@@ -173,7 +176,7 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
   const listeners = new Set<Listener>();
   let child: Child | undefined;
   let wasKilled = false;
-  const main = createStreams(request, () => child);
+  const main = context.isInPod && request.containerId === request.sandboxId ? NO_STREAMS : createStreams(request, () => child);
   let state: TaskState = saved?.state ?? createdState(request.containerId);
   const report = (resumeProblem: string): void => {
     state = { ...state, resumeProblem };
@@ -246,12 +249,12 @@ export function createTask(context: TaskContext, request: CreateTaskRequest, sav
     const isDaemon = request.argv[0] === networkDaemon;
     const component = networkDaemon && !isDaemon ? undefined : (resolved.image.component ?? mountedComponent(executable, namespace));
     child = process.spawn(mainProgram(executable), {
-      ...spawnOptions,
       controlGroup,
       baseUsage: { cpuMillis: usage.cpuMillis, memoryBytes: Math.min(usage.memoryBytes, controlGroup.memoryLimitBytes || Infinity) },
       command: executable.argv[0]!,
       name: baseName(executable.argv[0]!),
       argv: executable.argv.slice(1),
+      ...spawnOptions,
       ...(setup && { env: { ...env, ...setup.mainEnv } }),
       ...main.stdio,
       ...(component && { component, containerId: request.containerId }),

@@ -51,6 +51,17 @@ describe('memory pressure', () => {
     expect([evicted.map(({ name }) => name), changes]).toEqual([['b', 'a'], ['MemoryPressure']]);
   });
 
+  it("doesn't read the containers' statistics while there is none", async () => {
+    const { cri, run } = await setUp([podNamed('a')]);
+    let reads = 0;
+    cri.listStats = async () => {
+      reads++;
+      return [];
+    };
+    await run(30_500);
+    expect(reads).toBe(0);
+  });
+
   it('lasts for the transition period after the shortage', async () => {
     const { leaveMemory, run, changes, logs } = await setUp([], { evictionPressureTransitionPeriod: '30s' });
     await run(100_500);
@@ -119,7 +130,7 @@ describe('a storage limit', () => {
 
 it('skips checks while one is still running, and logs its failure', async () => {
   const { cri, process, run, logs } = await setUp([]);
-  cri.listStats = () => process.clock.sleep(25_000).then(() => Promise.reject(new Error('timeout')));
+  cri.version = () => process.clock.sleep(25_000).then(() => Promise.reject(new Error('timeout')));
   await run(66_000);
   expect(logs).toEqual(Array(2).fill('error: Eviction manager: failed to get summary stats: timeout'));
 });
