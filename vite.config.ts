@@ -64,7 +64,6 @@ const optimizeDeps = {
     '@noble/ciphers/aes.js',
     '@noble/ciphers/utils.js',
     '@noble/curves/ed25519.js',
-    '@noble/curves/nist.js',
     '@noble/hashes/hmac.js',
     '@noble/hashes/sha2.js',
   ],

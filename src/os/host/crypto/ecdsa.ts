@@ -1,51 +1,75 @@
-/**
- * ECDSA over P-256 with SHA-256 (FIPS 186-5), with deterministic nonces (RFC 6979). It uses @noble/curves, with precomputation sized for
- * machines that sign and verify only a few dozen times.
- */
-import { ecdsa as ecdsaOver, weierstrass } from '@noble/curves/abstract/weierstrass.js';
-import { p256 as curve } from '@noble/curves/nist.js';
+/** ECDSA over P-256 with SHA-256 (FIPS 186-5), with deterministic nonces (RFC 6979). */
+import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { memoize } from '#stdlib';
+import { binaryString, concatBytes, isSameData } from '#stdlib';
+import { bytesOf, inverse, numberOf } from './big-numbers.ts';
 import { createBoundedCache, type BoundedCache } from './bounded-cache.ts';
+import { addMultiples, isOnCurve, multiplyBase, ORDER } from './p256.ts';
 
 /** The length of the random seed for a key. It's longer than the 32-byte key, so that the modulo bias is negligible. */
 export const SECRET_SEED_BYTES = 48;
 
-/** The window size for precomputed base point multiples. 4 bits need 520 points, and the library's default of 8 needs 4,224. */
-const WINDOW_BITS = 4;
+const NUMBER_BYTES = 32;
 const SIGNATURE_BYTES = 64;
 const PUBLIC_KEY_BYTES = 65;
-const options = { prehash: false, lowS: false } as const;
+/** The first byte of an uncompressed point. */
+const UNCOMPRESSED = 4;
 
-/**
- * Returns the curve's field with faster addition and subtraction, which are two thirds of all operations. Their operands are always below
- * the modulus, so a comparison can replace the `%`.
- */
-function field(): typeof curve.Point.Fp {
-  const { Fp } = curve.Point;
-  const { ORDER } = Fp;
-  const add = (a: bigint, b: bigint): bigint => {
-    const sum = a + b;
-    return sum < ORDER ? sum : sum - ORDER;
+const isFactor = (value: bigint): boolean => value > 0n && value < ORDER;
+
+function factorOf(secret: Uint8Array): bigint {
+  const factor = numberOf(secret);
+  if (!isFactor(factor)) throw new Error('x509: invalid elliptic curve private key value');
+  return factor;
+}
+
+function computePublicKey(secret: Uint8Array): Uint8Array {
+  const { x, y } = multiplyBase(factorOf(secret));
+  return concatBytes([Uint8Array.of(UNCOMPRESSED), bytesOf(x, NUMBER_BYTES), bytesOf(y, NUMBER_BYTES)]);
+}
+
+/** Yields the candidates for a signature's nonce (RFC 6979 §3.2). All but one in four billion signatures use the first. */
+function* noncesFor(message: bigint, secret: Uint8Array): Generator<bigint, never> {
+  let key = new Uint8Array(NUMBER_BYTES);
+  let value = new Uint8Array(NUMBER_BYTES).fill(1);
+  const mix = (separator: number, ...seed: Uint8Array[]): void => {
+    key = hmac(sha256, key, concatBytes([value, Uint8Array.of(separator), ...seed]));
+    value = hmac(sha256, key, value);
   };
-  const sub = (a: bigint, b: bigint): bigint => (a < b ? a - b + ORDER : a - b);
-  const mul = (a: bigint, b: bigint): bigint => (a * b) % ORDER;
-  return Object.create(Fp, { add: { value: add }, sub: { value: sub }, mul: { value: mul } }) as typeof Fp;
+  const messageBytes = bytesOf(message, NUMBER_BYTES);
+  mix(0, secret, messageBytes);
+  mix(1, secret, messageBytes);
+  for (;;) {
+    value = hmac(sha256, key, value);
+    yield numberOf(value);
+    mix(0);
+  }
 }
 
-/**
- * Creates the P-256 curve without blinding. Blinding protects against timing attacks but makes each multiplication 25% slower, and a
- * simulated cluster's keys are in the page's memory anyway.
- */
-function unblinded() {
-  const p256 = ecdsaOver(weierstrass(curve.Point.CURVE(), { Fp: field(), randomBytes: () => new Uint8Array() }), sha256);
-  p256.Point.BASE.precompute(WINDOW_BITS, true);
-  return p256;
+function computeSignature(hash: Uint8Array, secret: Uint8Array): Uint8Array {
+  const factor = factorOf(secret);
+  const message = numberOf(hash) % ORDER;
+  const nonces = noncesFor(message, secret);
+  for (;;) {
+    const nonce = nonces.next().value;
+    if (!isFactor(nonce)) continue;
+    const r = multiplyBase(nonce).x % ORDER;
+    const s = (inverse(nonce, ORDER) * (message + r * factor)) % ORDER;
+    if (isFactor(r) && isFactor(s)) return concatBytes([bytesOf(r, NUMBER_BYTES), bytesOf(s, NUMBER_BYTES)]);
+  }
 }
-/** The curve, which is set up on first use because most resumed machines neither sign nor verify. */
-const p256 = memoize<void, ReturnType<typeof unblinded>>(unblinded);
 
-const textOf = (...parts: readonly Uint8Array[]): string => parts.map((part) => String.fromCharCode(...part)).join('|');
+function computeVerdict(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
+  const r = numberOf(signature.subarray(0, NUMBER_BYTES));
+  const s = numberOf(signature.subarray(NUMBER_BYTES));
+  const point = { x: numberOf(publicKey.subarray(1, 1 + NUMBER_BYTES)), y: numberOf(publicKey.subarray(1 + NUMBER_BYTES)) };
+  if (!isFactor(r) || !isFactor(s) || publicKey[0] !== UNCOMPRESSED || !isOnCurve(point)) return false;
+  const inverseS = inverse(s, ORDER);
+  const sum = addMultiples((numberOf(hash) * inverseS) % ORDER, point, (r * inverseS) % ORDER);
+  return sum !== undefined && sum.x % ORDER === r;
+}
+
+const textOf = (...parts: readonly Uint8Array[]): string => parts.map(binaryString).join('|');
 
 // These caches hold results of pure functions, so all machines and labs in a thread can share them.
 /** Public keys by secret. */
@@ -69,26 +93,26 @@ function cached(cache: BoundedCache<Uint8Array>, key: string, compute: () => Uin
   return value.slice();
 }
 
-const publicKeyOf = (secret: Uint8Array): Uint8Array => cached(publicKeys, textOf(secret), () => p256().getPublicKey(secret, false));
+const publicKeyOf = (secret: Uint8Array): Uint8Array => cached(publicKeys, textOf(secret), () => computePublicKey(secret));
 
 function wasSignedHere(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
   const secret = signers.get(textOf(hash, signature));
-  return secret !== undefined && textOf(publicKeyOf(secret)) === textOf(publicKey);
+  return secret !== undefined && isSameData(publicKeyOf(secret), publicKey);
 }
 
 function isValid(signature: Uint8Array, hash: Uint8Array, publicKey: Uint8Array): boolean {
   const key = textOf(hash, signature, publicKey);
-  const verdict = verdicts.get(key) ?? p256().verify(signature, hash, publicKey, options);
+  const verdict = verdicts.get(key) ?? computeVerdict(signature, hash, publicKey);
   verdicts.set(key, verdict);
   return verdict;
 }
 
 /** The ECDSA operations. Hashes have 32 bytes, signatures are r and s in 64 bytes, and public keys are uncompressed points in 65 bytes. */
 export const ecdsa = {
-  secretFrom: (seed: Uint8Array): Uint8Array => p256().utils.randomSecretKey(seed),
+  secretFrom: (seed: Uint8Array): Uint8Array => bytesOf((numberOf(seed) % (ORDER - 1n)) + 1n, NUMBER_BYTES),
   publicKeyOf,
   sign(hash: Uint8Array, secret: Uint8Array): Uint8Array {
-    const signature = cached(signatures, textOf(hash, secret), () => p256().sign(hash, secret, options));
+    const signature = cached(signatures, textOf(hash, secret), () => computeSignature(hash, secret));
     signers.set(textOf(hash, signature), secret.slice());
     return signature;
   },

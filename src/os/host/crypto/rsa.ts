@@ -2,7 +2,7 @@
  * RSA key generation and signatures, with SHA-2 and PKCS #1 v1.5 padding (RFC 8017). The BigInt arithmetic isn't constant-time, because a
  * simulated cluster's keys are in the page's memory anyway. Keys are DER-encoded RSAPublicKey and RSAPrivateKey values.
  */
-import { toHex } from '#stdlib';
+import { bytesOf, inverse, numberOf } from './big-numbers.ts';
 import { der, derInteger, derOid, readDer, TAG } from './der.ts';
 
 const EXPONENT = 65_537n;
@@ -19,16 +19,6 @@ const SEARCH_WIDTH = 4_000;
 const ROUNDS = 5;
 const WINDOW_BITS = 5n;
 
-function numberOf(bytes: Uint8Array): bigint {
-  return BigInt(`0x0${toHex(bytes)}`);
-}
-
-function bytesOf(value: bigint, length?: number): Uint8Array {
-  const hex = value.toString(16);
-  const digits = hex.padStart(length === undefined ? hex.length + (hex.length % 2) : 2 * length, '0');
-  return Uint8Array.from(digits.match(/../g)!, (pair) => parseInt(pair, 16));
-}
-
 const integer = (value: bigint): Uint8Array => derInteger(bytesOf(value));
 
 /** `base` to the power of `exponent`, modulo `modulus`, a window of bits at a time. */
@@ -43,16 +33,6 @@ function power(base: bigint, exponent: bigint, modulus: bigint): bigint {
     if (digit > 0) result = (result * powers[digit]!) % modulus;
   }
   return result;
-}
-
-function inverse(value: bigint, modulus: bigint): bigint {
-  let [rest, nextRest, factor, nextFactor] = [modulus, value % modulus, 0n, 1n];
-  while (nextRest > 0n) {
-    const quotient = rest / nextRest;
-    [rest, nextRest] = [nextRest, rest - quotient * nextRest];
-    [factor, nextFactor] = [nextFactor, factor - quotient * nextFactor];
-  }
-  return ((factor % modulus) + modulus) % modulus;
 }
 
 /** Lists the primes below `SIEVE_LIMIT`. Dividing by them cheaply rules out most prime candidates. */

@@ -1,4 +1,5 @@
 /** ECDSA over P-256: the published vectors of RFC 6979, and what is refused. */
+import { p256 } from '@noble/curves/nist.js';
 import { sha256 } from '@noble/hashes/sha2.js';
 import { describe, expect, it } from 'vitest';
 import { ecdsa, SECRET_SEED_BYTES } from '../../../../../src/os/host/crypto/ecdsa.ts';
@@ -43,9 +44,39 @@ describe('signatures', () => {
       expect(ecdsa.verify(signature, hash, key), hex(key)).toBe(false);
   });
 
+  it('match those of an independent implementation, also for the smallest and largest keys and hashes', () => {
+    const options = { prehash: false, lowS: false };
+    const numbers = [1n, 2n, 1n << 32n, 1n << 255n, ORDER - 1n].map((value) => bytes(value.toString(16).padStart(64, '0')));
+    const secrets = [...numbers, ...Array.from({ length: 20 }, (_, at) => text(`key ${at}`))];
+    const hashes = [new Uint8Array(32), new Uint8Array(32).fill(255), ...numbers];
+    secrets.forEach((key, at) => {
+      const hash = hashes[at] ?? text(`message ${at}`);
+      const publicKey = p256.getPublicKey(key, false);
+      expect(ecdsa.publicKeyOf(key)).toEqual(publicKey);
+      // Verify first, because a signature made in this thread is recognized without arithmetic.
+      const signature = p256.sign(hash, key, options);
+      expect(ecdsa.verify(signature, hash, publicKey), hex(key)).toBe(true);
+      expect(ecdsa.verify(signature, text('another'), publicKey), hex(key)).toBe(false);
+      expect(ecdsa.sign(hash, key)).toEqual(signature);
+    });
+  });
+
+  it('are refused if the check leads to the point at infinity', () => {
+    // With the key 1 and r = s = 1, the check multiplies the base point by the hash plus 1.
+    const one = '1'.padStart(64, '0');
+    expect(ecdsa.verify(bytes(one + one), bytes((ORDER - 1n).toString(16)), ecdsa.publicKeyOf(bytes(one)))).toBe(false);
+  });
+
+  it('need a key between zero and the order of the curve', () => {
+    for (const key of [new Uint8Array(32), bytes(ORDER.toString(16))]) {
+      expect(() => ecdsa.publicKeyOf(key)).toThrow('x509: invalid elliptic curve private key value');
+      expect(() => ecdsa.sign(text('sample'), key)).toThrow('x509: invalid elliptic curve private key value');
+    }
+  });
+
   it('come from keys that a seed makes the same each time', () => {
     const seed = new Uint8Array(SECRET_SEED_BYTES).fill(7);
-    expect(ecdsa.secretFrom(seed)).toEqual(ecdsa.secretFrom(seed));
+    expect(ecdsa.secretFrom(seed)).toEqual(p256.utils.randomSecretKey(seed));
     expect(ecdsa.secretFrom(seed)).toHaveLength(32);
   });
 });
