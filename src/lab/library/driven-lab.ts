@@ -20,9 +20,12 @@ function drivenResponse(response: Response, driver: CallDriver, what: string): R
   return new Response(new ReadableStream(source, { highWaterMark: 0 }), response);
 }
 
+/** Checks for a body first, because the first use of `Response` makes Node load its whole HTTP client. */
+const isResponse = (value: unknown): value is Response => value instanceof Object && 'body' in value && value instanceof Response;
+
 function drivenResult(result: unknown, driver: CallDriver, what: string): unknown {
   if (!(result instanceof Promise)) return result;
-  return driver.drive<unknown>(result, what).then((value) => (value instanceof Response ? drivenResponse(value, driver, what) : value));
+  return driver.drive<unknown>(result, what).then((value) => (isResponse(value) ? drivenResponse(value, driver, what) : value));
 }
 
 function drivenPart<Part extends object>(part: Part, driver: CallDriver, path: string, overrides: object = {}): Part {
