@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants } from 'node:zlib';
 import { build } from 'vite';
 import { apiDescriptions } from '../api-descriptions.mjs';
+import { scriptsInAscii } from '../ascii.mjs';
 import { buildSingleFile } from '../build-single.mjs';
 import { BUNDLER_CHECKS } from '../bundler-checks.mjs';
 import { disableInlining } from '../engine-flags.mjs';
@@ -58,7 +59,7 @@ export const NODE_ENTRIES = ['src/lab/library/simulated.ts', 'scripts/package/co
 
 /** The entries share their chunks, so the package has the simulator only once. */
 export const bundleForNode = (entries, outDir, plugins, extension = 'js') =>
-  bundle(entries, outDir, [apiDescriptions(), ...plugins], 'node', {
+  bundle(entries, outDir, [apiDescriptions(), scriptsInAscii(), ...plugins], 'node', {
     entryFileNames: `[name].${extension}`,
     chunkFileNames: `chunks/[name]-[hash].${extension}`,
   });
