@@ -3,9 +3,9 @@
  * are registered at startup, and custom groups follow their CRDs.
  */
 import { kindByGroupKind, type APIService, type Kind } from '#api';
-import { formatTime, isNotFound } from '#apimachinery';
+import { formatTime, isNotFound, type KubeObject } from '#apimachinery';
 import { errorMessage } from '#stdlib';
-import { ensureWithStatus } from '../bootstrap/ensure.ts';
+import { ensureInBatches, ensureWithStatus } from '../bootstrap/ensure.ts';
 import type { Core } from '../core.ts';
 import { deleteObject } from '../registry/delete.ts';
 import { loopbackContext } from '../registry/write-context.ts';
@@ -73,10 +73,11 @@ function groupVersions(kinds: readonly Kind[]): Map<string, Kind> {
   return found;
 }
 
+const register = (core: Core, service: KubeObject): Promise<void> => ensureWithStatus(core, service, 'kube-apiserver');
+
 /** Registers the served groups and watches for CRD changes. Resolves once the initial groups are registered. */
 export async function registerApiServices(core: Core): Promise<void> {
-  const register = (kind: Kind): Promise<void> =>
-    ensureWithStatus(core, apiServiceOf(kind, formatTime(core.clock.wallMs())), 'kube-apiserver');
+  const serviceOf = (kind: Kind): APIService => apiServiceOf(kind, formatTime(core.clock.wallMs()));
   const withdraw = async (name: string): Promise<void> => {
     try {
       await deleteObject(core, apiServices, '', name, { dryRun: false }, loopbackContext(core));
@@ -89,11 +90,11 @@ export async function registerApiServices(core: Core): Promise<void> {
     void work.catch((error: unknown) => core.log('warning', `apiservice: ${errorMessage(error)}`));
   const follow = (kinds: readonly Kind[]): void => {
     const now = groupVersions(kinds);
-    for (const [name, kind] of now) if (!known.has(name)) logFailure(register(kind));
+    for (const [name, kind] of now) if (!known.has(name)) logFailure(register(core, serviceOf(kind)));
     for (const name of known.keys()) if (!now.has(name)) logFailure(withdraw(name));
     known = now;
   };
-  await Promise.all([...known.values()].map(register));
+  await ensureInBatches(core, [...known.values()].map(serviceOf), register);
   core.served.onChange(follow);
   follow(core.served.all);
 }

@@ -67,10 +67,10 @@ export async function ensureObjects(core: Core, objects: readonly KubeObject[]):
 const BATCHES = 3;
 
 /** Like `ensureObjects`, but in batches. Each server begins with a different batch, so servers that start together split the work. */
-export async function ensureInBatches(core: Core, objects: readonly KubeObject[]): Promise<void> {
+export async function ensureInBatches(core: Core, objects: readonly KubeObject[], ensure = ensureObject): Promise<void> {
   const first = Number(core.config.advertiseAddress.split('.').at(-1)) || 0;
   for (let turn = first; turn < first + BATCHES; turn++) {
     const batch = objects.filter((_, at) => at % BATCHES === turn % BATCHES);
-    await ensureObjects(core, batch);
+    await Promise.all(batch.map((object) => ensure(core, object)));
   }
 }

@@ -5,7 +5,7 @@
  */
 import type { Kind } from '#api';
 import { deepCopy, deepEqual, formatTime, isConflict, isNotFound, type KubeObject } from '#apimachinery';
-import { ensureWithStatus } from '../bootstrap/ensure.ts';
+import { ensureInBatches, ensureWithStatus } from '../bootstrap/ensure.ts';
 import type { Core } from '../core.ts';
 import { deleteObject } from '../registry/delete.ts';
 import { updateObject } from '../registry/update.ts';
@@ -59,7 +59,7 @@ async function maintain(core: Core, kind: Kind, defaults: readonly Configuration
   await cache.start();
   const wanted = new Map(defaults.map((object) => [object.metadata.name, object]));
   await Promise.all([
-    ...defaults.map((object) => ensureWithStatus(core, object, MANAGER, statusManager)),
+    ensureInBatches(core, defaults, (_, object) => ensureWithStatus(core, object, MANAGER, statusManager)),
     ...cache.list().map(({ object }) => correct(core, kind, object, wanted.get(object.metadata.name))),
   ]);
 }
@@ -71,5 +71,7 @@ export async function ensureFlowControl(core: Core): Promise<void> {
     .filter(({ metadata }) => !isRetiredIn(core.config.release, metadata.name))
     .map((schema) => withDanglingCondition(schema, now));
   const levels = defaultPriorityLevels.map((level) => ({ ...level, status: {} }));
-  await Promise.all([maintain(core, schemaKind, schemas, STATUS_MANAGER), maintain(core, levelKind, levels)]);
+  // The levels come first, so that no FlowSchema refers to a missing one.
+  await maintain(core, levelKind, levels);
+  await maintain(core, schemaKind, schemas, STATUS_MANAGER);
 }
