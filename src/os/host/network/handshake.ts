@@ -2,15 +2,14 @@
  * A simplified TLS handshake. Certificate chains are checked once per connection, and traffic isn't encrypted. Programs can't forge
  * packets, so each side sends its public key instead of a signature. Error messages match Go's crypto/tls and crypto/x509.
  */
-import { isDottedQuad, encodeBase64, concatBytes, isoSeconds } from '#stdlib';
+import { binaryString, isDottedQuad, encodeBase64, concatBytes, isoSeconds, isSameData } from '#stdlib';
 import type { Certificate, Crypto, Identity } from '../crypto/crypto.ts';
 import { CertificateError, NetworkError, type DialOptions, type TlsProblem } from './network.ts';
 import type { ClientHello, ServerHello, PresentedCertificate } from './packets.ts';
 import { createBoundedCache } from '../crypto/bounded-cache.ts';
 import { canBeRoot } from '../crypto/x509.ts';
 
-const isKeyOf = ({ publicKey }: Certificate, held: Uint8Array): boolean =>
-  held.length === publicKey.length && held.every((byte, at) => byte === publicKey[at]);
+const isKeyOf = ({ publicKey }: Certificate, held: Uint8Array): boolean => isSameData(held, publicKey);
 
 /** The time for validity checks, or undefined to ignore the dates. */
 type CheckedAt = number | undefined;
@@ -42,7 +41,7 @@ export function whyUntrusted(
   // A certificate that names no usage is good for any.
   if (leaf.usages.length > 0 && !leaf.usages.includes(usage)) return { message: 'x509: certificate specifies an incompatible key usage' };
   // Accept a leaf that is itself among the trusted roots, even if it isn't a CA.
-  if (roots.some(({ serial, der }) => serial === leaf.serial && der.join() === leaf.der.join())) return undefined;
+  if (roots.some(({ serial, der }) => serial === leaf.serial && isSameData(der, leaf.der))) return undefined;
   let below = leaf;
   for (let depth = 0; depth < 5; depth++) {
     const child = below;
@@ -113,9 +112,7 @@ const VERIFIED_MAX = 256;
 /** Creates a bounded cache for certificate parsing and verification. Each machine has its own. */
 export function createVerifyCache(crypto: Crypto): VerifyCache {
   const parsed = createBoundedCache<Certificate>();
-  const verdicts = createBoundedCache<boolean>();
-  const bytes = new TextDecoder('latin1');
-  const nameOf = (der: Uint8Array): string => bytes.decode(der);
+  const verdictsByIssuer = new WeakMap<Certificate, WeakMap<Certificate, boolean>>();
   const verified = new Set<string>();
   const isSigned = (issuer: Certificate, certificate: Certificate): boolean => {
     const digest = encodeBase64(crypto.sha256(concatBytes([issuer.der, certificate.der])));
@@ -126,7 +123,7 @@ export function createVerifyCache(crypto: Crypto): VerifyCache {
   return {
     verified,
     parse(der) {
-      const name = nameOf(der);
+      const name = binaryString(der);
       let certificate = parsed.get(name);
       if (!certificate) {
         certificate = crypto.parseCertificate(der);
@@ -135,12 +132,9 @@ export function createVerifyCache(crypto: Crypto): VerifyCache {
       return certificate;
     },
     signed(issuer, certificate) {
-      const name = `${nameOf(issuer.der)}|${nameOf(certificate.der)}`;
-      let verdict = verdicts.get(name);
-      if (verdict === undefined) {
-        verdict = isSigned(issuer, certificate);
-        verdicts.set(name, verdict);
-      }
+      const verdicts = verdictsByIssuer.get(issuer) ?? new WeakMap<Certificate, boolean>();
+      const verdict = verdicts.get(certificate) ?? isSigned(issuer, certificate);
+      verdictsByIssuer.set(issuer, verdicts.set(certificate, verdict));
       return verdict;
     },
   };
