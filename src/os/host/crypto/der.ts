@@ -14,6 +14,9 @@ export const TAG = {
   set: 0x31,
 } as const;
 
+const encoder = new TextEncoder();
+const decoder = new TextDecoder();
+
 /** Encodes a tag, a length and the concatenated contents. */
 export function der(tag: number, ...contents: readonly Uint8Array[]): Uint8Array {
   const length = contents.reduce((sum, content) => sum + content.length, 0);
@@ -48,14 +51,14 @@ export function derInteger(bytes: Uint8Array): Uint8Array {
   return trimmed[0]! & 0x80 ? der(TAG.integer, Uint8Array.of(0), trimmed) : der(TAG.integer, trimmed);
 }
 
-/** Text as UTF8String. */
-export const derText = (text: string): Uint8Array => der(TAG.utf8String, new TextEncoder().encode(text));
+/** Text, by default as UTF8String. */
+export const derText = (text: string, tag: number = TAG.utf8String): Uint8Array => der(tag, encoder.encode(text));
 
 /** A time: UTCTime until 2049, GeneralizedTime after (RFC 5280 §4.1.2.5). */
 export function derTime(ms: number): Uint8Array {
   const digits = new Date(ms).toISOString().replace(/[-:T]/g, '').slice(0, 14);
   const isUtc = Number(digits.slice(0, 4)) < 2050;
-  return der(isUtc ? TAG.utcTime : TAG.generalizedTime, new TextEncoder().encode(`${isUtc ? digits.slice(2) : digits}Z`));
+  return der(isUtc ? TAG.utcTime : TAG.generalizedTime, encoder.encode(`${isUtc ? digits.slice(2) : digits}Z`));
 }
 
 /** A bit string of whole bytes. */
@@ -88,23 +91,26 @@ export function readDer(bytes: Uint8Array): DerValue[] {
   return values;
 }
 
+export const textOf = ({ content }: DerValue): string => decoder.decode(content);
+
 /** The dotted form of an object identifier's content. */
 export function oidText(content: Uint8Array): string {
-  const arcs = [Math.floor(content[0]! / 40), content[0]! % 40];
+  let dotted = `${Math.floor(content[0]! / 40)}.${content[0]! % 40}`;
   let arc = 0;
-  for (const byte of content.subarray(1)) {
+  for (let at = 1; at < content.length; at++) {
+    const byte = content[at]!;
     arc = arc * 128 + (byte & 0x7f);
     if (byte < 0x80) {
-      arcs.push(arc);
+      dotted += `.${arc}`;
       arc = 0;
     }
   }
-  return arcs.join('.');
+  return dotted;
 }
 
 /** Parses a UTCTime or GeneralizedTime into milliseconds since the Unix epoch. */
 export function timeMs(value: DerValue): number {
-  const digits = new TextDecoder().decode(value.content);
+  const digits = textOf(value);
   const year = value.tag === TAG.utcTime ? `${Number(digits.slice(0, 2)) < 50 ? '20' : '19'}${digits.slice(0, 2)}` : digits.slice(0, 4);
   const rest = value.tag === TAG.utcTime ? digits.slice(2) : digits.slice(4);
   return Date.parse(`${year}-${rest.slice(0, 2)}-${rest.slice(2, 4)}T${rest.slice(4, 6)}:${rest.slice(6, 8)}:${rest.slice(8, 10)}Z`);

@@ -51,10 +51,12 @@ export function algorithmOf(signed: Uint8Array): { digest: SignatureDigest; isRs
 /** Whether the key has signed a certificate or a request. */
 export function isSignedWith(signed: Uint8Array, publicKey: Uint8Array): boolean {
   const [message, , bits] = readDer(readDer(signed)[0]!.content);
-  const [hash, signature] = [ALGORITHMS[algorithmOf(signed)?.digest ?? 'sha256'].hash(message!.whole), bits!.content.slice(1)];
+  const algorithm = algorithmOf(signed);
+  const hash = ALGORITHMS[algorithm?.digest ?? 'sha256'].hash(message!.whole);
+  const signature = bits!.content.slice(1);
   if (isRsa(publicKey)) return verifyRsa(signature, hash, publicKey);
   return (
-    algorithmOf(signed)?.isRsa === false &&
+    algorithm?.isRsa === false &&
     signature[0] === TAG.sequence &&
     ecdsa.verify(rawSignature(signature), hash.subarray(0, CURVE_BYTES), publicKey)
   );

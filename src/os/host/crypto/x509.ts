@@ -1,7 +1,7 @@
 /** Issues, parses and verifies X.509 certificates with P-256 and RSA keys (RFC 5280, RFC 5480). */
 import { toHex } from '#stdlib';
 import type { Certificate, CertificateTemplate, DistinguishedName, PrivateKey } from './crypto.ts';
-import { der, derBits, derInteger, derOid, derText, derTime, oidText, readDer, TAG, timeMs, type DerValue } from './der.ts';
+import { der, derBits, derInteger, derOid, derText, derTime, oidText, readDer, TAG, textOf, timeMs, type DerValue } from './der.ts';
 import { isRsa } from './rsa.ts';
 import { derNull, isSignedWith, signatureAlgorithm, signatureOver } from './signatures.ts';
 
@@ -67,7 +67,7 @@ export function derSubjectAltName({
   ipAddresses = [],
 }: Pick<CertificateTemplate, 'dnsNames' | 'ipAddresses'>): Uint8Array | undefined {
   const names = [
-    ...dnsNames.map((name) => der(0x82, new TextEncoder().encode(name))),
+    ...dnsNames.map((name) => derText(name, 0x82)),
     ...ipAddresses.map((address) => der(0x87, Uint8Array.from(address.split('.').map(Number)))),
   ];
   return names.length > 0 ? derExtension(OID.subjectAltName, false, der(TAG.sequence, ...names)) : undefined;
@@ -119,7 +119,7 @@ export function readName(value: DerValue): DistinguishedName {
       const [oid, text] = readDer(attribute.content);
       const dotted = oidText(oid!.content);
       const shortName = Object.keys(ATTRIBUTES).find((name) => ATTRIBUTES[name] === dotted) ?? dotted;
-      return [shortName, new TextDecoder().decode(text!.content)] as const;
+      return [shortName, textOf(text!)] as const;
     }),
   );
   const organizations = attributes.flatMap(([shortName, text]) => (shortName === 'O' ? [text] : []));
@@ -146,7 +146,7 @@ export function readExtensions(value: DerValue | undefined): Pick<Certificate, '
       }
     } else if (oid === OID.subjectAltName) {
       for (const name of readDer(content.content)) {
-        if (name.tag === 0x82) dnsNames.push(new TextDecoder().decode(name.content));
+        if (name.tag === 0x82) dnsNames.push(textOf(name));
         else if (name.tag === 0x87) ipAddresses.push(name.content.join('.'));
       }
     }
