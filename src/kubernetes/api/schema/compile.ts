@@ -117,7 +117,7 @@ const plainTraits: Traits = traitsOf([], false);
 const goTypeOf = (name: string): string => name.split('.').slice(-2).join('.');
 
 /**
- * Returns a schema lookup by short name. A struct's fields are compiled on first use, because a machine needs only a few kinds and types
+ * Returns a schema lookup by full or short name. A struct's fields are compiled on first use, because a machine needs only a few kinds and types
  * can be recursive.
  */
 function compiled(release?: Release): (name: string) => SchemaNode | undefined {
@@ -133,7 +133,7 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
       const [type = '', ...parts] = text.split('|');
       const isRequired = type.startsWith('!');
       const traits = traitsOf(parts, isRequired);
-      const first = MINORS.map((minor) => schema.before?.[minor]?.[field]).find(Boolean);
+      const first = schema.before && MINORS.map((minor) => schema.before?.[minor]?.[field]).find(Boolean);
       if (first) traits.isRequired = first.startsWith('!');
       if (!schema.since && !traits.isPointer) Object.assign(traits, goTraitsOf(name, field));
       fields.set(field, nodeOfType(isRequired ? type.slice(1) : type, traits));
@@ -184,8 +184,8 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
 
   return (name) => {
     let node = nodes.get(name);
-    if (!node && source[name]) {
-      node = reference(name, plainTraits);
+    if (!node && source[shortNameOf(name)]) {
+      node = reference(shortNameOf(name), plainTraits);
       nodes.set(name, node);
     }
     return node;
@@ -279,7 +279,7 @@ export function hasSchema(name: string, release: Release): boolean {
  * Throws for an unknown name.
  */
 export function schemaNamed(name: string, release?: Release): SchemaNode {
-  const node = compilerOf(release?.minor)(shortNameOf(name));
+  const node = compilerOf(release?.minor)(name);
   if (!node) throw new Error(`there is no schema named ${name}`);
   return node;
 }

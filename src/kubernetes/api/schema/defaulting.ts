@@ -47,15 +47,17 @@ export function fillDefaults(value: unknown, node: SchemaNode): void {
     const object = value as Record<string, unknown>;
     const unset = node.unsetValues;
     if (unset) for (const name in unset) object[name] ??= unset[name];
-    for (const name of nullLists[node.structName] ?? []) if (!(object[name] as unknown[] | undefined)?.length) object[name] = null;
+    const lists = nullLists[node.structName];
+    if (lists) for (const name of lists) if (!(object[name] as unknown[] | undefined)?.length) object[name] = null;
     const { fields } = node;
     for (const name of node.presetFields) {
       const found = object[name] === undefined ? defaultOf(fields.get(name)!) : undefined;
       if (found !== undefined) object[name] = found;
     }
     for (const name in object) {
-      const field = typeof object[name] === 'object' && fields.get(name);
-      if (field) fillDefaults(object[name], field);
+      const child = object[name];
+      const field = typeof child === 'object' && fields.get(name);
+      if (field) fillDefaults(child, field);
     }
   }
 }
