@@ -55,9 +55,12 @@ const startedSince = (pod: Pod, sinceMs: number): boolean =>
 const runsSinceBefore = (pod: Pod, sinceMs: number): boolean =>
   (pod.status?.containerStatuses ?? []).some((status) => Date.parse(status.state?.running?.startedAt ?? '') < sinceMs - 1_000);
 
-const belongsTo = (pod: Pod, owner: DaemonSet | Deployment): boolean =>
-  pod.metadata.namespace === owner.metadata.namespace &&
-  Object.entries(owner.spec?.selector?.matchLabels ?? { '': '' }).every(([key, value]) => pod.metadata.labels?.[key] === value);
+function podsOf(owner: DaemonSet | Deployment, pods: readonly Pod[]): Pod[] {
+  const labels = Object.entries(owner.spec?.selector?.matchLabels ?? { '': '' });
+  return pods.filter(
+    ({ metadata }) => metadata.namespace === owner.metadata.namespace && labels.every(([key, value]) => metadata.labels?.[key] === value),
+  );
+}
 
 const isInitializedByCloud = ({ spec, status }: Node): boolean =>
   Boolean(spec?.providerID) &&
@@ -84,17 +87,17 @@ export function whatIsMissing(observed: Observed, expected: Expected): string[] 
     (pod.spec?.nodeName !== undefined && !isOnExpectedNode(pod)) ||
     (pod.status?.conditions ?? []).some((condition) => condition.type === 'PodScheduled' && condition.reason === 'Unschedulable');
   for (const set of daemonSets) {
-    const own = activePods.filter((pod) => isOnExpectedNode(pod) && belongsTo(pod, set));
-    const ready = own.filter((pod) => startedSince(pod, expected.sinceWallMs)).length;
+    const own = podsOf(set, activePods);
+    const ready = own.filter((pod) => isOnExpectedNode(pod) && startedSince(pod, expected.sinceWallMs)).length;
     // kubeadm's DaemonSets must run on every node. Other DaemonSets may select only some nodes, so use the count from their status.
     const desired =
       !KUBEADM_ADDONS.includes(set.metadata.name) && set.status?.observedGeneration ? set.status.desiredNumberScheduled : Infinity;
-    const excused = activePods.filter((pod) => belongsTo(pod, set) && isExcused(pod)).length;
+    const excused = own.filter(isExcused).length;
     const wanted = Math.min(expected.nodes.length, desired - excused);
     if (ready < wanted) missing.push(`daemonset ${set.metadata.name}: ${ready} of ${wanted} ready`);
   }
   for (const deployment of deployments) {
-    const own = activePods.filter((pod) => belongsTo(pod, deployment));
+    const own = podsOf(deployment, activePods);
     const ready = own.filter((pod) => isOnExpectedNode(pod) && startedSince(pod, expected.sinceWallMs)).length;
     const wanted = deployment.spec?.replicas ?? 1;
     // With a cloud provider, CoreDNS is unschedulable only until the cloud-controller-manager has initialized a node, so wait for it.
