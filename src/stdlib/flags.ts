@@ -67,8 +67,9 @@ export type FlagNames = Readonly<Partial<Record<FlagType, string>>>;
 export function declareFlags(namesByType: FlagNames): FlagSpec[] {
   return Object.entries(namesByType).flatMap(([type, names]) =>
     (names.match(/\S+/g) ?? []).map((entry) => {
-      const [name = '', short] = entry.split(',');
-      return { name, type: type as FlagType, ...(short && { short }) };
+      if (!entry.includes(',')) return { name: entry, type: type as FlagType };
+      const [name = '', short = ''] = entry.split(',');
+      return { name, type: type as FlagType, short };
     }),
   );
 }
