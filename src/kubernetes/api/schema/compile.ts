@@ -117,7 +117,7 @@ const plainTraits: Traits = traitsOf([], false);
 const goTypeOf = (name: string): string => name.split('.').slice(-2).join('.');
 
 /**
- * Returns a schema lookup by full or short name. A struct's fields are compiled on first use, because a machine needs only a few kinds and types
+ * Returns a schema lookup by short name. A struct's fields are compiled on first use, because a machine needs only a few kinds and types
  * can be recursive.
  */
 function compiled(release?: Release): (name: string) => SchemaNode | undefined {
@@ -184,8 +184,8 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
 
   return (name) => {
     let node = nodes.get(name);
-    if (!node && source[shortNameOf(name)]) {
-      node = reference(shortNameOf(name), plainTraits);
+    if (!node && source[name]) {
+      node = reference(name, plainTraits);
       nodes.set(name, node);
     }
     return node;
@@ -279,7 +279,7 @@ export function hasSchema(name: string, release: Release): boolean {
  * Throws for an unknown name.
  */
 export function schemaNamed(name: string, release?: Release): SchemaNode {
-  const node = compilerOf(release?.minor)(name);
+  const node = compilerOf(release?.minor)(shortNameOf(name));
   if (!node) throw new Error(`there is no schema named ${name}`);
   return node;
 }
