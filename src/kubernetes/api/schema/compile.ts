@@ -133,7 +133,7 @@ function compiled(release?: Release): (name: string) => SchemaNode | undefined {
       const [type = '', ...parts] = text.split('|');
       const isRequired = type.startsWith('!');
       const traits = traitsOf(parts, isRequired);
-      const first = MINORS.map((minor) => schema.before?.[minor]?.[field]).find(Boolean);
+      const first = schema.before && MINORS.map((minor) => schema.before?.[minor]?.[field]).find(Boolean);
       if (first) traits.isRequired = first.startsWith('!');
       if (!schema.since && !traits.isPointer) Object.assign(traits, goTraitsOf(name, field));
       fields.set(field, nodeOfType(isRequired ? type.slice(1) : type, traits));
