@@ -23,7 +23,8 @@ export function hashText(text: string, seed = 0x811c9dc5): number {
   return hash >>> 0;
 }
 
-export const hashTexts = (texts: readonly string[], seed: number): number => hashText(texts.join(''), seed);
+/** Returns the hash of the concatenated texts, without copying them. */
+export const hashTexts = (texts: readonly string[], seed: number): number => texts.reduce((hash, text) => hashText(text, hash), seed >>> 0);
 
 /** A stream seeded by `seed` (any text): xoshiro128** with splitmix32 seeding. */
 export function seededRandom(seed: string): Random {
