@@ -147,7 +147,8 @@ export class Store {
 
   /** Ends the write, and returns its events. If nothing changed, there are no events and no new revision. */
   endWrite(): readonly StoreEvent[] {
-    const events = this.#pending ?? [];
+    // An array that has grown has room for 16 more items, and the log keeps one for each revision. A copy has its exact size.
+    const events = this.#pending?.slice() ?? [];
     this.#pending = undefined;
     if (events.length > 0) {
       this.#revision++;
@@ -174,7 +175,8 @@ export class Store {
     const newest = versions.at(-1);
     const prevKv = newest && !newest.isTombstone ? newest.kv : undefined;
     const kv: KeyValue = {
-      key,
+      // The versions of a key share one string.
+      key: newest?.kv.key ?? key,
       value,
       createRevision: prevKv?.createRevision ?? modRevision,
       modRevision,
