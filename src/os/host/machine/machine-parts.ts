@@ -152,7 +152,7 @@ export function createParts(
   options: MachineOptions,
   platform: MachinePlatform,
   memory: ReadonlyMap<string, string>,
-  state: Pick<SavedMachine, 'values' | 'volatileFiles'>,
+  state: Pick<SavedMachine, 'sections'>,
 ) {
   const { distribution = PLAIN_LINUX } = options;
   const saved = savedKernelIn(memory);
@@ -161,6 +161,8 @@ export function createParts(
     options.saving &&
     new Autosave(options.saving, {
       ...state,
+      files: () => durable.files,
+      tmpfs: distribution.tmpfs,
       layerBytes: () => space.measure().usedBytes - durable.usedBytes,
       clock: () => ({ ...clock, uptimeMs: Math.ceil(timers.nowMs) }),
       flush: () => durable.flush(),

@@ -99,8 +99,7 @@ export function createMachine(options: MachineOptions, platform: MachinePlatform
   const { resume, bootReason } = options;
   const memory = new Map(options.resume?.entries);
   const { parts, facts, clock, pendingOperations, writeBack, card, tracker } = createParts(options, platform, memory, {
-    values: () => snapshots.values(),
-    volatileFiles: () => snapshots.volatileFiles(),
+    sections: () => snapshots.sections(),
   });
   const { queue, timers, stack, durable, space, recorder, table, wallMs, autosave } = parts;
   followParameters(durable.files, stack.podLinks, facts);

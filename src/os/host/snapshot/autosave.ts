@@ -5,8 +5,10 @@
 import { ignoreFailure } from '#stdlib';
 import { DiskError } from '../storage/disk.ts';
 import type { FlushCompanion } from '../storage/file-persistence.ts';
-import { EntryTracker, type Values } from './entries.ts';
-import { fileChanges, type NodeCopies } from './file-entries.ts';
+import type { FileTree } from '../storage/file-tree.ts';
+import { isVolatile, type TmpfsMounts } from '../storage/volatile-paths.ts';
+import { EntryTracker, type Section } from './entries.ts';
+import { FileTracker } from './file-entries.ts';
 import { isForOutages } from './machine-image.ts';
 import type { MachineStart, MemoryClock, MemoryJournal, RecordChanges } from './memory-journal.ts';
 
@@ -25,8 +27,9 @@ const MEMORY_BYTES_MAX = 32 * 1024 ** 2;
 
 /** The machine state and services that the autosave uses. */
 export interface SavedMachine {
-  values(): Values;
-  volatileFiles(): NodeCopies;
+  sections(): Section[];
+  files(): FileTree;
+  readonly tmpfs: TmpfsMounts | undefined;
   layerBytes(): number;
   clock(): MemoryClock;
   /** Writes the dirty files through this autosave. */
@@ -46,7 +49,12 @@ export class Autosave implements FlushCompanion {
   hasChanges = false;
   readonly #journal: MemoryJournal;
   readonly #entries: EntryTracker;
-  #files: NodeCopies = new Map();
+  /** Tracks the in-memory files. The others have their own journal. */
+  readonly #files = new FileTracker((path) => {
+    const { tmpfs } = this.machine;
+    if (isVolatile(path, tmpfs)) return 'saved';
+    return tmpfs?.parents.test(path) ? 'parent' : 'ignored';
+  });
   /** Whether each file flush also saves the machine's memory. That's required once the disk holds saved memory. */
   #includesMemory: boolean;
   #timer: 'off' | 'idle' | 'set' | 'ended' = 'off';
@@ -63,12 +71,12 @@ export class Autosave implements FlushCompanion {
   ) {
     this.#journal = journal;
     this.#includesMemory = entries !== undefined;
-    this.#entries = new EntryTracker(new Map(entries?.filter(([key]) => !key.startsWith('/'))));
+    this.#entries = new EntryTracker(entries?.filter(([key]) => !key.startsWith('/')));
   }
 
   /** Call this after a resume has restored the in-memory files. They become the baseline for the next save. */
   onResumed(): void {
-    this.#files = this.machine.volatileFiles();
+    this.#files.changesTo(this.machine.files().root);
   }
 
   /** Saves each change from now on. Resolves when there is a save to resume from. */
@@ -167,19 +175,15 @@ export class Autosave implements FlushCompanion {
 
   #memoryRecords(): RecordChanges {
     const { machine } = this;
-    const files = machine.volatileFiles();
-    const bytes = machine.layerBytes() + sumOf(files.values(), (node) => (node.kind === 'file' ? node.content.length : 0));
-    if (bytes > MEMORY_BYTES_MAX) return this.#journal.clear('too-large');
     if (this.#journal.needsAll) {
       this.#entries.forget();
-      this.#files = new Map();
+      this.#files.forget();
     }
-    const values = machine.values();
+    const changedFiles = this.#files.changesTo(machine.files().root);
+    if (machine.layerBytes() + this.#files.length > MEMORY_BYTES_MAX) return this.#journal.clear('too-large');
     // Leave out the state that is kept only for outages, such as an API server's cache. It's large, and a stale copy would hide
     // acknowledged writes.
-    for (const key of values.keys()) if (isForOutages(key)) values.delete(key);
-    const changes = [...this.#entries.changesTo(values), ...fileChanges(this.#files, files)];
-    this.#files = files;
-    return this.#journal.add(machine.clock(), changes);
+    const changedEntries = this.#entries.changesTo(machine.sections().filter(({ prefix }) => !isForOutages(prefix)));
+    return this.#journal.add(machine.clock(), [...changedEntries(), ...changedFiles()]);
   }
 }

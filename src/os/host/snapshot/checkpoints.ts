@@ -1,7 +1,7 @@
 /** A machine's checkpoints: the values that its processes keep, and restored values that no process has claimed yet. */
 import type { ProcessScope } from '../machine/process-scope.ts';
 import { NO_CHECKPOINT, type Checkpoint } from './checkpoint.ts';
-import { SavedText, type Values } from './entries.ts';
+import { SavedText, type Section } from './entries.ts';
 
 /** An entry's key consists of this prefix, the checkpoint's key, the name, and the key within the collection. */
 const PREFIX = 'p';
@@ -15,10 +15,11 @@ export interface CheckpointOwner {
   readonly isStopped: boolean;
 }
 
-interface Collection {
+interface Collection extends Section {
   readonly process: ProcessScope;
-  readonly list: () => Iterable<readonly [string, unknown]>;
 }
+
+const isAlive = ({ process }: Collection): boolean => process.state !== 'dead';
 
 /** Saved texts, by name and then by key. */
 type Saved = Map<string, Map<string, string>>;
@@ -46,27 +47,27 @@ export class CheckpointGroup {
     new ProcessCheckpoint(this, process, '').keep(OWNER, save);
   }
 
-  claim<T>(name: string, collection: Collection): Map<string, T> {
-    this.#collections.set(name, [...this.#living(name), collection]);
+  claim<T>(name: string, process: ProcessScope, list: Section['list']): Map<string, T> {
+    const living = this.#collections.get(name)?.filter(isAlive) ?? [];
+    this.#collections.set(name, living.concat({ prefix: this.#prefixOf(name), process, list }));
     const texts = this.saved.get(name) ?? [];
     this.saved.delete(name);
     return new Map([...texts].map(([key, text]) => [key, JSON.parse(text) as T]));
   }
 
-  addTo(values: Values): void {
-    const prefixOf = (name: string): string => PREFIX + this.key + SEPARATOR + name + SEPARATOR;
-    for (const [name, texts] of this.saved) for (const [key, text] of texts) values.set(prefixOf(name) + key, new SavedText(text));
-    for (const name of this.#collections.keys()) {
-      const prefix = prefixOf(name);
-      const collection = this.#living(name).at(-1);
+  addTo(sections: Section[]): void {
+    for (const [name, texts] of this.saved)
+      sections.push({ prefix: this.#prefixOf(name), list: () => [...texts].map(([key, text]) => [key, new SavedText(text)]) });
+    this.#collections.forEach((collections, name) => {
+      const collection = collections.findLast(isAlive);
+      if (collection) sections.push(collection);
       // Forget names whose processes have all ended. Otherwise names that contain a PID would accumulate.
-      if (!collection) this.#collections.delete(name);
-      for (const [key, value] of collection?.list() ?? []) if (value !== undefined) values.set(prefix + key, value);
-    }
+      else this.#collections.delete(name);
+    });
   }
 
-  #living(name: string): Collection[] {
-    return (this.#collections.get(name) ?? []).filter(({ process }) => process.state !== 'dead');
+  #prefixOf(name: string): string {
+    return PREFIX + this.key + SEPARATOR + name + SEPARATOR;
   }
 }
 
@@ -94,11 +95,11 @@ export class ProcessCheckpoint implements Checkpoint {
       const value = save();
       return value === undefined ? [] : [['', new SavedText(JSON.stringify(value))]];
     };
-    return this.group.claim<T>(this.prefix + name, { process: this.process, list }).get('');
+    return this.group.claim<T>(this.prefix + name, this.process, list).get('');
   }
 
   keepEach<T>(name: string, list: () => Iterable<readonly [string, T]>): Map<string, T> {
-    return this.group.claim(this.prefix + name, { process: this.process, list });
+    return this.group.claim(this.prefix + name, this.process, list);
   }
 
   map<T>(name: string): Map<string, T> {
@@ -153,8 +154,8 @@ export class Checkpoints {
     this.#open.delete(group);
   }
 
-  addTo(values: Values): void {
-    for (const [key, saved] of this.#unclaimed) new CheckpointGroup(key, saved).addTo(values);
-    for (const group of this.#open) group.addTo(values);
+  addTo(sections: Section[]): void {
+    for (const [key, saved] of this.#unclaimed) new CheckpointGroup(key, saved).addTo(sections);
+    for (const group of this.#open) group.addTo(sections);
   }
 }

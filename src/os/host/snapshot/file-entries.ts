@@ -1,19 +1,12 @@
 /** Converts files to snapshot entries and back. A long file is split into pieces, so that snapshots share the unchanged part of a log. */
 import { encodeBase64 } from '#stdlib';
-import type { Node } from '../storage/file-tree.ts';
-import { nodesOf, storedOf, type Change } from '../storage/stored-files.ts';
+import type { FileTree, Node } from '../storage/file-tree.ts';
+import { storedOf, type Change } from '../storage/stored-files.ts';
 import type { EntryChange } from './entries.ts';
 
 /** The length of one piece, in characters or bytes. It's a multiple of three, so that the pieces' base64 encodings can be concatenated. */
 const PIECE_LENGTH = 9_000;
 const SEPARATOR = '\0';
-
-/** A copy of a file tree's nodes by path, taken at one instant. File contents are immutable, so the copy shares them with the tree. */
-export type NodeCopies = ReadonlyMap<string, Node>;
-
-/** Copies the nodes below `root`. */
-export const copyNodes = (root: Node, isLeftOut: (path: string) => boolean = () => false): NodeCopies =>
-  new Map(nodesOf(root, isLeftOut).map(([path, node]) => [path, { ...node }]));
 
 const bodyOf = (node: Node | undefined): string | Uint8Array =>
   node?.kind === 'file' ? node.content : node?.kind === 'symlink' ? node.target : '';
@@ -50,15 +43,77 @@ function addChanges(changes: EntryChange[], path: string, before: Node | undefin
   }
 }
 
-/** Returns the changes that lead from one copy to the next. Each key starts with its path. */
-export function fileChanges(before: NodeCopies, now: NodeCopies): EntryChange[] {
-  const changes: EntryChange[] = [];
-  for (const [path, node] of now) {
-    const old = before.get(path);
-    if (!old || !isSame(old, node)) addChanges(changes, path, old, node);
+/** Whether a path is saved. A `parent` isn't saved itself, but paths below it may be. */
+export type PathRole = 'saved' | 'parent' | 'ignored';
+
+/** What the last comparison found under one name. */
+interface Known {
+  readonly role: PathRole;
+  /** A copy of the node, if it's saved. File contents are immutable, so the copy shares them with the tree. */
+  copy: Node | undefined;
+  entries: Map<string, Known> | undefined;
+}
+
+/** A directory, as it was and as it is. */
+interface Compared {
+  readonly path: string;
+  readonly known: Map<string, Known>;
+  readonly nodes: ReadonlyMap<string, Node>;
+}
+
+const NO_NODES: Compared['nodes'] = new Map();
+
+type NodeChange = readonly [path: string, before: Node | undefined, node: Node | undefined];
+
+/** Remembers the files of the last snapshot, in a tree of the same shape. Comparing the two keeps nothing new for an unchanged file. */
+export class FileTracker {
+  /** The total length of the saved files, as of the last comparison. */
+  length = 0;
+  #known = new Map<string, Known>();
+
+  constructor(private readonly roleOf: (path: string) => PathRole = () => 'saved') {}
+
+  forget(): void {
+    this.#known = new Map();
   }
-  for (const [path, old] of before) if (!now.has(path)) addChanges(changes, path, old, undefined);
-  return changes;
+
+  /** Finds the files that changed since the last call. Returns a function that serializes them. Each key starts with its path. */
+  changesTo(root: FileTree['root']): () => EntryChange[] {
+    const found: NodeChange[] = [];
+    this.length = 0;
+    const directories: Compared[] = [{ path: '', known: this.#known, nodes: root.entries }];
+    for (const directory of directories) this.#compare(directory, directories, found);
+    return () => {
+      const changes: EntryChange[] = [];
+      for (const [path, before, node] of found) addChanges(changes, path, before, node);
+      return changes;
+    };
+  }
+
+  /** Compares one directory's entries, and adds its subdirectories to `later`. */
+  #compare({ path, known, nodes }: Compared, later: Compared[], found: NodeChange[]): void {
+    nodes.forEach((node, name) => {
+      const entry = known.get(name) ?? { role: this.roleOf(`${path}/${name}`), copy: undefined, entries: undefined };
+      known.set(name, entry);
+      if (entry.role === 'ignored') return;
+      if (entry.role === 'saved' && node.kind === 'file') this.length += node.content.length;
+      if (entry.role === 'saved' && !(entry.copy && isSame(entry.copy, node))) {
+        const copy = { ...node };
+        found.push([`${path}/${name}`, entry.copy, copy]);
+        entry.copy = copy;
+      }
+      const below = node.kind === 'directory' ? node.entries : NO_NODES;
+      if (below.size > 0) entry.entries ??= new Map();
+      if (entry.entries) later.push({ path: `${path}/${name}`, known: entry.entries, nodes: below });
+    });
+    if (known.size === nodes.size) return;
+    for (const [name, { copy, entries }] of known) {
+      if (nodes.has(name)) continue;
+      known.delete(name);
+      if (copy) found.push([`${path}/${name}`, copy, undefined]);
+      if (entries) later.push({ path: `${path}/${name}`, known: entries, nodes: NO_NODES });
+    }
+  }
 }
 
 /** Returns the files in these entries, and skips all other entries. */

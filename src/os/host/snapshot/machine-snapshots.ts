@@ -7,13 +7,13 @@ import type { Recorder, RecordedLog, ComponentRecord } from '../machine/recorder
 import type { TimerHeap } from '../machine/timers.ts';
 import type { Capacity, SavedUsage } from '../capacity/capacity.ts';
 import type { NetworkStack, SavedNetwork } from '../network/network-stack.ts';
-import { isVolatile, leadsToVolatile, type TmpfsMounts } from '../storage/volatile-paths.ts';
+import { isVolatile, type TmpfsMounts } from '../storage/volatile-paths.ts';
 import type { FileTree } from '../storage/file-tree.ts';
 import { replay } from '../storage/stored-files.ts';
 import type { Checkpoints } from './checkpoints.ts';
 import type { DiskTracker } from './disk-tracker.ts';
-import { EntryTracker, SavedText, type Values } from './entries.ts';
-import { copyNodes, fileChanges, filesIn, type NodeCopies } from './file-entries.ts';
+import { EntryTracker, SavedText, type Section } from './entries.ts';
+import { filesIn, FileTracker } from './file-entries.ts';
 import type { MachineChanges } from './machine-image.ts';
 
 const KERNEL = 'kernel';
@@ -48,8 +48,8 @@ export const savedKernelIn = (entries: ReadonlyMap<string, string>): SavedKernel
 
 export class MachineSnapshots {
   readonly #parts: SnapshotParts;
-  #entries = new EntryTracker(new Map());
-  #nodes: NodeCopies = new Map();
+  #entries = new EntryTracker();
+  readonly #files = new FileTracker();
   #collect: (() => Promise<MachineChanges>) | undefined;
 
   constructor(parts: SnapshotParts) {
@@ -73,29 +73,31 @@ export class MachineSnapshots {
         return [Number(key.slice(JOURNAL_LINE.length)), { ...line, atMs: line.atMs - pausedMs }];
       }),
     );
-    this.#entries = new EntryTracker(new Map([...entries].filter(([key]) => !key.startsWith('/'))));
-    this.#nodes = this.#copyNodes();
+    this.#entries = new EntryTracker([...entries].filter(([key]) => !key.startsWith('/')));
+    this.#files.changesTo(files.root);
   }
 
   /**
    * Records the machine's state at this instant. With `isWhole`, it records everything, because the lab has no earlier snapshot to apply
-   * changes to.
+   * changes to. That includes the case that it hasn't collected the last cut.
    */
   cut(isWhole: boolean): void {
     const { timers, disk: tracker } = this.#parts;
     if (isWhole) {
       this.#entries.forget();
-      this.#nodes = new Map();
+      this.#files.forget();
       tracker.forget();
     }
-    const [uptimeMs, values, nodes, { disk, writes }] = [Math.ceil(timers.nowMs), this.values(), this.#copyNodes(), tracker.cut()];
+    const uptimeMs = Math.ceil(timers.nowMs);
+    const changedEntries = this.#entries.changesTo(this.sections());
+    const changedFiles = this.#files.changesTo(this.#parts.files.root);
+    const { disk, writes } = tracker.cut();
     // Avoid an unhandled rejection if the lab never calls `collect`. If it does, `collect` rejects with the error.
     disk?.catch(() => undefined);
     this.#collect = async () => {
-      const files = fileChanges(this.#nodes, nodes);
-      this.#nodes = nodes;
+      const files = changedFiles();
       const isInMemory = ([key]: (typeof files)[number]): boolean => isVolatile(key.split('\0', 1)[0]!, this.#parts.tmpfs);
-      const memory = [...this.#entries.changesTo(values), ...files.filter(isInMemory)];
+      const memory = [...changedEntries(), ...files.filter(isInMemory)];
       return { uptimeMs, memory, files: files.filter((file) => !isInMemory(file)), disk: await disk, writes };
     };
   }
@@ -108,26 +110,16 @@ export class MachineSnapshots {
     return collect();
   }
 
-  #copyNodes(): NodeCopies {
-    return copyNodes(this.#parts.files.root);
-  }
-
-  volatileFiles(): NodeCopies {
-    const { files, tmpfs } = this.#parts;
-    const nodes = copyNodes(files.root, (path) => !leadsToVolatile(path, tmpfs));
-    return new Map([...nodes].filter(([path]) => isVolatile(path, tmpfs)));
-  }
-
   /** Returns everything in memory but the files. */
-  values(): Values {
+  sections(): Section[] {
     const { recorder, stack, capacity, checkpoints, identity } = this.#parts;
     const kernel: SavedKernel = { ...identity(), usage: capacity.save(), components: recorder.components() };
-    const values: Values = new Map([
-      [KERNEL, new SavedText(JSON.stringify(kernel))],
-      [NETWORK, new SavedText(JSON.stringify(stack.save()))],
-    ]);
-    for (const [order, line] of recorder.numberedJournal()) values.set(JOURNAL_LINE + order, line);
-    checkpoints.addTo(values);
-    return values;
+    const sections: Section[] = [
+      { prefix: KERNEL, list: () => [['', new SavedText(JSON.stringify(kernel))]] },
+      { prefix: NETWORK, list: () => [['', new SavedText(JSON.stringify(stack.save()))]] },
+      { prefix: JOURNAL_LINE, list: recorder.numberedJournal },
+    ];
+    checkpoints.addTo(sections);
+    return sections;
   }
 }

@@ -6,8 +6,7 @@ import type { Stop } from '../machine/clock.ts';
 import { cleanPath, createFileTree, demandMovable, isWithin, parentOf, pathParts, ENTRY_BYTES, spaceOf } from './file-tree.ts';
 import { FileError, type FileListener, type Files, type FileStat, type Mount } from './files.ts';
 import { followingLinks } from './layer-links.ts';
-import { replay, storedOf } from './stored-files.ts';
-import { copyNodes } from '../snapshot/file-entries.ts';
+import { nodesOf, replay, storedOf } from './stored-files.ts';
 import type { Overlay, SavedLayer } from '../machine/process.ts';
 
 interface ResolvedPath {
@@ -108,8 +107,9 @@ export function createOverlay(
     },
     saveLayer() {
       if (saved) return saved;
-      const [nodes, removed] = [copyNodes(upper.root), [...whiteouts]];
-      return (saved = { toJSON: () => ({ files: [...nodes].map(([path, node]) => [path, storedOf(node)]), removed }) });
+      const nodes = nodesOf(upper.root, () => false).map(([path, node]) => [path, { ...node }] as const);
+      const removed = [...whiteouts];
+      return (saved = { toJSON: () => ({ files: nodes.map(([path, node]) => [path, storedOf(node)]), removed }) });
     },
     stat(path, options) {
       const place = resolveMount(path);

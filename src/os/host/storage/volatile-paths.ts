@@ -12,7 +12,3 @@ export interface TmpfsMounts {
 
 export const isVolatile = (path: string, tmpfs: TmpfsMounts | undefined): boolean =>
   tmpfs?.paths.test(path) || VOLATILE_DIRECTORIES.some((mount) => isWithin(path, mount));
-
-/** Whether the path is volatile, or a directory that may have a volatile one below it. */
-export const leadsToVolatile = (path: string, tmpfs: TmpfsMounts | undefined): boolean =>
-  tmpfs?.parents.test(path) || isVolatile(path, tmpfs);
