@@ -9,16 +9,19 @@ type Entries = Map<string, management.ImageEntry>;
 const entriesOf = (list: readonly management.ImageEntry[] = []): Entries => new Map(list.map((entry) => [entry[0], entry]));
 const keyOf = (set: string, key: string): string => `${set}\0${key}`;
 
-function update(entries: Entries, changes: management.MachineChanges['files']): management.ImageEntry[] {
+function update(entries: Entries, changes: management.MachineChanges['files'], intern: (text: string) => string): management.ImageEntry[] {
   for (const [key, text] of changes) {
+    const before = entries.get(key);
     if (text === undefined) entries.delete(key);
-    else entries.set(key, [key, text]);
+    // Share the key with earlier snapshots, and the whole entry if its text is the same.
+    else if (text !== before?.[1]) entries.set(key, [before?.[0] ?? key, intern(text)]);
   }
   return [...entries.values()];
 }
 
 /**
- * Returns a function that deduplicates equal strings. etcd members have the same log entries, so a snapshot needs only one copy of each.
+ * Returns a function that deduplicates equal strings. etcd members have the same log entries and API servers the same
+ * caches, so a snapshot needs only one copy of each.
  */
 export function createInterner(): (text: string) => string {
   const known = new Map<string, string>();
@@ -43,9 +46,9 @@ export class ImageBuilder {
     if (disk) this.#replaceDisk({ ...disk, batches: disk.batches.map((batch) => ({ ...batch, entries: batch.entries.map(intern) })) });
     for (const write of writes) this.#write(write, intern);
     return {
-      memory: { uptimeMs, entries: update(this.#memory, memory) },
-      files: update(this.#files, files),
-      disk: { batches: [...this.#logs.values()].flat(), records: [...this.#records.values()] },
+      memory: { uptimeMs, entries: update(this.#memory, memory, intern) },
+      files: update(this.#files, files, intern),
+      disk: { batches: ([] as Batch[]).concat(...this.#logs.values()), records: [...this.#records.values()] },
     };
   }
 

@@ -16,3 +16,15 @@ test('an image follows the appends, compactions, puts and removals of its machin
   const last = apply({ type: 'compact', name: 'wal', index: 99 }, { type: 'remove', name: 'set' });
   expect([first, second, last].map(outline)).toEqual([[1, 3, 5, 'a', 'b'], [3, 5, 'b'], [5]]);
 });
+
+test('an entry that is sent again with the same text is shared with the image before', () => {
+  const builder = new ImageBuilder();
+  const apply = (text: string) =>
+    builder.apply({ uptimeMs: 0, memory: [['key', text]], files: [], disk: undefined, writes: [] }, String).memory!.entries[0];
+  const first = apply('1');
+  expect(apply('1')).toBe(first);
+  expect([apply('2'), first]).toEqual([
+    ['key', '2'],
+    ['key', '1'],
+  ]);
+});

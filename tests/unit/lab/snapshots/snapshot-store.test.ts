@@ -8,8 +8,9 @@ const MEBIBYTE = 1024 ** 2;
 const idsOf = async (lab: Lab): Promise<string[]> => (await lab.snapshots.list()).map(({ id }) => id);
 
 describe('the memory bound', () => {
+  let changes = 0;
   const takeWith = (lab: Lab, { memoryChanges }: FakeDataCentre, mebibytes: number, name?: string) => {
-    memoryChanges.set('worker-1', [['large', 'x'.repeat(mebibytes * MEBIBYTE)]]);
+    memoryChanges.set('worker-1', [['large', 'x'.repeat(mebibytes * MEBIBYTE) + ++changes]]);
     return lab.snapshots.take(name);
   };
 
