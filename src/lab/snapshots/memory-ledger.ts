@@ -1,5 +1,5 @@
-/** Estimates the memory that a set of snapshots takes. A string or record that several snapshots share is counted once. */
-import type { ClusterSnapshot } from '../storage/cluster-snapshot.ts';
+/** Estimates the memory that a set of snapshots takes. A string, record or run that several snapshots share is counted once. */
+import type { PackedSnapshot, Runs } from './packed-snapshot.ts';
 
 /** The estimated overhead per reference, and per object or string including its ledger entry. */
 const BYTES = { reference: 8, piece: 80 } as const;
@@ -8,25 +8,32 @@ export class MemoryLedger {
   bytes = 0;
   readonly #uses = new Map<unknown, number>();
 
-  add(snapshot: ClusterSnapshot): void {
+  add(snapshot: PackedSnapshot): void {
     this.#count(snapshot, 1);
   }
 
-  remove(snapshot: ClusterSnapshot): void {
+  remove(snapshot: PackedSnapshot): void {
     this.#count(snapshot, -1);
   }
 
-  #count({ machines }: ClusterSnapshot, step: 1 | -1): void {
-    for (const { disk, files, memory } of Object.values(machines)) {
-      for (const entry of [...files, ...(memory?.entries ?? [])]) this.#use(entry, entry[0].length + entry[1].length, step);
-      for (const record of disk.records) if (this.#use(record, record.key.length, step)) this.#use(record.value, record.value.length, step);
-      for (const batch of disk.batches)
+  #count({ machines }: PackedSnapshot, step: 1 | -1): void {
+    for (const { batches, records, files, memory } of machines.values()) {
+      for (const entries of [files, memory?.entries ?? []])
+        for (const entry of this.#useRuns(entries, step)) this.#use(entry, entry[0].length + entry[1].length, step);
+      for (const record of this.#useRuns(records, step))
+        if (this.#use(record, record.key.length, step)) this.#use(record.value, record.value.length, step);
+      for (const batch of this.#useRuns(batches, step))
         if (this.#use(batch, batch.meta.length, step)) for (const text of batch.entries) this.#use(text, text.length, step);
     }
   }
 
+  /** Adds or removes one reference to each run. Returns the items of those that no other snapshot has. */
+  #useRuns<T>(runs: Runs<T>, step: 1 | -1): T[] {
+    return runs.filter((run) => this.#use(run, 0, step)).flat();
+  }
+
   /**
-   * Adds or removes one reference to `piece`, a string or record. Returns true if it was the first reference added or the last one removed.
+   * Adds or removes one reference to `piece`. Returns true if it was the first reference added or the last one removed.
    */
   #use(piece: unknown, length: number, step: 1 | -1): boolean {
     const before = this.#uses.get(piece) ?? 0;

@@ -9,6 +9,7 @@ import type { LabState } from '../state/lab-state.ts';
 import type { ClusterSnapshot, SnapshotInfo } from '../storage/cluster-snapshot.ts';
 import { decodeSnapshot, encodeSnapshot } from './encoding.ts';
 import { MemoryLedger } from './memory-ledger.ts';
+import { packSnapshot, unpackSnapshot, type PackedSnapshot } from './packed-snapshot.ts';
 
 /** The limits on the size and number of snapshots in the page's memory. */
 export const SNAPSHOT_LIMITS = { mebibytes: 64, count: 100 } as const;
@@ -20,7 +21,7 @@ const diskOf = (id: string): string => `.snapshot-${id}`;
 export class SnapshotStore {
   /** The snapshots' IDs, names and times, oldest first. */
   #infos: readonly SnapshotInfo[];
-  readonly #inMemory = new Map<string, ClusterSnapshot>();
+  readonly #inMemory = new Map<string, PackedSnapshot>();
   readonly #ledger = new MemoryLedger();
   #count = 0;
 
@@ -47,8 +48,9 @@ export class SnapshotStore {
     const info = { id: this.#newId(), name, wallMs: snapshot.state.lastWallMs };
     const isStored = name !== '' && this.options.storage === 'indexeddb';
     if (isStored) await this.#store(info, snapshot);
-    const dropped = this.#makeRoomFor(snapshot);
-    if (dropped) this.#inMemory.set(info.id, snapshot);
+    const packed = packSnapshot(snapshot, [...this.#inMemory.values()].at(-1));
+    const dropped = this.#makeRoomFor(packed);
+    if (dropped) this.#inMemory.set(info.id, packed);
     else if (!isStored) throw new LabError({ what: 'snapshot-too-large', ...SNAPSHOT_LIMITS });
     for (const id of dropped ?? []) this.#inMemory.delete(id);
     this.#infos = [...this.#infos.filter(({ id }) => this.#inMemory.has(id) || this.#isStored(id)), info];
@@ -59,7 +61,7 @@ export class SnapshotStore {
   async read(id: string): Promise<ClusterSnapshot> {
     this.infoOf(id);
     const known = this.#inMemory.get(id);
-    if (known) return known;
+    if (known) return unpackSnapshot(known);
     const { records } = await this.options.dataCentre.readDisk(this.options.cluster, diskOf(id));
     const inOrder = records.toSorted((one, other) => Number(one.key) - Number(other.key));
     try {
@@ -113,7 +115,7 @@ export class SnapshotStore {
   /**
    * Adds the snapshot to the memory estimate, and returns the IDs to evict for it. If it can't fit, returns undefined and changes nothing.
    */
-  #makeRoomFor(snapshot: ClusterSnapshot): string[] | undefined {
+  #makeRoomFor(snapshot: PackedSnapshot): string[] | undefined {
     const candidates = this.#infos.filter(({ id, name }) => this.#inMemory.has(id) && (name === '' || this.#isStored(id)));
     const dropped: string[] = [];
     const fits = (): boolean => this.#ledger.bytes <= SNAPSHOT_BYTES_MAX && this.#inMemory.size - dropped.length < SNAPSHOT_LIMITS.count;
