@@ -61,8 +61,6 @@ interface Compared {
   readonly nodes: ReadonlyMap<string, Node>;
 }
 
-const NO_NODES: Compared['nodes'] = new Map();
-
 type NodeChange = readonly [path: string, before: Node | undefined, node: Node | undefined];
 
 /** Remembers the files of the last snapshot, in a tree of the same shape. Comparing the two keeps nothing new for an unchanged file. */
@@ -102,16 +100,16 @@ export class FileTracker {
         found.push([`${path}/${name}`, entry.copy, copy]);
         entry.copy = copy;
       }
-      const below = node.kind === 'directory' ? node.entries : NO_NODES;
-      if (below.size > 0) entry.entries ??= new Map();
-      if (entry.entries) later.push({ path: `${path}/${name}`, known: entry.entries, nodes: below });
+      const below = node.kind === 'directory' ? node.entries : undefined;
+      if (below?.size) entry.entries ??= new Map();
+      if (entry.entries) later.push({ path: `${path}/${name}`, known: entry.entries, nodes: below ?? new Map() });
     });
     if (known.size === nodes.size) return;
     for (const [name, { copy, entries }] of known) {
       if (nodes.has(name)) continue;
       known.delete(name);
       if (copy) found.push([`${path}/${name}`, copy, undefined]);
-      if (entries) later.push({ path: `${path}/${name}`, known: entries, nodes: NO_NODES });
+      if (entries) later.push({ path: `${path}/${name}`, known: entries, nodes: new Map() });
     }
   }
 }
