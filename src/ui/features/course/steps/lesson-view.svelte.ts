@@ -21,6 +21,8 @@ import {
 } from '#lessons';
 import type { Views } from '../../../state/context.ts';
 import { learnTexts } from '../../../i18n/en/learn.ts';
+import { activeGlossary } from '../../inspect/glossary/glossary.ts';
+import { markTerms } from '../../inspect/glossary/term-marks.ts';
 import { CommandRuns, type StepCommand } from './command-runs.svelte.ts';
 import { StepActions } from './step-actions.ts';
 import { StepMarks } from './step-marks.svelte.ts';
@@ -31,6 +33,14 @@ import { activeLanguage } from '../../../i18n/active-language.svelte.ts';
 
 /** Something that a step asks the learner to do: `guess`, `act`, or the key of a command. */
 type StepTask = string;
+
+type TermMarks = ReturnType<typeof markTerms> | undefined;
+
+function termsOf(lesson: Lesson, at: number): TermMarks {
+  const step = stepAt(lesson, at);
+  const introduction = at === 0 ? lesson.introduction : [];
+  return step && markTerms([introduction, step.text, step.why, ...step.hints.map(({ text }) => text)], activeGlossary());
+}
 
 export class LessonView {
   readonly #views: Views;
@@ -51,6 +61,8 @@ export class LessonView {
   readonly tasksLeft: readonly StepTask[];
   /** The values that the learner has entered for placeholders. */
   readonly filledIn = new SvelteMap<string, string>();
+  /** The glossary terms of the step on screen, which all of its lines share. */
+  readonly #terms: TermMarks;
   #chosen = $state(0);
   hasSkippedYourTurn = $state(false);
   isTimeBarWanted = $state(false);
@@ -70,6 +82,7 @@ export class LessonView {
     this.now = $derived(learning.watch(open.session).state);
     this.at = $derived(this.isPrepared ? Math.min(this.#chosen, this.now.step) : open.session.firstStep);
     this.step = $derived(stepAt(this.lesson, this.at));
+    this.#terms = $derived(termsOf(this.lesson, this.at));
     this.commands = $derived(this.#listCommands());
     this.runs = new CommandRuns(
       views,
@@ -93,6 +106,11 @@ export class LessonView {
       learning.watch(open.session);
       untrack(() => this.#addUndoSteps());
     });
+  }
+
+  /** Returns the glossary terms to underline in a step. */
+  termsAt(at: number): TermMarks {
+    return at === this.at ? this.#terms : termsOf(this.lesson, at);
   }
 
   /**

@@ -1,8 +1,6 @@
 <!-- Renders inline lesson text with the values of step `at`, never as HTML. `isPlain` omits links, for use inside a control. -->
 <script lang="ts">
   import { stepAt, type Inline } from '#lessons';
-  import { activeGlossary } from '../../inspect/glossary/glossary.ts';
-  import { markTerms } from '../../inspect/glossary/term-marks.ts';
   import Term from '../../inspect/glossary/term.svelte';
   import { isLocalUrl } from './course-links.ts';
   import InlineRun from './inline-run.svelte';
@@ -18,11 +16,7 @@
   const view = paper ?? open!;
   const step = $derived(open && !isPlain ? stepAt(open.lesson, at) : undefined);
   const isPredicting = $derived(step?.guess !== undefined && at >= (open?.now.step ?? 0) && open?.now.answer === undefined);
-  const marks = $derived.by(() => {
-    if (!open || !step) return undefined;
-    const introduction = at === 0 ? open.lesson.introduction : [];
-    return markTerms([introduction, step.text, step.why, ...step.hints.map(({ text }) => text)], activeGlossary());
-  });
+  const marks = $derived(step && open?.termsAt(at));
   const plain = (all: readonly Inline[]): string =>
     all.map((part) => ('text' in part ? view.text(part.text, at) : plain(part.parts))).join('');
 </script>
