@@ -6,11 +6,13 @@ import { happenings, type Fact } from '../../model/happenings.ts';
 import { withRunningRole } from '../../model/machine-roles.ts';
 import { KeyedBuffer } from '../updates/keyed-buffer.ts';
 
-/** Serializes a machine without its etcd member's indexes and facts, which change with every write. */
+/** Serializes a machine without its etcd member's indexes and revision, which change with every write. */
 const outlineOf = (machine: MachineInfo): string =>
   JSON.stringify({
     ...machine,
-    components: machine.components.map((each) => (each.raft ? { ...each, raft: [each.raft.role, each.raft.term], facts: 0 } : each)),
+    components: machine.components.map((each) =>
+      each.raft ? { ...each, raft: [each.raft.role, each.raft.term], facts: { ...each.facts, raft: 0, revision: 0 } } : each,
+    ),
   });
 
 export class MachineList {
@@ -71,8 +73,14 @@ export class MachineList {
           return (latest().raft ?? raft).applied;
         },
       },
-      get facts() {
-        return latest().facts ?? {};
+      facts: {
+        ...component.facts,
+        get raft() {
+          return latest().facts?.raft;
+        },
+        get revision() {
+          return latest().facts?.revision;
+        },
       },
     };
   }
