@@ -81,10 +81,18 @@ export const changedParts = (before: MachineInfo | undefined, { name, state, com
   ...components.filter((each) => componentOf(before, each.name)?.state !== each.state).map((each) => `${name}/${each.name}`),
 ];
 
+interface EtcdLeader {
+  readonly machine: string;
+  readonly term: number;
+}
+
 /** Returns the serving etcd leader with the highest term. */
-export function etcdLeader(machines: Iterable<MachineInfo>): { readonly machine: string; readonly term: number } | undefined {
-  let leader: { machine: string; term: number } | undefined;
-  for (const machine of etcdMembers(machines).machines) {
+export const etcdLeader = (machines: Iterable<MachineInfo>): EtcdLeader | undefined => leaderAmong(etcdMembers(machines).machines);
+
+/** Like `etcdLeader`, for a caller that already knows which machines are members. */
+export function leaderAmong(members: readonly MachineInfo[]): EtcdLeader | undefined {
+  let leader: EtcdLeader | undefined;
+  for (const machine of members) {
     const etcd = componentOf(machine, 'etcd');
     if (!isUp(machine) || etcd?.raft?.role !== 'leader' || stateStyle(etcd.state).tone !== 'serving') continue;
     if (!leader || etcd.raft.term > leader.term) leader = { machine: machine.name, term: etcd.raft.term };

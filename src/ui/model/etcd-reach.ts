@@ -1,6 +1,6 @@
 /** Works out which etcd members are serving, and whether enough of them can reach each other for a quorum. */
 import type { ComponentInfo, LabFault, MachineInfo } from '#lab';
-import { componentOf, etcdLeader, isUp } from './cluster-summary.ts';
+import { componentOf, etcdLeader, isUp, leaderAmong } from './cluster-summary.ts';
 import { linkBetween } from './fault-groups.ts';
 import { stateTexts } from '../i18n/en/states.ts';
 import { etcdMembers } from './etcd-members.ts';
@@ -84,7 +84,7 @@ export function memberProgress(machine: string, machines: ReadonlyMap<string, Ma
   const applied = members.flatMap((each) => (isServing(each, 'etcd') ? (componentOf(each, 'etcd')?.raft?.applied ?? []) : []));
   applied.sort((a, b) => b - a);
   const newest = applied[Math.min(quorumFacts(voterCount).quorum, applied.length) - 1] ?? raft.applied;
-  const stored = etcdLeader(machines.values())?.machine === machine ? newest : Math.min(newest, raft.applied);
+  const stored = leaderAmong(known)?.machine === machine ? newest : Math.min(newest, raft.applied);
   const behind = newest - stored;
   return {
     role: raft.role,
