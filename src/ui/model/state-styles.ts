@@ -39,7 +39,7 @@ const STYLES: Readonly<Record<keyof ReturnType<typeof stateTexts>['words'], Omit
 const isKnown = (state: string): state is keyof typeof STYLES => Object.hasOwn(STYLES, state);
 
 /** Returns the top-level state, such as `frozen` for `frozen.running`. */
-export const outerState = (state: string): string => state.split('.')[0] ?? state;
+export const outerState = (state: string): string => (state.includes('.') ? state.slice(0, state.indexOf('.')) : state);
 
 /** Returns a state's label, icon and tone. A nested state gets its parent's style, and an unknown state is labeled with its own name. */
 export function stateStyle(state: string): StateStyle {
