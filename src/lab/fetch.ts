@@ -67,6 +67,7 @@ async function send(
   const machine = current();
   return new Promise((resolve, reject) => {
     let controller: ReadableStreamDefaultController<Uint8Array> | undefined;
+    const encoder = new TextEncoder();
     let wantsMore: (() => void) | undefined;
     // Ignore a failure to cancel. It means that the workstation is off, so the request has already ended.
     const cancel = (): void => void machine.cancelFetch(id).catch(() => undefined);
@@ -105,7 +106,7 @@ async function send(
             }),
           ),
         async (chunk) => {
-          controller?.enqueue(typeof chunk === 'string' ? new TextEncoder().encode(chunk) : chunk);
+          controller?.enqueue(typeof chunk === 'string' ? encoder.encode(chunk) : chunk);
           if ((controller?.desiredSize ?? 1) <= 0) await new Promise<void>((more) => (wantsMore = more));
         },
       )
