@@ -3,15 +3,15 @@ import { errorMessage } from '#stdlib';
 import { download } from '#loader';
 import { createMachine, type Machine } from '../machine/machine.ts';
 import type { MachineOptions } from '../machine/machine-parts.ts';
-import type { LinkFrame, Packet } from '../network/packets.ts';
 import type { Address } from '../network/network.ts';
 import type { BrowserDiskFault } from './disk-fault.ts';
 import { DiskError } from '../storage/disk.ts';
 import { openIndexedDbDisk, STORAGE_FULL, type BrowserDisk } from './indexeddb-disk.ts';
+import { createLinks, takeFrames, type LinkMessage } from './links.ts';
 import { connectMemoryDisk } from './memory-disks.ts';
 import { findStart, type StartRequest } from '../snapshot/memory-journal.ts';
 import { createTimeDriver } from './time-driver.ts';
-import { createTurns, type BrowserTurns } from './turns.ts';
+import { createTurns } from './turns.ts';
 
 export interface BrowserMachineOptions extends MachineOptions, Pick<StartRequest, 'memory'> {
   readonly cluster: string;
@@ -43,48 +43,6 @@ export interface BrowserMachine {
   setDiskFault(fault: BrowserDiskFault, latencyMs: number): void;
   /** Ends the machine and closes everything that it holds, so that the worker can run another one. */
   shutDown(): void;
-}
-
-/**
- * A batch of packets from one machine to another. It's a tuple because `postMessage` would copy an object's property names every time.
- * An incarnation identifies one boot of a machine.
- */
-type LinkMessage = readonly [sentLabMs: number, fromIncarnation: number, toIncarnation: number, packets: Packet[]];
-
-/**
- * Manages the ports to other machines. `postMessage` is expensive, so the packets for one peer are collected until the current task ends,
- * and go in a single message. `onSent` is called after each message.
- */
-function createLinks(turns: BrowserTurns, labMs: () => number, onSent: () => void) {
-  const links = new Map<Address, { readonly port: MessagePort; waiting: Packet[] }>();
-  return {
-    closeAll(): void {
-      for (const { port } of links.values()) port.close();
-    },
-    send(address: Address, frame: LinkFrame): boolean {
-      const link = links.get(address);
-      if (!link) return false;
-      link.waiting.push(frame.packet);
-      // Flush after the current run of work, even if the machine's clock is paused.
-      if (link.waiting.length === 1)
-        turns.atEndOfWork(() => {
-          const packets = link.waiting;
-          link.waiting = [];
-          const { fromIncarnation, toIncarnation } = frame;
-          link.port.postMessage([labMs(), fromIncarnation, toIncarnation, packets] satisfies LinkMessage);
-          onSent();
-        });
-      return true;
-    },
-    open(address: Address, port: MessagePort): void {
-      links.get(address)?.port.close();
-      links.set(address, { port, waiting: [] });
-    },
-    close(address: Address): void {
-      links.get(address)?.port.close();
-      links.delete(address);
-    },
-  };
 }
 
 function openMemoryDisk({ requestMemoryDisk }: BrowserMachineOptions): BrowserDisk {
@@ -119,7 +77,7 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
   // The time keeper (the shared clock) learns from idle reports how many frames were sent. Check for idleness after every send, because
   // work started by the page or by an asset load bypasses the run queue, and wouldn't cause a report.
   const links = createLinks(
-    turns,
+    turns.atEndOfWork,
     () => driver.labMs(),
     () => machine.queue.checkIdle(),
   );
@@ -159,12 +117,11 @@ export async function createBrowserMachine(options: BrowserMachineOptions): Prom
     storage,
     connect(address, incarnation, port) {
       links.open(address, port);
-      turns.listen<LinkMessage>(port, ([sentLabMs, fromIncarnation, toIncarnation, packets]) => {
+      turns.listen<LinkMessage>(port, (message) => {
         machine.queue.inTurn(() => {
           driver.onWork();
-          driver.onFrames(sentLabMs);
-          // Empty the array, because the event would keep the packets alive until the next full garbage collection.
-          for (const packet of packets.splice(0)) machine.card.arrive(address, { fromIncarnation, toIncarnation, packet });
+          driver.onFrames(message[0]);
+          takeFrames(message, (frame) => machine.card.arrive(address, frame));
         });
       });
       machine.card.link(address, incarnation);
