@@ -14,7 +14,10 @@ export interface BrowserTurns {
   readonly turn: Turn;
   /** Runs a callback after all microtasks, within the current message event if possible. */
   readonly settled: Turn;
-  /** Like `settled`, but falls back to a microtask instead of posting a message. */
+  /**
+   * Like `settled`, but falls back to a microtask instead of posting a message. The callback is expected to queue no microtasks, so unless
+   * more callbacks are waiting, it ends the message's handling. That saves calling another listener.
+   */
   readonly atEndOfWork: Turn;
   /** Whether a message is being handled. */
   isInMessage(): boolean;
@@ -28,6 +31,8 @@ export function createTurns(): BrowserTurns {
   const listenerQueue: (() => void)[] = [];
   const forcedGc = new ForcedGc();
   let listenersLeft = 0;
+  /** The latest callback of `atEndOfWork`. */
+  let ending: (() => void) | undefined;
   const turn: Turn = (callback) => {
     macrotaskQueue.push(callback);
     port2.postMessage(undefined);
@@ -35,8 +40,10 @@ export function createTurns(): BrowserTurns {
   const runNextCallback = (event: Event): void => {
     const next = listenerQueue.shift();
     listenersLeft = next ? listenersLeft - 1 : 0;
-    if (next) next();
-    else event.stopImmediatePropagation();
+    next?.();
+    if (next && (next !== ending || listenerQueue.length > 0)) return;
+    listenersLeft = 0;
+    event.stopImmediatePropagation();
   };
   const listen: BrowserTurns['listen'] = (port, take) => {
     port.onmessage = ({ data }) => {
@@ -51,7 +58,11 @@ export function createTurns(): BrowserTurns {
     turn,
     listen,
     settled: (callback) => (listenerQueue.length < listenersLeft ? void listenerQueue.push(callback) : turn(callback)),
-    atEndOfWork: (callback) => (listenerQueue.length < listenersLeft ? void listenerQueue.push(callback) : queueMicrotask(callback)),
+    atEndOfWork(callback) {
+      ending = callback;
+      if (listenerQueue.length < listenersLeft) listenerQueue.push(callback);
+      else queueMicrotask(callback);
+    },
     close: () => port1.close(),
     isInMessage: () => listenersLeft > 0,
   };

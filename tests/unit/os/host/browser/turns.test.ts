@@ -25,3 +25,23 @@ it('does not wait for a message at the end of work that none began', async () =>
   await Promise.resolve();
   expect(called).toHaveBeenCalledOnce();
 });
+
+it('ends the handling of a message with the work, unless another callback is waiting', async () => {
+  const turns = createTurns();
+  const { port1, port2 } = new MessageChannel();
+  const seen: string[] = [];
+  await new Promise<void>((resolve) => {
+    turns.listen(port1, () =>
+      turns.atEndOfWork(() =>
+        turns.settled(() => {
+          seen.push(`settled in the message: ${turns.isInMessage()}`);
+          turns.atEndOfWork(resolve);
+        }),
+      ),
+    );
+    port2.postMessage(undefined);
+  });
+  seen.push(`afterwards: ${turns.isInMessage()}`);
+  port1.close();
+  expect(seen).toEqual(['settled in the message: true', 'afterwards: false']);
+});
