@@ -2,7 +2,8 @@
 import type { WorkerEntry } from '#host/browser';
 import type { StartWorker } from './start-worker.ts';
 
-const ENTRIES: readonly WorkerEntry[] = ['control-plane-host', 'worker-host', 'workstation', 'clock', 'memory-disks'];
+/** The machines may load in this order (staggered-starts.ts), so those with the most code of their own come first. */
+const ENTRIES: readonly WorkerEntry[] = ['control-plane-host', 'workstation', 'worker-host', 'clock', 'memory-disks'];
 
 /** Wraps `start` so that it hands out a worker that was started early, if there is one, before it creates a new one. */
 export function withEarlyWorkers(start: StartWorker): {

@@ -6,6 +6,7 @@ import type { WorkerEntry } from '#host/browser';
 import { missingFile, scriptBlob, succeedsWithin, supervise } from '#loader';
 import { errorMessage, ignoreFailure } from '#stdlib';
 import { createCodeCache } from './code-cache.ts';
+import { staggeredStarts } from './staggered-starts.ts';
 import type { StartWorker } from './start-worker.ts';
 
 /** The timeout of each attempt to start a worker, counted from when its files have been downloaded. */
@@ -114,6 +115,8 @@ export function siteWorkers(idle: Promise<void>): StartWorker {
   };
   const isSandboxed = window.origin === 'null';
   const { copyOf, answer } = createCodeCache(idle);
+  const cachesCompiledCode = !isSandboxed && navigator.userAgent.includes('Chrome/');
+  const inTurn = staggeredStarts<SiteWorker>();
 
   /** Starts a worker from a blob. Such a worker can't be a module, so a classic script imports the entry dynamically. */
   async function fromBlob(url: string, name: string): Promise<Worker> {
@@ -124,7 +127,10 @@ export function siteWorkers(idle: Promise<void>): StartWorker {
   return (entry, name) => {
     const url = entries[entry].href;
     const start = () => (isSandboxed ? fromBlob(url, name) : new Worker(url, { type: 'module', name }));
-    const worker = new SiteWorker(url, start, copyOf) as Worker;
+    const sharesCode = cachesCompiledCode && entry !== 'clock' && entry !== 'memory-disks';
+    const worker = (
+      sharesCode ? inTurn((mayLoad) => new SiteWorker(url, () => mayLoad.then(start), copyOf)) : new SiteWorker(url, start, copyOf)
+    ) as Worker;
     worker.addEventListener('message', answer);
     return worker;
   };
