@@ -21,6 +21,14 @@ function fileOf(folder, name, code) {
   return { name, code, fileName: `${folder}/${name}-${createHash('sha256').update(code).digest('base64url').slice(0, 8)}.js` };
 }
 
+/**
+ * Every machine runs about half of the foundation's functions as it starts. This hint makes Chromium compile them all with the file, so its
+ * code cache holds them for the next worker (src/lab/browser/staggered-starts.ts). Too little of the other chunks runs to repay that.
+ */
+const compileHint = (name) => (name === 'foundation' ? '//# allFunctionsCalledOnLoad\n' : '');
+
+const sharedFile = ({ name, fileName, code }) => ({ name, fileName, code: compileHint(name) + withLazyImports(code) });
+
 function wholeEntry(entry, chunks) {
   const late = [...new Set(graphOf(entry, chunks, true).flatMap(({ dynamicImports }) => dynamicImports))].map((path) =>
     posix.basename(path),
@@ -42,7 +50,7 @@ export async function withEntries(chunks) {
   const entries = chunks.filter(({ isEntry }) => isEntry);
   const isAlone = ({ isEntry, imports }) => isEntry && imports.length === 0;
   return {
-    shared: chunks.filter((chunk) => !isAlone(chunk)).map(({ name, fileName, code }) => ({ name, fileName, code: withLazyImports(code) })),
+    shared: chunks.filter((chunk) => !isAlone(chunk)).map(sharedFile),
     whole: entries.map((entry) => (isAlone(entry) ? fileOf('workers', entry.name, entry.code) : wholeEntry(entry, chunks))),
     lean: entries.filter((entry) => !isAlone(entry)).map((entry) => leanEntry(entry, chunks, loader)),
   };
