@@ -29,6 +29,9 @@ export const ELEMENT_SCRIPT = 'tabernetes-lab.js';
 export const LIVE_SCRIPT = 'live.js';
 export const SERVICE_WORKER = 'service-worker.js';
 
+/** A second copy of the small files, which only the service worker fetches (workers/offline/small-files.ts). */
+export const SMALL_FILES = 'small-files.bin';
+
 /** Only a teacher who makes a SCORM package in the page fetches this file, so the lab doesn't keep it for offline use. */
 export const SCORM_KIT = 'scorm-kit.json';
 

@@ -1,6 +1,6 @@
 // @ts-check
 /** Turns the files of a built site into SCORM packages, and into the kit from which the page makes them. */
-import { mayBeMissing, PAGE_COPY, SCORM_KIT, SERVICE_WORKER } from '../site-files.mjs';
+import { mayBeMissing, PAGE_COPY, SCORM_KIT, SERVICE_WORKER, SMALL_FILES } from '../site-files.mjs';
 import { withoutOfflineCopy } from '../site-variants.mjs';
 import { launchPage, manifest, versions } from './documents.mjs';
 
@@ -14,7 +14,10 @@ import { launchPage, manifest, versions } from './documents.mjs';
  * @param {string} [script] The launch script. A finished site has it in its kit.
  * @returns {SiteFiles}
  */
-function packageFiles({ [SERVICE_WORKER]: _worker, 'manifest.webmanifest': _manifest, [SCORM_KIT]: kit, ...site }, script) {
+function packageFiles(
+  { [SERVICE_WORKER]: _worker, [SMALL_FILES]: _archive, 'manifest.webmanifest': _manifest, [SCORM_KIT]: kit, ...site },
+  script,
+) {
   const page = withoutOfflineCopy(String(site['index.html']));
   return {
     ...site,

@@ -89,6 +89,8 @@ export interface MountedPage {
   picture(): string | undefined;
   /** Connects the page to this lab, and applies the URL's `speed`, `paused` and `run`. Saving the offline copy starts after `idle`. */
   attach(lab: Lab, idle?: Promise<void>, joined?: JoinedCluster): void;
+  /** Resolves if the page can't count on an offline copy, because the site has none or saving it fails. */
+  readonly lacksOfflineCopy: Promise<void>;
   /** Lists the stored clusters in Settings. */
   list(stored: LoadStoredClusters): void;
   /** Connects the page to the lab's course, so that it shows the lessons and tasks that open. */
@@ -159,8 +161,10 @@ export function mountPage(
   const pictures = new Pictures(views);
   const component = mount(Page, { target, props: { views } });
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
+  let onNoCopy = (): void => undefined;
   return {
     started,
+    lacksOfflineCopy: new Promise((resolve) => (onNoCopy = resolve)),
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
     isBusy: () => lab.pace.isBusy,
@@ -188,7 +192,8 @@ export function mountPage(
       // If Back leads to a lesson or task before the course has loaded, reload the page to open it.
       if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && reloadIfPossible()));
       // Only the hosted build has a service worker, and only that build links to a web app manifest.
-      if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle));
+      if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle, onNoCopy));
+      else onNoCopy();
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
       void applyWhenReady(attached, views, linesToRun(views, isFresh, joined));
     },

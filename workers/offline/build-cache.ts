@@ -1,5 +1,6 @@
 /** Stores builds for offline use, one cache per build. Caches are shared by the whole origin, so their names include the lab's folder. */
-import { download } from '#loader';
+import { download, LEARNER_LOCK } from '#loader';
+import { readSmallFiles, SMALL_FILES, type SmallFiles } from './small-files.ts';
 
 declare const self: ServiceWorkerGlobalScope;
 /**
@@ -20,6 +21,15 @@ const cacheName = BUILDS + version;
 const PAGE = 'index.html';
 /** The most parallel downloads, which leaves some connections free for the running lab. */
 const FETCHES_AT_ONCE = 4;
+/** How long after its start a copy still pauses for the learner. Browsers end a service worker's event after five minutes. */
+const YIELDS_FOR_MS = 60_000;
+/** Progress is reported in steps, because each report makes the page lay out and paint. */
+const PERCENT_STEP = 10;
+
+/** The small files of all stored builds, read on first use. */
+let storedSmallFiles: Promise<SmallFiles> | undefined;
+/** The copy in progress, which all pages share. */
+let copying: Promise<void> | undefined;
 
 /** Returns the path below the lab's folder, without the query. It's empty for any other URL. */
 export function pathOf(url: string): string {
@@ -40,9 +50,27 @@ export const isOfBuild = (path: string): boolean => files.includes(path);
 /** Whether the file name has a content hash, in which case a copy from any build is valid. */
 export const isHashed = (path: string): boolean => /^(page|workers|assets)\/.*-[\w-]{8}\.\w+$/.test(path);
 
+const storedBuilds = async (): Promise<string[]> => (await caches.keys()).filter((name) => name.startsWith(BUILDS));
+
+const storedFile = (path: string, build?: string): Promise<Response | undefined> =>
+  caches.match(scope + path, { ignoreVary: true, ...(build && { cacheName: build }) });
+
+async function readStoredSmallFiles(): Promise<SmallFiles> {
+  const archives = await Promise.all((await storedBuilds()).map((build) => storedFile(SMALL_FILES, build)));
+  // Skip an archive that can't be read, so that it doesn't hide the other files.
+  const read = await Promise.allSettled(archives.flatMap((archive) => (archive ? readSmallFiles(archive) : [])));
+  return new Map(read.flatMap((each) => (each.status === 'fulfilled' ? [...each.value] : [])));
+}
+
 /** Returns the cached copy of a file, if there is one. */
-export const cachedFile = (path: string): Promise<Response | undefined> =>
-  caches.match(scope + path, { ignoreVary: true, ...(!isHashed(path) && { cacheName }) });
+export async function cachedFile(path: string): Promise<Response | undefined> {
+  if (!isHashed(path)) return storedFile(path, cacheName);
+  storedSmallFiles ??= readStoredSmallFiles().catch((error: unknown) => {
+    storedSmallFiles = undefined;
+    throw error;
+  });
+  return (await storedSmallFiles).get(path)?.() ?? storedFile(path);
+}
 
 async function downloadFile(path: string): Promise<Response> {
   const response = await download(scope + path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' });
@@ -61,21 +89,44 @@ async function downloadPage(): Promise<Response> {
   throw new Error(`${PAGE} is of another build`);
 }
 
-/**
- * Caches this build's missing files. index.html is stored last, so its presence marks a complete copy. Rejects if the server's index.html
- * is from another build, as on a half-uploaded site.
- */
-export async function cacheBuild(): Promise<void> {
+/** Stores the archive of small files if this is the first copy, and returns the stored ones. An update downloads only those that changed. */
+async function cacheSmallFiles(cache: Cache, isUpdate: boolean): Promise<SmallFiles> {
+  const stored = await cachedFile(SMALL_FILES);
+  if (stored) return readSmallFiles(stored);
+  if (isUpdate) return new Map();
+  const archive = await downloadFile(SMALL_FILES);
+  const smallFiles = await readSmallFiles(archive.clone());
+  await cache.put(scope + SMALL_FILES, archive);
+  storedSmallFiles = Promise.resolve(smallFiles);
+  return smallFiles;
+}
+
+/** Waits until the learner pauses, or until `patience` ends. Where Web Locks are denied, it doesn't wait. */
+const yieldToLearner = (patience: AbortSignal): Promise<unknown> =>
+  Promise.allSettled([navigator.locks?.request(LEARNER_LOCK, { signal: patience }, () => undefined)]);
+
+async function copyBuild(): Promise<void> {
   if (await cachedFile(PAGE)) return;
+  const patience = AbortSignal.timeout(YIELDS_FOR_MS);
+  await yieldToLearner(patience);
   const page = await downloadPage();
   const cache = await caches.open(cacheName);
-  const waiting = files.filter((path) => path !== PAGE);
+  const isUpdate = (await storedBuilds()).length > 1;
+  const smallFiles = await cacheSmallFiles(cache, isUpdate);
+  const stored = new Set((await cache.keys()).map(({ url }) => pathOf(url)));
+  const needed = files.filter((path) => path !== PAGE && path !== SMALL_FILES && !smallFiles.has(path));
+  const waiting = needed.filter((path) => !stored.has(path));
   const labs = await openLabs();
-  let saved = 0;
+  let saved = needed.length - waiting.length;
+  let reported = 0;
   const work = async (): Promise<void> => {
     for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
-      await cache.put(scope + path, (await cachedFile(path)) ?? (await downloadFile(path)));
-      const percent = Math.floor((100 * ++saved) / files.length);
+      await yieldToLearner(patience);
+      const older = isUpdate ? await cachedFile(path) : undefined;
+      await cache.put(scope + path, older ?? (await downloadFile(path)));
+      const percent = Math.floor((100 * ++saved) / (needed.length + 1));
+      if (percent < reported + PERCENT_STEP) continue;
+      reported = percent;
       for (const lab of labs) lab.postMessage({ tabernetesSaved: percent });
     }
   };
@@ -83,9 +134,15 @@ export async function cacheBuild(): Promise<void> {
   await cache.put(scope + PAGE, page);
 }
 
+/**
+ * Caches this build's missing files. index.html is stored last, so its presence marks a complete copy. Rejects if the server's index.html
+ * is from another build, as on a half-uploaded site.
+ */
+export const cacheBuild = (): Promise<void> => (copying ??= copyBuild().finally(() => (copying = undefined)));
+
 /** Deletes other builds' caches, except the `spared` newest ones. */
 export async function dropOtherBuilds(spared: number): Promise<void> {
-  const others = (await caches.keys()).filter((name) => name.startsWith(BUILDS) && name !== cacheName).reverse();
+  const others = (await storedBuilds()).filter((name) => name !== cacheName).reverse();
   if (self.registration.installing ?? self.registration.waiting) return;
   await Promise.all(others.slice(spared).map((name) => caches.delete(name)));
 }

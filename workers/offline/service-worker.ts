@@ -49,7 +49,7 @@ function respondWithTeacherFile(event: FetchEvent): Promise<Response> {
  * worker took over. Returns whether that page runs this build.
  */
 async function handlePageStart({ script, fetched }: { readonly script: string; readonly fetched: readonly string[] }): Promise<boolean> {
-  // Cache the build again if needed, because other pages on the same origin may have cleared the caches.
+  // The copy is missing on a first visit, and after other pages on the same origin have cleared the caches.
   await cacheBuild();
   await Promise.all(fetched.filter(isTeacherFile).map(cacheTeacherFile));
   const isSameBuild = isOfBuild(pathOf(script));
@@ -58,7 +58,16 @@ async function handlePageStart({ script, fetched }: { readonly script: string; r
   return isSameBuild;
 }
 
-self.addEventListener('install', (event) => event.waitUntil(cacheBuild().then(() => self.skipWaiting())));
+/**
+ * An update replaces the previous service worker only when its copy is complete. The first one starts at once and copies when a page asks,
+ * because Chromium compiles every script that is stored during the installation, in a form that modules can't use.
+ */
+async function install(): Promise<void> {
+  if (self.registration.active) await cacheBuild();
+  await self.skipWaiting();
+}
+
+self.addEventListener('install', (event) => event.waitUntil(install()));
 self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim()));
 self.addEventListener('message', (event) => {
   const answer = (message: object): void => event.ports[0]?.postMessage(message);

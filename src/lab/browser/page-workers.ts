@@ -18,11 +18,11 @@ function packedWorkers(json: string): StartWorker {
   return (entry, name) => new Worker(scripts.get(entry)!, { name });
 }
 
-function workerSource(idle: Promise<void>): StartWorker {
+function workerSource(idle: Promise<void>, needsCopies: Promise<void>): StartWorker {
   const packed = document.getElementById('packed-workers')?.textContent;
   if (packed) return packedWorkers(packed);
   if (import.meta.hot) return startWorker;
-  return siteWorkers(idle);
+  return siteWorkers(idle, needsCopies);
 }
 
 /** The Web Workers that all labs on a page share. No worker code is downloaded until `pool` or `startEarly` is called. */
@@ -36,12 +36,16 @@ export interface PageWorkers {
   /** Resolves when `onIdle` is called. Downloads that the first cluster doesn't need wait for it. */
   readonly idle: Promise<void>;
   readonly onIdle: () => void;
+  /** Downloads all code that machines load lazily, and keeps it in memory. Call it if the page has no offline copy. */
+  readonly keepCode: () => void;
 }
 
 export function pageWorkers(): PageWorkers {
   let onIdle = (): void => undefined;
   const idle = new Promise<void>((resolve) => (onIdle = resolve));
-  const site = withEarlyWorkers(workerSource(idle));
+  let keepCode = (): void => undefined;
+  const needsCopies = new Promise<void>((resolve) => (keepCode = resolve));
+  const site = withEarlyWorkers(workerSource(idle, needsCopies));
   let chosen: Promise<WorkerPool> | undefined;
   const pool = (): Promise<WorkerPool> =>
     (chosen ??= import('#host/browser').then(
@@ -54,6 +58,7 @@ export function pageWorkers(): PageWorkers {
   return {
     idle,
     onIdle,
+    keepCode,
     pool,
     startEarly: async (hasLoadBalancer) => site.startEarly(hasLoadBalancer),
     endUnused: site.endUnused,

@@ -102,8 +102,8 @@ class SiteWorker extends EventTarget {
   }
 }
 
-/** Returns the function that starts workers from the site. The code that machines load lazily is prefetched once `idle` resolves. */
-export function siteWorkers(idle: Promise<void>): StartWorker {
+/** Returns the function that starts workers from the site. The promises start the prefetches of code-cache.ts. */
+export function siteWorkers(idle: Promise<void>, needsCopies: Promise<void>): StartWorker {
   const entries: Record<WorkerEntry, URL> = {
     'control-plane-host': new URL('../../../workers/control-plane-host.ts', import.meta.url),
     'worker-host': new URL('../../../workers/worker-host.ts', import.meta.url),
@@ -113,7 +113,7 @@ export function siteWorkers(idle: Promise<void>): StartWorker {
     clock: new URL('../../../workers/clock.ts', import.meta.url),
   };
   const isSandboxed = window.origin === 'null';
-  const { copyOf, answer } = createCodeCache(idle);
+  const { copyOf, answer } = createCodeCache(idle, needsCopies);
 
   /** Starts a worker from a blob. Such a worker can't be a module, so a classic script imports the entry dynamically. */
   async function fromBlob(url: string, name: string): Promise<Worker> {

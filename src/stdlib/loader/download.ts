@@ -4,6 +4,9 @@
 const IDLE_TIMEOUTS_MS = [5_000, 10_000, 20_000] as const;
 const RETRY_AFTER_MS = 300;
 
+/** The Web Lock that a page holds while its learner is working. The downloads for the offline copy wait for it. */
+export const LEARNER_LOCK = 'tabernetes learner is working';
+
 /**
  * The functions that restart each download's idle timeout. Data for any download restarts them all, because a request may be waiting for a
  * connection that another one is using.

@@ -36,7 +36,7 @@ async function untilIdle(page: MountedPage): Promise<void> {
   }
 }
 
-const { pool: workers, startEarly, endUnused, idle, onIdle } = pageWorkers();
+const { pool: workers, startEarly, endUnused, idle, onIdle, keepCode } = pageWorkers();
 
 /**
  * Starts loading the lab's code and workers. Failures are ignored, because whatever needs a file requests it again and reports the error.
@@ -126,6 +126,7 @@ export async function openLab(
   window.lab = lab;
   page.list(() => import('#host/browser').then(({ storedClusters }) => storedClusters));
   page.attach(lab, idle);
+  void Promise.all([idle, page.lacksOfflineCopy]).then(keepCode);
   const awaitIdle = (): void =>
     void ignoreFailure(lab.ready, 'the page reports a failed boot')
       .then(() => untilIdle(page))

@@ -6,10 +6,13 @@ import { succeedsWithin } from '#loader';
 import type { Views } from '../../state/context.ts';
 import { offlineTexts } from '../../i18n/en/offline.ts';
 import { reasonOf } from '../../i18n/reason-of.ts';
+import { lockWhileWorking } from './learner-lock.ts';
 
 /** The retry delay doubles from `first` up to `last`. Timed retries are needed because no `online` event fires when a server comes back. */
 const RETRY_AFTER_MS = { first: 5_000, last: 120_000 } as const;
 const REGISTRATION_LIMIT_MS = 60_000;
+/** How long the service worker may take to start serving this page before the page stops counting on it. */
+const SERVES_WITHIN_MS = 5_000;
 
 async function withinLimit<T>(registering: Promise<T>): Promise<T> {
   await succeedsWithin(registering, REGISTRATION_LIMIT_MS);
@@ -74,10 +77,10 @@ function collectFiles({ lesson, task, assignment }: Views['parameters'], signal:
 }
 
 /**
- * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the user or the network comes back. Returns a
- * function that stops it.
+ * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the user or the network comes back. It calls
+ * `onMissing` if the page can't count on the copy. Returns a function that stops it.
  */
-export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>): () => void {
+export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>, onMissing: () => void): () => void {
   const ended = new AbortController();
   const { signal } = ended;
   const files = collectFiles(parameters, signal);
@@ -91,6 +94,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
   }
 
   function fail(error: unknown): void {
+    onMissing();
     // Service workers are blocked in a sandboxed frame or where unsupported. A SecurityError is retried, as an error page causes one too.
     if (window.origin === 'null' || (error instanceof DOMException && error.name === 'NotSupportedError'))
       return storage.reportOfflineCopy({ phase: 'denied' });
@@ -102,12 +106,16 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
   }
 
   async function check(): Promise<void> {
-    if (signal.aborted) return;
+    if (signal.aborted) return onMissing();
     if (storage.offlineCopy?.phase !== 'saved') storage.reportOfflineCopy({ phase: 'saving', percent });
     try {
-      const { worker, isNewest } = await newestWorker();
+      const installing = newestWorker();
+      // A forced reload bypasses the service worker, so the page then has no controller.
+      void succeedsWithin(installing, SERVES_WITHIN_MS).then((isActive) => (isActive && navigator.serviceWorker.controller) || onMissing());
+      const { worker, isNewest } = await installing;
       const isSameBuild = await requestOfflineCopy(worker, [...files]);
       storage.reportOfflineCopy({ phase: 'saved' });
+      if (!isSameBuild) onMissing();
       if (isSameBuild || !isNewest || isAnnounced) return;
       isAnnounced = true;
       lab.notify(() => offlineTexts().update);
@@ -125,6 +133,7 @@ export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<v
     return check();
   }
 
+  lockWhileWorking(() => lab.pace.isBusy, signal);
   idle.then(start).catch(fail);
   return () => ended.abort();
 }

@@ -2,6 +2,7 @@
 import { expect, onTestFinished } from 'vitest';
 import { serveFolder } from '../../../../scripts/static-server.mjs';
 import { collectErrors, createProfile } from '../../chromium.ts';
+import { hasOfflineCopy } from '../../offline-copy.ts';
 
 export async function playExampleCourse(folder: string): Promise<void> {
   const server = await serveFolder({ folder, basePath: '/lunchbox/' });
@@ -39,6 +40,7 @@ export async function playExampleCourse(folder: string): Promise<void> {
   // The lab has one service worker, and the example's pages have another.
   const workers = () => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).map(({ active }) => active?.state));
   await expect.poll(workers).toEqual(['activated', 'activated']);
+  await expect.poll(() => page.evaluate(hasOfflineCopy)).toBe(true);
   await server.close();
   await page.reload();
   await page.getByRole('textbox', { name: 'pod-name' }).fill('canteen');

@@ -7,6 +7,7 @@ import { PATIENCE_MS, SMALL, within } from '../../lab-page.ts';
 import { serveLab } from '../../serve.ts';
 import { lessonState, playStoreLesson, STORE_LESSON } from '../../store-lesson.ts';
 import { step, STORY } from '../../story.ts';
+import { hasOfflineCopy } from '../../offline-copy.ts';
 
 describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
   let server: Awaited<ReturnType<typeof serveLab>>;
@@ -50,6 +51,7 @@ describe.skipIf(!firefoxPath)('the lab in Firefox', () => {
         exitCode: 0,
       });
       await page.waitForFunction(() => navigator.serviceWorker.controller?.state === 'activated', { timeout: PATIENCE_MS });
+      await expect.poll(() => page.evaluate(hasOfflineCopy)).toBe(true);
       await server.close();
       await page.reload();
       await ready();

@@ -1,14 +1,17 @@
 /** The zip of the site under Python's file server, in a sub-path: one visit, no server, a new version. */
 // @covers src/ui/app/shell
 // @covers src/ui/i18n/de/offline.ts
-import { mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { mkdtempSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { BrowserContext, Page } from 'playwright';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { LEARNER_LOCK } from '#loader';
 import { collectErrors, createProfile, type Profile } from '../../chromium.ts';
 import { TINY, PATIENCE_MS } from '../../lab-page.ts';
 import { publishNewVersion } from '../../new-version.ts';
+import { hasOfflineCopy } from '../../offline-copy.ts';
 import { hasPython, pack, servedByPython, unpack } from '../../packed.ts';
 import { playStoreLesson, STORE_LESSON } from '../../store-lesson.ts';
 import { step, STORY } from '../../story.ts';
@@ -28,6 +31,7 @@ describe.skipIf(!hasPython)('the site from its zip', () => {
   const builds = async () => (await page.evaluate(() => caches.keys())).filter((name) => name.includes(' build '));
   const script = () => page.locator('script[src]').first().getAttribute('src');
   const isKept = () => page.getByText('are available offline').waitFor();
+  const listedFiles = (): string[] => JSON.parse(/"files":(\[.*?\])/.exec(readFileSync(join(site, 'service-worker.js'), 'utf8'))![1]!);
   async function launch(): Promise<void> {
     ({ context, page } = await profile.launch({ serviceWorkers: 'allow', wholeBrowser: true }));
     page.setDefaultTimeout(PATIENCE_MS);
@@ -51,16 +55,27 @@ describe.skipIf(!hasPython)('the site from its zip', () => {
   });
 
   test('is kept on the first visit, works without its server, and takes a new version', STORY, async () => {
-    await step('boots, is kept only after that, and can be installed', async () => {
+    await step('boots, is kept only after that and when the learner pauses, and can be installed', async () => {
       const errors = collectErrors(page);
       // Looked at from within: the cluster may be ready before a question from here arrives.
       await page.addInitScript(`window.keptAtReady = (async () => {
       while (!window.lab?.run) await new Promise((resolve) => setTimeout(resolve, 10));
       return lab.ready.then(() => caches.keys());
     })()`);
+      await page.addInitScript(() => {
+        const press = () => document.body?.dispatchEvent(new KeyboardEvent('keydown', { key: 'Shift' }));
+        if (!navigator.serviceWorker?.controller) Object.assign(window, { typing: setInterval(press, 200) });
+      });
       await page.goto(url + HELP);
       expect(await page.evaluate('keptAtReady')).toEqual([]);
+      const awaitedLocks = () => page.evaluate(async () => (await navigator.locks.query()).pending?.map(({ name }) => name));
+      await expect.poll(awaitedLocks).toContain(LEARNER_LOCK);
+      expect(await builds()).toEqual([]);
+      await page.evaluate('clearInterval(typing)');
       await isKept();
+      expect(await page.evaluate(hasOfflineCopy)).toBe(true);
+      // The small files came in one archive.
+      expect(server.log().match(/"GET /g)!.length).toBeLessThan(listedFiles().length / 2);
       const session = await context.newCDPSession(page);
       expect(await session.send('Page.getAppManifest')).toMatchObject({ url: `${url}manifest.webmanifest`, errors: [] });
       expect(await session.send('Page.getInstallabilityErrors')).toEqual({ installabilityErrors: [] });
@@ -84,6 +99,20 @@ describe.skipIf(!hasPython)('the site from its zip', () => {
     await step('without the server, machines of the first visit get what they had not fetched', async () => {
       await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
       expect((await page.evaluate(() => lab.run('kubectl explain pod.spec.nodeName'))).stdout).toContain('NodeName indicates');
+    });
+
+    await step('without the server, every file of the build is there, unchanged', async () => {
+      const digests = await page.evaluate(async (paths) => {
+        const digestOf = async (path: string) => crypto.subtle.digest('SHA-256', await (await fetch(path)).arrayBuffer());
+        return Promise.all(paths.map(async (path) => btoa(String.fromCharCode(...new Uint8Array(await digestOf(path))))));
+      }, listedFiles());
+      expect(digests).toEqual(
+        listedFiles().map((path) =>
+          createHash('sha256')
+            .update(readFileSync(join(site, path)))
+            .digest('base64'),
+        ),
+      );
     });
 
     await step('without the server, a restarted browser plays a lesson that it has never seen, in another language', async () => {
@@ -123,6 +152,8 @@ describe.skipIf(!hasPython)('the site from its zip', () => {
       await page.getByText('sind offline verfügbar').waitFor();
       expect(await script()).not.toContain('/new-');
       expect(await builds()).toHaveLength(2);
+      // Only the page's scripts have changed.
+      expect(server.log()).not.toMatch(/\/(workers|assets)\/|small-files/);
     });
 
     await step('the next load has the new version, and the old one is deleted', async () => {

@@ -21,6 +21,7 @@ import { seriousViolations } from '../../../../axe.ts';
 import { createProfile, type Profile } from '../../../../chromium.ts';
 import { SMALL, until } from '../../../../lab-page.ts';
 import { step, STORY } from '../../../../story.ts';
+import { hasOfflineCopy } from '../../../../offline-copy.ts';
 
 const RAW = 'https://raw.githubusercontent.com/team/shop/main';
 const CHARTS = 'https://team.github.io/charts';
@@ -300,7 +301,7 @@ test('a learner permits downloads, only typed commands can use them, and they wo
 
   await recordedStep('offline, a new cluster gets the manifest, the chart and the site’s unused file', async () => {
     expect(JSON.parse(readFileSync(join(folder, 'scorm-kit.json'), 'utf8')).copied).toContain(SITE_FILE);
-    await page.evaluate(async () => void (await navigator.serviceWorker.ready));
+    await expect.poll(() => page.evaluate(hasOfflineCopy)).toBe(true);
     await site.close();
     await open(`${SMALL}&ephemeral`);
     await context.setOffline(true);
