@@ -161,10 +161,9 @@ export function mountPage(
   const pictures = new Pictures(views);
   const component = mount(Page, { target, props: { views } });
   if (parent !== window) ends.push(joinParent(views), observeVisibility(target, lab));
-  let onNoCopy = (): void => undefined;
   return {
     started,
-    lacksOfflineCopy: new Promise((resolve) => (onNoCopy = resolve)),
+    lacksOfflineCopy: storage.lacksOfflineCopy,
     isReturning: addressBar.isReturning,
     attemptName: nameAttempt(views),
     isBusy: () => lab.pace.isBusy,
@@ -191,9 +190,7 @@ export function mountPage(
       lab.attach(attached);
       // If Back leads to a lesson or task before the course has loaded, reload the page to open it.
       if (!learning.course) addressBar.onVisit(() => void (/[?&](lesson|task)=/.test(location.search) && reloadIfPossible()));
-      // Only the hosted build has a service worker, and only that build links to a web app manifest.
-      if (idle && document.querySelector('link[rel=manifest]')) ends.push(keepOffline(views, idle, onNoCopy));
-      else onNoCopy();
+      if (idle) ends.push(keepOffline(views, idle));
       if (storedSpec && !storage.isInMemory) ends.push(followShape(attached, views, storedSpec));
       void applyWhenReady(attached, views, linesToRun(views, isFresh, joined));
     },

@@ -1,5 +1,6 @@
 /** Stores builds for offline use, one cache per build. Caches are shared by the whole origin, so their names include the lab's folder. */
 import { download, LEARNER_LOCK } from '#loader';
+import { ignoreFailure } from '#stdlib';
 import { readSmallFiles, SMALL_FILES, type SmallFiles } from './small-files.ts';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -25,11 +26,6 @@ const FETCHES_AT_ONCE = 4;
 const YIELDS_FOR_MS = 60_000;
 /** Progress is reported in steps, because each report makes the page lay out and paint. */
 const PERCENT_STEP = 10;
-
-/** The small files of all stored builds, read on first use. */
-let storedSmallFiles: Promise<SmallFiles> | undefined;
-/** The copy in progress, which all pages share. */
-let copying: Promise<void> | undefined;
 
 /** Returns the path below the lab's folder, without the query. It's empty for any other URL. */
 export function pathOf(url: string): string {
@@ -62,16 +58,6 @@ async function readStoredSmallFiles(): Promise<SmallFiles> {
   return new Map(read.flatMap((each) => (each.status === 'fulfilled' ? [...each.value] : [])));
 }
 
-/** Returns the cached copy of a file, if there is one. */
-export async function cachedFile(path: string): Promise<Response | undefined> {
-  if (!isHashed(path)) return storedFile(path, cacheName);
-  storedSmallFiles ??= readStoredSmallFiles().catch((error: unknown) => {
-    storedSmallFiles = undefined;
-    throw error;
-  });
-  return (await storedSmallFiles).get(path)?.() ?? storedFile(path);
-}
-
 async function downloadFile(path: string): Promise<Response> {
   const response = await download(scope + path, { cache: isHashed(path) ? 'force-cache' : 'no-cache' });
   // Copy a redirected response to clear its `redirected` flag, because browsers reject such a response for a navigation.
@@ -91,21 +77,23 @@ async function downloadPage(): Promise<Response> {
 
 /** Stores the archive of small files if this is the first copy, and returns the stored ones. An update downloads only those that changed. */
 async function cacheSmallFiles(cache: Cache, isUpdate: boolean): Promise<SmallFiles> {
-  const stored = await cachedFile(SMALL_FILES);
+  const stored = await storedFile(SMALL_FILES, cacheName);
   if (stored) return readSmallFiles(stored);
   if (isUpdate) return new Map();
   const archive = await downloadFile(SMALL_FILES);
   const smallFiles = await readSmallFiles(archive.clone());
   await cache.put(scope + SMALL_FILES, archive);
-  storedSmallFiles = Promise.resolve(smallFiles);
   return smallFiles;
 }
 
-/** Waits until the learner pauses, or until `patience` ends. Where Web Locks are denied, it doesn't wait. */
+/** Waits until the learner pauses, or until `patience` ends. */
 const yieldToLearner = (patience: AbortSignal): Promise<unknown> =>
-  Promise.allSettled([navigator.locks?.request(LEARNER_LOCK, { signal: patience }, () => undefined)]);
+  ignoreFailure(
+    navigator.locks?.request(LEARNER_LOCK, { signal: patience }, () => undefined),
+    'the copy then continues without a pause',
+  );
 
-async function copyBuild(): Promise<void> {
+async function copyBuild(cachedFile: BuildCache['cachedFile'], onSmallFiles: () => void): Promise<void> {
   if (await cachedFile(PAGE)) return;
   const patience = AbortSignal.timeout(YIELDS_FOR_MS);
   await yieldToLearner(patience);
@@ -113,6 +101,7 @@ async function copyBuild(): Promise<void> {
   const cache = await caches.open(cacheName);
   const isUpdate = (await storedBuilds()).length > 1;
   const smallFiles = await cacheSmallFiles(cache, isUpdate);
+  onSmallFiles();
   const stored = new Set((await cache.keys()).map(({ url }) => pathOf(url)));
   const needed = files.filter((path) => path !== PAGE && path !== SMALL_FILES && !smallFiles.has(path));
   const waiting = needed.filter((path) => !stored.has(path));
@@ -134,11 +123,32 @@ async function copyBuild(): Promise<void> {
   await cache.put(scope + PAGE, page);
 }
 
-/**
- * Caches this build's missing files. index.html is stored last, so its presence marks a complete copy. Rejects if the server's index.html
- * is from another build, as on a half-uploaded site.
- */
-export const cacheBuild = (): Promise<void> => (copying ??= copyBuild().finally(() => (copying = undefined)));
+interface BuildCache {
+  /** Returns the cached copy of a file, if there is one. */
+  readonly cachedFile: (path: string) => Promise<Response | undefined>;
+  /**
+   * Caches this build's missing files. index.html is stored last, so its presence marks a complete copy. Rejects if the server's index.html
+   * is from another build, as on a half-uploaded site.
+   */
+  readonly cacheBuild: () => Promise<void>;
+}
+
+export function createBuildCache(): BuildCache {
+  /** The small files of all stored builds, read on first use. */
+  let smallFiles: Promise<SmallFiles> | undefined;
+  /** The copy in progress, which all pages share. */
+  let copying: Promise<void> | undefined;
+  const forgetSmallFiles = (): void => (smallFiles = undefined);
+
+  async function cachedFile(path: string): Promise<Response | undefined> {
+    if (!isHashed(path)) return storedFile(path, cacheName);
+    smallFiles ??= readStoredSmallFiles();
+    smallFiles.catch(forgetSmallFiles);
+    return (await smallFiles).get(path)?.() ?? storedFile(path);
+  }
+
+  return { cachedFile, cacheBuild: () => (copying ??= copyBuild(cachedFile, forgetSmallFiles).finally(() => (copying = undefined))) };
+}
 
 /** Deletes other builds' caches, except the `spared` newest ones. */
 export async function dropOtherBuilds(spared: number): Promise<void> {

@@ -4,7 +4,7 @@
  * Other requests, such as the bridge's, pass through.
  */
 import { isTemporaryFailure, succeedsWithin } from '#loader';
-import { dropOtherBuilds, isHashed, isOfBuild, cacheBuild, cachedFile, openLabs, pathOf } from './build-cache.ts';
+import { createBuildCache, dropOtherBuilds, isHashed, isOfBuild, openLabs, pathOf } from './build-cache.ts';
 import { isOnSite, cacheImages, cacheTeacherFile, cachedTeacherFile, cacheResponse, withoutQuery } from './teacher-files.ts';
 
 declare const self: ServiceWorkerGlobalScope;
@@ -16,6 +16,8 @@ declare const self: ServiceWorkerGlobalScope;
 const OLDER_BUILDS_MAX = 8;
 /** How long to wait for the server before falling back to the cache, because a bad connection can hang without failing. */
 const ANSWERS_WITHIN_MS = 2_000;
+
+const { cacheBuild, cachedFile } = createBuildCache();
 
 /** Matches the files that a teacher can change without rebuilding. API paths are excluded, because an object's name may end in `.md`. */
 function isTeacherFile(url: string): boolean {

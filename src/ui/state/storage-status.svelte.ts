@@ -20,6 +20,9 @@ export class StorageStatus {
   #isPaused = $state(false);
   #loadClusters = $state.raw<LoadStoredClusters>();
   #offlineCopy = $state.raw<OfflineCopy>();
+  #onNoOfflineCopy = (): void => undefined;
+  /** Resolves when `reportNoOfflineCopy` is called. */
+  readonly lacksOfflineCopy = new Promise<void>((resolve) => (this.#onNoOfflineCopy = resolve));
 
   /** Whether the cluster lives only in memory, because the URL or the browser rules out storing it. */
   get isInMemory(): boolean {
@@ -96,5 +99,10 @@ export class StorageStatus {
 
   reportOfflineCopy(status: OfflineCopy): void {
     this.#offlineCopy = status;
+  }
+
+  /** Reports that the page can't count on an offline copy for its lazy code. */
+  reportNoOfflineCopy(): void {
+    this.#onNoOfflineCopy();
   }
 }

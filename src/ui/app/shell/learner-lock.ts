@@ -11,6 +11,7 @@ export function lockWhileWorking(isBusy: () => boolean, signal: AbortSignal): vo
   let timer: ReturnType<typeof setTimeout> | undefined;
 
   function releaseWhenQuiet(): void {
+    // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     clearTimeout(timer);
     // eslint-disable-next-line no-restricted-globals -- the user's clock, not the lab's
     timer = setTimeout(() => {

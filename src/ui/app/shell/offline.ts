@@ -77,10 +77,16 @@ function collectFiles({ lesson, task, assignment }: Views['parameters'], signal:
 }
 
 /**
- * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the user or the network comes back. It calls
- * `onMissing` if the page can't count on the copy. Returns a function that stops it.
+ * Keeps the offline copy up to date. It starts after `idle`, and checks again whenever the user or the network comes back. Returns a
+ * function that stops it.
  */
-export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>, onMissing: () => void): () => void {
+export function keepOffline({ lab, storage, parameters }: Views, idle: Promise<void>): () => void {
+  const onMissing = (): void => storage.reportNoOfflineCopy();
+  // Only the hosted build has a service worker, and only that build links to a web app manifest.
+  if (!document.querySelector('link[rel=manifest]')) {
+    onMissing();
+    return () => undefined;
+  }
   const ended = new AbortController();
   const { signal } = ended;
   const files = collectFiles(parameters, signal);
