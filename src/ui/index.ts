@@ -196,8 +196,7 @@ export function mountPage(
     },
     list: (stored) => storage.offerClusters(stored),
     async teach(course) {
-      if (parameters.panels.includes('lesson') && !parameters.task)
-        void ignoreFailure(loadLesson(), 'the column reports it when a lesson opens');
+      if (parameters.panels.includes('lesson') && !parameters.task) void ignoreFailure(loadLesson(), 'opening a lesson reports it');
       ends.push((await loadFollowCourse()).followCourse(course, views));
     },
     recover: (found, origin) => views.recovered.add(found, origin),
