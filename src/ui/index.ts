@@ -125,12 +125,7 @@ export function mountPage(
   const addressBar = new AddressBar(router, PANELS);
   const [preferences, startup, storage] = [new Preferences(requested), new Startup(), new StorageStatus()];
   const [trace, messages, terminals] = [new RequestTrace(lab.batched), createMessages(lab, requested), new Terminals()];
-  const parameters = {
-    ...requested,
-    get cluster() {
-      return startup.cluster ?? requested.cluster;
-    },
-  };
+  const parameters = withChosenCluster(requested, startup);
   let isFresh = false;
   const started = untilStart(parameters, startup);
   for (const at of requested.notices.keys()) lab.notify(() => requested.notices[at] ?? '');
@@ -232,6 +227,15 @@ async function untilStart({ start, embed, task, lesson }: PageParameters, startu
   if (start !== 'auto') return startup.waitForStart();
   const id = task?.id ?? lesson;
   if (embed && id && needsOwnFile(id)) await ownText(id).catch(() => startup.waitForStart());
+}
+
+function withChosenCluster(requested: PageParameters, startup: Startup): PageParameters {
+  return {
+    ...requested,
+    get cluster() {
+      return startup.cluster ?? requested.cluster;
+    },
+  };
 }
 
 function createMessages(lab: LabView, { panels }: PageParameters): Messages {
