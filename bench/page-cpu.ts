@@ -21,6 +21,8 @@ export async function pageCpuFigures(tab: PlainTab, together: Together): Promise
   const atStart = tab.cpuSeconds();
   await measure('first visit', () => tab.boot(withWorkers(3), FIRST_COMMAND));
   await measure('the next 20 s, with the whole offline copy', () => Promise.all([sleep(PHASE_MS), tab.offlineCopy()]));
+  // The browser shrinks every thread's heap once, about 40 s after loading.
+  await sleep(2 * SETTLE_MS);
   await measure('20 idle seconds', () => sleep(PHASE_MS));
   await measure('100 pods', () => tab.sh(deploy(100)));
   await tab.sh('kubectl scale deployment bench --replicas=5');

@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { runPair } from '../../../bench/pairs.ts';
 
 const buildNamed = (name) => ({ site: () => name, simulator: () => name });
-const BUILDS = [buildNamed('new'), buildNamed('older')];
+const BUILDS = [buildNamed('new'), buildNamed('older')] as const;
 
 /** Two phases, which take the new build longer. */
-function twoPhases(log, isSimultaneous, failing) {
+function twoPhases(log, isSimultaneous, failing = '') {
   async function runBuild(build, together) {
     const name = build.site();
     for (const phase of [1, 2]) {
@@ -21,20 +21,20 @@ function twoPhases(log, isSimultaneous, failing) {
 }
 
 it('starts each phase of a simultaneous pair only when both have finished the last', async () => {
-  const log = [];
+  const log: string[] = [];
   expect(await runPair(twoPhases(log, true), BUILDS, 0)).toEqual([{ letters: 3 }, { letters: 5 }]);
   expect(log.indexOf('older starts 1')).toBeLessThan(log.indexOf('new ends 1'));
   expect(log.indexOf('older starts 2')).toBeGreaterThan(log.indexOf('new ends 1'));
 });
 
 it('lets other pairs take turns, and keeps the figures in the order of the builds', async () => {
-  const log = [];
+  const log: string[] = [];
   expect(await runPair(twoPhases(log, false), BUILDS, 1)).toEqual([{ letters: 3 }, { letters: 5 }]);
   expect(log.slice(3, 5)).toEqual(['older ends 2', 'new starts 1']);
 });
 
 it('lets one run finish if the other fails, and then reports the failure', async () => {
-  const log = [];
+  const log: string[] = [];
   await expect(runPair(twoPhases(log, true, 'new'), BUILDS, 0)).rejects.toThrow('new failed');
   expect(log.at(-1)).toBe('older ends 2');
 });
