@@ -17,5 +17,3 @@ const loadPagePrograms = () => import('./page.ts');
 export const edit: Program = lazyProgram(loadPagePrograms, (programs) => programs.edit);
 export const waitingEdit: Program = lazyProgram(loadPagePrograms, (programs) => programs.waitingEdit);
 export const download: Program = lazyProgram(loadPagePrograms, (programs) => programs.download);
-
-export const importZipWriter = (): Promise<typeof import('../zip-writer.ts')> => import('../zip-writer.ts');

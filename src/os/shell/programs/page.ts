@@ -1,6 +1,7 @@
 /** `edit` and `download` hand files to the page that shows the terminal. A real machine has no such programs. */
 import { FileError, type page, type Process, type Program } from '#host';
 import { applet, MisuseError, UsageError } from '../applet.ts';
+import { importZipWriter } from '../lazy-zip-writer.ts';
 import { failureText } from '../messages.ts';
 import { baseName, directoryName, resolvePath } from '../paths.ts';
 
@@ -116,8 +117,6 @@ const editProgram = (alwaysWaits: boolean): Program =>
 export const edit = editProgram(false);
 /** The `edit` that waits until its tab is closed. It's used on nodes, and as the editor of other programs. */
 export const waitingEdit = editProgram(true);
-
-const importZipWriter = (): Promise<typeof import('../zip-writer.ts')> => import('../zip-writer.ts');
 
 async function downloadRequest(process: Process, path: string): Promise<page.Request> {
   const { files } = process;

@@ -1,0 +1,2 @@
+/** Loads the ZIP writer on first use. */
+export const importZipWriter = (): Promise<typeof import('./zip-writer.ts')> => import('./zip-writer.ts');
