@@ -4,6 +4,7 @@
  */
 import type { SimulatedLab } from '#lab/simulated';
 import { isPodStarting, PodWait, type Pod } from '#runner';
+import { errorMessage } from '#stdlib';
 import { listObjects } from '../cluster.ts';
 import type { FileReport } from '../report.ts';
 import type { Page } from './page.ts';
@@ -71,8 +72,14 @@ export class ClickTrial {
     if (this.#hasEnded) return;
     this.#behind.push(played);
     if (!hasWaitedInsideBlock(played)) return;
-    this.#workspace ??= workspaceOn(await this.startCluster());
-    for (const each of this.#behind.splice(0)) if (!(await playByClicks(each, this.#workspace))) return this.close();
+    try {
+      this.#workspace ??= workspaceOn(await this.startCluster());
+      for (const each of this.#behind.splice(0)) if (!(await playByClicks(each, this.#workspace))) return this.close();
+    } catch (error) {
+      // The first play decides whether a page passes.
+      played.report.add({ level: 'warning', at: 1, message: `couldn't be tried with one click per block: ${errorMessage(error)}` });
+      this.close();
+    }
   }
 
   close(): void {
