@@ -209,7 +209,8 @@ export class EtcdMember implements MemberCore {
       .catch((error: unknown) => this.fatal('failed to commit tx', error));
     this.transport.tick();
     this.requests.expire();
-    this.loop.wake();
+    // A follower that still has a leader has only counted the tick, so there's nothing to send, write or apply.
+    if (this.raft.role !== 'follower' || this.raft.leader === 0) this.loop.wake();
     this.#publishFacts();
   }
 
