@@ -156,14 +156,17 @@ export function createSimulation(options: SimulationOptions): Simulation {
   const loads: (() => Promise<void>)[] = [];
 
   const findBusyQueue = (): RunQueue | undefined => slotList.find(isBusy)?.machine?.queue;
-  const drainAll = async (): Promise<void> => {
-    for (;;) {
-      // Disk completions and the caller's promises bypass the run queues, so yield once to let their continuations run.
-      await new Promise<void>(options.turn);
-      let queue = findBusyQueue();
-      if (!queue && loads.length === 0) return;
-      if (!queue) await loads.shift()!();
-      for (; queue; queue = findBusyQueue()) await queue.drained();
+  /**
+   * Runs until no machine has work. Disk completions and the caller's promises bypass the run queues, so their microtasks have to run too.
+   * `lastDrained` is a queue that has just drained. It has waited for all microtasks, unless it drained by being paused.
+   */
+  const drainAll = async (lastDrained?: RunQueue): Promise<void> => {
+    for (let queue = lastDrained; ;) {
+      if (!queue || queue.isPaused) await new Promise<void>(options.turn);
+      queue = findBusyQueue();
+      if (queue) await queue.drained();
+      else if (loads.length > 0) await loads.shift()!();
+      else return;
     }
   };
   const nextAtMs = (): number | undefined => {
@@ -174,22 +177,27 @@ export function createSimulation(options: SimulationOptions): Simulation {
     }
     return earliest;
   };
-  /** Advances to the next timer, but not past `limitMs`, and runs everything that is due then. */
-  const step = async (limitMs: number): Promise<void> => {
+  /** Advances to the next timer, but not past `limitMs`, and runs everything that is due then. Returns the queue that drained last. */
+  const step = async (limitMs: number): Promise<RunQueue | undefined> => {
     const next = nextAtMs();
     if (next === undefined || next > limitMs) {
       events.moveTo(limitMs);
       for (const slot of slotList) slot.machine?.timers.moveTo(limitMs - slot.bootedMs);
-      return;
+      return undefined;
     }
     instants++;
     trace?.addNumber(next);
     for (const run of events.takeDue(next) ?? []) run();
     events.moveTo(next);
+    let lastDrained: RunQueue | undefined;
     for (let at = 0, { length } = slotList; at < length; at++) {
-      const running = advance(slotList[at]!, next);
-      if (running) await running;
+      const slot = slotList[at]!;
+      const running = advance(slot, next);
+      if (!running) continue;
+      lastDrained = slot.machine?.queue;
+      await running;
     }
+    return lastDrained;
   };
   const waiters = new Set<Waiter>();
   let isPumping = false;
@@ -220,8 +228,7 @@ export function createSimulation(options: SimulationOptions): Simulation {
       const limitMs = earliestDeadlineMs();
       // Give waiters that were just resolved a chance to wait again.
       if (hasAnswered) await drainAll();
-      await step(limitMs);
-      await drainAll();
+      await drainAll(await step(limitMs));
     }
     isPumping = false;
   };

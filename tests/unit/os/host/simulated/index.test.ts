@@ -48,6 +48,21 @@ describe('a full disk', () => {
   });
 });
 
+it.each([false, true])("finishes a task's microtasks before time advances, also if it pauses its machine: %s", async (pauses) => {
+  const simulation = newSimulation();
+  const { timers, queue } = await boot(simulation, 'a', 1);
+  let endedMs: number | undefined;
+  const work = async (): Promise<void> => {
+    if (pauses) queue.pause();
+    for (let step = 0; step < 100; step++) await Promise.resolve();
+    endedMs = simulation.nowMs;
+  };
+  const dueMs = simulation.nowMs + 5;
+  timers.set(5, () => queue.enqueue(() => void work()));
+  await simulation.run(10);
+  expect(endedMs).toBe(dueMs);
+});
+
 it('gives the same trace hash for the same seed', async () => {
   const run = async (): Promise<string> => {
     const simulation = newSimulation('trace');
