@@ -21,6 +21,7 @@ import { Cancellation } from './cancellation.ts';
 import { LazyBody } from './lazy-body.ts';
 import { createMultiplexer, type WireStream } from './multiplex.ts';
 import { NetworkError } from './network.ts';
+import { StreamClient } from './stream-client.ts';
 
 const DEFAULT_MAX_BODY_BYTES = 3 * 1024 * 1024;
 
@@ -189,78 +190,20 @@ async function exchange(stream: WireStream, request: HttpRequest, peer: Peer): P
 }
 
 export function createHttpClient(network: Pick<Network, 'dial'>, clock: Clock, target: HttpTarget): HttpClient {
-  let kept: Promise<ReturnType<typeof createMultiplexer>> | undefined;
-  const connect = (timeoutMs: number): Promise<ReturnType<typeof createMultiplexer>> => {
-    if (kept) return kept;
-    const dialled = network
-      .dial(target.address, target.port, {
-        ...(target.identity && { identity: target.identity }),
-        ...(target.rootCas && { rootCas: target.rootCas }),
-        ...(target.serverName && { serverName: target.serverName }),
-        ...(target.insecureSkipVerify && { insecureSkipVerify: true }),
-        ...(target.verifiesLikeCurl && { verifiesLikeCurl: true }),
-        traceparent: target.traceparent,
-        timeoutMs: Math.min(timeoutMs, 30_000),
-      })
-      .then((connection) => {
-        connection.onEnd(() => {
-          if (kept === dialled) kept = undefined;
-        });
-        return createMultiplexer(connection, (stream) => stream.cancel('a client serves nothing'));
-      });
-    kept = dialled;
-    dialled.catch(() => {
-      if (kept === dialled) kept = undefined;
-    });
-    return dialled;
-  };
+  const client = new StreamClient(clock, (timeoutMs) =>
+    network.dial(target.address, target.port, {
+      ...(target.identity && { identity: target.identity }),
+      ...(target.rootCas && { rootCas: target.rootCas }),
+      ...(target.serverName && { serverName: target.serverName }),
+      ...(target.insecureSkipVerify && { insecureSkipVerify: true }),
+      ...(target.verifiesLikeCurl && { verifiesLikeCurl: true }),
+      traceparent: target.traceparent,
+      timeoutMs: Math.min(timeoutMs, 30_000),
+    }),
+  );
   return {
-    request(request, options = {}) {
-      const timeoutMs = options.timeoutMs ?? 30_000;
-      return new Promise((resolve, reject) => {
-        let stream: WireStream | undefined;
-        let settled = false;
-        const finish = (act: () => void): void => {
-          if (settled) return;
-          settled = true;
-          stop?.();
-          act();
-        };
-        const fail = (error: NetworkError): void =>
-          finish(() => {
-            stream?.cancel(error.message);
-            reject(error);
-          });
-        const stop =
-          timeoutMs === Infinity
-            ? undefined
-            : clock.after(timeoutMs, () => fail(new NetworkError('ETIMEDOUT', 'context deadline exceeded', 'request-deadline')));
-        const onAbort = (): void => {
-          if (settled) stream?.cancel('cancelled');
-          else fail(new NetworkError('ECANCELED', 'context canceled'));
-        };
-        if (options.signal?.aborted) return onAbort();
-        options.signal?.addEventListener('abort', onAbort, { once: true });
-        connect(timeoutMs)
-          .then((multiplexer) => {
-            if (settled) return;
-            stream = multiplexer.open();
-            stream.onOver(() => options.signal?.removeEventListener('abort', onAbort));
-            return exchange(stream, request, multiplexer.peer).then((response) => finish(() => resolve(response)));
-          })
-          .catch((error: unknown) => {
-            options.signal?.removeEventListener('abort', onAbort);
-            finish(() => reject(error));
-          });
-      });
-    },
-    close() {
-      const closing = kept;
-      kept = undefined;
-      closing?.then(
-        (multiplexer) => multiplexer.close(),
-        () => undefined,
-      );
-    },
+    request: (request, options) =>
+      client.call(options?.timeoutMs ?? 30_000, options?.signal, (stream, peer) => exchange(stream, request, peer)),
+    close: () => client.close(),
   };
 }

@@ -7,6 +7,7 @@ import type { Clock } from '../machine/clock.ts';
 import { Cancellation } from './cancellation.ts';
 import { createMultiplexer, type WireStream } from './multiplex.ts';
 import { NetworkError, type Connection, type DialOptions, type Network, type Peer } from './network.ts';
+import { StreamClient } from './stream-client.ts';
 
 /** gRPC status codes used by etcd and the CRI. */
 export type RpcCode =
@@ -149,8 +150,8 @@ export function serveRpc(connection: Connection, service: RpcService, onHttp: On
 /** The options for one call. `timeoutMs` defaults to 5,000, and watches disable it with Infinity. */
 export interface CallOptions {
   readonly timeoutMs?: number;
-  readonly signal?: AbortSignal;
-  readonly traceparent?: string;
+  readonly signal?: AbortSignal | undefined;
+  readonly traceparent?: string | undefined;
   readonly metadata?: Readonly<Record<string, string>> | undefined;
 }
 
@@ -168,114 +169,40 @@ export interface RpcClient {
 /** Matches the names of read-only methods. A user's call to any other method counts as a change to the cluster. */
 const READING_METHOD = /Range$(?<!DeleteRange)|List|Get|Status|Stats|Info|Version|Hash|Alarm|Alive|TimeToLive|Leases|Authenticate/;
 
+const DEFAULT_TIMEOUT_MS = 5_000;
+
+async function callUnary(wire: WireStream, callHeader: CallHeader): Promise<unknown> {
+  await wire.send(callHeader, true);
+  const reply = (await wire.receive()) as Reply | undefined;
+  if (!reply) throw new RpcError('Unavailable', 'error reading from server: EOF');
+  if (reply.error) throw new RpcError(reply.error.code, reply.error.message);
+  return reply.response;
+}
+
+async function callStreaming(wire: WireStream, callHeader: CallHeader): Promise<RpcStream> {
+  await wire.send(callHeader);
+  return streamOver(wire);
+}
+
 export function createRpcClient(network: Network, clock: Clock, address: string, port: number, dialOptions: DialOptions = {}): RpcClient {
-  type Kept = ReturnType<typeof createMultiplexer>;
-  let kept: Promise<Kept> | undefined;
-  let connected = false;
-  const connect = (): Promise<Kept> => {
-    if (kept) return kept;
-    const dialled = network.dial(address, port, dialOptions).then((connection) => {
-      connected = true;
-      connection.onEnd(() => {
-        if (kept !== dialled) return;
-        connected = false;
-        kept = undefined;
-      });
-      return createMultiplexer(connection, (wire) => wire.cancel('a client serves nothing'));
-    });
-    kept = dialled;
-    dialled.catch(() => {
-      if (kept === dialled) kept = undefined;
-    });
-    return dialled;
-  };
-  const withDeadline = <T>(
-    options: CallOptions,
-    timeoutDefault: number,
-    run: (adopt: (wire: WireStream) => boolean) => Promise<T>,
-  ): Promise<T> =>
-    new Promise<T>((resolve, reject) => {
-      const timeoutMs = options.timeoutMs ?? timeoutDefault;
-      let wire: WireStream | undefined;
-      let settled = false;
-      const finish = (act: () => void): void => {
-        if (settled) return;
-        settled = true;
-        stop?.();
-        act();
-      };
-      const fail = (error: RpcError): void =>
-        finish(() => {
-          wire?.cancel(error.message);
-          reject(error);
-        });
-      const stop =
-        timeoutMs === Infinity
-          ? undefined
-          : clock.after(timeoutMs, () => fail(new RpcError('DeadlineExceeded', 'context deadline exceeded')));
-      const onAbort = (): void => {
-        if (settled) wire?.cancel('cancelled');
-        else fail(new RpcError('Canceled', 'context canceled'));
-      };
-      if (options.signal?.aborted) return onAbort();
-      options.signal?.addEventListener('abort', onAbort, { once: true });
-      run((opened) => {
-        wire = opened;
-        wire.onOver(() => options.signal?.removeEventListener('abort', onAbort));
-        return !settled;
-      }).then(
-        (value) => finish(() => resolve(value)),
-        (error: unknown) => {
-          options.signal?.removeEventListener('abort', onAbort);
-          finish(() => reject(toRpcError(error)));
-        },
-      );
-    });
-  const open = async (
-    method: string,
-    kind: CallHeader['kind'],
-    request: unknown,
-    options: CallOptions,
-    adopt: (wire: WireStream) => boolean,
-  ): Promise<WireStream> => {
-    if (network.noteChange && kind === 'unary' && !READING_METHOD.test(method)) network.noteChange();
-    const wire = (await connect()).open();
-    if (!adopt(wire)) {
-      wire.cancel('too late');
-      throw new RpcError('Canceled', 'context canceled');
-    }
-    const { traceparent, metadata } = options;
-    await wire.send({ method, kind, request, traceparent, metadata } satisfies CallHeader, kind === 'unary');
-    return wire;
+  const client = new StreamClient(clock, () => network.dial(address, port, dialOptions));
+  const start = (method: string, kind: CallHeader['kind'], request: unknown, options: CallOptions = {}): Promise<unknown> => {
+    const { timeoutMs = DEFAULT_TIMEOUT_MS, signal, traceparent, metadata } = options;
+    const callHeader = { method, kind, request, traceparent, metadata };
+    const exchange = kind === 'unary' ? callUnary : callStreaming;
+    return client.call<unknown>(timeoutMs, signal, (wire) => exchange(wire, callHeader)).catch(throwRpcError);
   };
   return {
-    call<Response>(method: string, request: unknown, options: CallOptions = {}) {
-      return withDeadline<Response>(options, 5_000, async (adopt) => {
-        const wire = await open(method, 'unary', request, options, adopt);
-        const reply = (await wire.receive()) as Reply | undefined;
-        if (!reply) throw new RpcError('Unavailable', 'error reading from server: EOF');
-        if (reply.error) throw new RpcError(reply.error.code, reply.error.message);
-        return reply.response as Response;
-      });
+    call<Response>(method: string, request: unknown, options?: CallOptions) {
+      if (network.noteChange && !options?.signal?.aborted && !READING_METHOD.test(method)) network.noteChange();
+      return start(method, 'unary', request, options) as Promise<Response>;
     },
-    stream<In, Out>(method: string, options: CallOptions = {}) {
-      return withDeadline<RpcStream<In, Out>>(options, 5_000, async (adopt) => {
-        const wire = await open(method, 'streaming', undefined, options, adopt);
-        return streamOver(wire) as RpcStream<In, Out>;
-      });
-    },
-    connect: () => connect().then(() => undefined, throwRpcError),
-    close() {
-      const closing = kept;
-      kept = undefined;
-      connected = false;
-      closing?.then(
-        (multiplexer) => multiplexer.close(),
-        () => undefined,
-      );
-    },
+    stream: <In, Out>(method: string, options?: CallOptions) =>
+      start(method, 'streaming', undefined, options) as Promise<RpcStream<In, Out>>,
+    connect: () => client.connect().then(() => undefined, throwRpcError),
+    close: () => client.close(),
     get isConnected() {
-      return connected;
+      return client.isConnected;
     },
   };
 }
