@@ -86,9 +86,13 @@ class Caller {
     private readonly login: Login,
   ) {}
 
-  /** Makes a call. If its auth token is rejected, it logs in again and retries once. */
-  async call<Response>(method: string, isRead: boolean, request: unknown, options: EtcdCallOptions = {}): Promise<Response> {
-    if (this.login === noLogin) return this.#callOne<Response>(method, isRead, request, options);
+  call<Response>(method: string, isRead: boolean, request: unknown, options: EtcdCallOptions = {}): Promise<Response> {
+    if (this.login === noLogin) return this.#callOne(method, isRead, request, options);
+    return this.#callAsUser(method, isRead, request, options);
+  }
+
+  /** Makes a call with an auth token. If that's rejected, it logs in again and retries once. */
+  async #callAsUser<Response>(method: string, isRead: boolean, request: unknown, options: EtcdCallOptions): Promise<Response> {
     const metadata = await this.login.metadata();
     try {
       return await this.#callOne<Response>(method, isRead, request, { ...options, metadata });
@@ -107,6 +111,7 @@ class Caller {
     options: EtcdCallOptions & Pick<CallOptions, 'metadata'>,
   ): Promise<Response> {
     const deadlineMs = this.clock.monotonicMs() + (options.timeoutMs ?? this.timeoutMs);
+    const { signal, traceparent, metadata } = options;
     let lastDialError: NotSentError | undefined;
     for (let attempt = 1; ; attempt++) {
       let endpoint: Endpoint | undefined;
@@ -114,10 +119,8 @@ class Caller {
       try {
         endpoint = await this.#connected(deadlineMs);
         done = endpoint.beginCall();
-        const response = await endpoint.client.call<Response>(method, request, {
-          ...options,
-          timeoutMs: Math.max(1, deadlineMs - this.clock.monotonicMs()),
-        });
+        const timeoutMs = Math.max(1, deadlineMs - this.clock.monotonicMs());
+        const response = await endpoint.client.call<Response>(method, request, { timeoutMs, signal, traceparent, metadata });
         endpoint.succeeded();
         return response;
       } catch (error) {
@@ -133,7 +136,7 @@ class Caller {
       } finally {
         done?.();
       }
-      if (attempt >= this.endpoints.count) await this.#pause(deadlineMs, options.signal);
+      if (attempt >= this.endpoints.count) await this.#pause(deadlineMs, signal);
     }
   }
 
