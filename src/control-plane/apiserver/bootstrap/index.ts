@@ -23,7 +23,7 @@ import { startStatusLoop } from './status-loop.ts';
 import { legacyTokenTracking, namespaceNamed, systemNamespaces, systemPriorityClasses } from './system-objects.ts';
 import { userBindings, userRoles } from './user-roles.ts';
 import { checkServiceCidrs, defaultServiceRange, serviceCidrKind } from '../allocation/service-cidrs.ts';
-import { checkFlowSchemas, flowControlKinds } from '../flowcontrol/dangling.ts';
+import { flowControlKinds, flowSchemaCheck } from '../flowcontrol/dangling.ts';
 
 const RETRY_MS = 1_000;
 /**
@@ -88,7 +88,8 @@ const ensureTokenTracking = (core: Core): Promise<void> => ensureObject(core, le
  * in the same loop, so that an idle server wakes up less often.
  */
 function startUpkeep(core: Core): Stop {
-  const check = (): Promise<unknown> => Promise.all([checkFlowSchemas(core), checkServiceCidrs(core)]);
+  const checkFlowSchemas = flowSchemaCheck(core);
+  const check = (): Promise<unknown> => Promise.all([checkFlowSchemas(), checkServiceCidrs(core)]);
   const conditions = startStatusLoop(core, 'conditions of FlowSchemas and ServiceCIDRs', [...flowControlKinds, serviceCidrKind], check);
   const warn = (message: string): void => core.log('warning', `default objects: ${message}`);
   const stopDefaults = repeat(core.clock, UPKEEP_INTERVAL_MS, () => ensureFlowControl(core).then(() => ensureTokenTracking(core)), warn);

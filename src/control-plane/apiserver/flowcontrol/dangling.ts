@@ -19,7 +19,7 @@ export function danglingCondition(level: string, exists: boolean): Condition {
 export const flowControlKinds = [schemas, levels] as const;
 
 /** Brings the condition of every FlowSchema up to date. */
-export async function checkFlowSchemas(core: Core): Promise<void> {
+async function checkFlowSchemas(core: Core): Promise<void> {
   const known = core.caches.of(levels);
   if (!known.isSynced) return;
   for (const { object } of core.caches.of(schemas).list()) {
@@ -32,4 +32,15 @@ export async function checkFlowSchemas(core: Core): Promise<void> {
       STATUS_MANAGER,
     );
   }
+}
+
+/** Returns a function that updates the conditions, unless no FlowSchema or priority level has changed since it last succeeded. */
+export function flowSchemaCheck(core: Core): () => Promise<void> {
+  let checkedGeneration = -1;
+  return async () => {
+    const generation = core.caches.of(schemas).generation + core.caches.of(levels).generation;
+    if (generation === checkedGeneration) return;
+    await checkFlowSchemas(core);
+    checkedGeneration = generation;
+  };
 }

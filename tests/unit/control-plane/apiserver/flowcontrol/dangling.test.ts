@@ -1,12 +1,13 @@
 import { expect, it } from 'vitest';
-import { checkFlowSchemas } from '../../../../../src/control-plane/apiserver/flowcontrol/dangling.ts';
+import { flowSchemaCheck } from '../../../../../src/control-plane/apiserver/flowcontrol/dangling.ts';
 import { post } from '../lab/requests.ts';
 import { startBareLab } from '../lab/server.ts';
 
 it('marks a FlowSchema as dangling until its level exists', async () => {
   const [lab, group] = [await startBareLab(), '/apis/flowcontrol.apiserver.k8s.io/v1'];
+  const checkFlowSchemas = flowSchemaCheck(lab.server.core);
   async function check(): Promise<unknown> {
-    await checkFlowSchemas(lab.server.core);
+    await checkFlowSchemas();
     return (await lab.ask({ path: `${group}/flowschemas/a` })).json.status.conditions;
   }
   await post(lab, `${group}/flowschemas`, { metadata: { name: 'a' }, spec: { priorityLevelConfiguration: { name: 'b' } } });
