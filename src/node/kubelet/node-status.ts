@@ -155,11 +155,15 @@ export function initialNode(settings: KubeletSettings, status: NodeStatus): Node
   };
 }
 
-/** Lists resources with their quantities in canonical form, so that `8388608Ki` and `8Gi` compare as equal. */
-const quantities = (list: Readonly<Record<string, string | number>> | undefined): string[] =>
-  Object.entries(list ?? {})
-    .map(([name, value]) => `${name} ${canonicalQuantity(value)}`)
-    .sort();
+type Quantities = Readonly<Record<string, string | number>>;
+
+/** Whether two lists have the same resources and amounts. `8388608Ki` and `8Gi` count as equal. */
+function isSameAmounts(a: Quantities = {}, b: Quantities = {}): boolean {
+  const names = Object.keys(a);
+  const isSame = (name: string): boolean =>
+    Object.hasOwn(b, name) && (a[name] === b[name] || canonicalQuantity(a[name]!) === canonicalQuantity(b[name]!));
+  return names.length === Object.keys(b).length && names.every(isSame);
+}
 
 /** Whether two statuses differ in more than the heartbeat. */
 export function differsBeyondHeartbeat(a: NodeStatus | undefined, b: NodeStatus): boolean {
@@ -169,10 +173,9 @@ export function differsBeyondHeartbeat(a: NodeStatus | undefined, b: NodeStatus)
       Object.entries(status?.nodeInfo ?? {})
         .filter(([, value]) => value !== '')
         .sort(),
-      quantities(status?.capacity),
-      quantities(status?.allocatable),
       status?.addresses?.map(({ type, address }) => `${type} ${address}`),
       status?.images?.map((image) => (image.names ?? []).join()),
     ]);
+  if (!isSameAmounts(a?.capacity, b.capacity) || !isSameAmounts(a?.allocatable, b.allocatable)) return true;
   return withoutHeartbeat(a) !== withoutHeartbeat(b);
 }
