@@ -21,7 +21,7 @@ const has = (list: readonly string[], value: string): boolean => list.includes('
 
 /** Whether one of a rule's URLs matches the path. Unlike in RBAC, `/a` also matches `/a/b`, without a trailing `*`. */
 function isPath(urls: readonly string[], path: string): boolean {
-  return urls.some((url) => url === '*' || url === path || path.startsWith(url.replace(/\/?\*?$/, '/')));
+  return has(urls, path) || urls.some((url) => path.startsWith(url.replace(/\/?\*?$/, '/')));
 }
 
 function matchesRule(rule: Rule, info: RequestInfo): boolean {

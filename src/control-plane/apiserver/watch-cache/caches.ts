@@ -73,7 +73,9 @@ export function createWatchCaches(etcd: Etcd, clock: Clock, release: Release, co
       return Math.max(0, ...[...started].map(({ revision }) => revision));
     },
     get unsynced() {
-      return [...caches.values()].filter((cache) => !cache.isSynced && !cache.kind.cachedOnDemand).map((cache) => cache.kind.plural);
+      const plurals: string[] = [];
+      for (const { isSynced, kind } of caches.values()) if (!isSynced && !kind.cachedOnDemand) plurals.push(kind.plural);
+      return plurals;
     },
     stop() {
       for (const cache of caches.values()) cache.stop();

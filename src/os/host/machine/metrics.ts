@@ -62,7 +62,7 @@ export function createMetrics(): Metrics {
     return made;
   };
   const seriesOf = (of: Family, labelValues: readonly string[]): Series => {
-    const key = labelValues.join('\u0000');
+    const key = labelValues.length === 0 ? '' : labelValues.join('\u0000');
     let series = of.series.get(key);
     if (!series) {
       series = { labelValues, value: 0, count: 0, bucketCounts: of.buckets.map(() => 0) };
