@@ -203,9 +203,9 @@ export const garbageCollectorController: ManagerController = defineController({
     const discover = async (): Promise<void> => {
       const { resources: served, failures } = await preferredResources(client);
       const hasDiscovered = graph.monitored.size > 0;
-      const isServed = (key: string): boolean => served.some((resource) => monitorKey(resource) === key);
+      const servedKeys = new Set(served.map(monitorKey));
       // Only stop monitoring missing resources if discovery was complete, because a group that didn't respond may still exist.
-      if (failures.length === 0) for (const [key, { resource }] of graph.monitored) if (!isServed(key)) graph.unwatch(resource);
+      if (failures.length === 0) for (const [key, { resource }] of graph.monitored) if (!servedKeys.has(key)) graph.unwatch(resource);
       for (const resource of served) {
         const isCollected =
           resource.verbs.includes('delete') &&
