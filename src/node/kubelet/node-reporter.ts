@@ -135,9 +135,7 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
       }
     }
   };
-  const report = async (): Promise<void> => {
-    const observation = await observe();
-    const known = await client!.get(resources.nodes, nodeName);
+  const reportIfNeeded = async (known: Node, observation: NodeObservation): Promise<void> => {
     uid = known.metadata.uid;
     const status = nodeStatusOf(facts, settings, observation, known.status);
     const isDue = clock.monotonicMs() - lastReportMs >= settings.nodeStatusReportFrequencyMs;
@@ -146,6 +144,16 @@ export function createNodeReporter(context: KubeletContext, onNetworkReady: () =
     lastReportMs = clock.monotonicMs();
     reportedWallMs = clock.wallMs();
     recordTransitions(updated);
+  };
+  /** Like the real kubelet, it first uses a cached Node, and reads the one in etcd only if that turns out to be stale. */
+  const report = async (): Promise<void> => {
+    const observation = await observe();
+    try {
+      await reportIfNeeded(await client!.get(resources.nodes, nodeName, undefined, { resourceVersion: '0' }), observation);
+    } catch (error) {
+      if (!isConflict(error)) throw error;
+      await reportIfNeeded(await client!.get(resources.nodes, nodeName), observation);
+    }
   };
   /** The Lease from the last successful update, which saves a GET before the next one. */
   let latest: Lease | undefined;

@@ -108,6 +108,15 @@ describe('the status', () => {
     expect(requests(/GET .*nodes/)).toHaveLength(7);
   });
 
+  it('is based on the cached Node, and on the stored one after a conflict', async () => {
+    const { start, failures, requests, node, logs } = await setUp();
+    failures.set(/resourceVersion=0/, 409);
+    await start(15_000);
+    const isCached = requests(/GET .*nodes/).map(({ line }) => line.includes('resourceVersion=0'));
+    expect([isCached, requests(STATUS_UPDATES).length]).toEqual([[true, false, true, false], 1]);
+    expect([node().status.conditions.length, logs.slice(1)]).toEqual([4, []]);
+  });
+
   it('is reported at the next check after a change, or at once on request', async () => {
     const { start, state, run, reporter, takeReasons } = await setUp();
     await start();
