@@ -4,8 +4,8 @@ import { simulatedLab } from '../simulated-lab.ts';
 
 /** Of three control plane nodes and three workers. A wake-up is an instant at which any machine or disk has something to do. */
 const BUDGETS = {
-  boot: { requests: 890, etcdWrites: 850, frames: 3_600, wakeUps: 1_200 },
-  idleMinute: { requests: 690, etcdWrites: 185, frames: 7_000, wakeUps: 3_300 },
+  boot: { requests: 890, etcdWrites: 850, frames: 2_900, wakeUps: 1_200 },
+  idleMinute: { requests: 690, etcdWrites: 185, frames: 5_200, wakeUps: 3_300 },
 };
 
 /** A count below this share of its budget asks for a smaller one. */
