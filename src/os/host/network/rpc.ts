@@ -66,13 +66,13 @@ export interface RpcService {
   readonly streaming?: Readonly<Record<string, (stream: RpcStream<never, never>, call: RpcCall) => Promise<void>>>;
 }
 
-interface CallHeader {
+type CallHeader = {
   readonly method: string;
   readonly kind: 'unary' | 'streaming';
   readonly request?: unknown;
   readonly traceparent: string | undefined;
   readonly metadata: Readonly<Record<string, string>> | undefined;
-}
+};
 interface Reply {
   readonly response?: unknown;
   readonly message?: unknown;
